@@ -87,7 +87,7 @@ export type Effect<Message = Json> =
       readonly process: string;
       readonly to: NodeId;
       readonly bytes: number;
-      readonly message: Json;
+      readonly message: Message;
       readonly flight: Flight;
     }
   /** A packet was taken off its link. `position` from the hop's sender (0) to its receiver (1). */

@@ -3,6 +3,7 @@
  * to random peers over several hops and their answers, background beats, a disk, and a second process above it on each
  * node.
  */
+import type { Metric } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
 import { defineProtocol, type Protocol, type Registry, type Route, type Self } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -10,6 +11,7 @@ import { emptyTable, tableSet, type Table } from '../../core/util/table.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { otherEnd, type NodeId, type Topology } from '../../core/model/topology.ts';
 import type { ProtocolView } from '../../core/model/presentation/appearance.ts';
+import { isEventOf } from '../../protocols/shared/folds/access.ts';
 import { scenarioOf } from './small.ts';
 
 type Config = { readonly rounds: number; readonly pause: number; readonly size: number };
@@ -150,20 +152,22 @@ const echoView: ProtocolView<{ readonly heard: number }, never> = {
   notes: {},
 };
 
+const answers: Metric<number> = {
+  name: 'answers',
+  on: ['receive'],
+  initial: 0,
+  step: (count, event) =>
+    isEventOf(protocol, event) && event.input.kind === 'receive' && event.input.message.kind === 'Answer'
+      ? count + 1
+      : count,
+  read: (count) => count,
+};
+
 const chatterEntry = defineProtocol({
   protocol,
   view,
   invariants: [],
-  metrics: [
-    {
-      name: 'answers',
-      on: ['receive'],
-      initial: 0,
-      step: (value, { input }) =>
-        (value as number) + (input.kind === 'receive' && (input.message as Message).kind === 'Answer' ? 1 : 0),
-      read: (value) => value as number,
-    },
-  ],
+  metrics: [answers],
   bugs: [],
   settings: {
     rounds: { type: 'integer', default: 6 },

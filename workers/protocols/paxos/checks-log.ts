@@ -3,7 +3,7 @@
  * one.
  */
 import type { NoteArgs } from '../../core/model/event.ts';
-import type { Invariant, WorldView, Metric } from '../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric, Fold } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { Table } from '../../core/util/table.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
@@ -23,22 +23,26 @@ export type LogWords = {
 type Applied = { readonly node: NodeId; readonly command: Json };
 
 /** The log of a server, and up to which place it has applied it. */
-type AppliedLog = { readonly log: Table<Json>; readonly applied: number };
+type AppliedLog<Entry> = { readonly log: Table<Entry>; readonly applied: number };
 
-/** What is compared: how to read a server's state, and what must be the same of what stands in its log. */
-type Reading = { readonly logOf: (state: Json) => AppliedLog; readonly commandOf: (entry: Json) => Json };
+/** How the logs of a protocol are read, and which part of an entry must be the same on all servers. */
+type Reading<Entry> = {
+  /** Undefined where no server runs on the node. */
+  readonly logAt: (worldView: WorldView, node: NodeId) => AppliedLog<Entry> | undefined;
+  readonly commandOf: (entry: Entry) => Json;
+};
 
 /** The first place at which two running servers have applied different commands. */
-function divergence(
-  { process, index }: LogWords,
-  { logOf, commandOf }: Reading,
+function divergence<Entry extends Json>(
+  { index }: LogWords,
+  { logAt, commandOf }: Reading<Entry>,
   worldView: WorldView,
 ): NoteArgs | null {
   const first: Applied[] = [];
   for (const node of worldView.nodes) {
-    const state = worldView.state(node, process);
-    if (state === undefined) continue;
-    const { log, applied } = logOf(state);
+    const server = logAt(worldView, node);
+    if (!server) continue;
+    const { log, applied } = server;
     for (let place = 1; place <= applied; place++) {
       const entry = placeAt(log, place);
       if (entry === undefined) continue;
@@ -50,8 +54,12 @@ function divergence(
 }
 
 /** At each place, all servers apply the same. */
-export function sameApplied(words: LogWords, said: Pick<Invariant, 'name' | 'source'>, reading: Reading): Invariant {
-  const { process, applies, index } = words;
+export function sameApplied<Entry extends Json>(
+  words: LogWords,
+  said: Pick<Invariant, 'name' | 'source'>,
+  reading: Reading<Entry>,
+): Invariant<ByIndex<Applied>> {
+  const { applies, index } = words;
   return {
     ...said,
     sense: 'always',
@@ -59,13 +67,13 @@ export function sameApplied(words: LogWords, said: Pick<Invariant, 'name' | 'sou
     initial: nothing,
     wrong: (worldView) => divergence(words, reading, worldView),
     step(value, { node, effects }, worldView, broken) {
-      const state = node === null ? undefined : worldView.state(node, process);
-      if (!state || node === null) return value;
-      let applied = value as ByIndex<Applied>;
+      const server = node === null ? undefined : reading.logAt(worldView, node);
+      if (!server || node === null) return value;
+      let applied = value;
       for (const effect of effects) {
         if (effect.kind !== 'note' || effect.key !== applies) continue;
         const place = Number(effect.args[index]);
-        const command = reading.commandOf(placeAt(reading.logOf(state).log, place)!);
+        const command = reading.commandOf(placeAt(server.log, place)!);
         const before = valueAt(applied, place);
         if (!before) applied = withValue(applied, place, { node, command });
         else if (!isSame(before.command, command)) broken({ node, other: before.node, [index]: place });
@@ -91,13 +99,13 @@ export function logMetric({
   leads,
   commits,
   index,
-}: LogWords): (name: string, read: (counts: LogCounts) => number | null) => Metric {
-  const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
+}: LogWords): (name: string, read: (counts: LogCounts) => number | null) => Metric<LogCounts> {
+  const counted: Fold<LogCounts> = {
     on: ['start', 'receive', 'timer', 'request', 'told'],
     initial: { messages: 0, bytes: 0, leaders: 0, chosen: 0, lastAt: null, silence: 0 },
     step(value, event) {
       if (event.process !== process) return value;
-      let { messages, bytes, leaders, chosen, lastAt, silence } = value as LogCounts;
+      let { messages, bytes, leaders, chosen, lastAt, silence } = value;
       for (const effect of event.effects) {
         if (effect.kind === 'send') {
           messages++;
@@ -114,5 +122,5 @@ export function logMetric({
       return { messages, bytes, leaders, chosen, lastAt, silence };
     },
   };
-  return (name, read) => ({ name, ...counted, read: (value: Json) => read(value as LogCounts) });
+  return (name, read) => ({ name, ...counted, read });
 }

@@ -1,7 +1,7 @@
 /**
  * What a change of the network costs until all routers have their new routes: time by its parts, messages and bytes.
  */
-import type { ChartFold, Track } from '../../core/model/presentation/chart.ts';
+import type { ChartFold, Track, TrackFigure } from '../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { newest, none, withNewest, type Newest } from '../../core/util/newest.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
@@ -46,6 +46,8 @@ export function convergenceTrack(texts: string, parts: Parts, { messages, bytes,
     key: `${texts}.converged.sum`,
     args: { ...Object.fromEntries(tenths.map(([name, part]) => [name, part / 10])), time },
   };
+  const total = parts.reduce((sofar, [, part]) => sofar + part, 0);
+  const whole: TrackFigure = { name: { key: 'routing.converged.time' }, value: total, unit: 'time' };
   return {
     id: 'convergence',
     finding: parts.length > 0 ? { key: 'routing.converged', args: { time } } : { key: 'routing.unchanged' },
@@ -55,15 +57,7 @@ export function convergenceTrack(texts: string, parts: Parts, { messages, bytes,
       { kind: 'marks', name: { key: 'routing.lane.routes' }, look: 'done', marks: newest(changes) },
     ],
     figures: [
-      ...(parts.length > 0
-        ? [
-            {
-              name: { key: 'routing.converged.time' },
-              value: parts.reduce((whole, [, part]) => whole + part, 0),
-              unit: 'time' as const,
-            },
-          ]
-        : []),
+      ...(parts.length > 0 ? [whole] : []),
       ...parts.map(([name, value]) => ({ name: { key: `${texts}.converged.${name}` }, value, unit: 'time' as const })),
       { name: { key: 'routing.converged.messages' }, value: messages, unit: 'count' },
       { name: { key: 'routing.converged.bytes' }, value: bytes, unit: 'bytes' },
@@ -100,15 +94,14 @@ function see(protocol: string, value: Exchanged, { input, process, time, effects
 }
 
 /** For routers that pass on routes, and never stop sending: what follows the last change of a route is not counted. */
-export function exchangeConvergence(protocol: string): ChartFold {
+export function exchangeConvergence(protocol: string): ChartFold<Exchanged> {
   return {
     name: `${protocol}.convergence`,
     tracks: true,
     on: ['start', 'receive', 'timer', 'link', 'intervention'],
     initial: { ...nothingSpent, since: 0, changed: null },
-    step: (value, event) => see(protocol, value as Exchanged, event),
-    read(value) {
-      const seen = value as Exchanged;
+    step: (value, event) => see(protocol, value, event),
+    read(seen) {
       const { since, changed } = seen;
       const parts: Parts = changed
         ? [

@@ -8,7 +8,7 @@ const undisturbed: Convergence = { disturbed: 0, changed: null };
  * From the last thing that was done to the network (at first: its start) to the last change of a forwarding table.
  * @param inputs those at which the protocol changes its tables
  */
-export function convergenceTime(protocol: string, inputs: readonly string[]): Metric {
+export function convergenceTime(protocol: string, inputs: readonly string[]): Metric<Convergence> {
   return {
     name: 'convergenceTimeMs',
     on: ['intervention', ...inputs],
@@ -19,10 +19,9 @@ export function convergenceTime(protocol: string, inputs: readonly string[]): Me
       }
       if (event.process !== protocol) return value;
       const changed = event.effects.some((effect) => effect.kind === 'routes' && effect.changed > 0);
-      return changed ? { ...(value as Convergence), changed: event.time } : value;
+      return changed ? { ...value, changed: event.time } : value;
     },
-    read(value) {
-      const { disturbed, changed } = value as Convergence;
+    read({ disturbed, changed }) {
       return changed === null ? null : (changed - disturbed) / MILLISECOND;
     },
   };

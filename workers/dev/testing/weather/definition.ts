@@ -1,6 +1,9 @@
+import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { defineProtocol, type FamilyDefinition } from '../../../core/model/protocol.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import { withPoint, type Curve } from '../../../protocols/shared/charts/curves.ts';
+import { lineChart } from '../../../protocols/shared/charts/readings.ts';
+import { notesOf } from '../../../protocols/shared/folds/notes.ts';
 import { weather, weatherSettings, type Reading, type State } from './protocol.ts';
 import { family } from './scenarios.ts';
 import { weatherAppearance } from './view.ts';
@@ -15,6 +18,17 @@ const view: ProtocolView<State, Reading> = {
   panels: () => [],
 };
 
+const degreesChart: ChartFold<readonly Curve[]> = {
+  name: 'weather.degrees',
+  on: ['weather.measure'],
+  initial: [],
+  step(curves, event) {
+    const [measured] = notesOf(event, 'weather.measure');
+    return withPoint(curves, event.node!, [event.time, Number(measured!['degrees'])]);
+  },
+  read: (lines) => lineChart({ id: 'degrees', title: { key: 'weather.chart.degrees' }, unit: 'count', lines }),
+};
+
 const weatherDefinition = defineProtocol({
   protocol: weather,
   view,
@@ -22,31 +36,7 @@ const weatherDefinition = defineProtocol({
   invariants: [],
   metrics: [],
   bugs: [],
-  charts: [
-    {
-      name: 'weather.degrees',
-      on: ['weather.measure'],
-      initial: [],
-      step: (value, { time, node, effects }) =>
-        effects.reduce(
-          (curves, effect) =>
-            effect.kind === 'note' ? withPoint(curves, node ?? '', [time, Number(effect.args['degrees'])]) : curves,
-          value as readonly Curve[],
-        ),
-      read: (value) => ({
-        charts: [
-          {
-            kind: 'lines',
-            id: 'degrees',
-            title: { key: 'weather.chart.degrees' },
-            unit: 'count',
-            lines: value as readonly Curve[],
-          },
-        ],
-        warnings: [],
-      }),
-    },
-  ],
+  charts: [degreesChart],
 });
 
 export const definition: FamilyDefinition = { ...family, protocols: [weatherDefinition] };

@@ -3,14 +3,16 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { counter, notesOf } from '../../shared/folds/notes.ts';
-import type { Message, State } from './state.ts';
+import { bittorrent } from './protocol.ts';
+import type { State } from './state.ts';
 import { has } from './swarm.ts';
 
-/** Peers that are there now. */
+/** The peers that are up. */
 function peersIn(worldView: WorldView): readonly { readonly node: NodeId; readonly state: State }[] {
   return worldView.nodes.flatMap((node) => {
-    const state = worldView.isUp(node) ? (worldView.state(node, 'bittorrent') as State | undefined) : undefined;
+    const state = worldView.isUp(node) ? stateOf(bittorrent, worldView, node) : undefined;
     return state?.role === 'peer' ? [{ node, state }] : [];
   });
 }
@@ -23,7 +25,7 @@ function ofNotes(name: string, source: string, key: string, isBroken: (args: Not
     sense: 'always',
     on: [key],
     initial: null,
-    step(value, event, _look, broken) {
+    step(value, event, _worldView, broken) {
       for (const args of notesOf(event, key)) if (isBroken(args)) broken(args);
       return value;
     },
@@ -43,7 +45,7 @@ const choked = ofNotes(
   ({ choked: isChoked }) => isChoked === true,
 );
 
-/** Pieces that nobody has who is there. */
+/** The pieces that no running peer has. */
 function lostPieces(worldView: WorldView): readonly number[] {
   const peers = peersIn(worldView);
   const [first] = peers;
@@ -53,7 +55,7 @@ function lostPieces(worldView: WorldView): readonly number[] {
   );
 }
 
-const available: Invariant = {
+const available: Invariant<readonly number[]> = {
   name: 'bittorrent.available',
   source:
     'Legout and others, Rarest First and Choke Algorithms Are Enough (2006), section 2: a torrent is alive while each piece has a copy',
@@ -62,8 +64,8 @@ const available: Invariant = {
   initial: [],
   step(value, _event, worldView, broken) {
     const lost = lostPieces(worldView);
-    // Nobody promises that those who have a piece stay.
-    for (const piece of lost) if (!(value as readonly number[]).includes(piece)) broken({ piece }, { allowed: true });
+    // BitTorrent does not promise that the peers that have a piece stay.
+    for (const piece of lost) if (!value.includes(piece)) broken({ piece }, { allowed: true });
     return lost;
   },
 };
@@ -75,14 +77,16 @@ const told: Invariant = {
   on: ['bittorrent.piece'],
   initial: null,
   step(value, event, worldView, broken) {
+    if (!isEventOf(bittorrent, event)) return value;
     const { node, effects } = event;
-    const state = node === null ? undefined : (worldView.state(node, 'bittorrent') as State | undefined);
+    const state = stateOf(bittorrent, worldView, node);
     const heard = effects.flatMap((effect) =>
-      effect.kind === 'send' && (effect.message as Message).kind === 'Have' ? [effect.to] : [],
+      effect.kind === 'send' && effect.message.kind === 'Have' ? [effect.to] : [],
     );
     const missed = state?.links.find(({ peer, isReady }) => isReady && !heard.includes(peer));
-    for (const { piece } of missed ? notesOf(event, 'bittorrent.piece') : []) {
-      broken({ node, piece: Number(piece), peer: missed!.peer });
+    if (!missed) return value;
+    for (const { piece } of notesOf(event, 'bittorrent.piece')) {
+      broken({ node, piece: Number(piece), peer: missed.peer });
     }
     return value;
   },

@@ -3,53 +3,46 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
-import type { State } from './state.ts';
+import { fleet } from './protocol.ts';
 
-/** Alarms that are under way at most: of one that is older nobody asks any more. */
+/** How many alarms and batch numbers are remembered; older ones have long been settled. */
 const REMEMBERED = 64;
 
 type Heard = { readonly gateway: string; readonly device: number; readonly event: number };
 
-const inTime: Invariant = {
+const inTime: Invariant<readonly Heard[]> = {
   name: 'fleet.in-time',
   source: 'Site Reliability Engineering (2016), chapter 4: what a service wants to keep to, and nothing promises',
   sense: 'always',
   on: ['fleet.hear', 'fleet.alarm'],
   initial: [],
-  step(value, event, _look, broken) {
-    let heard = value as readonly Heard[];
+  step(value, event, _worldView, broken) {
+    let heard = value;
     for (const { node, device } of notesOf(event, 'fleet.hear')) {
       heard = [...heard, { gateway: String(node), device: Number(device), event: event.event }].slice(-REMEMBERED);
     }
     for (const { node, from, device, took, deadline, form } of notesOf(event, 'fleet.alarm')) {
       const began = heard.find((alarm) => alarm.gateway === from && alarm.device === device);
       heard = heard.filter((alarm) => alarm !== began);
-      if (form === 'late') {
-        broken(
-          {
-            node: String(node),
-            from: String(from),
-            device: Number(device),
-            took: Number(took),
-            deadline: Number(deadline),
-          },
-          { allowed: true, ...(began && { missing: { node: String(node), from: began.event } }) },
-        );
-      }
+      if (form !== 'late') continue;
+      const where = { node: String(node), from: String(from), device: Number(device) };
+      const missing = began && { missing: { node: where.node, from: began.event } };
+      broken({ ...where, took: Number(took), deadline: Number(deadline) }, { allowed: true, ...missing });
     }
     return heard;
   },
 };
 
-const once: Invariant = {
+const once: Invariant<{ readonly [gateway: string]: readonly number[] }> = {
   name: 'fleet.once',
   source: 'Kafka KIP-98, idempotent producer: a batch that is sent again has the same number, and is written once',
   sense: 'always',
   on: ['fleet.store'],
   initial: {},
-  step(value, event, _look, broken) {
-    let known = value as { readonly [gateway: string]: readonly number[] };
+  step(value, event, _worldView, broken) {
+    let known = value;
     for (const { node, from, number } of notesOf(event, 'fleet.store')) {
       const numbers = lookUp(known, String(from)) ?? [];
       if (numbers.includes(Number(number))) broken({ node: String(node), from: String(from), number: Number(number) });
@@ -66,11 +59,9 @@ const kept: Invariant = {
   on: ['fleet.send', 'timer', 'receive'],
   initial: null,
   step(value, { node }, worldView, broken) {
-    const gateway = node === null ? undefined : (worldView.state(node, 'fleet') as State | undefined);
+    const gateway = node === null ? undefined : stateOf(fleet, worldView, node);
     if (node === null || gateway?.role !== 'gateway') return value;
-    const log = worldView.nodes
-      .map((other) => worldView.state(other, 'fleet') as State | undefined)
-      .find((state) => state?.role === 'log');
+    const log = worldView.nodes.map((other) => stateOf(fleet, worldView, other)).find((state) => state?.role === 'log');
     const written = log?.role === 'log' ? (lookUp(log.from, node)?.readings ?? 0) : null;
     if (written !== null && gateway.stored > written) broken({ node, count: gateway.stored - written });
     return value;
@@ -79,13 +70,13 @@ const kept: Invariant = {
 
 export const fleetInvariants: readonly Invariant[] = [inTime, once, kept];
 
-function sum(name: string, key: string, of: (args: NoteArgs) => number): Metric {
+function sum(name: string, key: string, of: (args: NoteArgs) => number): Metric<number> {
   return {
     name,
     on: [key],
     initial: 0,
-    step: (value, event) => notesOf(event, key).reduce((total, args) => total + of(args), Number(value)),
-    read: Number,
+    step: (value, event) => notesOf(event, key).reduce((total, args) => total + of(args), value),
+    read: (total) => total,
   };
 }
 

@@ -3,11 +3,13 @@ import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { counter, notesIn } from '../../shared/folds/notes.ts';
-import type { Dot, Resolution, ServerState, State } from './state.ts';
+import { multiPrimary } from './protocol.ts';
+import type { Dot, Resolution, ServerState } from './state.ts';
 import { covers, itemsOf, knows } from './versions.ts';
 
-/** Changes that are remembered: one that is older has long come to all databases. */
+/** How many changes are remembered; older ones have long reached all databases. */
 const REMEMBERED = 256;
 
 /** A change of a client; `event`: where a database wrote it, as its own change `dot`. */
@@ -25,7 +27,7 @@ const changes = ['multi-primary.ask', 'multi-primary.write', 'multi-primary.too-
 const reconciled = ['multi-primary.take', 'multi-primary.conflict'];
 
 function serverAt(worldView: WorldView, node: NodeId): ServerState | undefined {
-  const state = worldView.state(node, 'multi-primary') as State | undefined;
+  const state = stateOf(multiPrimary, worldView, node);
   return state?.role === 'server' ? state : undefined;
 }
 
@@ -36,19 +38,11 @@ function remembered(known: readonly Change[], event: TapeEvent): readonly Change
     const change = (client: NodeId, more: Partial<Change>): readonly Change[] =>
       all.map((one) => (one.client === client && one.number === number ? { ...one, ...more } : one));
     switch (key) {
-      case 'multi-primary.ask':
-        return [
-          ...all,
-          {
-            client: node,
-            number,
-            item: String(args['item']),
-            removes: args['form'] === 'remove',
-            dot: null,
-            event: event.event,
-            isTold: false,
-          },
-        ].slice(-REMEMBERED);
+      case 'multi-primary.ask': {
+        const [item, removes] = [String(args['item']), args['form'] === 'remove'];
+        const asked = { client: node, number, item, removes, dot: null, event: event.event, isTold: false };
+        return [...all, asked].slice(-REMEMBERED);
+      }
       case 'multi-primary.write':
       case 'multi-primary.too-old':
         return change(String(args['client']), { dot: { node, count: Number(args['count']) }, event: event.event });
@@ -61,22 +55,22 @@ function remembered(known: readonly Change[], event: TapeEvent): readonly Change
 }
 
 /**
- * Who has written what stands in a cart now, or at least this item: that server did not know of a change that has no
- * effect there.
+ * The server that wrote the version with this item, or else the newest version. That server did not know of the lost
+ * change.
  */
 function writerOf({ cart: { versions } }: ServerState, item: string): NodeId | undefined {
   return (versions.find(({ items }) => items.includes(item)) ?? versions.at(-1))?.node;
 }
 
 type Rule = Pick<Invariant, 'name' | 'source'> & {
-  /** With which resolutions it is promised. */
+  /** The conflict resolutions that promise the rule. */
   readonly promised: readonly Resolution[];
-  /** Whether a database that knows of a change has it, and whether others change the same item. */
+  /** Whether a cart with these `items` contradicts a change that its database knows of. */
   readonly isBroken: (change: Change, items: readonly string[], all: readonly Change[]) => boolean;
 };
 
 /** A statement about each change that was confirmed, at every database that knows of it. */
-function ofChanges({ name, source, promised, isBroken }: Rule): Invariant {
+function ofChanges({ name, source, promised, isBroken }: Rule): Invariant<readonly Change[]> {
   return {
     name,
     source,
@@ -84,7 +78,7 @@ function ofChanges({ name, source, promised, isBroken }: Rule): Invariant {
     on: [...changes, ...reconciled],
     initial: [],
     step(value, event, worldView, broken) {
-      const all = remembered(value as readonly Change[], event);
+      const all = remembered(value, event);
       const lost = new Set<Change>();
       for (const node of worldView.nodes) {
         const server = serverAt(worldView, node);
@@ -136,17 +130,14 @@ const sameState: Invariant = {
   initial: null,
   step(value, { node }, worldView, broken) {
     const own = node === null ? undefined : serverAt(worldView, node);
-    for (const other of own ? worldView.nodes : []) {
+    if (!own) return value;
+    for (const other of worldView.nodes) {
       const there = serverAt(worldView, other);
-      if (
-        !there ||
-        other === node ||
-        !covers(own!.cart.clock, there.cart.clock) ||
-        !covers(there.cart.clock, own!.cart.clock)
-      ) {
-        continue;
+      if (!there || other === node) continue;
+      const knowTheSame = covers(own.cart.clock, there.cart.clock) && covers(there.cart.clock, own.cart.clock);
+      if (knowTheSame && JSON.stringify(there.cart.versions) !== JSON.stringify(own.cart.versions)) {
+        broken({ node, other });
       }
-      if (JSON.stringify(there.cart.versions) !== JSON.stringify(own!.cart.versions)) broken({ node, other });
     }
     return value;
   },

@@ -8,9 +8,12 @@ import { lookUp } from '../../../core/util/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
-import { notesIn } from '../../shared/folds/notes.ts';
+import { noCharts, lineChart } from '../../shared/charts/readings.ts';
+import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { notesIn, listIn } from '../../shared/folds/notes.ts';
 import { slice } from './log.ts';
-import type { Config, ServerState, State } from './state.ts';
+import { replication } from './protocol.ts';
+import type { ServerState } from './state.ts';
 
 const SHOWN = 18;
 
@@ -62,7 +65,7 @@ function withAnswer({ curves, count, slowest }: Answers, { node, took }: NoteArg
 type Reads = Answers & { readonly stale: number };
 
 /** A replica that answers at once may be stale; one that waits for the client's write takes longer. */
-const readChart: ChartFold = {
+const readChart: ChartFold<Reads> = {
   name: 'replication.reads',
   on: ['replication.fresh', 'replication.stale'],
   initial: { ...noAnswers, stale: 0 },
@@ -73,66 +76,42 @@ const readChart: ChartFold = {
         ...withAnswer(all, args, event.time),
         stale: all.stale + Number(key === 'replication.stale'),
       }),
-      value as Reads,
+      value,
     );
   },
-  read(value) {
-    const { curves, count, slowest, stale } = value as Reads;
+  read({ curves, count, slowest, stale }) {
     const findings = [
       { key: 'replication.chart.stale', args: { stale, reads: count } },
       { key: 'replication.chart.slowest-read', args: { slowest } },
     ];
-    return {
-      charts:
-        count === 0
-          ? []
-          : [
-              {
-                kind: 'lines',
-                id: 'reads',
-                title: { key: 'replication.chart.reads' },
-                unit: 'time',
-                lines: curves,
-                findings,
-              },
-            ],
-      warnings: [],
-    };
+    if (count === 0) return noCharts;
+    return lineChart({ id: 'reads', title: { key: 'replication.chart.reads' }, unit: 'time', lines: curves, findings });
   },
 };
 
-const writeChart: ChartFold = {
+const writeChart: ChartFold<Answers> = {
   name: 'replication.answers',
   on: ['replication.done'],
   initial: noAnswers,
   step: (value, event) =>
     notesIn(event).reduce(
       (all, { key, args }) => (key === 'replication.done' ? withAnswer(all, args, event.time) : all),
-      value as Answers,
+      value,
     ),
-  read(value) {
-    const { curves, count, slowest } = value as Answers;
+  read({ curves, count, slowest }) {
     const findings = [{ key: 'replication.chart.slowest', args: { count, slowest } }];
-    return {
-      charts:
-        count === 0
-          ? []
-          : [
-              {
-                kind: 'lines',
-                id: 'confirmation',
-                title: { key: 'replication.chart.confirmation' },
-                unit: 'time',
-                lines: curves,
-                findings,
-              },
-            ],
-      warnings: [],
-    };
+    if (count === 0) return noCharts;
+    return lineChart({
+      id: 'confirmation',
+      title: { key: 'replication.chart.confirmation' },
+      unit: 'time',
+      lines: curves,
+      findings,
+    });
   },
 };
 
-/** The length of its log after each of these notes. */
+/** By the key of a note: the length of the log after that note. */
 const lengths = new Map<string, (args: NoteArgs) => number>([
   ['replication.write', ({ index }) => Number(index)],
   ['replication.receive', ({ last }) => Number(last)],
@@ -142,12 +121,12 @@ const lengths = new Map<string, (args: NoteArgs) => number>([
 type Lengths = { readonly curves: readonly Curve[]; readonly discarded: number };
 
 /** A primary that is cut off runs ahead of its replicas, and falls back when it discards what they lack. */
-const lengthChart: ChartFold = {
+const lengthChart: ChartFold<Lengths> = {
   name: 'replication.lengths',
   on: [...lengths.keys()],
   initial: { curves: [], discarded: 0 },
   step(value, event) {
-    let { curves, discarded } = value as Lengths;
+    let { curves, discarded } = value;
     for (const { key, args } of notesIn(event)) {
       const length = lengths.get(key)?.(args);
       if (length !== undefined) curves = withPoint(curves, String(args['node']), [event.time, length]);
@@ -155,62 +134,47 @@ const lengthChart: ChartFold = {
     }
     return { curves, discarded };
   },
-  read(value, _time, worldView) {
-    const { curves, discarded } = value as Lengths;
-    const config = worldView.config(curves[0]?.name ?? '', 'replication') as Config | undefined;
-    // It is about failovers, which need a monitor; where clients read, their answers matter more.
-    if (!config || config.monitor === '' || config.readFrom !== 'none') return { charts: [], warnings: [] };
+  read({ curves, discarded }, _time, worldView) {
+    const config = configOf(replication, worldView, curves[0]?.name ?? '');
+    // The chart is about failovers, which need a monitor; where clients read, the chart of reads matters more.
+    if (!config || config.monitor === '' || config.readFrom !== 'none') return noCharts;
     const findings = [{ key: 'replication.chart.discarded', args: { discarded } }];
+    return lineChart({
+      id: 'lengths',
+      title: { key: 'replication.chart.lengths' },
+      unit: 'count',
+      lines: curves,
+      findings,
+    });
+  },
+};
+
+const logChart: ChartFold<Deleted> = {
+  name: 'replication.logs',
+  logs: true,
+  on: ['replication.rewind'],
+  initial: {},
+  step(value, { node, effects }) {
+    const said = effects.find((effect) => effect.kind === 'note' && effect.key === 'replication.rewind');
+    if (said?.kind !== 'note' || node === null) return value;
+    const first = Number(said.args['first']);
+    return { ...value, [node]: listIn(said.args, 'gone').map((entry, at) => cellOf(first + at, String(entry))) };
+  },
+  read(value, _time, worldView) {
+    const servers = worldView.nodes.flatMap((node) => {
+      const state = stateOf(replication, worldView, node);
+      return state && state.role !== 'client' && state.role !== 'monitor' ? [{ node, state }] : [];
+    });
+    const last = Math.max(0, ...servers.map(({ state }) => state.log.length));
+    const primaries = servers
+      .filter(({ state }) => state.role === 'primary')
+      .sort((a, b) => b.state.timeline - a.state.timeline);
     return {
-      charts: [
-        {
-          kind: 'lines',
-          id: 'lengths',
-          title: { key: 'replication.chart.lengths' },
-          unit: 'count',
-          lines: curves,
-          findings,
-        },
-      ],
+      charts: [],
       warnings: [],
+      logs: servers.map(({ node, state }) => rowOf(node, state, primaries[0]?.state, last, lookUp(value, node) ?? [])),
     };
   },
 };
 
-export const replicationCharts: readonly ChartFold[] = [
-  lengthChart,
-  readChart,
-  writeChart,
-  {
-    name: 'replication.logs',
-    logs: true,
-    on: ['replication.rewind'],
-    initial: {},
-    step(value, { node, effects }) {
-      const said = effects.find((effect) => effect.kind === 'note' && effect.key === 'replication.rewind');
-      if (said?.kind !== 'note' || node === null) return value;
-      const { first, gone } = said.args;
-      return {
-        ...(value as Deleted),
-        [node]: (Array.isArray(gone) ? gone : []).map((entry: string, at) => cellOf(Number(first) + at, entry)),
-      };
-    },
-    read(value, _time, worldView) {
-      const servers = worldView.nodes.flatMap((node) => {
-        const state = worldView.state(node, 'replication') as State | undefined;
-        return state && state.role !== 'client' && state.role !== 'monitor' ? [{ node, state }] : [];
-      });
-      const last = Math.max(0, ...servers.map(({ state }) => state.log.length));
-      const primaries = servers
-        .filter(({ state }) => state.role === 'primary')
-        .sort((a, b) => b.state.timeline - a.state.timeline);
-      return {
-        charts: [],
-        warnings: [],
-        logs: servers.map(({ node, state }) =>
-          rowOf(node, state, primaries[0]?.state, last, lookUp(value as Deleted, node) ?? []),
-        ),
-      };
-    },
-  },
-];
+export const replicationCharts: readonly ChartFold[] = [lengthChart, readChart, writeChart, logChart];

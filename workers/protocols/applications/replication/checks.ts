@@ -4,11 +4,13 @@ import type { Invariant, WorldView, Metric } from '../../../core/model/invariant
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { counter, notesIn } from '../../shared/folds/notes.ts';
 import { entryAt } from './log.ts';
-import type { Entry, ServerState, State } from './state.ts';
+import { replication } from './protocol.ts';
+import type { Entry, ServerState } from './state.ts';
 
-/** Writes that are remembered: one that is older has long come to all who will have it. */
+/** How many writes are remembered; older ones have long been replicated or lost. */
 const REMEMBERED = 512;
 
 /**
@@ -20,7 +22,7 @@ type Failover = { readonly node: NodeId; readonly timeline: number; readonly hea
 type Kept = { readonly writes: readonly Write[]; readonly told: readonly Write[]; readonly newest: Failover | null };
 
 function serverAt(worldView: WorldView, node: NodeId): ServerState | undefined {
-  const state = worldView.state(node, 'replication') as State | undefined;
+  const state = stateOf(replication, worldView, node);
   return state && state.role !== 'client' && state.role !== 'monitor' ? state : undefined;
 }
 
@@ -33,6 +35,10 @@ function writeOf({ client, number, index, timeline }: NoteArgs, event: number): 
     event,
     copies: null,
   };
+}
+
+function failoverOf({ node, timeline, heard, servers }: NoteArgs): Failover {
+  return { node: String(node), timeline: Number(timeline), heard: Number(heard), servers: Number(servers) };
 }
 
 const sameWrite = (a: Write, b: Write): boolean => a.timeline === b.timeline && a.index === b.index;
@@ -57,20 +63,11 @@ function remember({ writes, told, newest }: Kept, key: string, args: NoteArgs, {
         : { writes, told, newest };
     }
     default:
-      return {
-        writes,
-        told,
-        newest: {
-          node: String(args['node']),
-          timeline: Number(args['timeline']),
-          heard: Number(args['heard']),
-          servers: Number(args['servers']),
-        },
-      };
+      return { writes, told, newest: failoverOf(args) };
   }
 }
 
-const kept: Invariant = {
+const kept: Invariant<Kept> = {
   name: 'replication.kept',
   source:
     'MySQL 8.4 Reference Manual, section 19.4.10: a commit that was acknowledged by a replica is on two servers; a failover then takes the one that has most',
@@ -80,7 +77,7 @@ const kept: Invariant = {
   step(value, event, worldView, broken) {
     const after = notesIn(event).reduce(
       (all, { key, args }) => (this.on.includes(key) ? remember(all, key, args, event) : all),
-      value as Kept,
+      value,
     );
     const { newest } = after;
     const primary = newest && serverAt(worldView, newest.node);
@@ -120,15 +117,15 @@ const sameLog: Invariant = {
   },
 };
 
-const ownWrites: Invariant = {
+const ownWrites: Invariant<{ readonly [client: NodeId]: number }> = {
   name: 'replication.own-writes',
   source:
     'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994), section 3.1: a read sees the earlier writes of its session',
   sense: 'always',
   on: ['replication.done', 'replication.write', 'replication.stale'],
   initial: {},
-  step(value, event, _look, broken) {
-    let written = value as { readonly [client: NodeId]: number };
+  step(value, event, _worldView, broken) {
+    let written = value;
     for (const { key, args } of notesIn(event)) {
       if (key === 'replication.write') written = { ...written, [String(args['client'])]: event.event };
       if (key !== 'replication.stale') continue;
@@ -146,14 +143,14 @@ const ownWrites: Invariant = {
   },
 };
 
-const inTime: Invariant = {
+const inTime: Invariant<{ readonly [client: NodeId]: number }> = {
   name: 'replication.in-time',
   source: 'Site Reliability Engineering (2016), chapter 4: what a service wants to keep to, and nothing promises',
   sense: 'always',
   on: ['replication.ask', 'replication.done'],
   initial: {},
-  step(value, event, _look, broken) {
-    let asked = value as { readonly [client: NodeId]: number };
+  step(value, event, _worldView, broken) {
+    let asked = value;
     for (const { key, args } of notesIn(event)) {
       const { node, number, took, deadline, form } = args;
       if (key === 'replication.ask') asked = { ...asked, [String(node)]: event.event };

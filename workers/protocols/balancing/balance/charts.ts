@@ -1,6 +1,6 @@
 /**
- * The charts of load balancing, in the order in which they are shown: where servers come and go, that is more than who
- * gets how much.
+ * The charts of load balancing, in the order in which they are shown. With autoscaling, the pool matters more than the
+ * shares.
  */
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { flowCharts } from './charts/flow.ts';

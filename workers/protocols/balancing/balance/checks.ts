@@ -29,7 +29,7 @@ export const balanceBugs: readonly BugSwitch[] = [
 type Underway = Table<Table<number>>;
 
 /** What a balancer counts as under way at each server is what it has sent there and not heard of, or given up. */
-const activeCounts: Invariant = {
+const activeCounts: Invariant<Underway> = {
   name: 'balance.active-counts',
   source: 'nginx, ngx_http_upstream_least_conn: conns goes up with each pick and down with each free',
   sense: 'always',
@@ -37,8 +37,8 @@ const activeCounts: Invariant = {
   initial: emptyTable<Table<number>>(),
   step(value, event, worldView, broken) {
     const node = String(event.node);
-    if (event.input.kind === 'start') return tableRemove(value as Underway, node);
-    let counts = tableGet(value as Underway, node) ?? emptyTable<number>();
+    if (event.input.kind === 'start') return tableRemove(value, node);
+    let counts = tableGet(value, node) ?? emptyTable<number>();
     let touched: NoteArgs | null = null;
     for (const effect of event.effects) {
       if (effect.kind !== 'note') continue;
@@ -55,7 +55,7 @@ const activeCounts: Invariant = {
       const { active } = state.servers[server]!;
       if (counted !== active) broken({ node, server, active, counted });
     }
-    return tableSet(value as Underway, node, counts);
+    return tableSet(value, node, counts);
   },
 };
 
@@ -72,7 +72,7 @@ const retryBudget: Invariant = {
   sense: 'always',
   on: ['balance.retry'],
   initial: null,
-  step(value, event, _look, broken) {
+  step(value, event, _worldView, broken) {
     for (const { node, retries, allowed } of notesOf(event, 'balance.retry')) {
       if (Number(retries) > Number(allowed)) {
         broken({ node: node ?? null, retries: retries ?? 0, allowed: allowed ?? 0 });
@@ -85,18 +85,18 @@ const retryBudget: Invariant = {
 /** Errors in a row, by balancer and server. */
 type Streaks = Table<number>;
 
-const outlierEjected: Invariant = {
+const outlierEjected: Invariant<Streaks> = {
   name: 'balance.outlier-ejected',
   source: 'Envoy, outlier detection, consecutive_5xx and max_ejection_percent',
   sense: 'always',
   on: ['balance.bad', 'balance.reply', 'balance.eject', 'balance.spare', 'start'],
   initial: emptyTable<number>(),
   step(value, event, worldView, broken) {
-    let streaks = value as Streaks;
+    let streaks = value;
     const set = ({ node, target }: NoteArgs, streak: number): void => {
       streaks = tableSet(streaks, joinNames([String(node), String(target)]), streak);
     };
-    // Who starts anew has counted nothing.
+    // A balancer that restarts has counted no errors.
     if (event.input.kind === 'start') {
       for (const name of tableKeys(streaks).filter((key) => splitNames(key)[0] === event.node)) {
         streaks = tableRemove(streaks, name);

@@ -22,6 +22,11 @@ type Memory = {
   readonly table?: readonly number[];
 };
 
+/** A balancer keeps the memory of its policy as JSON, whichever policy that is. */
+function drawnMemory(memory: Json): Memory {
+  return (memory ?? {}) as Memory;
+}
+
 /** What a policy has made of a set of servers, and whose each key is by it. */
 type Layout = { readonly memory: Memory; readonly owners: readonly number[] };
 
@@ -47,13 +52,13 @@ export function hashPanels({
 
 /** A policy that was just chosen makes its ring or its table with the next request. */
 function hasMadeNothing(memory: Json): boolean {
-  const { table, places } = (memory ?? {}) as Memory;
+  const { table, places } = drawnMemory(memory);
   return table?.length === 0 || places?.length === 0;
 }
 
 function hashPanel(policy: PolicyId, memory: Json, placing: KeyAssignment): Panel {
   const { servers, keys: names, now, before } = placing;
-  const { table = [], virtualNodes = 0 } = (memory ?? {}) as Memory;
+  const { table = [], virtualNodes = 0 } = drawnMemory(memory);
   const settings = { choices: 1, tableSize: table.length, virtualNodes, loadBound: 0, decay: 0 };
   const layout = (by: PolicyId, members: Members, from?: Json): Layout =>
     layoutOf(by, members, placing, settings, from);
@@ -124,7 +129,7 @@ function layoutOf(
     memory = choice.state;
     return choice.server;
   });
-  return { memory: (memory ?? {}) as Memory, owners };
+  return { memory: drawnMemory(memory), owners };
 }
 
 function placeOfKey(policy: PolicyId, key: string, size: number): number {

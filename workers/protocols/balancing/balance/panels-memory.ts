@@ -12,7 +12,7 @@ type Told = Pick<BalancerState, 'policy' | 'memory' | 'servers' | 'open' | 'isEa
 /** So many servers are told of in a row. */
 const TOLD_MAX = 16;
 
-/** As the policies that take turns have it (see their modules); the others remember nothing that is not drawn. */
+/** The memory of the round-robin policies (see their modules); that of the other policies is drawn, not listed. */
 type Memory = {
   readonly last?: number;
   readonly round?: number;
@@ -24,7 +24,7 @@ type Memory = {
 /** So many choices ahead are told of. */
 const NEXT_MAX = 8;
 
-/** Whom a policy that takes turns chooses next, if nothing changes; nobody while weights do, in a slow start. */
+/** The servers that a round-robin policy chooses next if nothing changes; none during a slow start. */
 function nextOf({ policy: id, memory, servers, open, isEased }: Told): NodeList {
   if (!inTurn.includes(id) || isEased || open.length === 0) return [];
   const policy = policyOf(id);
@@ -43,7 +43,7 @@ function nextOf({ policy: id, memory, servers, open, isEased }: Told): NodeList 
   });
 }
 
-/** Those who take turns have none. */
+/** Placeholders: the round-robin policies read no settings. */
 const NO_SETTINGS = { choices: 1, tableSize: 2, virtualNodes: 1, loadBound: 0, decay: 1 };
 
 export function memoryFields(state: Told): readonly Field[] {

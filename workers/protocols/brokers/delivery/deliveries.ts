@@ -8,10 +8,10 @@ import type { Span } from '../../shared/charts/spans.ts';
 import { fold } from './delivery.ts';
 import type { Attempt, Copy, Ledger } from './ledger.ts';
 
-/** Rows that are shown, and those of them whose end is known. */
+/** How many rows are shown, and how many of these may be of finished messages. */
 const ROWS_MAX = 12;
 const DONE_MAX = 5;
-/** Of those that wait so many may be needed to go on with rows of earlier moments. */
+/** How many hidden rows are supplied, so that the page can continue the rows that it showed earlier. */
 const OTHERS_MAX = 64;
 
 /** Groups that a warning names. */
@@ -44,12 +44,8 @@ function saysOf({ attempts, lost, deadAt, group, keeper }: Copy, several: Severa
   }
   if (handled.length === 1) return [{ key: 'broker.delivery.handled', args: { node: handled[0]!.node } }];
   if (lost) {
-    return [
-      {
-        key: several.groups && group !== '' ? 'broker.delivery.lost-for' : 'broker.delivery.lost',
-        args: { node: lost.node, group },
-      },
-    ];
+    const key = several.groups && group !== '' ? 'broker.delivery.lost-for' : 'broker.delivery.lost';
+    return [{ key, args: { node: lost.node, group } }];
   }
   if (deadAt !== null) return [{ key: 'broker.delivery.dead' }];
   if (last?.end === null) return [{ key: 'broker.delivery.at', args: { node: last.node } }];
@@ -75,7 +71,7 @@ function rowOf(copy: Copy, several: Several): ActivityRow {
   };
 }
 
-/** When something happened to it last. */
+/** The time of the last change to a copy. */
 function changedAt({ attempts, lost, deadAt, storedAt }: Copy): Nanoseconds {
   return lost?.at ?? deadAt ?? attempts.at(-1)?.until ?? storedAt;
 }
@@ -88,12 +84,11 @@ function warningsOf({ lost, again, repeaters }: Ledger): readonly TextRef[] {
     : [];
 }
 
-export const deliveries: ChartFold = {
+export const deliveries: ChartFold<Ledger> = {
   name: 'broker.deliveries',
   activity: true,
   ...fold,
-  read(value) {
-    const ledger = value as Ledger;
+  read(ledger) {
     const { open, done } = ledger;
     // A log keeps what was handled until it is committed: that is over, too.
     const isHandled = ({ attempts }: Copy): boolean => attempts.at(-1)?.end === 'handled';
@@ -104,7 +99,7 @@ export const deliveries: ChartFold = {
     const now = tableValues(open).filter((copy) => !isHandled(copy));
     const tried = now.filter(({ attempts }) => attempts.length > 0);
     const groups = new Set([...tried, ...past].map(({ group }) => group));
-    // Where nobody reads, nothing happens.
+    // Groups without a reader are left out, unless no group has one.
     const waiting = now.filter(
       ({ attempts, group }) => attempts.length === 0 && (groups.size === 0 || groups.has(group)),
     );

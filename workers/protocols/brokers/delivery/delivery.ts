@@ -10,21 +10,21 @@
  * and in its `view.ts`: `notes: { ...deliveryNotes, … }`. The texts stand in this family's `text.*.ts`.
  */
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Metric, Fold } from '../../../core/model/invariant.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { tableValues } from '../../../core/util/table.ts';
 import { hasSeen } from '../../shared/streams/duplicates.ts';
 import { noLedger, record, recorded, type Copy, type Ledger } from './ledger.ts';
 
 /** All readers share one record, which is folded once. */
-export const fold: Pick<Metric, 'on' | 'initial' | 'step'> = {
+export const fold: Fold<Ledger> = {
   on: recorded,
   initial: noLedger,
-  step: (value, event) => record(value as Ledger, event),
+  step: record,
 };
 
-function metric(name: string, read: (ledger: Ledger) => number): Metric {
-  return { name, ...fold, read: (value) => read(value as Ledger) };
+function metric(name: string, read: (ledger: Ledger) => number): Metric<Ledger> {
+  return { name, ...fold, read };
 }
 
 export const deliveryMetrics: readonly Metric[] = [
@@ -68,15 +68,14 @@ type Assurance = {
 };
 
 /** Where it is promised, no message is handled twice in its group, unless its producer has sent it twice. */
-export function handledOnce({ source, promised }: Assurance): Invariant {
+export function handledOnce({ source, promised }: Assurance): Invariant<Ledger> {
   return {
     name: 'broker.once',
     source,
     sense: 'always',
     on: recorded,
     initial: noLedger,
-    step(value, event, worldView, broken) {
-      const before = value as Ledger;
+    step(before, event, worldView, broken) {
       const after = record(before, event);
       if (after.again === before.again) return after;
       const twice = [...tableValues(after.open), ...tableValues(after.done)].filter(
@@ -102,7 +101,7 @@ export function nothingLost({
   source,
   promised,
   keeps,
-}: Assurance & { readonly keeps: (worldView: WorldView, copy: Copy) => boolean }): Invariant {
+}: Assurance & { readonly keeps: (worldView: WorldView, copy: Copy) => boolean }): Invariant<Ledger> {
   const isConfirmed = ({ confirmed }: Ledger, { origin, number }: Copy): boolean =>
     hasSeen(confirmed, { origin, topic: '', number });
   return {
@@ -111,8 +110,7 @@ export function nothingLost({
     sense: 'always',
     on: recorded,
     initial: noLedger,
-    step(value, event, worldView, broken) {
-      const before = value as Ledger;
+    step(before, event, worldView, broken) {
       const after = record(before, event);
       if (after.lost === before.lost) return after;
       for (const copy of tableValues(after.done)) {
@@ -123,8 +121,7 @@ export function nothingLost({
       }
       return after;
     },
-    settled(worldView, value) {
-      const ledger = value as Ledger | null | undefined;
+    settled(worldView, ledger) {
       if (!ledger) return null;
       // A power failure can undo a move to a dead-letter queue that the disk did not have yet: the message is then
       // where it came from.

@@ -1,6 +1,7 @@
 /** Messages under way that nobody would send again: with their connection they are lost. */
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { PacketId } from '../../../core/model/packet.ts';
+import { isObject } from '../../../core/util/json.ts';
 import { tableValues, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 
@@ -13,8 +14,8 @@ export type Flying = Table<Flown>;
 export function packetWith({ effects }: TapeEvent, { origin, number }: CopyName): PacketId | undefined {
   for (const effect of effects) {
     if (effect.kind !== 'send') continue;
-    const message = effect.message as Partial<CopyName>;
-    if (message.origin === origin && message.number === number) return effect.packet;
+    const { message } = effect;
+    if (isObject(message) && message['origin'] === origin && message['number'] === number) return effect.packet;
   }
   return undefined;
 }

@@ -3,6 +3,7 @@ import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { emptyTable, tableFrom, tableGet, tableKeys, tableSet, type Table } from '../../../core/util/table.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { lineChart } from '../../shared/charts/readings.ts';
 
 /** `counts`: by node, in the second that ends at `until`. */
 type Rates = { readonly until: Nanoseconds; readonly counts: Table<number>; readonly curves: readonly Curve[] };
@@ -17,38 +18,22 @@ function upTo(rates: Rates, time: Nanoseconds): Rates {
     curves = withPoint(curves, node, [until, tableGet(counts, node)!]);
     if (time >= until + SECOND) curves = withPoint(curves, node, [until + SECOND, 0]);
   }
-  return {
-    until: time - (time % SECOND) + SECOND,
-    counts: tableFrom(
-      nodes,
-      nodes.map(() => 0),
-    ),
-    curves,
-  };
+  const zeros = nodes.map(() => 0);
+  return { until: time - (time % SECOND) + SECOND, counts: tableFrom(nodes, zeros), curves };
 }
 
-function rateOf(note: string, id: string): ChartFold {
+function rateOf(note: string, id: string): ChartFold<Rates> {
   return {
     name: `broker.${id}`,
     on: [note],
     initial: { until: SECOND, counts: emptyTable<number>(), curves: [] },
     step(value, { node, effects, time }) {
-      const rates = upTo(value as Rates, time);
+      const rates = upTo(value, time);
       const more = effects.filter((effect) => effect.kind === 'note' && effect.key === note).length;
       return { ...rates, counts: tableSet(rates.counts, node!, (tableGet(rates.counts, node!) ?? 0) + more) };
     },
-    read: (value, time) => ({
-      charts: [
-        {
-          kind: 'lines',
-          id,
-          title: { key: `broker.chart.${id}` },
-          unit: 'count',
-          lines: upTo(value as Rates, time).curves,
-        },
-      ],
-      warnings: [],
-    }),
+    read: (value, time) =>
+      lineChart({ id, title: { key: `broker.chart.${id}` }, unit: 'count', lines: upTo(value, time).curves }),
   };
 }
 

@@ -5,6 +5,7 @@ import type { WorldView } from '../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { listIn } from '../../shared/folds/notes.ts';
 import { brokerAt } from './checks.ts';
 import { offsetKey } from './broker/coordinator.ts';
 import { isInternal } from './metadata.ts';
@@ -17,11 +18,6 @@ type Behind = {
   readonly groups: Table<readonly string[]>;
   readonly curves: readonly Curve[];
 };
-
-function listOf(args: NoteArgs, slot: string): readonly string[] {
-  const value = args[slot];
-  return Array.isArray(value) ? value.map(String) : [];
-}
 
 /**
  * The log of each partition as its leader has it (without one, as another replica does), and the offsets that groups
@@ -129,7 +125,7 @@ function committedBy(
 }
 
 /** Log end less committed offset, by what brokers append and consumers commit: a line for each partition and group. */
-export const kafkaLag: ChartFold = {
+export const kafkaLag: ChartFold<Behind> = {
   name: 'kafka.lag-over-time',
   on: ['kafka.append', 'kafka.commit'],
   initial: {
@@ -139,21 +135,20 @@ export const kafkaLag: ChartFold = {
     curves: [],
   },
   step(value, { effects, time }) {
-    let behind = value as Behind;
+    let behind = value;
     for (const effect of effects) {
       if (effect.kind !== 'note') continue;
       const { key, args } = effect;
       if (key === 'kafka.append') behind = appended(behind, args, time);
       if (key !== 'kafka.commit') continue;
-      const offsets = listOf(args, 'offsets');
-      for (const [at, partition] of listOf(args, 'partitions').entries()) {
-        behind = committedBy(behind, String(args['group']), partition, Number(offsets[at]), time);
+      const offsets = listIn(args, 'offsets');
+      for (const [at, partition] of listIn(args, 'partitions').entries()) {
+        behind = committedBy(behind, String(args['group']), String(partition), Number(offsets[at]), time);
       }
     }
     return behind;
   },
-  read(value, _time, worldView) {
-    const { groups, curves } = value as Behind;
+  read({ groups, curves }, _time, worldView) {
     const lines = curves.map(({ name, points }) => {
       const [first, second] = tableGet(groups, name) ?? [];
       return { name: first !== undefined && second !== undefined ? offsetKey(first, name) : name, points };

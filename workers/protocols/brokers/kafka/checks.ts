@@ -3,18 +3,16 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { deliveryMetrics, untilChanged } from '../delivery/delivery.ts';
 import { read, type Log, type Batch } from './log.ts';
 import { topicPartitions } from './metadata.ts';
 import type { Message } from './messages.ts';
-import type { BrokerState, Config, State } from './state.ts';
-
-function configOf(worldView: WorldView, node: NodeId): Config | undefined {
-  return worldView.config(node, 'kafka') as Config | undefined;
-}
+import { kafka } from './protocol.ts';
+import type { BrokerState, Config } from './state.ts';
 
 export function brokerAt(worldView: WorldView, node: NodeId): BrokerState | undefined {
-  const state = worldView.state(node, 'kafka') as State | undefined;
+  const state = stateOf(kafka, worldView, node);
   return state?.role === 'broker' ? state : undefined;
 }
 
@@ -36,8 +34,8 @@ type Mark = { readonly offset: number; readonly epoch: number };
 /** The newest batches of which somebody has been told, by partition; null once the promise does not hold any more. */
 type Marks = Table<Mark> | null;
 
-function messageOf({ process, input }: TapeEvent): Message | null {
-  return process === 'kafka' && input.kind === 'receive' ? (input.message as Message) : null;
+function messageOf(event: TapeEvent): Message | null {
+  return isEventOf(kafka, event) && event.input.kind === 'receive' ? event.input.message : null;
 }
 
 function later(marks: Table<Mark>, partition: string, mark: Mark): Table<Mark> {
@@ -47,7 +45,9 @@ function later(marks: Table<Mark>, partition: string, mark: Mark): Table<Mark> {
     : tableSet(marks, partition, mark);
 }
 
-/** Kafka does not flush what it confirms: a power failure may take it along, and an unclean election does. */
+/**
+ * Whether the event voids the promise: Kafka confirms without flushing, so a power failure may lose confirmed batches.
+ */
 function isVoid({ input }: TapeEvent): boolean {
   return (
     input.kind === 'intervention' &&
@@ -56,7 +56,7 @@ function isVoid({ input }: TapeEvent): boolean {
   );
 }
 
-/** Who leads next has to have all that somebody knows of. */
+/** A new leader must have the newest batch that a client was told of. */
 function missingAt(marks: Table<Mark>, { node, effects }: TapeEvent, worldView: WorldView): NoteArgs | null {
   for (const effect of effects) {
     if (effect.kind !== 'note' || effect.key !== 'kafka.lead' || node === null) continue;
@@ -75,20 +75,19 @@ function staysWritten(
   name: string,
   source: string,
   told: (marks: Table<Mark>, message: Message, event: TapeEvent, worldView: WorldView) => Table<Mark>,
-): Invariant {
+): Invariant<Marks> {
   return {
     name,
     source,
     sense: 'always',
     on: ['receive', 'told', 'intervention'],
     initial: emptyTable<Mark>(),
-    step(value, event, worldView, broken) {
-      const marks = value as Marks;
+    step(marks, event, worldView, broken) {
       if (marks === null || isVoid(event)) return null;
       const message = messageOf(event);
       if (message) return told(marks, message, event, worldView);
       const missing = event.process === 'kafka' ? missingAt(marks, event, worldView) : null;
-      if (missing && !configOf(worldView, event.node!)?.['unclean.leader.election.enable']) broken(missing);
+      if (missing && !configOf(kafka, worldView, event.node!)?.['unclean.leader.election.enable']) broken(missing);
       return marks;
     },
   };
@@ -98,14 +97,8 @@ const confirmedStays = staysWritten(
   'kafka.confirmed',
   'Kafka documentation, Design, "Replicated Logs": a committed message is not lost as long as one in-sync replica is alive',
   (marks, message, { node, input }, worldView) => {
-    if (
-      message.kind !== 'ProduceResponse' ||
-      input.kind !== 'receive' ||
-      node === null ||
-      configOf(worldView, node)?.acks !== 'all'
-    ) {
-      return marks;
-    }
+    if (message.kind !== 'ProduceResponse' || input.kind !== 'receive' || node === null) return marks;
+    if (configOf(kafka, worldView, node)?.acks !== 'all') return marks;
     return message.results.reduce((after, { partition, error, offset }) => {
       const log = error === 'NONE' ? logAt(worldView, input.from, partition) : undefined;
       const batch = log && batchAt(log, offset);
@@ -128,7 +121,7 @@ const readStays = staysWritten(
 
 // ── Order, and once ──
 
-/** Batches before the new one among which another of the same producer is looked for. */
+/** How many offsets are searched backwards for the previous batch of the same producer. */
 const BEFORE = 64;
 
 /** A producer's messages stand in a partition in the order in which it sent them, each once. */
@@ -185,29 +178,23 @@ const sameLogs: Invariant = {
   },
 };
 
-/** Messages of which it is remembered where they stand. */
+/** For how many messages the partition and offset are remembered. */
 const REMEMBERED = 512;
 
 /** Of what a program has read, worked on and written in transactions, every message comes out once. */
-const once: Invariant = {
+const once: Invariant<Table<string>> = {
   name: 'kafka.once',
   source: 'KIP-98: with transactions, what is read, worked on and written happens exactly once',
   sense: 'always',
   on: ['broker.deliver'],
   initial: emptyTable<string>(),
   step(value, { node, effects }, worldView, broken) {
-    let places = value as Table<string>;
-    const reader = node === null ? undefined : configOf(worldView, node);
-    const writer = reader?.brokers[0] === undefined ? undefined : configOf(worldView, reader.brokers[0]);
-    if (
-      !reader ||
-      !writer ||
-      writer['transactional.id'] === '' ||
-      writer.output !== reader.topic ||
-      reader['isolation.level'] !== 'read_committed'
-    ) {
-      return value;
-    }
+    let places = value;
+    const reader = node === null ? undefined : configOf(kafka, worldView, node);
+    const writer = reader?.brokers[0] === undefined ? undefined : configOf(kafka, worldView, reader.brokers[0]);
+    if (!reader || !writer) return value;
+    const readsTransactions = writer['transactional.id'] !== '' && writer.output === reader.topic;
+    if (!readsTransactions || reader['isolation.level'] !== 'read_committed') return value;
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'broker.deliver') continue;
       const { origin, number, partition, offset } = effect.args;
@@ -244,7 +231,7 @@ const lag: Metric = {
   read(_value, worldView) {
     const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
     const [any] = brokers;
-    const config = any && configOf(worldView, any.id);
+    const config = any && configOf(kafka, worldView, any.id);
     if (!config) return null;
     return topicPartitions(config).reduce((sum, partition) => sum + lagOf(brokers, config, partition), 0);
   },

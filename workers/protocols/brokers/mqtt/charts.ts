@@ -1,15 +1,15 @@
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
+import { configOf } from '../../shared/folds/access.ts';
 import { deliveries } from '../delivery/deliveries.ts';
-import type { Config } from './state.ts';
+import type { Ledger } from '../delivery/ledger.ts';
+import { mqtt } from './protocol.ts';
 
-/** Where MQTT carries another protocol, that one says which losses matter. */
-export const mqttDeliveries: ChartFold = {
+/** Where MQTT carries another protocol, the warnings are left to the carried protocol. */
+export const mqttDeliveries: ChartFold<Ledger> = {
   ...deliveries,
   read(value, time, worldView) {
     const reading = deliveries.read(value, time, worldView);
-    const carries = worldView.nodes.some(
-      (node) => (worldView.config(node, 'mqtt') as Config | undefined)?.carries.length,
-    );
+    const carries = worldView.nodes.some((node) => configOf(mqtt, worldView, node)?.carries.length);
     return carries ? { ...reading, warnings: [] } : reading;
   },
 };

@@ -2,15 +2,17 @@ import type { Invariant, WorldView, Metric } from '../../../core/model/invariant
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableValues, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { streamKey } from '../../shared/streams/message-id.ts';
 import { deliveryMetrics, handledOnce, nothingLost, untilChanged } from '../delivery/delivery.ts';
-import type { BrokerState, Config, Content, State } from './state.ts';
+import { mqtt } from './protocol.ts';
+import type { BrokerState, Content } from './state.ts';
 
 export const mqttMetrics: readonly Metric[] = deliveryMetrics;
 
 function brokerOf(worldView: WorldView, broker: NodeId): BrokerState | null {
-  const state = worldView.state(broker, 'mqtt') as State | undefined;
+  const state = stateOf(mqtt, worldView, broker);
   return state?.role === 'broker' ? state : null;
 }
 
@@ -19,7 +21,7 @@ function brokerOf(worldView: WorldView, broker: NodeId): BrokerState | null {
  * the way.
  */
 function isSafe(worldView: WorldView, consumer: NodeId, least: 1 | 2): boolean {
-  const config = worldView.config(consumer, 'mqtt') as Config | undefined;
+  const config = configOf(mqtt, worldView, consumer);
   if (!config || Math.min(config.qos, config.subscriptionQos) < least) return false;
   const lasts = config.protocolVersion === '5' ? config.sessionExpiryInterval > 0 : !config.clean;
   // A broker that has started again has forgotten what it had not written to its disk.
@@ -34,24 +36,22 @@ function isOf(
 }
 
 /** First deliveries keep the order in which a program has published. */
-const inOrder: Invariant = {
+const inOrder: Invariant<Table<SeenNumbers>> = {
   name: 'mqtt.order',
   source:
     'MQTT 3.1.1, section 4.6, [MQTT-4.6.0-6]: to each subscriber a topic’s messages are sent in the order in which they were received',
   sense: 'always',
   on: ['broker.deliver'],
   initial: emptyTable<SeenNumbers>(),
-  step(value, { effects }, _look, broken) {
-    let had = value as Table<SeenNumbers>;
+  step(value, { effects }, _worldView, broken) {
+    let had = value;
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'broker.deliver' || effect.args['node'] !== effect.args['group']) {
         continue;
       }
-      const [origin, group, number] = [
-        String(effect.args['origin']),
-        String(effect.args['group']),
-        Number(effect.args['number']),
-      ];
+      const origin = String(effect.args['origin']);
+      const group = String(effect.args['group']);
+      const number = Number(effect.args['number']);
       const name = { origin, topic: group, number };
       if (hasSeen(had, name)) continue;
       const before = tableGet(had, streamKey(origin, group));
@@ -63,16 +63,16 @@ const inOrder: Invariant = {
   },
 };
 
-/** Who has taken leave is not mourned. */
-const noWillAfterLeave: Invariant = {
+/** The last will of a client that has sent DISCONNECT is not published. */
+const noWillAfterLeave: Invariant<readonly NodeId[]> = {
   name: 'mqtt.leave',
   source:
     'MQTT 3.1.1, section 3.14.4, [MQTT-3.14.4-3]: on DISCONNECT the server discards the last will without publishing it',
   sense: 'always',
   on: ['mqtt.gone', 'mqtt.session', 'mqtt.will'],
   initial: [],
-  step(value, { effects }, _look, broken) {
-    let left = value as readonly NodeId[];
+  step(value, { effects }, _worldView, broken) {
+    let left = value;
     for (const effect of effects) {
       if (effect.kind !== 'note') continue;
       const client = String(effect.args['client']);
@@ -89,9 +89,7 @@ const ofQuality: readonly Invariant[] = [
     source:
       'MQTT 3.1.1, section 4.3.3, [MQTT-4.3.3-2]: a message with QoS 2 is handed on once, while both ends remember the session',
     promised: (worldView, { attempts }) =>
-      attempts.every(
-        ({ node }) => isSafe(worldView, node, 2) && (worldView.config(node, 'mqtt') as Config).store === 'disk',
-      ),
+      attempts.every(({ node }) => isSafe(worldView, node, 2) && configOf(mqtt, worldView, node)!.store === 'disk'),
   }),
   nothingLost({
     source:
@@ -99,7 +97,7 @@ const ofQuality: readonly Invariant[] = [
     promised(worldView, { group, lost }) {
       // What is dropped because a queue is full, or with a session, is lost by the rules.
       if (lost !== null && lost.reason !== 'crash') return false;
-      const config = worldView.config(group, 'mqtt') as Config | undefined;
+      const config = configOf(mqtt, worldView, group);
       return (
         config !== undefined &&
         isSafe(worldView, group, 1) &&
@@ -107,22 +105,13 @@ const ofQuality: readonly Invariant[] = [
       );
     },
     keeps(worldView, copy) {
-      const consumer = worldView.state(copy.group, 'mqtt') as State | undefined;
-      if (
-        consumer &&
-        consumer.role !== 'broker' &&
-        tableValues(consumer.receiving).some((message) => isOf(message, copy))
-      ) {
-        return true;
-      }
+      const consumer = stateOf(mqtt, worldView, copy.group);
+      const received = consumer && consumer.role !== 'broker' ? tableValues(consumer.receiving) : [];
+      if (received.some((message) => isOf(message, copy))) return true;
       const broker = copy.keeper === null ? null : brokerOf(worldView, copy.keeper);
       const session = broker ? tableGet(broker.sessions, copy.group) : undefined;
-      return (
-        session !== undefined &&
-        [...tableValues(session.sending.flight), ...tableValues(session.queue)].some(({ content }) =>
-          isOf(content, copy),
-        )
-      );
+      const kept = session ? [...tableValues(session.sending.flight), ...tableValues(session.queue)] : [];
+      return kept.some(({ content }) => isOf(content, copy));
     },
   }),
   inOrder,

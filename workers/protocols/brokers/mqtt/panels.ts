@@ -3,7 +3,7 @@ import { tableValues, type Table } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
-import type { BrokerState, ClientState, Copy, Message, Sending, Session, State } from './state.ts';
+import type { BrokerState, ClientState, Copy, Message, Sending, Session, State, Request } from './state.ts';
 import { mqttAppearance } from './view.ts';
 
 /** Rows of a list that a person can take in. */
@@ -187,7 +187,7 @@ function linePanel({ line, receiving }: ClientState): Panel {
   };
 }
 
-export const mqttView: ProtocolView<State, Message> = {
+export const mqttView: ProtocolView<State, Message, Request> = {
   ...mqttAppearance,
   project: (state) => (state.role === 'broker' ? projectBroker(state) : projectClient(state)),
   ring: (state) => (state.role === 'consumer' && state.line.length > 0 ? 'handled' : null),

@@ -1,12 +1,12 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { deliveryNotes } from '../delivery/notes.ts';
-import type { Message } from './state.ts';
+import type { Message, Request } from './state.ts';
 
 const client = ['node', 'client'];
 const server = ['node', 'broker'];
 
 /** How packets look, and how heavy the notes are. */
-export const mqttAppearance: ProtocolAppearance<Message> = {
+export const mqttAppearance: ProtocolAppearance<Message, Request> = {
   spelling: 'MQTT',
   title: { en: 'MQTT', zh: 'MQTT 协议' },
   nodes: {
@@ -59,7 +59,7 @@ export const mqttAppearance: ProtocolAppearance<Message> = {
     },
     { id: 'connect', fields: [], offered: ({ role }) => role === 'away', request: () => ({ kind: 'connect' }) },
   ],
-  requestText: (request) => (request as { readonly kind: string }).kind.toUpperCase(),
+  requestText: ({ kind }) => kind.toUpperCase(),
   notes: {
     ...deliveryNotes,
     'mqtt.connect': { weight: 56, slots: [...server, 'keepalive'], forms: { clean: [] } },

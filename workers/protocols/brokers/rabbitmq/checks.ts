@@ -5,9 +5,12 @@ import { extended } from '../../../core/util/json.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
+import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
 import { deliveryMetrics, handledOnce, nothingLost } from '../delivery/delivery.ts';
 import type { Copy } from '../delivery/ledger.ts';
-import type { Config, Delivery, Item, Message, State } from './state.ts';
+import { rabbitmq } from './protocol.ts';
+import type { Delivery, Item } from './state.ts';
 
 export const rabbitmqBugs: readonly BugSwitch[] = [
   {
@@ -33,52 +36,54 @@ export const rabbitmqBugs: readonly BugSwitch[] = [
 ];
 
 /** Messages that a broker has sent to consumers in this event, and to whom. */
-function deliveredIn({ process, effects }: TapeEvent): readonly (Delivery & { readonly to: string })[] {
+function deliveredIn(event: TapeEvent): readonly (Delivery & { readonly to: string })[] {
   const deliveries: (Delivery & { readonly to: string })[] = [];
-  if (process !== 'rabbitmq') return deliveries;
-  for (const effect of effects) {
+  if (!isEventOf(rabbitmq, event)) return deliveries;
+  for (const effect of event.effects) {
     if (effect.kind !== 'send') continue;
-    const message = effect.message as Message;
+    const { message } = effect;
     if (message.kind === 'Deliver') deliveries.push(extended(message, { to: effect.to }));
   }
   return deliveries;
 }
 
-/** Numbers that wait again in a queue, by queue and producer: whoever comes after them has to wait. */
+/**
+ * The numbers of the requeued messages, by queue, producer and priority. No later number may be delivered before these.
+ */
 type Returned = Table<readonly number[]>;
 
-const inOrder: Invariant = {
+function without(returned: Returned, key: string, number: number): Returned {
+  const numbers = tableGet(returned, key);
+  if (!numbers?.includes(number)) return returned;
+  const others = numbers.filter((each) => each !== number);
+  return tableSet(returned, key, others);
+}
+
+const inOrder: Invariant<Returned> = {
   name: 'rabbitmq.requeued-first',
   source: 'RabbitMQ, Queues, "Message Ordering": requeued messages keep their place before those that came later',
   sense: 'always',
   on: ['broker.return', 'broker.lose', 'rabbitmq.dead-letter', 'receive', 'told', 'timer', 'start'],
   initial: emptyTable<readonly number[]>(),
-  step(value, event, _look, broken) {
-    let all = value as Returned;
-    if (event.process !== 'rabbitmq') return all;
+  step(value, event, _worldView, broken) {
+    let all = value;
+    if (!isEventOf(rabbitmq, event)) return all;
     if (event.input.kind === 'start') return emptyTable<readonly number[]>();
-    const without = (key: string, number: number): Returned =>
-      tableGet(all, key)?.includes(number)
-        ? tableSet(
-            all,
-            key,
-            tableGet(all, key)!.filter((each) => each !== number),
-          )
-        : all;
+
     for (const effect of event.effects) {
-      if (effect.kind === 'send' && (effect.message as Message).kind === 'Deliver') {
-        const { queue, origin, number, priority = 0 } = effect.message as Extract<Message, { kind: 'Deliver' }>;
+      if (effect.kind === 'send' && effect.message.kind === 'Deliver') {
+        const { queue, origin, number, priority = 0 } = effect.message;
         const key = joinNames([queue, origin, String(priority)]);
         const before = (tableGet(all, key) ?? []).find((each) => each < number);
         if (before !== undefined) broken({ node: event.node, group: queue, number, before });
-        all = without(key, number);
+        all = without(all, key, number);
       } else if (effect.kind === 'note' && effect.key === 'broker.return') {
         const key = joinNames([effect.args['group'], effect.args['origin'], effect.args['priority'] ?? 0].map(String));
         all = tableSet(all, key, [...(tableGet(all, key) ?? []), Number(effect.args['number'])]);
       } else if (effect.kind === 'note' && (effect.key === 'broker.lose' || effect.key === 'rabbitmq.dead-letter')) {
         const stem = joinNames([effect.args['group'], effect.args['origin'], ''].map(String));
         for (const key of all.chunks.flatMap(({ keys }) => keys)) {
-          if (key.startsWith(stem)) all = without(key, Number(effect.args['number']));
+          if (key.startsWith(stem)) all = without(all, key, Number(effect.args['number']));
         }
       }
     }
@@ -93,17 +98,14 @@ const oneCopy: Invariant = {
   sense: 'always',
   on: ['broker.store'],
   initial: null,
-  step(value, { node, input, effects }, _look, broken) {
-    if (input.kind !== 'receive' || (input.message as Message).kind !== 'Publish') return value;
-    const { number, origin } = input.message as Extract<Message, { kind: 'Publish' }>;
-    const groups = effects.flatMap((effect) =>
-      effect.kind === 'note' &&
-      effect.key === 'broker.store' &&
-      effect.args['number'] === number &&
-      effect.args['origin'] === origin
-        ? [String(effect.args['group'])]
-        : [],
-    );
+  step(value, event, _worldView, broken) {
+    if (!isEventOf(rabbitmq, event)) return value;
+    const { node, input } = event;
+    if (input.kind !== 'receive' || input.message.kind !== 'Publish') return value;
+    const { number, origin } = input.message;
+    const groups = notesOf(event, 'broker.store')
+      .filter((args) => args['number'] === number && args['origin'] === origin)
+      .map((args) => String(args['group']));
     const twice = groups.find((group, at) => groups.indexOf(group) < at);
     if (twice !== undefined) broken({ node, origin, number, group: twice });
     return value;
@@ -118,7 +120,7 @@ const prefetchKept: Invariant = {
   initial: null,
   step(value, event, worldView, broken) {
     if (deliveredIn(event).length === 0) return value;
-    const state = worldView.state(event.node!, 'rabbitmq') as State | undefined;
+    const state = stateOf(rabbitmq, worldView, event.node!);
     if (state?.role !== 'broker') return value;
     for (const { name, consumers } of tableValues(state.queues)) {
       for (const { channel, held, prefetch } of consumers) {
@@ -133,8 +135,8 @@ const prefetchKept: Invariant = {
 
 /** Whether some broker still has a copy, waiting or handed out. */
 function keeps(worldView: WorldView, { keeper, origin, number, group }: Copy): boolean {
-  const state = keeper === null ? undefined : (worldView.state(keeper, 'rabbitmq') as State | undefined);
-  // Who is down has what its disk has.
+  const state = keeper === null ? undefined : stateOf(rabbitmq, worldView, keeper);
+  // The disk of a broker that is down cannot be seen, so the broker may have the copy.
   if (state === undefined) return true;
   const queue = state.role === 'broker' ? tableGet(state.queues, group) : undefined;
   if (state.role !== 'broker' || !queue) return false;
@@ -147,7 +149,7 @@ function keeps(worldView: WorldView, { keeper, origin, number, group }: Copy): b
 }
 
 function acknowledgesNothing(worldView: WorldView, node: string): boolean {
-  const config = worldView.config(node, 'rabbitmq') as Config | undefined;
+  const config = configOf(rabbitmq, worldView, node);
   return config !== undefined && config['no-ack'] && !config.brokers.includes(node);
 }
 
@@ -161,7 +163,7 @@ export const rabbitmqInvariants: readonly Invariant[] = [
   }),
   handledOnce({
     source: 'RabbitMQ, Consumer Acknowledgements: a message is delivered again only when it was requeued',
-    promised: (_look, { returned, stored }) => returned === 0 && stored === 1,
+    promised: (_worldView, { returned, stored }) => returned === 0 && stored === 1,
   }),
   inOrder,
   oneCopy,

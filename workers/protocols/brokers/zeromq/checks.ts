@@ -1,13 +1,14 @@
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { deliveryMetrics, handledOnce } from '../delivery/delivery.ts';
-import type { Config, Message, State } from './state.ts';
+import { zeromq } from './protocol.ts';
 
 export const zeromqMetrics: readonly Metric[] = deliveryMetrics;
 
-/** Who waits for an answer asks nothing else. */
-const lockstep: Invariant = {
+/** A REQ socket that waits for a reply sends no further request. */
+const lockstep: Invariant<readonly NodeId[]> = {
   name: 'zeromq.lockstep',
   source:
     'ZeroMQ RFC 28/REQREP: a REQ socket shall not accept another request before it has received the reply to the last one',
@@ -15,12 +16,12 @@ const lockstep: Invariant = {
   on: ['broker.publish', 'zeromq.answered', 'start'],
   initial: [],
   step(value, { node, input, effects }, worldView, broken) {
-    let waiting = value as readonly NodeId[];
+    let waiting = value;
     if (input.kind === 'start') waiting = waiting.filter((other) => other !== node);
     for (const effect of effects) {
       if (effect.kind !== 'note' || (effect.key !== 'broker.publish' && effect.key !== 'zeromq.answered')) continue;
       const name = String(effect.args['node']);
-      const config = worldView.config(name, 'zeromq') as Config | undefined;
+      const config = configOf(zeromq, worldView, name);
       if (config?.pattern !== 'REQ/REP' || config.REQ_RELAXED) continue;
       if (effect.key === 'zeromq.answered') waiting = waiting.filter((other) => other !== name);
       else if (waiting.includes(name)) broken({ node: name, number: Number(effect.args['number']) });
@@ -42,7 +43,7 @@ const pushWaits: Invariant = {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'broker.lose' || effect.args['form'] !== 'full') continue;
       const node = String(effect.args['node']);
-      if ((worldView.config(node, 'zeromq') as Config | undefined)?.pattern !== 'PUB/SUB') {
+      if (configOf(zeromq, worldView, node)?.pattern !== 'PUB/SUB') {
         broken({ node, number: Number(effect.args['number']) });
       }
     }
@@ -58,10 +59,11 @@ const filtered: Invariant = {
   sense: 'always',
   on: ['broker.deliver'],
   initial: null,
-  step(value, { node, input }, worldView, broken) {
-    if (input.kind !== 'receive' || node === null) return value;
-    const state = worldView.state(node, 'zeromq') as State | undefined;
-    const message = input.message as Message;
+  step(value, event, worldView, broken) {
+    if (!isEventOf(zeromq, event) || event.input.kind !== 'receive') return value;
+    const { node, input } = event;
+    const state = stateOf(zeromq, worldView, node);
+    const { message } = input;
     if (state?.socket !== 'SUB' || message.kind !== 'Message') return value;
     if (!state.subscriptions.some((prefix) => message.key.startsWith(prefix))) {
       broken({ node, number: message.number, key: message.key });

@@ -6,10 +6,11 @@ import type { ActivityRow, ChartFold, Track } from '../../../core/model/presenta
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 import { openSpan, withCrashes, withSpan, type Span, type SpanRow, type SpanRows } from '../../shared/charts/spans.ts';
 import { roleOf } from './panels.ts';
-import type { State } from './state.ts';
+import { commit } from './protocol.ts';
 
 /** Managers that have a lane. */
 const LANES_MAX = 5;
@@ -41,7 +42,7 @@ const begins = new Map<string, Span['kind'] | null>([
 ]);
 
 function rowOf({ node, spans, marks }: SpanRow, worldView: WorldView): ActivityRow {
-  const state = worldView.state(node, 'commit') as State | undefined;
+  const state = stateOf(commit, worldView, node);
   return { node, spans, marks, line: null, says: [{ key: state ? `role.${roleOf(state)}` : 'commit.says.down' }] };
 }
 
@@ -50,10 +51,8 @@ function longestLock(rows: SpanRows, now: Nanoseconds): readonly TextRef[] {
   const locks = rows.flatMap(({ node, spans }) => {
     const vote = spans.find(({ kind }) => kind === 'held');
     if (!vote) return [];
-    const [voted, until] = [
-      Math.round(vote.from / MILLISECOND),
-      Math.round((spans.at(-1)!.until ?? now) / MILLISECOND),
-    ];
+    const voted = Math.round(vote.from / MILLISECOND);
+    const until = Math.round((spans.at(-1)!.until ?? now) / MILLISECOND);
     return [{ node, voted, until, locked: until - voted }];
   });
   return locks
@@ -87,50 +86,44 @@ function blockingTrack(rows: SpanRows, now: Nanoseconds): readonly Track[] {
         text: { key: `commit.activity.${kind}` },
       })),
   }));
-  return [
-    {
-      id: 'blocking',
-      finding:
-        blocked === 0
-          ? { key: 'commit.track.free' }
-          : { key: 'commit.track.blocked', args: { blocked: Math.round(blocked / MILLISECOND) } },
-      sums: longestLock(rows, now),
-      lanes,
-      figures: [
-        { name: { key: 'commit.figure.locked' }, value: longest(['held', 'waits']), unit: 'time' },
-        { name: { key: 'commit.figure.blocked' }, value: blocked, unit: 'time' },
-      ],
-    },
+  const finding =
+    blocked === 0
+      ? { key: 'commit.track.free' }
+      : { key: 'commit.track.blocked', args: { blocked: Math.round(blocked / MILLISECOND) } };
+  const figures: Track['figures'] = [
+    { name: { key: 'commit.figure.locked' }, value: longest(['held', 'waits']), unit: 'time' },
+    { name: { key: 'commit.figure.blocked' }, value: blocked, unit: 'time' },
   ];
+  return [{ id: 'blocking', finding, sums: longestLock(rows, now), lanes, figures }];
 }
 
-export const commitCharts: readonly ChartFold[] = [
-  {
-    name: 'commit.phases',
-    activity: true,
-    on: [...begins.keys(), 'intervention'],
-    initial: [],
-    step(value, event) {
-      let rows = withCrashes(value as SpanRows, event);
-      // Work ends with a crash, but a vote stays on the disk, and the locks with it.
-      for (const row of rows) {
-        if (row.isDown && openSpan(row)?.kind === 'works') rows = withSpan(rows, row.node, event.time, null);
-      }
-      for (const { key, args } of notesIn(event)) {
-        const kind = begins.get(key);
-        if (kind !== undefined) rows = withSpan(rows, String(args['node']), event.time, kind);
-      }
-      return rows;
-    },
-    read(value, time, worldView) {
-      const rows = worldView.nodes.flatMap((node) => (value as SpanRows).filter((row) => row.node === node));
-      return {
-        charts: [],
-        warnings: [],
-        activity: rows.map((row) => rowOf(row, worldView)),
-        sums: longestLock(rows, time),
-        tracks: blockingTrack(rows, time),
-      };
-    },
+const phaseChart: ChartFold<SpanRows> = {
+  name: 'commit.phases',
+  activity: true,
+  on: [...begins.keys(), 'intervention'],
+  initial: [],
+  step(value, event) {
+    let rows = withCrashes(value, event);
+    // Work ends with a crash, but a vote stays on the disk, and the locks with it.
+    for (const row of rows) {
+      if (row.isDown && openSpan(row)?.kind === 'works') rows = withSpan(rows, row.node, event.time, null);
+    }
+    for (const { key, args } of notesIn(event)) {
+      const kind = begins.get(key);
+      if (kind !== undefined) rows = withSpan(rows, String(args['node']), event.time, kind);
+    }
+    return rows;
   },
-];
+  read(value, time, worldView) {
+    const rows = worldView.nodes.flatMap((node) => value.filter((row) => row.node === node));
+    return {
+      charts: [],
+      warnings: [],
+      activity: rows.map((row) => rowOf(row, worldView)),
+      sums: longestLock(rows, time),
+      tracks: blockingTrack(rows, time),
+    };
+  },
+};
+
+export const commitCharts: readonly ChartFold[] = [phaseChart];

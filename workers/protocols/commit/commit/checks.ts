@@ -1,17 +1,18 @@
 /** What must hold of every transaction, and what is measured. */
 import type { NoteArgs } from '../../../core/model/event.ts';
-import { ofState, type Invariant, type WorldView, type Metric } from '../../../core/model/invariant.ts';
-import type { Json } from '../../../core/util/json.ts';
+import { ofState, type Invariant, type WorldView, type Metric, type Fold } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { stateOf } from '../../shared/folds/access.ts';
+import { commit } from './protocol.ts';
 import type { Phase, State } from './state.ts';
 
 const CHANGES = ['start', 'receive', 'timer', 'request'] as const;
 
 function phasesIn(worldView: WorldView): readonly { readonly node: NodeId; readonly state: State }[] {
   return worldView.nodes.flatMap((node) => {
-    const state = worldView.state(node, 'commit') as State | undefined;
+    const state = stateOf(commit, worldView, node);
     return state ? [{ node, state }] : [];
   });
 }
@@ -35,7 +36,7 @@ function tooEarly(worldView: WorldView): NoteArgs | null {
 
 type Outcomes = { readonly [node: NodeId]: Phase };
 
-const irrevocable: Invariant = {
+const irrevocable: Invariant<Outcomes> = {
   name: 'commit.irrevocable',
   source:
     'Concurrency Control and Recovery in Database Systems, section 7.3, AC2: a process cannot reverse its decision after it has reached one',
@@ -43,13 +44,12 @@ const irrevocable: Invariant = {
   on: CHANGES,
   initial: {},
   step(value, { node, process }, worldView, broken) {
-    const state =
-      process === 'commit' && node !== null ? (worldView.state(node, 'commit') as State | undefined) : undefined;
+    const state = process === 'commit' && node !== null ? stateOf(commit, worldView, node) : undefined;
     if (node === null || (state?.phase !== 'committed' && state?.phase !== 'aborted')) return value;
-    const was = lookUp(value as Outcomes, node);
+    const was = lookUp(value, node);
     if (was === state.phase) return value;
     if (was) broken({ node, was, phase: state.phase });
-    return { ...(value as Outcomes), [node]: state.phase };
+    return { ...value, [node]: state.phase };
   },
 };
 
@@ -63,8 +63,10 @@ function inDoubt(worldView: WorldView): NoteArgs | null {
   return decided && waiting ? { node: waiting.node, other: decided.node } : null;
 }
 
-/** Its value says whether a run was disturbed: a manager without a timeout never hears of a decision that was lost. */
-const informed: Invariant = {
+/**
+ * The value says whether the run was disturbed: a manager without a timeout never hears of a decision that was lost.
+ */
+const informed: Invariant<boolean> = {
   name: 'commit.informed',
   source:
     'Concurrency Control and Recovery in Database Systems, section 7.3, AC5: without further failures, all processes eventually reach a decision',
@@ -110,7 +112,7 @@ const ENDS: ReadonlySet<string> = new Set([
   'commit.alone-commit',
 ]);
 
-/** `blockedAt`: when somebody first found that nobody it can ask knows the outcome. */
+/** `blockedAt`: when a manager first found that no reachable node knows the outcome. */
 type Counts = {
   readonly messages: number;
   readonly decidedAt: Nanoseconds | null;
@@ -118,12 +120,12 @@ type Counts = {
   readonly lastAt: Nanoseconds | null;
 };
 
-const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const counted: Fold<Counts> = {
   on: CHANGES,
   initial: { messages: 0, decidedAt: null, blockedAt: null, lastAt: null },
   step(value, { process, effects, time }) {
     if (process !== 'commit') return value;
-    let { messages, decidedAt, blockedAt, lastAt } = value as Counts;
+    let { messages, decidedAt, blockedAt, lastAt } = value;
     for (const effect of effects) {
       if (effect.kind === 'send') messages++;
       if (effect.kind !== 'note') continue;
@@ -135,8 +137,8 @@ const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
   },
 };
 
-function metric(name: string, read: (counts: Counts) => number | null): Metric {
-  return { name, ...counted, read: (value: Json) => read(value as Counts) };
+function metric(name: string, read: (counts: Counts) => number | null): Metric<Counts> {
+  return { name, ...counted, read };
 }
 
 export const commitMetrics: readonly Metric[] = [

@@ -1,24 +1,21 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
-import type { Invariant, Metric } from '../../../core/model/invariant.ts';
-import type { Json } from '../../../core/util/json.ts';
+import type { Invariant, Metric, Fold } from '../../../core/model/invariant.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { advance, emptyLive, liveEvents, type Live } from './online-linearizability.ts';
 
-const initialLive: Live & Json = emptyLive;
-
-const linearizability: Invariant = {
+const linearizability: Invariant<Live> = {
   name: 'linearizability',
   source:
     'Herlihy, Wing: "Linearizability: A Correctness Condition for Concurrent Objects", 1990; dissertation, section 6.3',
   sense: 'always',
   on: liveEvents,
-  initial: initialLive,
-  step(value, event, _look, broken) {
-    const after: Live & Json = advance(value as Live, event);
+  initial: emptyLive,
+  step(value, event, _worldView, broken) {
+    const after = advance(value, event);
     if (after.broken?.event === event.event) broken(after.broken.args);
     return after;
   },
-  unknown: (value) => unknownKeys(value as Live) > 0,
+  unknown: (value) => unknownKeys(value) > 0,
 };
 
 function unknownKeys({ keys }: Live): number {
@@ -56,11 +53,11 @@ function endOfClass(index: number): Nanoseconds {
   return Math.round((1 << octave) * (1 + ((index % CLASSES) + 1) / CLASSES)) * 1000;
 }
 
-const ended: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const ended: Fold<Ended> = {
   on: ['client.ok', 'client.fail', 'client.info', 'client.retry'],
   initial: { lastAt: null, silence: 0, ok: 0, failed: 0, unknown: 0, retries: 0, total: 0, latencies: [] },
   step(value, event) {
-    let count = value as Ended;
+    let count = value;
     for (const effect of event.effects) {
       if (effect.kind === 'note') count = counted(count, effect.key, effect.args['took'], event.time);
     }
@@ -112,9 +109,17 @@ function percentile({ ok, latencies }: Ended, percent: number): Nanoseconds | nu
   return null;
 }
 
-function metric(name: string, read: (count: Ended) => number | null): Metric {
-  return { name, ...ended, read: (value) => read(value as Ended) };
+function metric(name: string, read: (count: Ended) => number | null): Metric<Ended> {
+  return { name, ...ended, read };
 }
+
+const undecidedKeys: Metric<Live> = {
+  name: 'linearizabilityUnknown',
+  on: liveEvents,
+  initial: emptyLive,
+  step: advance,
+  read: unknownKeys,
+};
 
 export const kvInvariants: readonly Invariant[] = [linearizability];
 
@@ -129,11 +134,5 @@ export const kvMetrics: readonly Metric[] = [
     return latency === null ? null : latency / MILLISECOND;
   }),
   metric('operationGapMaxMs', ({ silence }) => silence / MILLISECOND),
-  {
-    name: 'linearizabilityUnknown',
-    on: liveEvents,
-    initial: initialLive,
-    step: (value, event) => advance(value as Live, event),
-    read: (value) => unknownKeys(value as Live),
-  },
+  undecidedKeys,
 ];

@@ -1,11 +1,13 @@
 /** All logs of a cluster side by side, with what each server had to delete; its leaders and commits over time. */
 import type { ChartFold, LogCell, LogRow } from '../../../core/model/presentation/chart.ts';
-import type { NoteArgs } from '../../../core/model/event.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { leadershipCharts } from '../../shared/charts/leadership.ts';
+import { stateOf } from '../../shared/folds/access.ts';
+import { listIn } from '../../shared/folds/notes.ts';
 import { nobody, ofServer, withServer, type ByServer } from './checks/seen.ts';
 import { commandLabel } from './command.ts';
 import { slice } from './log.ts';
+import { raft } from './protocol.ts';
 import type { State } from './state.ts';
 
 /** Entries that are shown of each log. */
@@ -13,36 +15,36 @@ const ENTRIES_SHOWN = 18;
 
 type Deleted = ByServer<readonly LogCell[]>;
 
-const logs: ChartFold = {
+const logs: ChartFold<Deleted> = {
   name: 'raft-logs',
   logs: true,
   on: ['raft.truncate'],
   initial: nobody,
   step(value, { node, effects }) {
-    let deleted = value as Deleted;
+    let deleted = value;
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'raft.truncate') continue;
-      const { first, gone } = effect.args;
-      deleted = withServer(deleted, node!, cellsFrom(Number(first), gone));
+      const first = Number(effect.args['first']);
+      deleted = withServer(deleted, node!, cellsFrom(first, listIn(effect.args, 'gone')));
     }
     return deleted;
   },
   read(value, _time, worldView) {
     const servers = worldView.nodes.flatMap((node) => {
-      const state = worldView.state(node, 'raft') as State | undefined;
+      const state = stateOf(raft, worldView, node);
       return state ? [{ node, state }] : [];
     });
     const last = Math.max(0, ...servers.map(({ state }) => state.log.lastIndex));
     const rows = servers.map(({ node, state }) =>
-      rowOf(node, state, leaderOf(servers), last, ofServer(value as Deleted, node) ?? []),
+      rowOf(node, state, leaderOf(servers), last, ofServer(value, node) ?? []),
     );
     return { charts: [], warnings: [], logs: rows };
   },
 };
 
 /** @param gone each as `TERM COMMAND` */
-function cellsFrom(first: number, gone: NoteArgs[string] | undefined): readonly LogCell[] {
-  return (Array.isArray(gone) ? gone : []).map((entry: string, at) => {
+function cellsFrom(first: number, gone: readonly (string | null)[]): readonly LogCell[] {
+  return gone.map(String).map((entry, at) => {
     const space = entry.indexOf(' ');
     return { index: first + at, term: Number(entry.slice(0, space)), text: entry.slice(space + 1) };
   });
@@ -50,7 +52,7 @@ function cellsFrom(first: number, gone: NoteArgs[string] | undefined): readonly 
 
 type Server = { readonly node: NodeId; readonly state: State };
 
-/** Who leads in the newest term that has a leader. */
+/** The leader of the newest term that has one. */
 function leaderOf(servers: readonly Server[]): Server | null {
   return servers.reduce<Server | null>(
     (newest, server) =>

@@ -6,59 +6,49 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
-import { notesIn } from '../../shared/folds/notes.ts';
+import { noCharts, lineChart } from '../../shared/charts/readings.ts';
+import { notesIn, listIn } from '../../shared/folds/notes.ts';
 import type { Config } from './state.ts';
 
 /** So many answers of a row are remembered. */
 const KEPT = 60;
 
-function withAnswer(
-  rows: readonly ActivityRow[],
-  { node, mode, nodes, form }: NoteArgs,
-  time: Nanoseconds,
-): readonly ActivityRow[] {
+function withAnswer(rows: readonly ActivityRow[], args: NoteArgs, time: Nanoseconds): readonly ActivityRow[] {
+  const { node, mode, form } = args;
   const name = `${String(node)} ${String(mode)}`;
   const before = rows.find((row) => row.name === name);
   const ended = (before?.spans ?? []).map((span) => ({ ...span, until: span.until ?? time }));
   const failed = form !== undefined;
+  const text = failed ? '' : listIn(args, 'nodes').join(', ') || '∅';
+  const begun = { kind: failed ? 'waits' : 'works', from: time, until: null, text } as const;
+  const lost = form === 'silence' ? [{ kind: 'lost', at: time, text: '' } as const] : [];
   const row: ActivityRow = {
     node: String(node),
     name,
-    spans: [
-      ...ended,
-      {
-        kind: failed ? 'waits' : 'works',
-        from: time,
-        until: null,
-        text: failed ? '' : (nodes as readonly string[]).join(', ') || '∅',
-      } as const,
-    ].slice(-KEPT),
-    marks: [
-      ...(before?.marks ?? []),
-      ...(form === 'silence' ? [{ kind: 'lost', at: time, text: '' } as const] : []),
-    ].slice(-KEPT),
+    spans: [...ended, begun].slice(-KEPT),
+    marks: [...(before?.marks ?? []), ...lost].slice(-KEPT),
     line: null,
     says: failed ? [{ key: `consul.says.${String(form)}` }] : [],
   };
   return before ? rows.with(rows.indexOf(before), row) : [...rows, row];
 }
 
-export const answerChart: ChartFold = {
+export const answerChart: ChartFold<readonly ActivityRow[], Config> = {
   name: 'consul.answers',
   activity: true,
-  concerns: (config) => ((config as Partial<Config>).readers ?? []).length > 0,
+  concerns: (config) => (config.readers ?? []).length > 0,
   on: ['consul.found'],
   initial: [],
   step: (value, { effects, time }) =>
     effects.reduce(
       (rows, effect) =>
         effect.kind === 'note' && effect.key === 'consul.found' ? withAnswer(rows, effect.args, time) : rows,
-      value as readonly ActivityRow[],
+      value,
     ),
   read: (value, _time, { nodes }) => ({
     charts: [],
     warnings: [],
-    activity: nodes.flatMap((node) => (value as readonly ActivityRow[]).filter((row) => row.node === node)),
+    activity: nodes.flatMap((node) => value.filter((row) => row.node === node)),
   }),
 };
 
@@ -89,57 +79,37 @@ function lockFindings({ nodes, ended }: Holders): readonly TextRef[] {
   };
   if (!ended) return [now];
   const tenths = Math.round((10 * ended.at) / SECOND);
-  return [
-    now,
-    {
-      key: 'consul.chart.delay',
-      args: { ended: tenths / 10, delay: ended.delay, free: (tenths + 10 * ended.delay) / 10 },
-    },
-  ];
+  const args = { ended: tenths / 10, delay: ended.delay, free: (tenths + 10 * ended.delay) / 10 };
+  return [now, { key: 'consul.chart.delay', args }];
 }
 
-export const lockChart: ChartFold = {
+export const lockChart: ChartFold<Holders, Config> = {
   name: 'consul.holders',
-  concerns: (config) => ((config as Partial<Config>).lock ?? '') !== '',
+  concerns: (config) => (config.lock ?? '') !== '',
   on: ['consul.lock', 'consul.session-lost', 'consul.session-ended', 'intervention'],
   initial: { nodes: [], curves: [], ended: null },
-  step(value, event) {
-    const before = value as Holders;
+  step(before, event) {
     const nodes = holdersAfter(before, event);
     const end = notesIn(event).find(
       ({ key, args }) =>
         key === 'consul.session-ended' &&
-        (args['keys'] as readonly string[]).length > 0 &&
+        listIn(args, 'keys').length > 0 &&
         Number(args['index']) > (before.ended?.index ?? 0),
     );
-    return {
-      nodes,
-      curves:
-        nodes.length === before.nodes.length
-          ? before.curves
-          : withPoint(before.curves, 'holders', [event.time, nodes.length]),
-      ended: end
-        ? { index: Number(end.args['index']), at: event.time, delay: Number(end.args['delay']) }
-        : before.ended,
-    };
+    const isSame = nodes.length === before.nodes.length;
+    const curves = isSame ? before.curves : withPoint(before.curves, 'holders', [event.time, nodes.length]);
+    const ended = end && { index: Number(end.args['index']), at: event.time, delay: Number(end.args['delay']) };
+    return { nodes, curves, ended: ended ?? before.ended };
   },
   read(value) {
-    const lines = (value as Holders).curves.map((curve) => ({ ...curve, title: { key: 'consul.chart.instances' } }));
-    return {
-      charts:
-        lines.length === 0
-          ? []
-          : [
-              {
-                kind: 'lines',
-                id: 'holders',
-                title: { key: 'consul.chart.holders' },
-                unit: 'count',
-                lines,
-                findings: lockFindings(value as Holders),
-              },
-            ],
-      warnings: [],
-    };
+    const lines = value.curves.map((curve) => ({ ...curve, title: { key: 'consul.chart.instances' } }));
+    if (lines.length === 0) return noCharts;
+    return lineChart({
+      id: 'holders',
+      title: { key: 'consul.chart.holders' },
+      unit: 'count',
+      lines,
+      findings: lockFindings(value),
+    });
   },
 };

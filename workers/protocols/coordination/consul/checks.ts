@@ -4,21 +4,23 @@ import { joinNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import type { Command, Config } from './state.ts';
+import { configOf } from '../../shared/folds/access.ts';
+import { consul } from './protocol.ts';
+import type { Command } from './state.ts';
 
 /** The newest place of the log that any server had applied, and what it was when each client began to read. */
 type Reads = { readonly newest: number; readonly began: Table<number> };
 
 /** A consistent read knows of everything that had happened when it began. */
-const consistentReads: Invariant = {
+const consistentReads: Invariant<Reads> = {
   name: 'consul.consistent',
   source:
     'Consul, Consistency Modes: consistent is strongly consistent, because the leader verifies with a quorum that it still leads; Ongaro, dissertation, section 6.4',
   sense: 'always',
   on: ['consul.catalogue', 'consul.verify', 'consul.read'],
   initial: { newest: 0, began: emptyTable<number>() },
-  step(value, { effects }, _look, broken) {
-    let { newest, began } = value as Reads;
+  step(value, { effects }, _worldView, broken) {
+    let { newest, began } = value;
     for (const effect of effects) {
       if (effect.kind !== 'note') continue;
       const { node, client, index, form } = effect.args;
@@ -35,7 +37,7 @@ const consistentReads: Invariant = {
   },
 };
 
-/** Clocks may run apart by so much, and the delay runs by a server's own. */
+/** The part of the delay that must have passed: a server measures the delay by its own clock, which may run fast. */
 const DRIFT = 0.8;
 
 /**
@@ -48,7 +50,7 @@ type Endings = {
   readonly asked: Table<number>;
 };
 
-/** What the leader lets through to the log: it has looked at the delay then. */
+/** The session and key of an acquisition that the leader proposes to Raft, after it has checked the lock-delay. */
 function letThrough(effect: Effect): string | null {
   if (effect.kind !== 'tell') return null;
   const { kind, data } = effect.data as { readonly kind: string; readonly data?: Command };
@@ -60,14 +62,14 @@ function letThrough(effect: Effect): string | null {
  * before it writes to the log, because it runs by one server's clock: a request that was in the log's queue when the
  * session ended still gets the lock.
  */
-const delayed: Invariant = {
+const delayed: Invariant<Endings> = {
   name: 'consul.lock-delay',
   source: 'Consul, Sessions: after an invalidation, the locks of the session cannot be acquired for the lock-delay',
   sense: 'always',
   on: ['told', 'consul.session-ended', 'consul.locked'],
-  initial: { newest: 0, ended: emptyTable<Nanoseconds>(), asked: emptyTable<number>() },
+  initial: { newest: 0, ended: emptyTable(), asked: emptyTable<number>() },
   step(value, { effects, time }, worldView, broken) {
-    let { newest, ended, asked } = value as Endings;
+    let { newest, ended, asked } = value;
     for (const effect of effects) {
       const wish = letThrough(effect);
       if (wish !== null) asked = tableSet(asked, wish, newest);
@@ -80,7 +82,7 @@ const delayed: Invariant = {
       if (Array.isArray(keys)) {
         ended = keys.reduce((all, each) => tableSet(all, String(each), { time, index: Number(index) }), ended);
       } else {
-        const { lockDelay } = worldView.config(String(node), 'consul') as Config;
+        const { lockDelay } = configOf(consul, worldView, String(node))!;
         const end = tableGet(ended, String(key));
         const wasKnown =
           end !== undefined && end.index <= (tableGet(asked, joinNames([String(session), String(key)])) ?? 0);
@@ -96,20 +98,20 @@ const delayed: Invariant = {
 
 export const consulInvariants: readonly Invariant[] = [consistentReads, delayed];
 
-const lookups: Metric = {
+const lookups: Metric<number> = {
   name: 'lookups',
   on: ['consul.found', 'consul.found-again'],
   initial: 0,
-  step: (value) => Number(value) + 1,
-  read: (value) => Number(value),
+  step: (count) => count + 1,
+  read: (count) => count,
 };
 
-const unanswered: Metric = {
+const unanswered: Metric<number> = {
   name: 'refusedWithoutLeader',
   on: ['consul.no-leader'],
   initial: 0,
-  step: (value) => Number(value) + 1,
-  read: (value) => Number(value),
+  step: (count) => count + 1,
+  read: (count) => count,
 };
 
 export const consulMetrics: readonly Metric[] = [lookups, unanswered];

@@ -3,7 +3,7 @@ import { tableForEach, tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
-import type { AgentState, Found, Message, ServerState, State } from './state.ts';
+import type { AgentState, Found, Message, ServerState, State, Request } from './state.ts';
 import { usable } from './store.ts';
 import { consulAppearance } from './view.ts';
 
@@ -122,7 +122,7 @@ function foundPanel({ found }: AgentState): Panel {
   };
 }
 
-export const consulView: ProtocolView<State, Message> = {
+export const consulView: ProtocolView<State, Message, Request> = {
   ...consulAppearance,
   project,
   panels(state) {

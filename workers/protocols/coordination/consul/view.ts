@@ -1,5 +1,5 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
-import type { Message } from './state.ts';
+import type { Message, Request } from './state.ts';
 
 const asked = ['node', 'client'];
 
@@ -24,7 +24,7 @@ function called(message: Message): string {
 }
 
 /** How the registry looks and how heavy its notes are. */
-export const consulAppearance: ProtocolAppearance<Message> = {
+export const consulAppearance: ProtocolAppearance<Message, Request> = {
   title: { en: 'Consul', zh: 'Consul 注册中心' },
   nodes: {
     reader: { name: 'consul.node.reader', outline: 'frame', column: 0, setting: 'readers' },
@@ -57,7 +57,7 @@ export const consulAppearance: ProtocolAppearance<Message> = {
       request: () => ({ kind: 'recover' }),
     },
   ],
-  requestText: (request) => (request as { readonly kind: string }).kind,
+  requestText: ({ kind }) => kind,
   notes: {
     'consul.program': { weight: 88, slots: ['node'], forms: { recovered: [] } },
     'consul.check': { weight: 84, slots: ['node', 'interval'], forms: { passing: [], critical: [] } },

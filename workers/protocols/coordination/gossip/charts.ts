@@ -7,6 +7,9 @@ import type { WorldView } from '../../../core/model/invariant.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { noCharts, lineChart } from '../../shared/charts/readings.ts';
+import { configOf } from '../../shared/folds/access.ts';
+import { gossipProtocol } from './protocol.ts';
 import type { Config } from './state.ts';
 import { expectedShare } from './timing.ts';
 
@@ -15,7 +18,7 @@ type Rumour = { readonly event: string; readonly began: Nanoseconds; readonly he
 /** Members that a chart can count one by one. */
 const HEARD_MAX = 1000;
 
-/** Then the formula says that all of a hundred thousand know it. */
+/** After this many rounds the formula expects the rumour to have reached all of 100,000 members. */
 const ROUNDS_MAX = 50;
 const ROUNDS_SHOWN = 5;
 
@@ -56,19 +59,19 @@ function findingsOf(rumour: Rumour, config: Config, members: number, time: Nanos
   ];
 }
 
-function configOf(worldView: WorldView): { readonly config: Config; readonly members: number } | null {
+function clusterOf(worldView: WorldView): { readonly config: Config; readonly members: number } | null {
   const members = worldView.nodes.filter((node) => worldView.config(node, 'gossip') !== undefined);
   return members[0] === undefined
     ? null
-    : { config: worldView.config(members[0], 'gossip') as Config, members: members.length };
+    : { config: configOf(gossipProtocol, worldView, members[0])!, members: members.length };
 }
 
-export const rumourCharts: ChartFold = {
+export const rumourCharts: ChartFold<Rumour | null> = {
   name: 'gossip.rumours',
   on: ['gossip.event'],
   initial: null,
   step(value, { effects, time }) {
-    let rumour = value as Rumour | null;
+    let rumour = value;
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'gossip.event') continue;
       const event = String(effect.args['event']);
@@ -79,36 +82,24 @@ export const rumourCharts: ChartFold = {
     }
     return rumour;
   },
-  read(value, time, worldView) {
-    const rumour = value as Rumour | null;
-    const found = configOf(worldView);
-    if (rumour === null || found === null) return { charts: [], warnings: [] };
+  read(rumour, time, worldView) {
+    const found = clusterOf(worldView);
+    if (rumour === null || found === null) return noCharts;
     const { config, members } = found;
     const measured = rumour.heard.map((heard, at): readonly [Nanoseconds, number] => [heard, (at + 1) / members]);
-    return {
-      charts: [
-        {
-          kind: 'lines',
-          id: 'rumour',
-          title: { key: 'gossip.chart.rumour', args: { event: rumour.event } },
-          unit: 'part',
-          period: {
-            from: rumour.began,
-            until: Math.max(rumour.heard.at(-1)!, rumour.began + ROUNDS_SHOWN * config.gossipInterval),
-          },
-          findings: findingsOf(rumour, config, members, time),
-          lines: [
-            { name: 'measured', title: { key: 'gossip.chart.measured' }, points: measured },
-            {
-              name: 'expected',
-              title: { key: 'gossip.chart.expected' },
-              points: expectedPoints(rumour, config, members, time),
-            },
-          ],
-        },
+    const expected = expectedPoints(rumour, config, members, time);
+    const until = Math.max(rumour.heard.at(-1)!, rumour.began + ROUNDS_SHOWN * config.gossipInterval);
+    return lineChart({
+      id: 'rumour',
+      title: { key: 'gossip.chart.rumour', args: { event: rumour.event } },
+      unit: 'part',
+      period: { from: rumour.began, until },
+      findings: findingsOf(rumour, config, members, time),
+      lines: [
+        { name: 'measured', title: { key: 'gossip.chart.measured' }, points: measured },
+        { name: 'expected', title: { key: 'gossip.chart.expected' }, points: expected },
       ],
-      warnings: [],
-    };
+    });
   },
 };
 
@@ -116,44 +107,30 @@ export const rumourCharts: ChartFold = {
  * Suspicions that members raised and deaths that they declared themselves, added up: what Lifeguard is meant to keep
  * low.
  */
-export const accusationChart: ChartFold = {
+export const accusationChart: ChartFold<readonly Curve[]> = {
   name: 'gossip.accusations',
   on: ['gossip.suspect', 'gossip.dead'],
   initial: [
     { name: 'suspect', points: [[0, 0]] },
     { name: 'dead', points: [[0, 0]] },
   ],
-  step: (value, { effects, time }) =>
-    effects.reduce(
-      (curves, effect) => {
-        const curve =
-          effect.kind === 'note' && effect.args['form'] === 'own'
-            ? curves.find(({ name }) => effect.key === `gossip.${name}`)
-            : undefined;
-        return curve ? withPoint(curves, curve.name, [time, curve.points.at(-1)![1] + 1]) : curves;
-      },
-      value as readonly Curve[],
-    ),
+  step(value, { effects, time }) {
+    let curves = value;
+    for (const effect of effects) {
+      if (effect.kind !== 'note' || effect.args['form'] !== 'own') continue;
+      const curve = curves.find(({ name }) => effect.key === `gossip.${name}`);
+      if (curve) curves = withPoint(curves, curve.name, [time, curve.points.at(-1)![1] + 1]);
+    }
+    return curves;
+  },
   read(value) {
-    const lines = (value as readonly Curve[]).map((curve) => ({
+    const lines = value.map((curve) => ({
       ...curve,
       title: { key: `gossip.chart.${curve.name}` },
     }));
-    if (lines.every(({ points }) => points.length === 1)) return { charts: [], warnings: [] };
+    if (lines.every(({ points }) => points.length === 1)) return noCharts;
     const [suspicions = 0, deaths = 0] = lines.map(({ points }) => points.at(-1)![1]);
     const findings = [{ key: 'gossip.chart.totals', args: { suspicions, deaths } }];
-    return {
-      charts: [
-        {
-          kind: 'lines',
-          id: 'accusations',
-          title: { key: 'gossip.chart.accusations' },
-          unit: 'count',
-          lines,
-          findings,
-        },
-      ],
-      warnings: [],
-    };
+    return lineChart({ id: 'accusations', title: { key: 'gossip.chart.accusations' }, unit: 'count', lines, findings });
   },
 };

@@ -1,14 +1,13 @@
-import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { counter } from '../../shared/folds/notes.ts';
+import { gossipProtocol } from './protocol.ts';
 import type { Config, State } from './state.ts';
 import { exchangeInterval, suspicionTimeout } from './timing.ts';
-
-const stateOf = (worldView: WorldView, node: NodeId): State | undefined =>
-  worldView.state(node, 'gossip') as State | undefined;
 
 function membersOf(worldView: WorldView): readonly NodeId[] {
   return worldView.nodes.filter((node) => worldView.config(node, 'gossip') !== undefined);
@@ -24,10 +23,7 @@ function isWhole(worldView: WorldView): boolean {
   );
 }
 
-/**
- * Everybody has probed everybody (2n − 1 periods), some of them while they doubted themselves, and suspicions have run
- * out.
- */
+/** The longest time to detect a crash: 2n − 1 probe periods, those that Lifeguard adds, and the longest suspicion. */
 function detectionMax(config: Config, members: number): Nanoseconds {
   const { probeInterval, suspicionMult, suspicionMaxTimeoutMult, awarenessMaxMultiplier } = config;
   return (
@@ -36,10 +32,7 @@ function detectionMax(config: Config, members: number): Nanoseconds {
   );
 }
 
-/**
- * Attempts after which it would be a wonder if nobody had tried: in each interval one is made on average, so e^−20
- * remain.
- */
+/** Reconnect intervals to wait. One attempt is made in each on average, so the chance of no attempt is e^−20. */
 const ATTEMPTS = 20;
 
 function returnMax(config: Config, members: number): Nanoseconds {
@@ -47,8 +40,7 @@ function returnMax(config: Config, members: number): Nanoseconds {
 }
 
 /**
- * Since when nothing was done to the run, when what came of it is judged (found once, for that takes a look at all
- * members), and whether it was.
+ * `since`: the last disturbance. `due`: when the statement is judged; computed once, because that reads all members.
  */
 type Calm = { readonly since: Nanoseconds; readonly due: Nanoseconds | null; readonly judged: boolean };
 
@@ -60,15 +52,14 @@ function inTheEnd(
   source: string,
   patience: (config: Config, members: number) => Nanoseconds,
   isWrong: (holder: State, member: NodeId, worldView: WorldView) => boolean,
-): Invariant {
+): Invariant<Calm> {
   return {
     name,
     source,
     sense: 'always',
     on: ['intervention', 'timer', 'gossip.leave', 'gossip.away', 'gossip.join'],
     initial: { since: 0, due: null, judged: false },
-    step(before, { input, time, effects }: TapeEvent, worldView, broken) {
-      const calm = before as Calm;
+    step(calm, { input, time, effects }, worldView, broken) {
       if (input.kind !== 'timer' || effects.some((effect) => effect.kind === 'note' && effect.key === 'gossip.away')) {
         return { since: time, due: null, judged: false };
       }
@@ -77,15 +68,13 @@ function inTheEnd(
       if (calm.due === null) {
         return members[0] === undefined
           ? calm
-          : { ...calm, due: calm.since + patience(worldView.config(members[0], 'gossip') as Config, members.length) };
+          : { ...calm, due: calm.since + patience(configOf(gossipProtocol, worldView, members[0])!, members.length) };
       }
       if (isWhole(worldView)) {
         for (const node of members) {
-          const holder = worldView.isUp(node) ? stateOf(worldView, node) : undefined;
-          const member =
-            holder?.phase === 'member'
-              ? members.find((other) => other !== node && isWrong(holder, other, worldView))
-              : undefined;
+          const holder = worldView.isUp(node) ? stateOf(gossipProtocol, worldView, node) : undefined;
+          if (holder?.phase !== 'member') continue;
+          const member = members.find((other) => other !== node && isWrong(holder, other, worldView));
           if (member !== undefined) broken({ node, member, seconds: Math.floor((time - calm.since) / 1e9) });
         }
       }
@@ -95,9 +84,9 @@ function inTheEnd(
 }
 
 const isHere = (worldView: WorldView, member: NodeId): boolean =>
-  worldView.isUp(member) && stateOf(worldView, member)?.phase === 'member';
+  worldView.isUp(member) && stateOf(gossipProtocol, worldView, member)?.phase === 'member';
 
-/** What is said of a member is ordered by numbers that only it may raise. */
+/** Reports about a member are ordered by its incarnation number, which only that member raises. */
 const incarnationsRise: Invariant = {
   name: 'gossip.incarnations',
   source:
@@ -105,7 +94,7 @@ const incarnationsRise: Invariant = {
   sense: 'always',
   on: ['gossip.alive', 'gossip.suspect', 'gossip.dead'],
   initial: null,
-  step(value, { effects }, _look, broken) {
+  step(value, { effects }, _worldView, broken) {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'gossip.alive') continue;
       const { node, member, incarnation, was } = effect.args;
@@ -136,19 +125,10 @@ export const gossipInvariants: readonly Invariant[] = [
   ),
 ];
 
-/** Deaths that were told of members that ran. */
-const falseDeaths: Metric = {
-  name: 'declaredDead',
-  on: ['gossip.dead'],
-  initial: 0,
-  step: (value, { effects }) =>
-    Number(value) +
-    effects.filter((effect) => effect.kind === 'note' && effect.key === 'gossip.dead' && effect.args['form'] === 'own')
-      .length,
-  read: (value) => Number(value),
-};
+/** Deaths that a member declared itself, rather than heard of. */
+const declaredDead = counter('declaredDead', 'gossip.dead', ({ form }) => form === 'own');
 
-export const gossipMetrics: readonly Metric[] = [falseDeaths];
+export const gossipMetrics: readonly Metric[] = [declaredDead];
 
 export const gossipBugs: readonly BugSwitch[] = [
   {

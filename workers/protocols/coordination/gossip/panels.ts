@@ -4,7 +4,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
-import type { Message, Standing, State } from './state.ts';
+import type { Message, Standing, State, Request } from './state.ts';
 import { gossipAppearance } from './view.ts';
 
 /** Rows of a list that a person can take in. */
@@ -94,7 +94,7 @@ function rumoursPanel({ queue, news }: State): Panel {
   };
 }
 
-export const gossipView: ProtocolView<State, Message> = {
+export const gossipView: ProtocolView<State, Message, Request> = {
   ...gossipAppearance,
   project,
   panels: (state) => [membersPanel(state), rumoursPanel(state)],

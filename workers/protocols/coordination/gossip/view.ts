@@ -1,7 +1,7 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Version } from '../../../core/model/presentation/view.ts';
 import { versionOf } from './versions.ts';
-import type { Message } from './state.ts';
+import type { Message, Request } from './state.ts';
 
 const about = ['node', 'member'];
 
@@ -10,7 +10,7 @@ function carried(message: Message): readonly Version[] {
 }
 
 /** How members and their messages look, and how heavy the notes are. */
-export const gossipAppearance: ProtocolAppearance<Message> = {
+export const gossipAppearance: ProtocolAppearance<Message, Request> = {
   title: { en: 'Gossip (SWIM)', zh: 'Gossip（SWIM）' },
   nodes: { member: { name: 'gossip.node.member', outline: 'circle' } },
   glyphs: {
@@ -39,8 +39,7 @@ export const gossipAppearance: ProtocolAppearance<Message> = {
     { id: 'gossip.leave', fields: [], offered: ({ role }) => role === undefined, request: () => ({ kind: 'leave' }) },
     { id: 'gossip.join', fields: [], offered: ({ role }) => role === 'left', request: () => ({ kind: 'join' }) },
   ],
-  requestText: (request) =>
-    (request as { readonly kind: string; readonly name?: string }).name ?? (request as { readonly kind: string }).kind,
+  requestText: (request) => ('name' in request ? request.name : request.kind),
   notes: {
     'gossip.probe': { weight: 6, slots: about },
     'gossip.answered': { weight: 5, slots: [...about, 'took'] },

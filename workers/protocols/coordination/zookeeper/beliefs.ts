@@ -5,8 +5,10 @@ import type { WorldView } from '../../../core/model/invariant.ts';
 import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { inOrder, numberOf, ownerOf } from './clients/recipes.ts';
-import type { ClientState, Config, ServerState, State } from './state.ts';
+import { zookeeper } from './protocol.ts';
+import type { ClientState, Config, ServerState } from './state.ts';
 
 type Row = readonly [about: string, believed: Cell['value'], truth: Cell['value']];
 
@@ -78,31 +80,26 @@ function expiryOf({ heard, timeout, ends }: NoteArgs): Panel {
 }
 
 /**
- * Of each program that has the lock or waits for it. True is what the server says that has delivered most.
- * @param expired the note of the last holder's session that has expired
+ * The panels of each program that holds the lock or waits for it. The server that has delivered most stands for the
+ * truth.
+ * @param expired the note by which the session of the last holder expired
  */
 export function beliefsIn(
   worldView: WorldView,
   { clients, path, recipe }: Config,
   expired: NoteArgs | null,
 ): readonly NodePanel[] {
-  const stateOf = (node: NodeId) => worldView.state(node, 'zookeeper') as State | undefined;
   const [newest] = worldView.nodes
-    .map(stateOf)
+    .map((node) => stateOf(zookeeper, worldView, node))
     .filter((state) => state?.role === 'server')
     .toSorted((a, b) => b.delivered - a.delivered);
   if (!newest) return [];
   const line = inOrder(tableGet(newest.database.nodes, path)?.children ?? []);
   return clients.flatMap((node) => {
-    const state = stateOf(node);
+    const state = stateOf(zookeeper, worldView, node);
+    if (state?.role !== 'client' || !['holds', 'waits'].includes(state.work.step)) return [];
     // A server that is behind what the program has seen cannot tell.
-    if (
-      state?.role !== 'client' ||
-      !['holds', 'waits'].includes(state.work.step) ||
-      state.lastZxid > newest.delivered
-    ) {
-      return [];
-    }
+    if (state.lastZxid > newest.delivered) return [];
     const panels = [
       tableOf(rowsOf(node, state, newest, line, recipe)),
       ...(expired?.['session'] === state.session ? [expiryOf(expired)] : []),

@@ -7,10 +7,14 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
+import type { Json } from '../../../core/util/json.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { noCharts, lineChart } from '../../shared/charts/readings.ts';
+import { configOf } from '../../shared/folds/access.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 import { openSpan, withCrashes, withMark, withSpan, type SpanRow, type SpanRows } from '../../shared/charts/spans.ts';
 import { beliefsIn } from './beliefs.ts';
+import { zookeeper } from './protocol.ts';
 import type { Config } from './state.ts';
 
 type Locks = {
@@ -23,7 +27,10 @@ type Locks = {
 
 type Step = (locks: Locks, args: NoteArgs, time: Nanoseconds) => Partial<Locks>;
 
-/** Its node stays in ZooKeeper while its session lasts, whether it lives or not. */
+/**
+ * When the session of a holder expires the lock is gone, but a holder that still runs goes on believing that it has the
+ * lock.
+ */
 const expire: Step = ({ rows }, args, time) => {
   const row = rows.find(({ node }) => node === args['client']);
   const had = row && openSpan(row);
@@ -37,29 +44,32 @@ const wake: Step = ({ released }, { node }) =>
     ? {}
     : { released: { ...released, woken: [...released.woken, String(node)] } };
 
+const wait: Step = ({ rows }, { node }, time) => ({ rows: withSpan(rows, String(node), time, 'waits') });
+
+const lock: Step = ({ rows }, { node, token }, time) => ({
+  rows: withSpan(rows, String(node), time, 'works', String(token)),
+});
+
+const unlock: Step = ({ rows }, { node }, time) => ({
+  rows: withSpan(rows, String(node), time, null),
+  released: { node: String(node), woken: [] },
+  expired: null,
+});
+
+const lose: Step = ({ rows }, { node }, time) => ({ rows: withSpan(rows, String(node), time, null) });
+
+const store: Step = ({ rows }, { node, form, token }, at) => ({
+  rows: withMark(rows, String(node), { kind: form === 'refused' ? 'lost' : 'sends', at, text: String(token) }),
+});
+
 const steps = new Map<string, Step>([
-  ['zookeeper.wait', ({ rows }, { node }, time) => ({ rows: withSpan(rows, String(node), time, 'waits') })],
-  [
-    'zookeeper.lock',
-    ({ rows }, { node, token }, time) => ({ rows: withSpan(rows, String(node), time, 'works', String(token)) }),
-  ],
-  [
-    'zookeeper.unlock',
-    ({ rows }, { node }, time) => ({
-      rows: withSpan(rows, String(node), time, null),
-      released: { node: String(node), woken: [] },
-      expired: null,
-    }),
-  ],
-  ['zookeeper.lock-lost', ({ rows }, { node }, time) => ({ rows: withSpan(rows, String(node), time, null) })],
+  ['zookeeper.wait', wait],
+  ['zookeeper.lock', lock],
+  ['zookeeper.unlock', unlock],
+  ['zookeeper.lock-lost', lose],
   ['zookeeper.expired', expire],
   ['zookeeper.told', wake],
-  [
-    'zookeeper.store',
-    ({ rows }, { node, form, token }, at) => ({
-      rows: withMark(rows, String(node), { kind: form === 'refused' ? 'lost' : 'sends', at, text: String(token) }),
-    }),
-  ],
+  ['zookeeper.store', store],
 ]);
 
 function saysOf(row: SpanRow, recipe: Config['recipe'] | undefined): readonly TextRef[] {
@@ -76,68 +86,57 @@ function sumsOf({ released, expired }: Locks): readonly TextRef[] {
     : [];
 }
 
-export const zookeeperCharts: readonly ChartFold[] = [
-  {
-    name: 'zookeeper.locks',
-    activity: true,
-    concerns: (config) => (config as Partial<Config>).recipe !== 'number',
-    on: [...steps.keys(), 'intervention'],
-    initial: { rows: [], released: null, expired: null },
-    step(value, event) {
-      let locks = value as Locks;
-      for (const { key, args } of notesIn(event)) locks = { ...locks, ...steps.get(key)?.(locks, args, event.time) };
-      return { ...locks, rows: withCrashes(locks.rows, event) };
-    },
-    read(value, _time, worldView) {
-      const locks = value as Locks;
-      const config = worldView.config(locks.rows[0]?.node ?? '', 'zookeeper') as Config | undefined;
-      const rows = (config ? [...config.clients, config.storage] : []).flatMap((node) =>
-        locks.rows.filter((row) => row.node === node),
-      );
-      const activity = rows.map((row): ActivityRow => ({
-        node: row.node,
-        spans: row.spans,
-        marks: row.marks,
-        line: null,
-        says: saysOf(row, config?.recipe),
-      }));
-      const believing = rows.filter((row) => ['works', 'held'].includes(openSpan(row)?.kind ?? '') && !row.isDown);
-      return {
-        charts: [],
-        warnings: believing.length > 1 ? [{ key: 'zookeeper.two-believe' }] : [],
-        activity,
-        sums: sumsOf(locks),
-        panels: config ? beliefsIn(worldView, config, locks.expired) : [],
-      };
-    },
+const lockChart: ChartFold<Locks, Config> = {
+  name: 'zookeeper.locks',
+  activity: true,
+  concerns: (config) => config.recipe !== 'number',
+  on: [...steps.keys(), 'intervention'],
+  initial: { rows: [], released: null, expired: null },
+  step(value, event) {
+    let locks = value;
+    for (const { key, args } of notesIn(event)) locks = { ...locks, ...steps.get(key)?.(locks, args, event.time) };
+    return { ...locks, rows: withCrashes(locks.rows, event) };
   },
-  {
-    name: 'zookeeper.values',
-    concerns: (config) => (config as Partial<Config>).recipe === 'number',
-    on: ['zookeeper.wrote', 'zookeeper.got'],
-    initial: [],
-    step: (value, { time, effects }) =>
-      effects.reduce(
-        (curves, effect) =>
-          effect.kind === 'note' && ['zookeeper.wrote', 'zookeeper.got'].includes(effect.key)
-            ? withPoint(curves, String(effect.args['node']), [time, Number(effect.args['value'])])
-            : curves,
-        value as readonly Curve[],
-      ),
-    read: (value) => ({
-      charts:
-        (value as readonly Curve[]).length > 0
-          ? [
-              {
-                kind: 'lines',
-                id: 'values',
-                title: { key: 'zookeeper.chart.values' },
-                unit: 'count',
-                lines: value as readonly Curve[],
-              },
-            ]
-          : [],
-      warnings: [],
-    }),
+  read(locks, _time, worldView) {
+    const config = configOf(zookeeper, worldView, locks.rows[0]?.node ?? '');
+    const rows = (config ? [...config.clients, config.storage] : []).flatMap((node) =>
+      locks.rows.filter((row) => row.node === node),
+    );
+    const activity = rows.map((row): ActivityRow => ({
+      node: row.node,
+      spans: row.spans,
+      marks: row.marks,
+      line: null,
+      says: saysOf(row, config?.recipe),
+    }));
+    const believing = rows.filter((row) => ['works', 'held'].includes(openSpan(row)?.kind ?? '') && !row.isDown);
+    return {
+      charts: [],
+      warnings: believing.length > 1 ? [{ key: 'zookeeper.two-believe' }] : [],
+      activity,
+      sums: sumsOf(locks),
+      panels: config ? beliefsIn(worldView, config, locks.expired) : [],
+    };
   },
-];
+};
+
+const valueChart: ChartFold<readonly Curve[], Config> = {
+  name: 'zookeeper.values',
+  concerns: (config) => config.recipe === 'number',
+  on: ['zookeeper.wrote', 'zookeeper.got'],
+  initial: [],
+  step(value, { time, effects }) {
+    let curves = value;
+    for (const effect of effects) {
+      if (effect.kind !== 'note' || (effect.key !== 'zookeeper.wrote' && effect.key !== 'zookeeper.got')) continue;
+      curves = withPoint(curves, String(effect.args['node']), [time, Number(effect.args['value'])]);
+    }
+    return curves;
+  },
+  read(lines) {
+    if (lines.length === 0) return noCharts;
+    return lineChart({ id: 'values', title: { key: 'zookeeper.chart.values' }, unit: 'count', lines });
+  },
+};
+
+export const zookeeperCharts: readonly ChartFold<Json, Config>[] = [lockChart, valueChart];

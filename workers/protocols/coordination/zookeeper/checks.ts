@@ -3,27 +3,29 @@ import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { lastOf } from './disk.ts';
 import { numberOf } from './clients/recipes.ts';
-import type { ClientState, Config, ServerState, State, Zxid } from './state.ts';
+import { zookeeper } from './protocol.ts';
+import type { ServerState, Zxid } from './state.ts';
 import { zxidText } from './zxid.ts';
 
 function serversIn(worldView: WorldView): readonly { readonly node: NodeId; readonly state: ServerState }[] {
   return worldView.nodes.flatMap((node) => {
-    const state = worldView.state(node, 'zookeeper') as State | undefined;
+    const state = stateOf(zookeeper, worldView, node);
     return state?.role === 'server' ? [{ node, state }] : [];
   });
 }
 
 /** After each transaction all servers deliver the same one. The value holds, by transaction, what came after it. */
-const totalOrder: Invariant = {
+const totalOrder: Invariant<Table<string>> = {
   name: 'zookeeper.order',
   source: 'Junqueira, Reed, Serafini: Zab (DSN 2011), section III: total order and agreement',
   sense: 'always',
   on: ['zookeeper.deliver'],
   initial: emptyTable<string>(),
-  step(value, { effects }, _look, broken) {
-    let next = value as Table<string>;
+  step(value, { effects }, _worldView, broken) {
+    let next = value;
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'zookeeper.deliver') continue;
       const { node = null, zxid = null, before, session, cxid, change } = effect.args;
@@ -37,7 +39,7 @@ const totalOrder: Invariant = {
 };
 
 /** What each server has written last, as it has acknowledged it. */
-const lasts: Invariant = {
+const lasts: Invariant<{ readonly [server: NodeId]: Zxid }> = {
   name: 'zookeeper.durable',
   source:
     'Junqueira, Reed, Serafini: Zab (DSN 2011), section V: followers write to stable storage before they acknowledge, so a server that recovers still has it',
@@ -45,12 +47,11 @@ const lasts: Invariant = {
   on: ['start', 'zookeeper.write', 'zookeeper.truncate', 'zookeeper.restore'],
   initial: {},
   step(value, { node, process, input }, worldView, broken) {
-    const state =
-      node === null || process !== 'zookeeper' ? undefined : (worldView.state(node, process) as State | undefined);
+    const state = node === null || process !== 'zookeeper' ? undefined : stateOf(zookeeper, worldView, node);
     if (node === null || state?.role !== 'server') return value;
-    const [before = 0, last] = [lookUp(value as { readonly [server: NodeId]: Zxid }, node), lastOf(state.disk)];
+    const [before = 0, last] = [lookUp(value, node), lastOf(state.disk)];
     if (input.kind === 'start' && last < before) broken({ node, zxid: zxidText(before), last: zxidText(last) });
-    return before === last ? value : { ...(value as { readonly [server: NodeId]: Zxid }), [node]: last };
+    return before === last ? value : { ...value, [node]: last };
   },
 };
 
@@ -82,10 +83,8 @@ const lowestHasLock: Invariant = {
     const newest = serversIn(worldView).toSorted((a, b) => b.state.delivered - a.state.delivered)[0];
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'zookeeper.lock' || !newest) continue;
-      const numbers = (tableGet(newest.state.database.nodes, String(effect.args['path']))?.children ?? []).map(
-        numberOf,
-      );
-      const lower = numbers.find((number) => number < Number(effect.args['token']));
+      const children = tableGet(newest.state.database.nodes, String(effect.args['path']))?.children ?? [];
+      const lower = children.map(numberOf).find((number) => number < Number(effect.args['token']));
       if (lower !== undefined) broken({ node, token: Number(effect.args['token']), lower });
     }
     return value;
@@ -102,7 +101,7 @@ const noOldToken: Invariant = {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'zookeeper.store' || effect.args['form'] !== 'old') continue;
       const { client = null, token = null, newest = null } = effect.args;
-      if ((worldView.config(node!, 'zookeeper') as Config).fencing) broken({ node, client, token, newest });
+      if (configOf(zookeeper, worldView, node!)!.fencing) broken({ node, client, token, newest });
     }
     return value;
   },
@@ -118,17 +117,18 @@ const neverBack: Invariant = {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'zookeeper.session') continue;
       const client = String(effect.args['client']);
-      const seen = (worldView.state(client, 'zookeeper') as ClientState | undefined)?.lastZxid ?? 0;
-      const server = worldView.state(node!, 'zookeeper') as ServerState;
-      if (seen > server.delivered) broken({ node, client });
+      const program = stateOf(zookeeper, worldView, client);
+      const server = stateOf(zookeeper, worldView, node!);
+      if (program?.role !== 'client' || server?.role !== 'server') continue;
+      if (program.lastZxid > server.delivered) broken({ node, client });
     }
     return value;
   },
 };
 
 /**
- * What is known of the number that one program writes: the newest that is committed, and since which event; who reads
- * asks for at least `asked`.
+ * The number that one program writes. `newest` is the last committed value and `from` the event that proposed it;
+ * `asked` is the newest value when each reader began to read.
  */
 type Counted = {
   readonly proposed: number;
@@ -137,15 +137,15 @@ type Counted = {
   readonly asked: { readonly [reader: NodeId]: number };
 };
 
-const newestRead: Invariant = {
+const newestRead: Invariant<Counted> = {
   name: 'zookeeper.newest',
   source:
     'ZooKeeper Programmer’s Guide, "Consistency Guarantees": two clients need not see the same at the same time; sync() before a read is for those who have to',
   sense: 'always',
   on: ['zookeeper.propose', 'zookeeper.wrote', 'zookeeper.read-ask', 'zookeeper.got'],
   initial: { proposed: 0, newest: 0, from: 0, asked: {} },
-  step(value, { event, effects }, _look, broken) {
-    let known = value as Counted;
+  step(value, { event, effects }, _worldView, broken) {
+    let known = value;
     for (const effect of effects) {
       if (effect.kind !== 'note') continue;
       const { node, value: number, server, change } = effect.args;

@@ -6,7 +6,7 @@ import type { Queue, Ticket, Tickets, View } from '../../../core/model/presentat
 import { lastOf } from './disk.ts';
 import { inOrder, numberOf, ownerOf } from './clients/recipes.ts';
 import { secondsOf } from './sessions.ts';
-import type { ClientState, Message, ServerState, State, StorageState } from './state.ts';
+import type { ClientState, Message, ServerState, State, StorageState, Request } from './state.ts';
 import { nameOf } from './tree.ts';
 import { zookeeperAppearance } from './view.ts';
 import { epochOf, zxidText } from './zxid.ts';
@@ -287,7 +287,7 @@ function storagePanel({ writes }: StorageState): Panel {
   };
 }
 
-export const zookeeperView: ProtocolView<State, Message> = {
+export const zookeeperView: ProtocolView<State, Message, Request> = {
   ...zookeeperAppearance,
   project: (state) =>
     state.role === 'server'

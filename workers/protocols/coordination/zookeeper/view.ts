@@ -1,5 +1,5 @@
 import type { MessageGlyph, MessageMarks, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
-import type { Message } from './state.ts';
+import type { Message, Request } from './state.ts';
 
 const asked = (shape: MessageGlyph['shape'], hue: MessageGlyph['hue']): MessageGlyph => ({ shape, hue });
 const answered = (shape: MessageGlyph['shape'], hue: MessageGlyph['hue']): MessageGlyph => ({
@@ -27,7 +27,7 @@ const tally = ['count', 'majority', 'servers'];
 const isClient = (glyph: string): boolean => glyph === 'client';
 
 /** How servers, programs and their messages look, and how heavy the notes are. */
-export const zookeeperAppearance: ProtocolAppearance<Message> = {
+export const zookeeperAppearance: ProtocolAppearance<Message, Request> = {
   spelling: 'ZooKeeper',
   title: { en: 'ZooKeeper', zh: 'ZooKeeper' },
   nodes: {
@@ -126,10 +126,7 @@ export const zookeeperAppearance: ProtocolAppearance<Message> = {
       request: ({ path = '' }) => ({ kind: 'getData', path: path || '/note' }),
     },
   ],
-  requestText: (request) =>
-    [(request as { readonly kind: string }).kind, (request as { readonly path?: string }).path]
-      .filter(Boolean)
-      .join(' '),
+  requestText: (request) => ('path' in request && request.path ? `${request.kind} ${request.path}` : request.kind),
   remembers: true,
   notes: {
     'zookeeper.look': { weight: 70, slots: ['node', 'round', 'zxid', 'epoch'] },

@@ -2,7 +2,8 @@
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Span } from '../../shared/charts/spans.ts';
-import type { Config } from './state.ts';
+import { configOf } from '../../shared/folds/access.ts';
+import { calls } from './protocol.ts';
 
 type Rows = readonly { readonly node: NodeId; readonly spans: readonly Span[] }[];
 
@@ -21,46 +22,37 @@ function withSpans(rows: Rows, node: NodeId, change: (spans: readonly Span[]) =>
   return at < 0 ? [...rows, { node, spans: change([]) }] : rows.with(at, { node, spans: change(rows[at]!.spans) });
 }
 
-export const callsCharts: readonly ChartFold[] = [
-  {
-    name: 'calls.activity',
-    activity: true,
-    on: ['calls.call', 'calls.begin', 'calls.pass', 'calls.answer', 'calls.end', 'calls.stop', 'calls.vain'],
-    initial: [],
-    step(value, { node, time, effects }) {
-      let rows = value as Rows;
-      for (const effect of effects) {
-        if (effect.kind !== 'note' || node === null) continue;
-        const text = String(effect.args['call']);
-        if (ends.includes(effect.key)) {
-          rows = withSpans(rows, node, (spans) =>
-            spans.map((span) => (span.until === null && span.text === text ? { ...span, until: time } : span)),
-          );
-        }
-        const kind = begins[effect.key];
-        if (kind) {
-          rows = withSpans(rows, node, (spans) => [...spans, { kind, from: time, until: null, text }].slice(-KEPT));
-        }
+const activityChart: ChartFold<Rows> = {
+  name: 'calls.activity',
+  activity: true,
+  on: ['calls.call', 'calls.begin', 'calls.pass', 'calls.answer', 'calls.end', 'calls.stop', 'calls.vain'],
+  initial: [],
+  step(value, { node, time, effects }) {
+    let rows = value;
+    for (const effect of effects) {
+      if (effect.kind !== 'note' || node === null) continue;
+      const text = String(effect.args['call']);
+      if (ends.includes(effect.key)) {
+        rows = withSpans(rows, node, (spans) =>
+          spans.map((span) => (span.until === null && span.text === text ? { ...span, until: time } : span)),
+        );
       }
-      return rows;
-    },
-    read(value, _time, worldView) {
-      const rows = value as Rows;
-      const { chain = [] } =
-        worldView.nodes.map((node) => worldView.config(node, 'calls') as Config | undefined).find(Boolean) ?? {};
-      const activity = chain.map((node): ActivityRow => {
-        const spans = rows.find((each) => each.node === node)?.spans ?? [];
-        return {
-          node,
-          spans,
-          marks: [],
-          line: null,
-          says: [
-            { key: 'calls.activity', args: { calls: spans.filter(({ kind }) => kind === spans[0]!.kind).length } },
-          ],
-        };
-      });
-      return { charts: [], warnings: [], activity };
-    },
+      const kind = begins[effect.key];
+      if (kind) {
+        rows = withSpans(rows, node, (spans) => [...spans, { kind, from: time, until: null, text }].slice(-KEPT));
+      }
+    }
+    return rows;
   },
-];
+  read(rows, _time, worldView) {
+    const { chain = [] } = worldView.nodes.map((node) => configOf(calls, worldView, node)).find(Boolean) ?? {};
+    const activity = chain.map((node): ActivityRow => {
+      const spans = rows.find((each) => each.node === node)?.spans ?? [];
+      const count = spans.filter(({ kind }) => kind === spans[0]!.kind).length;
+      return { node, spans, marks: [], line: null, says: [{ key: 'calls.activity', args: { calls: count } }] };
+    });
+    return { charts: [], warnings: [], activity };
+  },
+};
+
+export const callsCharts: readonly ChartFold[] = [activityChart];

@@ -1,29 +1,24 @@
 /** What must hold of calls, and what is measured. */
-import type { Invariant, Metric } from '../../../core/model/invariant.ts';
-import type { Json } from '../../../core/util/json.ts';
+import type { Invariant, Metric, Fold } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { configOf } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
-import type { Config } from './state.ts';
+import { calls } from './protocol.ts';
 
 /** Calls that ended last: none ends again much later. */
 const REMEMBERED = 256;
 
-const oneStatus: Invariant = {
+const oneStatus: Invariant<readonly number[]> = {
   name: 'calls.one-status',
   source: 'grpc.io, "Core concepts, architecture and lifecycle", RPC life cycle: a call ends with one status',
   sense: 'always',
   on: ['calls.end', 'start'],
   initial: [],
   step(value, event, worldView, broken) {
-    // Whoever calls counts from the beginning again when it has started again.
-    if (
-      event.input.kind === 'start' &&
-      event.node !== null &&
-      (worldView.config(event.node, 'calls') as Config | undefined)?.chain[0] === event.node
-    ) {
-      return [];
-    }
-    let ended = value as readonly number[];
+    const { input, node } = event;
+    // The first caller numbers its calls from the beginning after a restart.
+    if (input.kind === 'start' && node !== null && configOf(calls, worldView, node)?.chain[0] === node) return [];
+    let ended = value;
     for (const { call, status } of notesOf(event, 'calls.end')) {
       if (ended.includes(Number(call))) broken({ node: event.node, call: Number(call), status: String(status) });
       ended = [...ended, Number(call)].slice(-REMEMBERED);
@@ -39,17 +34,12 @@ const shrinks: Invariant = {
   sense: 'always',
   on: ['calls.pass'],
   initial: null,
-  step(value, event, _look, broken) {
+  step(value, event, _worldView, broken) {
     for (const { call, timeout, was, elapsed } of notesOf(event, 'calls.pass')) {
-      // Each is told to a tenth of a millisecond.
+      // The note rounds each time to a tenth of a millisecond.
       if (timeout !== null && Number(timeout) > Math.max(0, Number(was) - Number(elapsed)) + 0.2) {
-        broken({
-          node: event.node,
-          call: Number(call),
-          timeout: Number(timeout),
-          was: Number(was),
-          elapsed: Number(elapsed),
-        });
+        const times = { timeout: Number(timeout), was: Number(was), elapsed: Number(elapsed) };
+        broken({ node: event.node, call: Number(call), ...times });
       }
     }
     return value;
@@ -58,14 +48,14 @@ const shrinks: Invariant = {
 
 export const callsInvariants: readonly Invariant[] = [oneStatus, shrinks];
 
-/** What services did for calls that nobody waited for any more (ms), and how calls ended. */
+/** How calls ended, and how many handlers worked for a call that nobody waited for any more. */
 type Counts = { readonly ok: number; readonly failed: number; readonly vain: number };
 
-const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const counted: Fold<Counts> = {
   on: ['calls.end', 'calls.vain'],
   initial: { ok: 0, failed: 0, vain: 0 },
   step(value, event) {
-    let { ok, failed, vain } = value as Counts;
+    let { ok, failed, vain } = value;
     for (const { status } of notesOf(event, 'calls.end')) {
       if (status === 'OK') ok++;
       else failed++;
@@ -75,8 +65,8 @@ const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
   },
 };
 
-function metric(name: string, read: (counts: Counts) => number): Metric {
-  return { name, ...counted, read: (value: Json) => read(value as Counts) };
+function metric(name: string, read: (counts: Counts) => number): Metric<Counts> {
+  return { name, ...counted, read };
 }
 
 export const callsMetrics: readonly Metric[] = [

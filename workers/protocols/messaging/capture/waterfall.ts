@@ -2,6 +2,8 @@
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { Span } from '../../shared/charts/spans.ts';
+import { configOf } from '../../shared/folds/access.ts';
+import { capture } from './protocol.ts';
 import type { Config } from './state.ts';
 
 /** How each of a request's `phases` is drawn. */
@@ -19,10 +21,10 @@ const ROWS_MAX = 100;
 
 function rowOf({ name, status, start, phases }: Config['requests'][number], number: number): ActivityRow {
   let until = start;
-  const spans = looks.map((worldView, at): Span => {
+  const spans = looks.map((appearance, at): Span => {
     const from = until;
     until += phases[at] ?? 0;
-    return { ...worldView, from, until };
+    return { ...appearance, from, until };
   });
   const drawn = spans.filter(({ kind, from, until: end }) => (kind === 'works' ? status > 0 : from !== end));
   const says = [
@@ -41,23 +43,17 @@ function rowOf({ name, status, start, phases }: Config['requests'][number], numb
   };
 }
 
-export const captureWaterfall: ChartFold = {
+export const captureWaterfall: ChartFold<null, Config> = {
   name: 'capture.waterfall',
   activity: true,
-  concerns: (config) => ((config as Partial<Config>).requests ?? []).length > 0,
+  concerns: (config) => (config.requests ?? []).length > 0,
   on: [],
   initial: null,
   step: (value) => value,
   read(_value, time, worldView) {
-    const { requests = [] } = (worldView.config(worldView.nodes[0] ?? '', 'capture') as Config | undefined) ?? {};
-    const first =
-      ROWS_MAX *
-      Math.floor(
-        Math.max(
-          0,
-          requests.findLastIndex(({ start }) => start <= time),
-        ) / ROWS_MAX,
-      );
+    const { requests = [] } = configOf(capture, worldView, worldView.nodes[0] ?? '') ?? {};
+    const current = requests.findLastIndex(({ start }) => start <= time);
+    const first = ROWS_MAX * Math.floor(Math.max(0, current) / ROWS_MAX);
     return {
       charts: [],
       warnings: [],

@@ -3,8 +3,9 @@ import type { ActivityRow, ChartFold } from '../../../core/model/presentation/ch
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Span } from '../../shared/charts/spans.ts';
+import { configOf } from '../../shared/folds/access.ts';
 import { lengthOf } from './bytes.ts';
-import type { Config } from './state.ts';
+import { grpc } from './protocol.ts';
 
 type Point = readonly [time: Nanoseconds, value: number];
 type Row = {
@@ -73,40 +74,36 @@ const on = [
   'grpc.end',
 ];
 
-export const grpcCharts: readonly ChartFold[] = [
-  {
-    name: 'grpc.activity',
-    activity: true,
-    on,
-    initial: [],
-    step(value, { node, time, effects }) {
-      let rows = value as readonly Row[];
-      for (const effect of effects) {
-        if (effect.kind !== 'note' || node === null || !on.includes(effect.key)) continue;
-        const at = rows.findIndex((row) => row.node === node);
-        const row = after(
-          rows[at] ?? { node, spans: [], points: [], sent: 0, handled: 0 },
-          effect.key,
-          effect.args,
-          time,
-        );
-        rows = at < 0 ? [...rows, row] : rows.with(at, row);
-      }
-      return rows;
-    },
-    read(value, _time, worldView) {
-      const activity = (value as readonly Row[]).map(({ node, spans, points, sent, handled }): ActivityRow => {
-        const { window, contentBytes, streams, client } = worldView.config(node, 'grpc') as Config;
-        const isFed = streams === 'both' || (streams === 'server') === (node === client);
-        return {
-          node,
-          spans,
-          marks: [],
-          line: isFed && points.length > 0 ? { points, room: Math.floor(window / lengthOf(1, contentBytes)) } : null,
-          says: [{ key: 'grpc.activity', args: { sent, handled } }],
-        };
-      });
-      return { charts: [], warnings: [], activity };
-    },
+const activityChart: ChartFold<readonly Row[]> = {
+  name: 'grpc.activity',
+  activity: true,
+  on,
+  initial: [],
+  step(value, { node, time, effects }) {
+    let rows = value;
+    for (const effect of effects) {
+      if (effect.kind !== 'note' || node === null || !on.includes(effect.key)) continue;
+      const at = rows.findIndex((row) => row.node === node);
+      const before = rows[at] ?? { node, spans: [], points: [], sent: 0, handled: 0 };
+      const row = after(before, effect.key, effect.args, time);
+      rows = at < 0 ? [...rows, row] : rows.with(at, row);
+    }
+    return rows;
   },
-];
+  read(value, _time, worldView) {
+    const activity = value.map(({ node, spans, points, sent, handled }): ActivityRow => {
+      const { window, contentBytes, streams, client } = configOf(grpc, worldView, node)!;
+      const isFed = streams === 'both' || (streams === 'server') === (node === client);
+      return {
+        node,
+        spans,
+        marks: [],
+        line: isFed && points.length > 0 ? { points, room: Math.floor(window / lengthOf(1, contentBytes)) } : null,
+        says: [{ key: 'grpc.activity', args: { sent, handled } }],
+      };
+    });
+    return { charts: [], warnings: [], activity };
+  },
+};
+
+export const grpcCharts: readonly ChartFold[] = [activityChart];

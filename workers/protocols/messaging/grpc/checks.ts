@@ -2,8 +2,11 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { configOf } from '../../shared/folds/access.ts';
+import { counter } from '../../shared/folds/notes.ts';
+import { grpc } from './protocol.ts';
 import { USUAL_WINDOW } from './settings.ts';
-import { countOf, type Config } from './state.ts';
+import { countOf } from './state.ts';
 
 type Noted = { readonly key: string; readonly args: NoteArgs };
 
@@ -14,7 +17,7 @@ function notesIn({ effects }: TapeEvent): readonly Noted[] {
 /** Bytes that each node may still be sent. */
 type Left = { readonly [node: string]: number };
 
-const inWindow: Invariant = {
+const inWindow: Invariant<Left> = {
   name: 'grpc.window-respected',
   source: 'RFC 9113, section 6.9.1: a sender sends no more data than the window has left',
   sense: 'always',
@@ -22,17 +25,17 @@ const inWindow: Invariant = {
   initial: {},
   step(value, event, worldView, broken) {
     const node = event.node ?? '';
-    const { window, client } = worldView.config(node, 'grpc') as Config;
+    const { window, client } = configOf(grpc, worldView, node)!;
     // A client may use the usual window until it knows the server's (section 6.9.2).
     const allowed = node === client ? 0 : Math.min(0, window - USUAL_WINDOW);
-    let left = lookUp(value as Left, node) ?? window;
+    let left = lookUp(value, node) ?? window;
     for (const { key, args } of notesIn(event)) {
       if (key === 'grpc.call' || key === 'grpc.begin') left = window;
       if (key === 'grpc.got') left -= Number(args['bytes']);
       if (key === 'grpc.got' && left < allowed) broken({ node, number: Number(args['number']), over: -left });
       if (key === 'grpc.update') left += Number(args['increment']);
     }
-    return { ...(value as Left), [node]: left };
+    return { ...value, [node]: left };
   },
 };
 
@@ -45,7 +48,7 @@ const isWhole: Invariant = {
   step(value, event, worldView, broken) {
     const { node } = event;
     for (const { key, args } of notesIn(event)) {
-      const of = countOf(worldView.config(node!, 'grpc') as Config, 'server');
+      const of = countOf(configOf(grpc, worldView, node!)!, 'server');
       if (key === 'grpc.end' && args['status'] === 'OK' && Number(args['got']) < of) {
         broken({ node, got: Number(args['got']), of });
       }
@@ -54,14 +57,14 @@ const isWhole: Invariant = {
   },
 };
 
-const stops: Invariant = {
+const stops: Invariant<readonly string[]> = {
   name: 'grpc.cancelled-is-over',
   source: 'RFC 9113, section 6.4: after RST_STREAM, its receiver sends no more frames on that stream',
   sense: 'always',
   on: ['grpc.stop', 'grpc.send', 'grpc.begin', 'start'],
   initial: [],
-  step(value, event, _look, broken) {
-    let stopped = value as readonly string[];
+  step(value, event, _worldView, broken) {
+    let stopped = value;
     const node = event.node ?? '';
     if (event.input.kind === 'start') return stopped.filter((other) => other !== node);
     for (const { key, args } of notesIn(event)) {
@@ -75,19 +78,9 @@ const stops: Invariant = {
 
 export const grpcInvariants: readonly Invariant[] = [inWindow, isWhole, stops];
 
-function counted(name: string, key: string): Metric {
-  return {
-    name,
-    on: [key],
-    initial: 0,
-    step: (value, event) => Number(value) + notesIn(event).filter((note) => note.key === key).length,
-    read: (value) => Number(value),
-  };
-}
-
 export const grpcMetrics: readonly Metric[] = [
-  counted('streamedMessages', 'grpc.send'),
-  counted('handledMessages', 'grpc.handled'),
+  counter('streamedMessages', 'grpc.send'),
+  counter('handledMessages', 'grpc.handled'),
 ];
 
 export const grpcBugs: readonly BugSwitch[] = [

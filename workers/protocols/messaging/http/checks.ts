@@ -2,22 +2,24 @@ import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
+import { configOf, isEventOf, stateOf } from '../../shared/folds/access.ts';
+import { http } from './protocol.ts';
 import { USUAL_WINDOW } from './settings.ts';
-import type { BrowserState, Config, Data, Message } from './state.ts';
+import type { Data } from './state.ts';
 import { windowsOf } from './windows.ts';
 
 type Read = { readonly [path: string]: number };
 
 /** The piece of an answer that an event is about; null where it is about something else. */
-function dataOf({ input }: TapeEvent): { readonly data: Data; readonly from: string } | null {
-  if (input.kind !== 'receive') return null;
-  const data = input.message as Message;
-  return data.kind === 'Data' ? { data, from: input.from } : null;
+function dataOf(event: TapeEvent): { readonly data: Data; readonly from: string } | null {
+  if (!isEventOf(http, event) || event.input.kind !== 'receive') return null;
+  const { message, from } = event.input;
+  return message.kind === 'Data' ? { data: message, from } : null;
 }
 
 /** A browser that starts again asks for everything again. */
 function forgets({ input, node, process }: TapeEvent, worldView: WorldView): boolean {
-  return input.kind === 'start' && process === 'http' && (worldView.config(node!, 'http') as Config).browser === node;
+  return input.kind === 'start' && process === 'http' && configOf(http, worldView, node!)!.browser === node;
 }
 
 /** What a browser has just asked for. */
@@ -27,22 +29,20 @@ function asked({ effects }: TapeEvent): readonly string[] {
   );
 }
 
-/** What TCP is for, as its user sees it. */
-const inOrder: Invariant = {
+/** The bytes of each file arrive in order, as TCP promises its user. */
+const inOrder: Invariant<Read> = {
   name: 'http.in-order',
   source: 'RFC 9112, section 9.3.2, and RFC 9113, section 5: the parts of an answer arrive in order, once, and whole',
   sense: 'always',
   on: ['http.read', 'http.done', 'http.get'],
   initial: {},
-  step(value, event, _look, broken) {
+  step(value, event, _worldView, broken) {
     // Whatever is asked for begins anew, also after its connection broke.
-    const begun = asked(event).reduce((read, path) => ({ ...read, [path]: 0 }), value as Read);
+    const begun = asked(event).reduce((read, path) => ({ ...read, [path]: 0 }), value);
     const got = dataOf(event);
     if (!got) return begun;
-    const {
-      data: { path, from, to },
-    } = got;
-    const before = (value as Read)[path] ?? 0;
+    const { path, from, to } = got.data;
+    const before = value[path] ?? 0;
     if (from !== before) broken({ node: event.node, path, expected: before, from });
     return { ...begun, [path]: to };
   },
@@ -59,7 +59,9 @@ const inTurn: Invariant = {
   step(value, event, worldView, broken) {
     const got = dataOf(event);
     if (!got || got.data.version === '2') return value;
-    const { files } = worldView.state(event.node!, 'http') as BrowserState;
+    const state = stateOf(http, worldView, event.node!);
+    if (state?.role !== 'browser') return value;
+    const { files } = state;
     const { path, connection } = got.data;
     const first = files.find((file) => file.connection === connection && (file.path === path || file.doneAt === null));
     if (first && first.path !== path) broken({ node: event.node, path, expected: first.path });
@@ -73,20 +75,17 @@ const isWhole: Invariant = {
   sense: 'always',
   on: ['http.done'],
   initial: null,
-  step(value, event, _look, broken) {
+  step(value, event, _worldView, broken) {
     const got = dataOf(event);
     if (got?.data.chunk === 'more') broken({ node: event.node, path: got.data.path, read: got.data.to });
     return value;
   },
 };
 
-/**
- * What is left of the windows that a browser has given each server: under `0` that of the connection, of others by
- * their streams.
- */
+/** What is left of the windows that the browser has given, by server and stream; stream 0 stands for the connection. */
 type Left = { readonly [window: string]: number };
 
-const inWindow: Invariant = {
+const inWindow: Invariant<Left> = {
   name: 'http.window-respected',
   source: 'RFC 9113, section 6.9.1: a sender sends no more data than either window has left',
   sense: 'always',
@@ -95,39 +94,30 @@ const inWindow: Invariant = {
   step(value, event, worldView, broken) {
     // A new connection has new windows.
     if (forgets(event, worldView) || (event.input.kind === 'told' && event.process === 'http')) return {};
+    if (!isEventOf(http, event)) return value;
     const { node, effects } = event;
-    const config = worldView.config(node ?? '', 'http') as Config | undefined;
+    const config = configOf(http, worldView, node);
     const windows = config && windowsOf(config);
     if (!windows) return value;
-    let left = value as Left;
+    let left = value;
     const got = dataOf(event);
     if (got) {
-      const {
-        data: { path, stream, from, to },
-      } = got;
+      const { path, stream, from, to } = got.data;
       const ofStream = (left[`${got.from} ${stream}`] ?? windows.stream) - (to - from);
       const ofAll = (left[`${got.from} 0`] ?? Math.max(USUAL_WINDOW, windows.connection)) - (to - from);
       if (ofStream < 0 || ofAll < 0) broken({ node, path, over: -Math.min(ofStream, ofAll) });
       left = { ...left, [`${got.from} ${stream}`]: ofStream, [`${got.from} 0`]: ofAll };
     }
     for (const effect of effects) {
-      if (effect.kind !== 'send') continue;
-      const message = effect.message as Message;
-      if (message.kind === 'WINDOW_UPDATE') {
-        left = {
-          ...left,
-          [`${effect.to} ${message.stream}`]: (left[`${effect.to} ${message.stream}`] ?? 0) + message.increment,
-        };
-      }
+      if (effect.kind !== 'send' || effect.message.kind !== 'WINDOW_UPDATE') continue;
+      const window = `${effect.to} ${effect.message.stream}`;
+      left = { ...left, [window]: (left[window] ?? 0) + effect.message.increment };
     }
     return left;
   },
 };
 
-/**
- * Since when the browser knows what it has asked for. What it had sent before it started again may still arrive, and is
- * no repetition.
- */
+/** When the browser last started. A request sent before then may still arrive, and is no repetition. */
 type Since = { readonly since: Nanoseconds };
 
 function isFromBefore({ input, time }: TapeEvent, since: Nanoseconds): boolean {
@@ -137,7 +127,7 @@ function isFromBefore({ input, time }: TapeEvent, since: Nanoseconds): boolean {
 /** Who has begun to answer a request for each file. */
 type Answered = Since & { readonly by: { readonly [path: string]: string } };
 
-const once: Invariant = {
+const once: Invariant<Answered> = {
   name: 'http.answered-once',
   source:
     'RFC 9113, section 6.8: only requests on streams above the last one of a GOAWAY are known not to have been processed, and can be sent again',
@@ -146,7 +136,7 @@ const once: Invariant = {
   initial: { since: 0, by: {} },
   step(value, event, worldView, broken) {
     if (forgets(event, worldView)) return { since: event.time, by: {} };
-    const { since, by: known } = value as Answered;
+    const { since, by: known } = value;
     if (isFromBefore(event, since)) return value;
     const { node, effects } = event;
     let answered = known;
@@ -166,7 +156,7 @@ const once: Invariant = {
 /** The order that was accepted. */
 type Ordered = Since & { readonly before: string | null };
 
-const orderedOnce: Invariant = {
+const orderedOnce: Invariant<Ordered> = {
   name: 'http.ordered-once',
   source: 'RFC 9110, section 9.2.2: a client does not repeat a POST by itself, because it may have been done',
   sense: 'always',
@@ -174,7 +164,7 @@ const orderedOnce: Invariant = {
   initial: { since: 0, before: null },
   step(value, event, worldView, broken) {
     if (forgets(event, worldView)) return { since: event.time, before: null };
-    const { since, before } = value as Ordered;
+    const { since, before } = value;
     const location = event.effects.flatMap((effect) =>
       effect.kind === 'note' && effect.key === 'http.answer' && effect.args['form'] === 'created'
         ? [String(effect.args['location'])]
@@ -189,7 +179,7 @@ const orderedOnce: Invariant = {
 export const httpInvariants: readonly Invariant[] = [inOrder, inTurn, isWhole, inWindow, once, orderedOnce];
 
 /** The newest value of a note's argument. */
-function noted(name: string, key: string, argument: string): Metric {
+function noted(name: string, key: string, argument: string): Metric<number | null> {
   return {
     name,
     on: [key],
@@ -197,9 +187,9 @@ function noted(name: string, key: string, argument: string): Metric {
     step: (value, { effects }) =>
       effects.reduce(
         (before, effect) => (effect.kind === 'note' && effect.key === key ? Number(effect.args[argument]) : before),
-        value as number | null,
+        value,
       ),
-    read: (value) => value as number | null,
+    read: (value) => value,
   };
 }
 

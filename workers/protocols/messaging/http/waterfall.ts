@@ -3,16 +3,18 @@
  * behind a lost segment is there, but cannot be read: of that a browser knows nothing, so it is taken from TCP.
  */
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
-import type { Effect, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
+import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Span } from '../../shared/charts/spans.ts';
-import type { Packet } from '../quic/state.ts';
-import type { Segment } from '../tcp/state.ts';
-import type { Data, Message as TlsMessage } from '../tls/state.ts';
+import { configOf, isEventOf, isMessageOf } from '../../shared/folds/access.ts';
+import { quic } from '../quic/protocol.ts';
+import { tcp } from '../tcp/protocol.ts';
+import { tls } from '../tls/protocol.ts';
 import { filesOf, ORDERS, PAGE } from './paths.ts';
-import type { Config, Message } from './state.ts';
+import { http } from './protocol.ts';
 
 /** `stops`: after so many bytes its server had to stop. `at`: when something could be read last. */
 type Row = {
@@ -31,7 +33,7 @@ type Value = { readonly browser: string; readonly rows: readonly Row[]; readonly
 const ROWS_MAX = 24;
 const SPANS_MAX = 100;
 
-/** What went on ends here, unless it goes on in the same way. */
+/** Ends the open span of a row and begins a new one, unless both would be alike. */
 function turned(row: Row, kind: Span['kind'], time: Nanoseconds, text = ''): Row {
   const last = row.spans.at(-1);
   if (last?.until === null && last.kind === kind && last.text === text) return row;
@@ -61,56 +63,55 @@ function onConnection(value: Value, connection: number, change: (row: Row) => Ro
   };
 }
 
-/** The files of which a segment or datagram has bytes; what is encrypted is known to the simulation. */
-function pathsIn(packet: Segment | Packet): readonly string[] {
-  const carriedMessages =
-    packet.kind === 'Segment'
-      ? (packet.carries ?? []).map(({ parcel }) => parcel)
-      : packet.kind === 'Stream'
-        ? [packet.frame.parcel]
-        : [];
-  return carriedMessages.flatMap((parcel) => {
-    if (!parcel) return [];
-    const message = (parcel.process === 'tls' ? (parcel.message as Data).parcel?.message : parcel.message) as
-      | Message
-      | undefined;
-    return message?.kind === 'Data' ? [message.path] : [];
-  });
+/** The messages that end in the segment or datagram which the event receives. */
+function carriedAt(event: TapeEvent): readonly CarriedMessage[] {
+  if (isEventOf(tcp, event) && event.input.kind === 'receive') {
+    return (event.input.message.carries ?? []).flatMap(({ parcel }) => parcel ?? []);
+  }
+  if (!isEventOf(quic, event) || event.input.kind !== 'receive') return [];
+  const packet = event.input.message;
+  return packet.kind === 'Stream' && packet.frame.parcel ? [packet.frame.parcel] : [];
 }
 
-/** What TCP and TLS say while a file waits. */
-function below(value: Value, { input, effects }: TapeEvent, key: string, time: Nanoseconds): Value {
-  if (input.kind === 'told') {
-    const { connection = 0 } = input.data as CarriedMessage;
-    // Over QUIC all requests share one connection, which has its keys when it is open.
-    if (key === 'quic.connect') return { ...value, rows: value.rows.map((row) => turned(row, 'waits', time, 'QUIC')) };
-    if (key === 'tls.hello') return { ...value, opening: [...value.opening, { port: 0, connection, secure: true }] };
-    const syn = effects.find((effect): effect is Extract<Effect, { kind: 'send' }> => effect.kind === 'send');
-    if (!syn) return value;
-    const secure = value.opening.some((each) => each.connection === connection && each.secure);
-    const others = value.opening.filter((each) => each.connection !== connection);
-    return onConnection(
-      { ...value, opening: [...others, { port: (syn.message as Segment).ports[0], connection, secure }] },
-      connection,
-      (row) => turned(row, 'waits', time, 'TCP'),
-    );
-  }
-  if (input.kind !== 'receive') return value;
-  if (key === 'tls.open') {
-    return onConnection(value, (input.message as TlsMessage).connection, (row) => turned(row, 'pauses', time));
-  }
+/** The path of the file that a message is a piece of, or nothing. The simulation can see through TLS. */
+function pathIn(carried: CarriedMessage): readonly string[] {
+  if (isMessageOf(tls, carried)) return carried.message.kind === 'Record' ? pathIn(carried.message.parcel) : [];
+  return isMessageOf(http, carried) && carried.message.kind === 'Data' ? [carried.message.path] : [];
+}
+
+/** A transport was handed a request, and begins to open a connection for it. */
+function connecting(value: Value, event: TapeEvent, key: string, { connection = 0 }: CarriedMessage): Value {
+  const { time } = event;
+  // Over QUIC all requests share one connection, which has its keys when it is open.
+  if (key === 'quic.connect') return { ...value, rows: value.rows.map((row) => turned(row, 'waits', time, 'QUIC')) };
+  if (key === 'tls.hello') return { ...value, opening: [...value.opening, { port: 0, connection, secure: true }] };
+  const syn = isEventOf(tcp, event) && event.effects.find((effect) => effect.kind === 'send');
+  if (!syn) return value;
+  const secure = value.opening.some((each) => each.connection === connection && each.secure);
+  const others = value.opening.filter((each) => each.connection !== connection);
+  const opening = [...others, { port: syn.message.ports[0], connection, secure }];
+  return onConnection({ ...value, opening }, connection, (row) => turned(row, 'waits', time, 'TCP'));
+}
+
+/** Takes in a note of TCP, TLS or QUIC at the browser. */
+function below(value: Value, event: TapeEvent, key: string, time: Nanoseconds): Value {
+  if (event.input.kind === 'told') return connecting(value, event, key, event.input.data as CarriedMessage);
+  if (event.input.kind !== 'receive') return value;
   if (key === 'quic.open') return { ...value, rows: value.rows.map((row) => turned(row, 'pauses', time)) };
-  const segment = input.message as Segment;
   if (key === 'tcp.gap' || key === 'quic.gap') {
-    const paths = pathsIn(segment);
+    const paths = carriedAt(event).flatMap(pathIn);
     return { ...value, rows: value.rows.map((row) => (paths.includes(row.path) ? turned(row, 'held', time) : row)) };
   }
-  const open = value.opening.find(({ port }) => port === segment.ports[1]);
-  return open
-    ? onConnection(value, open.connection, (row) =>
-        open.secure ? turned(row, 'waits', time, 'TLS') : turned(row, 'pauses', time),
-      )
-    : value;
+  if (isEventOf(tls, event) && event.input.kind === 'receive') {
+    return onConnection(value, event.input.message.connection, (row) => turned(row, 'pauses', time));
+  }
+  if (!isEventOf(tcp, event) || event.input.kind !== 'receive') return value;
+  const [, ownPort] = event.input.message.ports;
+  const open = value.opening.find(({ port }) => port === ownPort);
+  if (!open) return value;
+  return onConnection(value, open.connection, (row) =>
+    open.secure ? turned(row, 'waits', time, 'TLS') : turned(row, 'pauses', time),
+  );
 }
 
 function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
@@ -139,9 +140,19 @@ function heldUp({ spans }: Row, now: Nanoseconds): Nanoseconds {
   return spans.reduce((sum, { kind, from, until }) => sum + (kind === 'held' ? (until ?? now) - from : 0), 0);
 }
 
+function progressOf({ read, took }: Row): TextRef {
+  if (took !== null) return { key: 'http.activity.done', args: { took } };
+  return read === 0 ? { key: 'http.activity.asked' } : { key: 'http.activity.read', args: { read } };
+}
+
+function saysOf(row: Row, now: Nanoseconds): readonly TextRef[] {
+  const held = millisecondsOf(heldUp(row, now));
+  return held > 0 ? [progressOf(row), { key: 'http.activity.stalled', args: { held } }] : [progressOf(row)];
+}
+
 /** All that the browser will ask for has its row from the start, so that no row moves. */
 function pathsOf(worldView: WorldView): readonly string[] {
-  const config = worldView.nodes.map((node) => worldView.config(node, 'http') as Config | undefined).find(Boolean);
+  const config = worldView.nodes.map((node) => configOf(http, worldView, node)).find(Boolean);
   return config ? [PAGE, ...filesOf(config), ...(config.posts === '' ? [] : [ORDERS])].slice(0, ROWS_MAX) : [];
 }
 
@@ -165,13 +176,13 @@ const others: readonly string[] = [
   'quic.gap',
 ];
 
-export const waterfall: ChartFold = {
+export const waterfall: ChartFold<Value> = {
   name: 'http.waterfall',
   activity: true,
   on: [...own, ...others],
   initial: { browser: '', rows: [], opening: [] },
   step(before, event) {
-    let value = before as Value;
+    let value = before;
     const { effects, time, node } = event;
     for (const effect of effects) {
       if (effect.kind !== 'note') continue;
@@ -181,12 +192,8 @@ export const waterfall: ChartFold = {
       const { rows } = value;
       const path = String(args['path']);
       const at = rows.findIndex((row) => row.path === path);
-      const row = after(
-        rows[at] ?? { path, connection: 0, spans: [], read: 0, took: null, stops: null, at: time },
-        key,
-        args,
-        time,
-      );
+      const known = rows[at] ?? { path, connection: 0, spans: [], read: 0, took: null, stops: null, at: time };
+      const row = after(known, key, args, time);
       value = {
         ...value,
         browser: key === 'http.get' ? String(args['node']) : value.browser,
@@ -195,27 +202,11 @@ export const waterfall: ChartFold = {
     }
     return value;
   },
-  read(value, now, worldView) {
-    const { rows } = value as Value;
+  read({ rows }, now, worldView) {
     const activity = pathsOf(worldView).map((path): ActivityRow => {
       const row = rows.find((one) => one.path === path);
       if (!row) return { node: path, name: path, spans: [], marks: [], line: null, says: [] };
-      const { spans, read, took } = row;
-      const held = millisecondsOf(heldUp(row, now));
-      const says =
-        took === null
-          ? read === 0
-            ? { key: 'http.activity.asked' }
-            : { key: 'http.activity.read', args: { read } }
-          : { key: 'http.activity.done', args: { took } };
-      return {
-        node: path,
-        name: path,
-        spans,
-        marks: [],
-        line: null,
-        says: held > 0 ? [says, { key: 'http.activity.stalled', args: { held } }] : [says],
-      };
+      return { node: path, name: path, spans: row.spans, marks: [], line: null, says: saysOf(row, now) };
     });
     return { charts: [], warnings: [], activity };
   },

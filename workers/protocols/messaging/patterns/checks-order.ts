@@ -14,7 +14,9 @@ import {
   tableSet,
   type Table,
 } from '../../../core/util/table.ts';
+import { configOf } from '../../shared/folds/access.ts';
 import { numberKey, streamKey } from '../../shared/streams/message-id.ts';
+import { patterns } from './protocol.ts';
 import type { Config } from './state.ts';
 
 /** Notes of one kind. */
@@ -22,8 +24,8 @@ export function notesOf({ effects }: TapeEvent, ...keys: readonly string[]): rea
   return effects.flatMap((effect) => (effect.kind === 'note' && keys.includes(effect.key) ? [effect.args] : []));
 }
 
-export function configOf(worldView: WorldView, { node }: TapeEvent): Config | undefined {
-  return node === null ? undefined : (worldView.config(node, 'patterns') as Config | undefined);
+export function configAt(worldView: WorldView, { node }: TapeEvent): Config | undefined {
+  return node === null ? undefined : configOf(patterns, worldView, node);
 }
 
 /** The last number of each stream. */
@@ -32,15 +34,15 @@ type Counts = Table<number>;
 const streamOf = ({ origin, topic }: NoteArgs): string => streamKey(String(origin), String(topic));
 
 /** By receiver: the last that it handled of each stream. */
-export const fifoOrder: Invariant = {
+export const fifoOrder: Invariant<Table<Counts>> = {
   name: 'patterns.fifo',
   source: 'Hadzilacos and Toueg 1994, "A Modular Approach to Fault-Tolerant Broadcasts", section 3.2, FIFO order',
   sense: 'always',
   on: ['patterns.handled'],
   initial: emptyTable<Counts>(),
   step(value, event, worldView, broken) {
-    let all = value as Table<Counts>;
-    const order = configOf(worldView, event)?.order;
+    let all = value;
+    const order = configAt(worldView, event)?.order;
     if (order !== 'fifo' && order !== 'causal') return all;
     for (const args of notesOf(event, 'patterns.handled')) {
       const node = String(args['node']);
@@ -86,15 +88,15 @@ function sent({ known, before, passed }: Causes, node: string, number: number, t
 }
 
 /** A message must not be handled after one that was sent by somebody who knew it. */
-export const causalOrder: Invariant = {
+export const causalOrder: Invariant<Causes> = {
   name: 'patterns.causal',
   source: 'Birman, Schiper and Stephenson 1991, "Lightweight Causal and Atomic Group Multicast", section 5.1',
   sense: 'always',
   on: ['patterns.handled', 'patterns.send', 'patterns.reply'],
   initial: noCauses,
   step(value, event, worldView, broken) {
-    let causes = value as Causes;
-    if (configOf(worldView, event)?.order !== 'causal') return causes;
+    let causes = value;
+    if (configAt(worldView, event)?.order !== 'causal') return causes;
     for (const args of notesOf(event, 'patterns.handled')) {
       const node = String(args['node']);
       const stream = streamOf(args);
@@ -127,15 +129,15 @@ type Places = {
 const PLACES_MAX = 1024;
 
 /** All receivers handle the same message in the same place, and the places in their order. */
-export const totalOrder: Invariant = {
+export const totalOrder: Invariant<Places> = {
   name: 'patterns.total',
   source: 'Hadzilacos and Toueg 1994, "A Modular Approach to Fault-Tolerant Broadcasts", section 3.4, total order',
   sense: 'always',
   on: ['patterns.handled'],
-  initial: { messages: emptyTable(), last: emptyTable() } satisfies Places,
+  initial: { messages: emptyTable(), last: emptyTable() },
   step(value, event, worldView, broken) {
-    let { messages, last } = value as Places;
-    const config = configOf(worldView, event);
+    let { messages, last } = value;
+    const config = configAt(worldView, event);
     if (config?.order !== 'total' || config.pattern === 'point-to-point') return value;
     for (const args of notesOf(event, 'patterns.handled')) {
       const [node, topic, place] = [String(args['node']), String(args['topic']), Number(args['place'])];

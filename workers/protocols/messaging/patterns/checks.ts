@@ -4,7 +4,7 @@ import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { MessageId } from '../../shared/streams/message-id.ts';
-import { causalOrder, configOf, fifoOrder, notesOf, totalOrder } from './checks-order.ts';
+import { causalOrder, configAt, fifoOrder, notesOf, totalOrder } from './checks-order.ts';
 import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { onTheWay, tallied, type Tally } from './tally.ts';
 import { isAnswered } from './next-hops.ts';
@@ -22,15 +22,15 @@ export const patternsBugs: readonly BugSwitch[] = [
 ];
 
 /** By receiver: which messages it has handled. */
-const exactlyOnce: Invariant = {
+const exactlyOnce: Invariant<Table<Table<SeenNumbers>>> = {
   name: 'patterns.exactly-once',
   source: 'MQTT 5.0, section 4.3.3, "Exactly once delivery"',
   sense: 'always',
   on: ['patterns.handled'],
   initial: emptyTable<Table<SeenNumbers>>(),
   step(value, event, worldView, broken) {
-    let all = value as Table<Table<SeenNumbers>>;
-    if (configOf(worldView, event)?.delivery !== 'exactly-once') return all;
+    let all = value;
+    if (configAt(worldView, event)?.delivery !== 'exactly-once') return all;
     for (const args of notesOf(event, 'patterns.handled')) {
       const node = String(args['node']);
       const name: MessageId = {
@@ -53,7 +53,7 @@ const windowKept: Invariant = {
   on: ['patterns.send'],
   initial: null,
   step(value, event, worldView, broken) {
-    const config = configOf(worldView, event);
+    const config = configAt(worldView, event);
     if (!config || !isAnswered(config)) return value;
     const most = config.manner === 'synchronous' ? 1 : config.window;
     for (const args of notesOf(event, 'patterns.send')) {
@@ -67,8 +67,8 @@ const windowKept: Invariant = {
 
 export const patternsInvariants: readonly Invariant[] = [exactlyOnce, fifoOrder, causalOrder, totalOrder, windowKept];
 
-function metric(name: string, read: (value: Tally, time: number) => number | null): Metric {
-  return { name, ...tallied, read: (value, worldView) => read(value as Tally, worldView.time) };
+function metric(name: string, read: (value: Tally, time: number) => number | null): Metric<Tally> {
+  return { name, ...tallied, read: (value, worldView) => read(value, worldView.time) };
 }
 
 /**

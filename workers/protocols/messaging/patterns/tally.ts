@@ -1,6 +1,6 @@
 /** What has become of all messages: a record that metrics and charts fold from the tape. */
-import type { Effect, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import type { Metric } from '../../../core/model/invariant.ts';
+import type { Effect, NoteArgs, TapeEvent, Input } from '../../../core/model/event.ts';
+import type { Fold } from '../../../core/model/invariant.ts';
 import { appended } from '../../../core/util/list.ts';
 import {
   emptyTable,
@@ -13,7 +13,9 @@ import {
 } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { isEventOf } from '../../shared/folds/access.ts';
 import { messageKey, type MessageId } from '../../shared/streams/message-id.ts';
+import { patterns } from './protocol.ts';
 import type { Data, Message } from './state.ts';
 
 /** A message that not everybody has, or of which copies are on their way. */
@@ -69,10 +71,10 @@ const noTally: Tally = {
 const LOST_MAX = 1024;
 
 /** Metrics and charts read this one record, which is folded once. */
-export const tallied: Pick<Metric, 'on' | 'initial' | 'step'> = {
+export const tallied: Fold<Tally> = {
   on: ['receive', 'drop', 'intervention', 'timer', 'request'],
   initial: noTally,
-  step: (value, event) => tally(value as Tally, event),
+  step: tally,
 };
 
 /** A copy that one event changes. Written out, because spreading is slow and this is done for every event. */
@@ -111,7 +113,7 @@ function draftOf({
 function tally(before: Tally, event: TapeEvent): Tally {
   const after = draftOf(before);
   const ended = endedBy(event).map((packet) => land(after, packet));
-  if (event.process === 'patterns') {
+  if (isEventOf(patterns, event)) {
     for (const effect of event.effects) leave(after, effect, event);
     if (event.input.kind === 'receive') arrive(after, event, event.input);
   }
@@ -146,13 +148,13 @@ function originalOf(data: Data): MessageId {
   return data.of ?? data;
 }
 
-function leave(draft: Draft, effect: Effect, event: TapeEvent): void {
+function leave(draft: Draft, effect: Effect<Message>, event: TapeEvent): void {
   if (effect.kind === 'note' && (effect.key === 'patterns.send' || effect.key === 'patterns.reply')) {
     draft.messages++;
     draft.wanted += Number(effect.args['receivers']);
   }
   if (effect.kind !== 'send' && effect.kind !== 'flight') return;
-  const message = effect.message as Message;
+  const { message } = effect;
   if (message.kind !== 'Message') return;
   if (effect.kind === 'send') draft.copies++;
   const key = messageKey(originalOf(message));
@@ -172,13 +174,13 @@ function first({ time, effects }: TapeEvent, { bytes }: Data): Open {
   return { sentAt: time, bytes, receivers: Number(args['receivers'] ?? 0), got: [], packets: 0, ways: emptyTable() };
 }
 
-type Received = Extract<TapeEvent['input'], { kind: 'receive' }>;
+type Received = Extract<Input<Message>, { kind: 'receive' }>;
 
 /** Notes of a receiver that has taken in what arrived. */
 const takenIn: ReadonlySet<string> = new Set(['patterns.handle', 'patterns.wait', 'patterns.hold']);
 
 function arrive(draft: Draft, { node, time, effects }: TapeEvent, input: Received): void {
-  const message = input.message as Message;
+  const { message } = input;
   if (message.kind !== 'Message' || node === null) return;
   const key = messageKey(originalOf(message));
   const open = tableGet(draft.open, key);

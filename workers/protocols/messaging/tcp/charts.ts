@@ -2,6 +2,7 @@
 import type { ChartFold, ChartLine } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 
 function step(value: readonly Curve[], { effects, time }: TapeEvent): readonly Curve[] {
   let curves = value;
@@ -13,24 +14,19 @@ function step(value: readonly Curve[], { effects, time }: TapeEvent): readonly C
   return curves;
 }
 
-export const tcpCharts: readonly ChartFold[] = [
-  {
-    name: 'tcp.window',
-    on: ['tcp.window'],
-    initial: [],
-    step: (value, event) => step(value as readonly Curve[], event),
-    read(value, time) {
-      const lines = (value as readonly Curve[]).map(({ name, points }): ChartLine => ({
-        name,
-        points: [...points, [time, points.at(-1)![1]]],
-      }));
-      return {
-        charts:
-          lines.length === 0
-            ? []
-            : [{ kind: 'lines', id: 'congestion-window', title: { key: 'tcp.chart.window' }, unit: 'count', lines }],
-        warnings: [],
-      };
-    },
+const windowChart: ChartFold<readonly Curve[]> = {
+  name: 'tcp.window',
+  on: ['tcp.window'],
+  initial: [],
+  step,
+  read(value, time) {
+    const lines = value.map(({ name, points }): ChartLine => ({
+      name,
+      points: [...points, [time, points.at(-1)![1]]],
+    }));
+    if (lines.length === 0) return noCharts;
+    return lineChart({ id: 'congestion-window', title: { key: 'tcp.chart.window' }, unit: 'count', lines });
   },
-];
+};
+
+export const tcpCharts: readonly ChartFold[] = [windowChart];

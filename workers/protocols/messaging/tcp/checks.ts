@@ -1,17 +1,17 @@
 /** What must hold of every connection. */
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
-import type { Json } from '../../../core/util/json.ts';
 import { appended } from '../../../core/util/list.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import { stateOf, configOf } from '../../shared/folds/access.ts';
 import { endOf, firstMissing, onSegments, received, sent, withArrival, type Arrivals } from './checks/arrivals.ts';
 import { isOfPeer } from './initial.ts';
 import { connectionKey } from './connection-key.ts';
 import type { SocketCall } from '../../shared/layers/socket.ts';
-import type { State } from './state.ts';
+import { tcp } from './protocol.ts';
 
 export const tcpBugs: readonly BugSwitch[] = [
   { name: 'read-beyond-gap', rule: 'A program reads only bytes before which nothing is missing.' },
@@ -23,15 +23,15 @@ export const tcpBugs: readonly BugSwitch[] = [
   { name: 'window-ignored', rule: 'A sender sends no more than the receiver has room for.' },
 ];
 
-const acknowledgedArrived: Invariant = {
+const acknowledgedArrived: Invariant<Arrivals> = {
   name: 'tcp.acknowledged-arrived',
   source: 'RFC 9293, 3.4: an acknowledgement of X says that all bytes before X have been received',
   sense: 'always',
   on: onSegments,
-  initial: emptyTable<Json>(),
-  step(value, event, _look, broken) {
+  initial: emptyTable(),
+  step(value, event, _worldView, broken) {
     const { node } = event;
-    const arrivals = withArrival(value as Arrivals, event);
+    const arrivals = withArrival(value, event);
     for (const left of sent(event)) {
       const { ack, flags } = left.segment;
       if (ack === undefined || flags.includes('RST')) continue;
@@ -53,14 +53,14 @@ function withEdge(edges: Edges, event: TapeEvent): Edges {
   return ack + window > (tableGet(edges, end) ?? 0) ? tableSet(edges, end, ack + window) : edges;
 }
 
-const windowRespected: Invariant = {
+const windowRespected: Invariant<Edges> = {
   name: 'tcp.window-respected',
   source: 'RFC 9293, 3.8.6: the window is the range of bytes that the receiver is prepared to accept',
   sense: 'always',
   on: onSegments,
-  initial: emptyTable<Json>(),
-  step(value, event, _look, broken) {
-    const edges = withEdge(value as Edges, event);
+  initial: emptyTable(),
+  step(value, event, _worldView, broken) {
+    const edges = withEdge(value, event);
     for (const left of sent(event)) {
       const { seq, length } = left.segment;
       const room = length === 0 ? Infinity : (tableGet(edges, endOf(event.node, left, 'left')) ?? 0);
@@ -86,14 +86,10 @@ function withDelivery(messages: Messages, { input, node, process }: TapeEvent, b
   if (carried?.message !== input.message && JSON.stringify(carried?.message) !== JSON.stringify(input.message)) {
     broken({ node, peer: input.from });
   }
-  // Those before it on the same connection were lost with it, and must not come any more.
-  return carried
-    ? tableSet(
-        messages,
-        way,
-        waiting.filter((other, place) => place > at || other.connection !== carried.connection),
-      )
-    : messages;
+  if (!carried) return messages;
+  // Earlier messages of the same connection were lost with the connection, and must not arrive any more.
+  const rest = waiting.filter((other, place) => place > at || other.connection !== carried.connection);
+  return tableSet(messages, way, rest);
 }
 
 function withMessage(messages: Messages, carried: CarriedMessage): Messages {
@@ -106,7 +102,7 @@ function isAsWritten({ effects }: TapeEvent, worldView: WorldView): boolean {
   return effects.every((effect) => {
     if (effect.kind !== 'note' || effect.key !== 'tcp.read') return true;
     const { peer, text, from, until } = effect.args;
-    const config = worldView.config(String(peer), 'tcp') as { readonly text: string } | undefined;
+    const config = configOf(tcp, worldView, String(peer));
     return config === undefined || config.text.slice(Number(from) - 1, Number(until)) === text;
   });
 }
@@ -116,7 +112,7 @@ function isWhole(arrivals: Arrivals, event: TapeEvent, worldView: WorldView): bo
   const came = received(event);
   if (!came) return true;
   const { peer, segment } = came;
-  const state = worldView.state(event.node!, 'tcp') as State | undefined;
+  const state = stateOf(tcp, worldView, event.node!);
   const connection = state && tableGet(state.connections, connectionKey(peer, segment.ports[1], segment.ports[0]));
   return (
     !connection ||
@@ -127,24 +123,20 @@ function isWhole(arrivals: Arrivals, event: TapeEvent, worldView: WorldView): bo
 
 type Read = { readonly arrivals: Arrivals; readonly messages: Messages };
 
-const readAsWritten: Invariant = {
+const readAsWritten: Invariant<Read> = {
   name: 'tcp.read-as-written',
   source: 'RFC 9293, 2.2: a reliable, in-order byte stream',
   sense: 'always',
   on: onSegments,
-  initial: { arrivals: emptyTable<Json>(), messages: emptyTable<Json>() },
+  initial: { arrivals: emptyTable(), messages: emptyTable() },
   step(value, event, worldView, broken) {
-    const { arrivals, messages } = value as Read;
+    const { arrivals, messages } = value;
     const { input, process, node } = event;
     if (process !== 'tcp') return { arrivals, messages: withDelivery(messages, event, broken) };
     if (input.kind === 'told') {
-      return {
-        arrivals,
-        messages:
-          input.layer === 'config' || 'kind' in (input.data as CarriedMessage | SocketCall)
-            ? messages
-            : withMessage(messages, input.data as CarriedMessage),
-      };
+      const data = input.data as CarriedMessage | SocketCall;
+      const isMessage = input.layer !== 'config' && !('kind' in data);
+      return { arrivals, messages: isMessage ? withMessage(messages, data) : messages };
     }
     const came = received(event);
     if (!came) return value;

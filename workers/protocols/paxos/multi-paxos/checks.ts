@@ -2,8 +2,9 @@
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { logMetric, sameApplied, type LogWords } from '../checks-log.ts';
-import type { Accepted, State } from './state.ts';
+import { multiPaxos } from './protocol.ts';
 
 const words: LogWords = {
   process: 'multi-paxos',
@@ -21,22 +22,24 @@ const slotAgreement = sameApplied(
     source: 'Paxos Made Simple, sections 2.1 and 3: only a single command is chosen in each slot',
   },
   {
-    logOf: (state) => ({ log: (state as State).log, applied: (state as State).chosen }),
-    commandOf: (accepted) => (accepted as Accepted).command,
+    logAt(worldView, node) {
+      const state = stateOf(multiPaxos, worldView, node);
+      return state && { log: state.log, applied: state.chosen };
+    },
+    commandOf: ({ command }) => command,
   },
 );
 
 /** A ballot belongs to one server, so two leaders have two ballots: the older one can have nothing chosen any more. */
-const oneLeaderABallot: Invariant = {
+const oneLeaderABallot: Invariant<{ readonly [ballot: string]: NodeId }> = {
   name: 'multi-paxos.ballot-owner',
   source: 'Paxos Made Simple, section 2.5: different proposers choose their numbers from disjoint sets',
   sense: 'always',
   on: ['multi-paxos.leader'],
   initial: {},
-  step(value, { node, effects }, _look, broken) {
-    const owners = value as { readonly [ballot: string]: NodeId };
+  step(owners, { node, effects }, _worldView, broken) {
     const elected = effects.find((effect) => effect.kind === 'note' && effect.key === 'multi-paxos.leader');
-    if (elected?.kind !== 'note' || node === null) return value;
+    if (elected?.kind !== 'note' || node === null) return owners;
     const ballot = String(elected.args['ballot']);
     if (owners[ballot] !== undefined) broken({ node, other: owners[ballot], ballot: Number(ballot) });
     return { ...owners, [ballot]: node };

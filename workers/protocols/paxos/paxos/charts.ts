@@ -8,9 +8,10 @@ import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { listIn } from '../../shared/folds/notes.ts';
 
 type Tally = { readonly ballot: number; readonly value: string; readonly by: readonly NodeId[] };
-type Majority = { readonly ballot: number; readonly members: readonly NodeId[] };
+type Majority = { readonly ballot: number; readonly members: readonly (NodeId | null)[] };
 
 type Stairs = {
   readonly promised: readonly Curve[];
@@ -89,7 +90,7 @@ const accept: Step = ({ tallies }, args) => {
 
 /** A proposer that is an acceptor too accepts its own proposal without a message. */
 const gather: Step = (stairs, args, time) => {
-  const members = args['from'] as readonly NodeId[];
+  const members = listIn(args, 'from');
   return {
     majorities: [...stairs.majorities.slice(-1), { ballot: Number(args['ballot']), members }],
     ...(members.includes(String(args['node'])) && accept(stairs, args, time)),
@@ -156,23 +157,23 @@ function chartOf(stairs: Stairs): Chart {
   };
 }
 
-export const paxosCharts: readonly ChartFold[] = [
-  {
-    name: 'paxos.stairs',
-    on: [...steps.keys()],
-    initial: nothing,
-    step(value, { effects, time }) {
-      let stairs = value as Stairs;
-      for (const effect of effects) {
-        if (effect.kind === 'note') {
-          stairs = { ...stairs, ...steps.get(effect.key)?.(stairs, effect.args, time), until: time };
-        }
+const stairsChart: ChartFold<Stairs> = {
+  name: 'paxos.stairs',
+  on: [...steps.keys()],
+  initial: nothing,
+  step(value, { effects, time }) {
+    let stairs = value;
+    for (const effect of effects) {
+      if (effect.kind === 'note') {
+        stairs = { ...stairs, ...steps.get(effect.key)?.(stairs, effect.args, time), until: time };
       }
-      return stairs;
-    },
-    read: (value) => ({
-      charts: (value as Stairs).promised.length === 0 ? [] : [chartOf(value as Stairs)],
-      warnings: [],
-    }),
+    }
+    return stairs;
   },
-];
+  read: (value) => ({
+    charts: value.promised.length === 0 ? [] : [chartOf(value)],
+    warnings: [],
+  }),
+};
+
+export const paxosCharts: readonly ChartFold[] = [stairsChart];

@@ -1,14 +1,13 @@
 /** What must hold of every run of Paxos, and what is measured. */
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import { ofState, type Invariant, type WorldView, type Metric } from '../../../core/model/invariant.ts';
-import type { Json } from '../../../core/util/json.ts';
+import { ofState, type Invariant, type WorldView, type Metric, type Fold } from '../../../core/model/invariant.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { configOf, isEventOf, stateOf } from '../../shared/access.ts';
+import { stateOf, isEventOf, configOf } from '../../shared/folds/access.ts';
 import { paxos } from './protocol.ts';
 import { majorityOf } from './roles.ts';
-import type { Message, State } from './state.ts';
+import type { State } from './state.ts';
 
 const CHANGES = ['start', 'receive', 'timer', 'request'] as const;
 
@@ -50,14 +49,13 @@ function acceptedAt(
     : null;
 }
 
-const validity: Invariant = {
+const validity: Invariant<readonly string[]> = {
   name: 'paxos.validity',
   source: 'Paxos Made Simple, section 2.1: only a value that has been proposed may be chosen',
   sense: 'always',
   on: CHANGES,
   initial: [],
-  step(value, event, worldView, broken) {
-    const proposed = value as readonly string[];
+  step(proposed, event, worldView, broken) {
     const asked = askedFor(event);
     const known = asked === null || proposed.includes(asked) ? proposed : [...proposed, asked];
     const accepted = acceptedAt(event, worldView);
@@ -79,25 +77,26 @@ function askedFor(event: TapeEvent): string | null {
 /** Each acceptor's highest promise, as its answers have told it. */
 type Promised = { readonly [node: NodeId]: number };
 
-const promisesKept: Invariant = {
+const promisesKept: Invariant<Promised> = {
   name: 'paxos.promises-kept',
   source:
     'Paxos Made Simple, section 2.2, P1a: an acceptor accepts a proposal numbered n if and only if it has not answered a prepare request above n',
   sense: 'always',
   on: ['paxos.promise', 'paxos.promise-accepted', 'paxos.accept'],
   initial: {},
-  step(value, { effects, node }, _look, broken) {
-    const promised = value as Promised;
+  step(promised, event, _worldView, broken) {
+    if (!isEventOf(paxos, event)) return promised;
+    const { effects, node } = event;
     for (const effect of effects) {
-      if (effect.kind !== 'send' || node === null) continue;
-      const message = effect.message as Message;
+      if (effect.kind !== 'send') continue;
+      const { message } = effect;
       if (message.kind === 'Promise') return { ...promised, [node]: message.ballot };
       const highest = lookUp(promised, node) ?? 0;
       if (message.kind === 'Accepted' && message.ballot < highest) {
         broken({ node, ballot: message.ballot, promised: highest });
       }
     }
-    return value;
+    return promised;
   },
 };
 
@@ -107,20 +106,19 @@ type Ballots = {
   readonly chosen: { readonly ballot: number; readonly value: string } | null;
 };
 
-const chosenStays: Invariant = {
+const chosenStays: Invariant<Ballots> = {
   name: 'paxos.chosen-stays',
   source:
     'Paxos Made Simple, section 2.2, P2a: if a proposal with value v is chosen, every higher-numbered proposal that is accepted has value v',
   sense: 'always',
   on: CHANGES,
   initial: { accepted: [], chosen: null },
-  step(value, event, worldView, broken) {
+  step(ballots, event, worldView, broken) {
     const accepted = acceptedAt(event, worldView);
-    if (!accepted) return value;
-    const ballots = value as Ballots;
+    if (!accepted) return ballots;
     const { node, ballot } = accepted;
     const before = ballots.accepted.find((known) => known.ballot === ballot);
-    if (before?.by.includes(node)) return value;
+    if (before?.by.includes(node)) return ballots;
     const { chosen } = ballots;
     if (chosen && ballot > chosen.ballot && accepted.value !== chosen.value) {
       broken({ node, ballot, value: accepted.value, chosen: chosen.value, before: chosen.ballot });
@@ -148,12 +146,12 @@ type Counts = {
   readonly chosenAt: Nanoseconds | null;
 };
 
-const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const counted: Fold<Counts> = {
   on: CHANGES,
   initial: { messages: 0, bytes: 0, ballots: 0, refusals: 0, chosenAt: null },
   step(value, event) {
     if (event.process !== 'paxos') return value;
-    let { messages, bytes, ballots, refusals, chosenAt } = value as Counts;
+    let { messages, bytes, ballots, refusals, chosenAt } = value;
     for (const effect of event.effects) {
       if (effect.kind === 'send') {
         messages++;
@@ -168,8 +166,8 @@ const counted: Pick<Metric, 'on' | 'initial' | 'step'> = {
   },
 };
 
-function metric(name: string, read: (counts: Counts) => number | null): Metric {
-  return { name, ...counted, read: (value: Json) => read(value as Counts) };
+function metric(name: string, read: (counts: Counts) => number | null): Metric<Counts> {
+  return { name, ...counted, read };
 }
 
 export const paxosMetrics: readonly Metric[] = [

@@ -2,7 +2,7 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { TextRef, View } from '../../../core/model/presentation/view.ts';
-import type { Message, Proposal, ServerState, State } from './state.ts';
+import type { Message, Proposal, ServerState, State, Request } from './state.ts';
 import { paxosAppearance } from './view.ts';
 
 function saysOf({
@@ -97,7 +97,7 @@ function ballotPanel({ promises, accepts, wish }: ServerState): Panel {
   };
 }
 
-export const paxosView: ProtocolView<State, Message> = {
+export const paxosView: ProtocolView<State, Message, Request> = {
   ...paxosAppearance,
   project,
   panels(state) {

@@ -1,16 +1,11 @@
-import type { Json } from '../../../core/util/json.ts';
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import type { Message, Request } from './state.ts';
 
 const asked = ['node', 'from', 'ballot', 'promised'];
 const counted = ['node', 'from', 'ballot', 'majority'];
 
-function valueOf(request: Json): string {
-  return (request as Request).value;
-}
-
 /** How Paxos looks and how heavy its notes are. Phase 1 is orange, phase 2 violet. */
-export const paxosAppearance: ProtocolAppearance<Message> = {
+export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   nodes: {
     disc: { name: 'paxos.node.server', outline: 'disc' },
     client: { name: 'paxos.node.client', outline: 'circle', end: true, setting: 'clients' },
@@ -52,7 +47,7 @@ export const paxosAppearance: ProtocolAppearance<Message> = {
     },
   ],
   challenges: [{ id: 'paxos.disagree', violates: 'paxos.agreement' }],
-  requestText: valueOf,
+  requestText: ({ value }) => value,
   notes: {
     'paxos.recover': { weight: 82, slots: ['node', 'promised', 'accepted', 'value'] },
     'paxos.recover-blank': { weight: 81, slots: ['node', 'promised'] },

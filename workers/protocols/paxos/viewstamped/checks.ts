@@ -1,10 +1,12 @@
 /** What must hold of every run of Viewstamped Replication, and what is measured. */
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { isSame, nothing, valueAt, withValue, type ByIndex } from '../../shared/folds/by-index.ts';
 import { logMetric, sameApplied, type LogWords } from '../checks-log.ts';
 import { placeAt } from '../log.ts';
-import type { Entry, State } from './state.ts';
+import { viewstamped } from './protocol.ts';
+import type { Entry } from './state.ts';
 
 const words: LogWords = {
   process: 'viewstamped',
@@ -20,17 +22,22 @@ const sameOperations = sameApplied(
     name: 'viewstamped.same-operations',
     source: 'Viewstamped Replication Revisited, section 4: all replicas execute the same operations in the same order',
   },
-  { logOf: (state) => ({ log: (state as State).log, applied: (state as State).commit }), commandOf: (entry) => entry },
+  {
+    logAt(worldView, node) {
+      const state = stateOf(viewstamped, worldView, node);
+      return state && { log: state.log, applied: state.commit };
+    },
+    commandOf: (entry) => entry,
+  },
 );
 
 /**
- * What is committed, and in which view: a replica in an earlier one may begin it late, and needs to know nothing of
- * this.
+ * A committed entry and its view. The primary of an earlier view may begin that view late, and need not have the entry.
  */
 type Committed = { readonly entry: Entry; readonly view: number };
 
 /** The primary of a new view has everything that was committed in the views before it, at the same numbers. */
-const committedKept: Invariant = {
+const committedKept: Invariant<ByIndex<Committed>> = {
   name: 'viewstamped.committed-kept',
   source:
     'Viewstamped Replication Revisited, section 8.1: every committed operation survives into all subsequent views in the same position',
@@ -38,10 +45,10 @@ const committedKept: Invariant = {
   on: [words.applies, words.leads],
   initial: nothing,
   step(value, { node, effects }, worldView, broken) {
-    const state = node === null ? undefined : (worldView.state(node, words.process) as State | undefined);
+    const state = node === null ? undefined : stateOf(viewstamped, worldView, node);
     if (!state) return value;
     const { log, view } = state;
-    let committed = value as ByIndex<Committed>;
+    let committed = value;
     for (const effect of effects) {
       if (effect.kind !== 'note') continue;
       if (effect.key === words.leads) {

@@ -1,25 +1,26 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { firstWrongRoute } from '../judge-routes.ts';
 import { RouteOracle, type Edge } from '../route-oracle.ts';
 import { costScale, unitsOf } from '../shortest-path/cost-unit.ts';
-import type { State } from './state.ts';
+import { dijkstra } from './protocol.ts';
 
 /** Distances settled so far in each run, by the node that computes; JSON, so as pairs. */
 type Settled = readonly (readonly [node: string, distance: number])[];
 
 /** The nearest node is settled, so distances never fall. */
-const settledInOrder: Invariant = {
+const settledInOrder: Invariant<Settled> = {
   name: 'dijkstra.settled-in-order',
   source: 'Dijkstra 1959, problem 2, step 2',
   sense: 'always',
   on: ['dijkstra.initialise', 'dijkstra.settle'],
   initial: [],
-  step(value, event, _look, broken) {
+  step(value, event, _worldView, broken) {
     const process = event.node ?? '';
-    const others = (value as Settled).filter(([node]) => node !== process);
-    const before = (value as Settled).find(([node]) => node === process)?.[1] ?? 0;
+    const others = value.filter(([node]) => node !== process);
+    const before = value.find(([node]) => node === process)?.[1] ?? 0;
     for (const effect of event.effects) {
       if (effect.kind !== 'note') continue;
       if (effect.key === 'dijkstra.initialise') return [...others, [process, 0]];
@@ -58,7 +59,7 @@ const routesOptimal: Invariant = {
     const oracle = new RouteOracle(nodes.length, edges, scale);
     // Paths from another node are not routes of this one.
     return firstWrongRoute(oracle, nodes, (node) =>
-      (worldView.state(node, 'dijkstra') as State | undefined)?.source === node ? worldView.routes(node) : null,
+      stateOf(dijkstra, worldView, node)?.source === node ? worldView.routes(node) : null,
     );
   },
 };

@@ -14,7 +14,12 @@ export function compute(self: Self<Config, never, Timer>, source: NodeId, before
   const ids = nodes.map((node) => node.id).sort((a, b) => (a < b ? -1 : 1));
   const indexOf = new Map(ids.map((id, index) => [id, index]));
   const scale = costScale(nodes.length, links);
-  const edges = { from: [] as number[], to: [] as number[], cost: [] as number[], link: [] as LinkId[] };
+  const edges: { from: number[]; to: number[]; cost: number[]; link: LinkId[] } = {
+    from: [],
+    to: [],
+    cost: [],
+    link: [],
+  };
   for (const { id, ends, directions } of links) {
     for (const side of [0, 1] as const) {
       if (!self.isLinkUsable(id, ends[side])) continue;

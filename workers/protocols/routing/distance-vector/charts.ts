@@ -1,32 +1,26 @@
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 
 /** How far each router takes the followed one to be: where they count to infinity, the lines climb. */
-export const distanceCharts: ChartFold = {
+export const distanceCharts: ChartFold<readonly Curve[]> = {
   name: 'distance-vector.distances',
   on: ['distance-vector.distance'],
   initial: [],
   step(value, { effects, time }) {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'distance-vector.distance') continue;
-      return withPoint(value as readonly Curve[], String(effect.args['node']), [time, Number(effect.args['metric'])]);
+      return withPoint(value, String(effect.args['node']), [time, Number(effect.args['metric'])]);
     }
     return value;
   },
-  read(value) {
-    const lines = value as readonly Curve[];
-    if (lines.length === 0) return { charts: [], warnings: [] };
-    return {
-      charts: [
-        {
-          kind: 'lines',
-          id: 'distance-vector.distances',
-          title: { key: 'distance-vector.chart.distances' },
-          unit: 'count',
-          lines,
-        },
-      ],
-      warnings: [],
-    };
+  read(lines) {
+    if (lines.length === 0) return noCharts;
+    return lineChart({
+      id: 'distance-vector.distances',
+      title: { key: 'distance-vector.chart.distances' },
+      unit: 'count',
+      lines,
+    });
   },
 };

@@ -1,10 +1,11 @@
 import type { Invariant } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { tableGet } from '../../../core/util/table.ts';
+import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { realNetwork } from '../real-network.ts';
 import { firstWrongRoute } from '../judge-routes.ts';
 import { RouteOracle } from '../route-oracle.ts';
-import type { Config, Message, State } from './state.ts';
+import { distanceVector } from './protocol.ts';
 
 const routesOptimal: Invariant = {
   name: 'distance-vector.routes-optimal',
@@ -17,7 +18,7 @@ const routesOptimal: Invariant = {
     const { routers, edges } = realNetwork(worldView, 'distance-vector');
     const [first] = routers;
     if (first === undefined) return null;
-    const { infinity, equalPaths } = worldView.config(first, 'distance-vector') as Config;
+    const { infinity, equalPaths } = configOf(distanceVector, worldView, first)!;
     const oracle = new RouteOracle(routers.length, edges, 1, { infinity, equalPaths });
     return firstWrongRoute(oracle, routers, (node) => worldView.routes(node));
   },
@@ -31,14 +32,14 @@ const horizonSplit: Invariant = {
   on: ['receive', 'timer', 'link'],
   initial: null,
   step(value, event, worldView, broken) {
+    if (!isEventOf(distanceVector, event)) return value;
     const { node } = event;
-    if (event.process !== 'distance-vector' || node === null) return value;
-    const { infinity, splitHorizon } = worldView.config(node, 'distance-vector') as Config;
-    const state = worldView.state(node, 'distance-vector') as State | undefined;
+    const { infinity, splitHorizon } = configOf(distanceVector, worldView, node)!;
+    const state = stateOf(distanceVector, worldView, node);
     if (!state || splitHorizon === 'off') return value;
     for (const effect of event.effects) {
       if (effect.kind !== 'send') continue;
-      const message = effect.message as Message;
+      const { message } = effect;
       if (message.kind !== 'Response') continue;
       const back = message.routes.find(
         ([to, metric]) =>

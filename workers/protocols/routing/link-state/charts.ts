@@ -6,12 +6,13 @@ import type { TapeEvent } from '../../../core/model/event.ts';
 import { emptyTable, tableRemove, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { isEventOf } from '../../shared/folds/access.ts';
 import { convergenceTrack, nothingSpent, withChange, withMessage, type Spent } from '../convergence-track.ts';
-import type { Message } from './state.ts';
+import { linkState } from './protocol.ts';
 
 /**
- * Until a router announced the change, until the one that was last heard of it, and until that one had waited and
- * computed.
+ * The parts of the time to converge: until a router announced the change (`notice`), until the last router heard of the
+ * change (`tell`), and until that router had computed its routes (`wait`).
  */
 type Parts = { readonly notice: Nanoseconds; readonly tell: Nanoseconds; readonly wait: Nanoseconds };
 
@@ -25,14 +26,16 @@ type Seen = Spent & {
   readonly parts: Parts | null;
 };
 
-function see(value: Seen, { input, node, process, time, effects }: TapeEvent): Seen {
+function see(value: Seen, event: TapeEvent): Seen {
+  const { input, time } = event;
   if (input.kind === 'intervention') {
     return input.applied ? { ...value, since: time, announcedAt: null, parts: null, messages: 0, bytes: 0 } : value;
   }
-  if (process !== 'link-state' || node === null) return value;
+  if (!isEventOf(linkState, event)) return value;
+  const { node, effects } = event;
   let seen = value;
   for (const effect of effects) {
-    if (effect.kind === 'send' && (effect.message as Message).kind !== 'Hello') {
+    if (effect.kind === 'send' && effect.message.kind !== 'Hello') {
       seen = withMessage(seen, effect.bytes, time);
     } else if (effect.kind === 'note') seen = withNote(seen, node, effect.key, time);
     else if (effect.kind === 'routes' && effect.changed > 0) {
@@ -65,26 +68,17 @@ function withRoutes(seen: Seen, due: Nanoseconds, time: Nanoseconds): Seen {
 
 function trackOf(seen: Seen): Track {
   const { parts } = seen;
-  return convergenceTrack(
-    'link-state',
-    parts
-      ? [
-          ['notice', parts.notice],
-          ['tell', parts.tell],
-          ['wait', parts.wait],
-        ]
-      : [],
-    seen,
-  );
+  const named = parts ? (['notice', 'tell', 'wait'] as const).map((name) => [name, parts[name]] as const) : [];
+  return convergenceTrack('link-state', named, seen);
 }
 
-export const linkStateCharts: readonly ChartFold[] = [
-  {
-    name: 'link-state.convergence',
-    tracks: true,
-    on: ['start', 'receive', 'timer', 'link', 'intervention'],
-    initial: { ...nothingSpent, since: 0, announcedAt: null, due: emptyTable<Nanoseconds>(), parts: null },
-    step: (value, event) => see(value as Seen, event),
-    read: (value) => ({ charts: [], warnings: [], tracks: [trackOf(value as Seen)] }),
-  },
-];
+const convergenceChart: ChartFold<Seen> = {
+  name: 'link-state.convergence',
+  tracks: true,
+  on: ['start', 'receive', 'timer', 'link', 'intervention'],
+  initial: { ...nothingSpent, since: 0, announcedAt: null, due: emptyTable<Nanoseconds>(), parts: null },
+  step: see,
+  read: (value) => ({ charts: [], warnings: [], tracks: [trackOf(value)] }),
+};
+
+export const linkStateCharts: readonly ChartFold[] = [convergenceChart];

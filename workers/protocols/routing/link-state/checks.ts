@@ -3,13 +3,15 @@ import type { Route } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { millisecondsOf, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { convergenceTime } from '../convergence.ts';
 import { firstWrongRoute } from '../judge-routes.ts';
 import { RouteOracle, type Edge } from '../route-oracle.ts';
 import { areaOfTimer } from './areas.ts';
 import { MAX_LINK_METRIC } from './constants.ts';
 import { floodingInvariants } from './checks/flooding.ts';
-import { areasIn, faultBetweenAreas, stateIn, stateOf } from './checks/real-network.ts';
+import { areasIn, faultBetweenAreas, stateIn } from './checks/real-network.ts';
+import { linkState } from './protocol.ts';
 import type { Config, Lsa, Message, State } from './state.ts';
 
 const routesOptimal: Invariant = {
@@ -22,7 +24,7 @@ const routesOptimal: Invariant = {
   settled(worldView) {
     for (const { area, routers, edges, isOnly } of areasIn(worldView)) {
       const told = edges.map((edge) =>
-        stateOf(worldView, routers[edge.from]!)!.withdrawn ? { ...edge, cost: MAX_LINK_METRIC } : edge,
+        stateOf(linkState, worldView, routers[edge.from]!)!.withdrawn ? { ...edge, cost: MAX_LINK_METRIC } : edge,
       );
       const oracle = new RouteOracle(routers.length, told);
       const fault = firstWrongRoute(oracle, routers, (node) =>
@@ -95,7 +97,7 @@ function leastBetweenRuns({ spfInitial, spfShort, spfLong, spfHolddown, lateBy }
   return Math.min(spfShort, spfLong, Math.max(0, spfHolddown - Math.max(spfInitial, spfShort, spfLong) - lateBy));
 }
 
-const runsApart: Invariant = {
+const runsApart: Invariant<Table<Nanoseconds>> = {
   name: 'link-state.spf-waits',
   source: 'RFC 8405, section 5.1',
   sense: 'always',
@@ -105,16 +107,14 @@ const runsApart: Invariant = {
     const { node, time, input } = event;
     if (event.process !== 'link-state' || node === null || input.kind !== 'timer' || !isSpf(input.timer)) return value;
     const { area } = areaOfTimer(input.timer);
-    const { runs } = (area === null ? stateOf(worldView, node)! : stateIn(worldView, node, area)).spf;
+    const { runs } = (area === null ? stateOf(linkState, worldView, node)! : stateIn(worldView, node, area)).spf;
     const key = `${node} ${input.timer}`;
-    const before = tableGet(value as Table<Nanoseconds>, key);
+    const before = tableGet(value, key);
     // The first run after a start follows on no other. A clock runs at most twice as fast.
     const isEarly =
-      runs > 1 &&
-      before !== undefined &&
-      time - before < leastBetweenRuns(worldView.config(node, 'link-state') as Config) / 2;
+      runs > 1 && before !== undefined && time - before < leastBetweenRuns(configOf(linkState, worldView, node)!) / 2;
     if (isEarly) broken({ node, apart: millisecondsOf(time - before) });
-    return tableSet(value as Table<Nanoseconds>, key, time);
+    return tableSet(value, key, time);
   },
 };
 
@@ -138,20 +138,20 @@ export const linkStateInvariants: readonly Invariant[] = [
 ];
 
 /** Counts packets of one kind as they are sent. */
-function sends(name: string, kind: Message['kind']): Metric {
+function sends(name: string, kind: Message['kind']): Metric<number> {
   return {
     name,
     on: ['receive', 'timer', 'link'],
     initial: 0,
     step(value, event) {
-      if (event.process !== 'link-state') return value;
-      let count = value as number;
+      if (!isEventOf(linkState, event)) return value;
+      let count = value;
       for (const effect of event.effects) {
-        if (effect.kind === 'send' && (effect.message as Message).kind === kind) count++;
+        if (effect.kind === 'send' && effect.message.kind === kind) count++;
       }
       return count;
     },
-    read: (value) => value as number,
+    read: (value) => value,
   };
 }
 
@@ -160,15 +160,13 @@ function isSpf(timer: string): boolean {
   return areaOfTimer(timer).timer === 'spf';
 }
 
-const spfRuns: Metric = {
+const spfRuns: Metric<number> = {
   name: 'spfRuns',
   on: ['timer'],
   initial: 0,
   step: (value, event) =>
-    event.process === 'link-state' && event.input.kind === 'timer' && isSpf(event.input.timer)
-      ? (value as number) + 1
-      : value,
-  read: (value) => value as number,
+    event.process === 'link-state' && event.input.kind === 'timer' && isSpf(event.input.timer) ? value + 1 : value,
+  read: (value) => value,
 };
 
 export const linkStateMetrics: readonly Metric[] = [

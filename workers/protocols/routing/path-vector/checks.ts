@@ -2,16 +2,16 @@ import type { Invariant, WorldView, Metric } from '../../../core/model/invariant
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { tableForEach } from '../../../core/util/table.ts';
+import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { stableOutcomes } from './outcomes.ts';
 import { relationOf } from './policy.ts';
-import type { Config, State } from './state.ts';
+import { pathVector } from './protocol.ts';
+import type { Config } from './state.ts';
 
-/** So often a network may take the same way again before its choices count as a circle. */
+/** How often the same path may be chosen before the choices count as an oscillation. */
 const RETURNS_MAX = 5;
 
-/**
- * How often each way was chosen since something was done to the network last; null: it goes round, and that was said.
- */
+/** How often each path was chosen since the last intervention; null once an oscillation was reported. */
 type Chosen = { readonly [way: string]: number } | null;
 
 const choices = [
@@ -23,20 +23,19 @@ const choices = [
 /** A session that ends and begins anew takes ways away and brings them again: no policy is to blame for that. */
 const sessions = ['path-vector.open', 'path-vector.gap', 'path-vector.hold-expired'];
 
-const settles: Invariant = {
+const settles: Invariant<Chosen> = {
   name: 'path-vector.settles',
   source: 'Griffin, Shepherd & Wilfong, The Stable Paths Problem and Interdomain Routing (2002)',
   sense: 'always',
   on: ['intervention', ...sessions, ...choices],
   initial: {},
-  step(value, event, _look, broken) {
+  step(chosen, event, _worldView, broken) {
     if (event.input.kind === 'intervention') return {};
     if (event.effects.some((effect) => effect.kind === 'note' && sessions.includes(effect.key))) {
-      return value === null ? null : {};
+      return chosen === null ? null : {};
     }
-    const chosen = value as Chosen;
     const note = event.effects.find((effect) => effect.kind === 'note' && choices.includes(effect.key));
-    if (note?.kind !== 'note' || chosen === null) return value;
+    if (note?.kind !== 'note' || chosen === null) return chosen;
     const way = String(note.args['path']);
     const times = (lookUp(chosen, way) ?? 0) + 1;
     if (times < RETURNS_MAX) return { ...chosen, [way]: times };
@@ -45,9 +44,9 @@ const settles: Invariant = {
   },
 };
 
-function configOf(worldView: WorldView): Config | undefined {
+function commonConfig(worldView: WorldView): Config | undefined {
   const [first] = worldView.nodes;
-  return first === undefined ? undefined : (worldView.config(first, 'path-vector') as Config | undefined);
+  return first === undefined ? undefined : configOf(pathVector, worldView, first);
 }
 
 /** Nobody carries traffic between two networks that both do not pay for it. */
@@ -59,10 +58,10 @@ const noValleys: Invariant = {
   initial: null,
   step: (value) => value,
   settled(worldView) {
-    const config = configOf(worldView);
+    const config = commonConfig(worldView);
     if (!config || config.providers.length === 0 || config.leaks.length > 0) return null;
     for (const node of worldView.nodes) {
-      const state = worldView.state(node, 'path-vector') as State | undefined;
+      const state = stateOf(pathVector, worldView, node);
       let found: string | null = null;
       if (state) tableForEach(state.choices, ({ path }) => void (found ??= valleyIn(config, path)));
       if (found !== null) return { node, through: found };
@@ -91,7 +90,7 @@ const outcomes: Metric = {
   initial: null,
   step: (value) => value,
   read(_value, worldView) {
-    const config = configOf(worldView);
+    const config = commonConfig(worldView);
     return config && config.rankings.length > 0 ? (stableOutcomes(config.rankings)?.length ?? null) : null;
   },
 };

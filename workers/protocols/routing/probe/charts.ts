@@ -6,8 +6,9 @@ import { newest, none, pairs, withNewest, type Newest } from '../../../core/util
 import { senderOf } from '../../../core/model/packet.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { isEventOf } from '../../shared/folds/access.ts';
 import { probeLoads } from './loads.ts';
-import type { Message } from './state.ts';
+import { probe } from './protocol.ts';
 
 /**
  * A moment, and the number of the last probe that had been sent by then: one sent later that arrives has found a way.
@@ -33,32 +34,22 @@ const [MARKS, OUTAGES] = [768, 96];
 /** Streams that are told apart. */
 const STREAMS = 12;
 
+function newStream(from: NodeId, to: NodeId): Seen {
+  return { from, to, sent: 0, lost: 0, action: null, failing: null, outages: none, arrivals: none, losses: none };
+}
+
 /** A stream is known from its first probe on, so it knows of no action before. */
 function seeAll(streams: readonly Seen[], event: TapeEvent): readonly Seen[] {
   const { input, process, node, effects } = event;
   const sent =
     process === 'probe' && input.kind !== 'receive' ? effects.find((effect) => effect.kind === 'send') : undefined;
   const isNew = sent && streams.length < STREAMS && !streams.some(({ from, to }) => from === node && to === sent.to);
-  const known = isNew
-    ? [
-        ...streams,
-        {
-          from: node!,
-          to: sent.to,
-          sent: 0,
-          lost: 0,
-          action: null,
-          failing: null,
-          outages: none,
-          arrivals: none,
-          losses: none,
-        },
-      ]
-    : streams;
+  const known = isNew ? [...streams, newStream(node!, sent.to)] : streams;
   return known.map((seen) => see(seen, event, (id) => known.some(({ from }) => from === id)));
 }
 
-function see(seen: Seen, { input, node, process, time, effects }: TapeEvent, isNode: (id: NodeId) => boolean): Seen {
+function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): Seen {
+  const { input, node, time, effects } = event;
   if (input.kind === 'intervention') return { ...seen, action: { at: time, number: seen.sent } };
   if (input.kind === 'drop') {
     if (input.to !== seen.to || senderOf(input.packet, isNode) !== seen.from) return seen;
@@ -69,15 +60,12 @@ function see(seen: Seen, { input, node, process, time, effects }: TapeEvent, isN
       failing: seen.failing ?? seen.action ?? { at: time, number: seen.sent },
     };
   }
-  if (process !== 'probe') return seen;
-  if (input.kind === 'receive') {
-    if (node !== seen.to || input.from !== seen.from) return seen;
-    const { number } = input.message as Message;
-    const arrivals = withNewest(
-      seen.arrivals,
-      [time, input.queueing + input.transmission + input.propagation],
-      2 * MARKS,
-    );
+  if (!isEventOf(probe, event)) return seen;
+  if (event.input.kind === 'receive') {
+    const { from, message, queueing, transmission, propagation } = event.input;
+    if (node !== seen.to || from !== seen.from) return seen;
+    const { number } = message;
+    const arrivals = withNewest(seen.arrivals, [time, queueing + transmission + propagation], 2 * MARKS);
     const { failing, action } = seen;
     const isBack = failing !== null && number > failing.number;
     return {
@@ -122,18 +110,17 @@ function trackOf(
   };
 }
 
-export const probeCharts: readonly ChartFold[] = [
-  {
-    name: 'probe.stream',
-    tracks: true,
-    on: ['receive', 'drop', 'intervention', 'probe.sent'],
-    initial: [],
-    step: (value, event) => seeAll(value as readonly Seen[], event),
-    read: (value, time) => ({
-      charts: [],
-      warnings: [],
-      tracks: (value as readonly Seen[]).map((seen, _at, all) => trackOf(seen, time, all.length === 1)),
-    }),
-  },
-  probeLoads,
-];
+const streamChart: ChartFold<readonly Seen[]> = {
+  name: 'probe.stream',
+  tracks: true,
+  on: ['receive', 'drop', 'intervention', 'probe.sent'],
+  initial: [],
+  step: seeAll,
+  read: (value, time) => ({
+    charts: [],
+    warnings: [],
+    tracks: value.map((seen, _at, all) => trackOf(seen, time, all.length === 1)),
+  }),
+};
+
+export const probeCharts: readonly ChartFold[] = [streamChart, probeLoads];

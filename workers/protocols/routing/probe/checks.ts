@@ -1,5 +1,5 @@
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Metric } from '../../../core/model/invariant.ts';
+import type { Metric, Fold } from '../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /** What has been seen of the stream. Times in ns, over all hops. */
@@ -72,14 +72,14 @@ function arrive(seen: Seen, event: TapeEvent, input: Extract<TapeEvent['input'],
 }
 
 /** All metrics read the same record, which is folded once. */
-const record: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const record: Fold<Seen> = {
   on: ['receive', 'drop', 'intervention', 'probe.sent'],
   initial: nothing,
-  step: (value, event) => see(value as Seen, event),
+  step: see,
 };
 
-function metric(name: string, read: (seen: Seen) => number | null): Metric {
-  return { name, ...record, read: (value) => read(value as Seen) };
+function metric(name: string, read: (seen: Seen) => number | null): Metric<Seen> {
+  return { name, ...record, read };
 }
 
 export const probeMetrics: readonly Metric[] = [

@@ -2,9 +2,11 @@
 import type { ChartFold, DataStream, LinkLoad } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
+import { isObject } from '../../../core/util/json.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { Config, Message, State } from './state.ts';
+import { stateOf, configOf } from '../../shared/folds/access.ts';
+import { probe } from './protocol.ts';
 
 /** Bytes of probes by link, and how many were sent in all. */
 type Bytes = { readonly sent: number; readonly links: Table<number> };
@@ -14,7 +16,7 @@ type Seen = { readonly since: Nanoseconds; readonly now: Bytes; readonly before:
 const WINDOW = 200 * MILLISECOND;
 const nothing: Bytes = { sent: 0, links: emptyTable() };
 
-/** The same at a later moment: what is older than two windows counts no longer. */
+/** The record at a later moment: bytes older than two windows no longer count. */
 function later(seen: Seen, time: Nanoseconds): Seen {
   const passed = Math.floor((time - seen.since) / WINDOW);
   if (passed === 0) return seen;
@@ -24,7 +26,8 @@ function later(seen: Seen, time: Nanoseconds): Seen {
 function see(before: Seen, { input, time, effects }: TapeEvent): Seen {
   let seen = later(before, time);
   for (const effect of effects) {
-    if (effect.kind !== 'send' || (effect.message as Message).kind !== 'Probe') continue;
+    // A hop forwards the packets of any protocol.
+    if (effect.kind !== 'send' || !isObject(effect.message) || effect.message['kind'] !== 'Probe') continue;
     const { now } = seen;
     const links =
       effect.link === null
@@ -54,31 +57,28 @@ function loadsAt(last: Seen, time: Nanoseconds): readonly LinkLoad[] {
 /** Who sends now, and to whom, each by its bytes a second. */
 function streamsNow(worldView: WorldView): readonly DataStream[] {
   const rates = worldView.nodes.flatMap((node) => {
-    const state = worldView.state(node, 'probe') as State | undefined;
-    const { from, to, start, size, interval, count } = (worldView.config(node, 'probe') ?? {}) as Config;
-    const isSending =
-      state !== undefined &&
-      from === node &&
-      to !== '' &&
-      worldView.time >= start &&
-      (count === 0 || state.sent < count);
+    const state = stateOf(probe, worldView, node);
+    const config = configOf(probe, worldView, node);
+    if (!state || !config) return [];
+    const { from, to, start, size, interval, count } = config;
+    const isSending = from === node && to !== '' && worldView.time >= start && (count === 0 || state.sent < count);
     return isSending ? [{ from, to, rate: size / interval }] : [];
   });
   const whole = rates.reduce((sum, { rate }) => sum + rate, 0);
   return whole === 0 ? [] : rates.map(({ from, to, rate }) => ({ from, to, part: rate / whole }));
 }
 
-export const probeLoads: ChartFold = {
+export const probeLoads: ChartFold<Seen> = {
   name: 'probe.loads',
   tracks: true,
   loads: true,
   on: ['hop', 'probe.sent'],
   initial: { since: 0, now: nothing, before: nothing },
-  step: (value, event) => see(value as Seen, event),
+  step: see,
   read: (value, time, worldView) => ({
     charts: [],
     warnings: [],
-    loads: loadsAt(value as Seen, time),
+    loads: loadsAt(value, time),
     streams: streamsNow(worldView),
   }),
 };

@@ -2,22 +2,22 @@
  * What a cluster that elects a leader and keeps a log is judged by: how long it was without a leader, how fast it
  * decides, and how long an entry takes. For every protocol of the kind.
  */
-import type { ChartFold, Lane, Track } from '../../../core/model/presentation/chart.ts';
+import type { ChartFold, Lane, Track, Timed, TrackFigure } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { newest, none, pairs, withNewest, type Newest } from '../../../core/util/newest.ts';
 import { millisecondsOf, MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { emptyHistogram, percentile, withSample, type Histogram } from './histogram.ts';
 
-/** The notes by which a protocol tells it. */
+/** The keys of the notes by which a protocol reports its elections and its log. */
 export type Election = {
   readonly name: string;
-  /** A server asks for votes; it leads, in a term that stands in this slot; it leads no more. */
+  /** A server asks for votes (`stands`), wins (`leads`, with the term in the slot `term`), steps down (`leaves`). */
   readonly stands: readonly string[];
   readonly leads: string;
   readonly term: 'term' | 'ballot' | 'view';
   readonly leaves: readonly string[];
-  /** An entry is proposed; a server applies it, at a place of the log that stands in this slot. */
+  /** An entry is proposed (`proposes`) and applied (`applies`), with its log index in the slot `index`. */
   readonly proposes: string;
   readonly applies: string;
   readonly index: string;
@@ -38,7 +38,7 @@ type Seen = {
   /** Since when nobody leads, and when somebody first stood for it. */
   readonly lostAt: Nanoseconds | null;
   readonly stoodAt: Nanoseconds | null;
-  /** The last time without a leader: until somebody stood, and until he was elected. */
+  /** The last period without a leader: the time until the first candidacy, and from then until the election was won. */
   readonly gap: { readonly silence: Nanoseconds; readonly election: Nanoseconds } | null;
   readonly elected: number;
   readonly without: Nanoseconds;
@@ -53,7 +53,7 @@ type Seen = {
    */
   readonly commits: { readonly first: Nanoseconds; readonly last: Nanoseconds; readonly pause: Nanoseconds } | null;
   readonly latencies: Histogram;
-  /** When each entry was first applied; and, two numbers an entry, the same with how long it took. */
+  /** When each entry was first applied. `took` holds pairs: that time, and the latency of the entry. */
   readonly decisions: Newest<Nanoseconds>;
   readonly took: Newest<number>;
 };
@@ -80,19 +80,13 @@ const [LEADERS, MARKS, WAITING] = [96, 768, 256];
 
 function leave(seen: Seen, time: Nanoseconds): Seen {
   const { leader } = seen;
-  return leader === null
-    ? seen
-    : {
-        ...seen,
-        leader: null,
-        leaders: withNewest(seen.leaders, [{ ...leader, until: time }], LEADERS),
-        lostAt: time,
-        stoodAt: null,
-      };
+  if (leader === null) return seen;
+  const leaders = withNewest(seen.leaders, [{ ...leader, until: time }], LEADERS);
+  return { ...seen, leader: null, leaders, lostAt: time, stoodAt: null };
 }
 
 function lead(before: Seen, node: NodeId, term: number, time: Nanoseconds): Seen {
-  // Who led before may not know it yet.
+  // The previous leader may not know yet that it was replaced.
   const seen = leave(before, time);
   const lostAt = seen.lostAt ?? time;
   const stoodAt = Math.max(lostAt, seen.stoodAt ?? before.stoodAt ?? time);
@@ -147,6 +141,19 @@ function see(value: Seen, { node, time, effects }: TapeEvent, words: Election): 
   return seen;
 }
 
+/** The periods without a leader, after the first election. */
+function outagesOf(
+  leaders: readonly Leader[],
+  lostAt: Nanoseconds | null,
+  now: Nanoseconds,
+): NonNullable<Track['outages']> {
+  const past = leaders.flatMap(({ from }, at) => {
+    const lost = leaders[at - 1]?.until ?? null;
+    return lost !== null && lost < from ? [{ from: lost, until: from }] : [];
+  });
+  return lostAt !== null && leaders.length > 0 ? [...past, { from: lostAt, until: now }] : past;
+}
+
 function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
   const { leader, lostAt, gap, elected, without } = seen;
   const known = [...newest(seen.leaders), ...(leader ? [leader] : [])];
@@ -174,49 +181,40 @@ function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
         ? [{ name: { key: 'leadership.last-gap' }, value: gap.silence + gap.election, unit: 'time' } as const]
         : []),
     ],
-    outages: known
-      .flatMap(({ from }, at) => {
-        const lost = known[at - 1]?.until;
-        return lost !== undefined && lost !== null && lost < from ? [{ from: lost, until: from }] : [];
-      })
-      .concat(lostAt !== null && known.length > 0 ? [{ from: lostAt, until: now }] : []),
+    outages: outagesOf(known, lostAt, now),
   };
 }
 
-function commitTracks({ entries, commits, latencies, decisions, took }: Seen, now: Nanoseconds): readonly Track[] {
+function commitTracks(seen: Seen, now: Nanoseconds): readonly Track[] {
+  const { entries, commits, decisions } = seen;
   if (entries === 0) return [];
   const rate = (entries * SECOND) / now;
+  const rounded = Math.round(100 * rate) / 100;
+  const seconds = Math.round(now / MILLISECOND) / 1000;
+  const marks = newest(decisions).map((time): Timed => [time, 1]);
+  const times: readonly TrackFigure[] = commits
+    ? [
+        { name: { key: 'leadership.first' }, value: commits.first, unit: 'time' },
+        { name: { key: 'leadership.pause' }, value: commits.pause, unit: 'time' },
+      ]
+    : [];
   const speed: Track = {
     id: 'commits',
-    finding: { key: 'leadership.rate', args: { rate: Math.round(100 * rate) / 100 } },
-    sums: [
-      {
-        key: 'leadership.rate.sum',
-        args: { entries, seconds: Math.round(now / MILLISECOND) / 1000, rate: Math.round(100 * rate) / 100 },
-      },
-    ],
-    lanes: [
-      {
-        kind: 'rate',
-        name: { key: 'leadership.lane.commits' },
-        unit: 'rate',
-        marks: newest(decisions).map((time) => [time, 1]),
-      },
-    ],
+    finding: { key: 'leadership.rate', args: { rate: rounded } },
+    sums: [{ key: 'leadership.rate.sum', args: { entries, seconds, rate: rounded } }],
+    lanes: [{ kind: 'rate', name: { key: 'leadership.lane.commits' }, unit: 'rate', marks }],
     figures: [
-      ...(commits
-        ? (['first', 'pause'] as const).map((name) => ({
-            name: { key: `leadership.${name}` },
-            value: commits[name],
-            unit: 'time' as const,
-          }))
-        : []),
+      ...times,
       { name: { key: 'leadership.entries' }, value: entries, unit: 'count' },
       { name: { key: 'leadership.rate.name' }, value: rate, unit: 'rate' },
     ],
   };
+  return [speed, ...latencyTracks(seen)];
+}
+
+function latencyTracks({ latencies, took }: Seen): readonly Track[] {
   const [median, p99] = [percentile(latencies, 50), percentile(latencies, 99)];
-  if (median === null || p99 === null) return [speed];
+  if (median === null || p99 === null) return [];
   const lane: Lane = {
     kind: 'values',
     name: { key: 'leadership.lane.latency' },
@@ -227,39 +225,28 @@ function commitTracks({ entries, commits, latencies, decisions, took }: Seen, no
       { name: 'p99', value: p99 },
     ],
   };
-  return [
-    speed,
-    {
-      id: 'latency',
-      finding: { key: 'leadership.latency', args: { median: millisecondsOf(median) } },
-      sums: [
-        {
-          key: 'leadership.latency.sum',
-          args: { median: millisecondsOf(median), p99: millisecondsOf(p99), entries: latencies.count },
-        },
-      ],
-      lanes: [lane],
-      figures: [50, 90, 99, 99.9].map((percent) => ({
-        name: { key: 'leadership.percentile', args: { percent } },
-        value: percentile(latencies, percent)!,
-        unit: 'time',
-      })),
-    },
-  ];
+  const args = { median: millisecondsOf(median), p99: millisecondsOf(p99), entries: latencies.count };
+  const figures = [50, 90, 99, 99.9].map((percent): TrackFigure => ({
+    name: { key: 'leadership.percentile', args: { percent } },
+    value: percentile(latencies, percent)!,
+    unit: 'time',
+  }));
+  const finding = { key: 'leadership.latency', args: { median: args.median } };
+  return [{ id: 'latency', finding, sums: [{ key: 'leadership.latency.sum', args }], lanes: [lane], figures }];
 }
 
 /** The charts of a protocol that tells its elections and its log by these notes. */
-export function leadershipCharts(words: Election): ChartFold {
+export function leadershipCharts(words: Election): ChartFold<Seen> {
   return {
     name: words.name,
     tracks: true,
     on: ['intervention', ...words.stands, words.leads, ...words.leaves, words.proposes, words.applies],
     initial: nothing,
-    step: (value, event) => see(value as Seen, event, words),
+    step: (value, event) => see(value, event, words),
     read: (value, time) => ({
       charts: [],
       warnings: [],
-      tracks: [leaderTrack(value as Seen, time, words), ...commitTracks(value as Seen, Math.max(1, time))],
+      tracks: [leaderTrack(value, time, words), ...commitTracks(value, Math.max(1, time))],
     }),
   };
 }

@@ -15,12 +15,18 @@ export function notesOf({ effects }: TapeEvent, key: string): readonly NoteArgs[
 }
 
 /** A metric that counts the notes with this key: all, or those for which `counts` holds. */
-export function counter(name: string, key: string, counts: (args: NoteArgs) => boolean = () => true): Metric {
+export function counter(name: string, key: string, counts: (args: NoteArgs) => boolean = () => true): Metric<number> {
   return {
     name,
     on: [key],
     initial: 0,
-    step: (value, event) => Number(value) + notesOf(event, key).filter(counts).length,
-    read: Number,
+    step: (count, event) => count + notesOf(event, key).filter(counts).length,
+    read: (count) => count,
   };
+}
+
+/** The list in a slot of a note; empty where the slot holds no list. */
+export function listIn(args: NoteArgs, slot: string): readonly (string | null)[] {
+  const value = args[slot];
+  return typeof value === 'object' && value !== null ? value : [];
 }

@@ -1,7 +1,7 @@
 /** Charts of the whole: requests that come and are answered a second, and how many are under way. */
 import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { WorldView, Metric } from '../../../../core/model/invariant.ts';
+import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { LATELY } from './latency.ts';
 import { latest, slicesAt, slicesOf, type Slices } from './slices.ts';
@@ -66,7 +66,7 @@ function counted(flow: Flow, time: Nanoseconds, arrived: number, done: number, d
 
 type Point = readonly [Nanoseconds, number];
 
-/** So many a second, in groups of slices that are a 32nd of all time long. */
+/** Counts per second, averaged over groups of slices; a group covers about a 32nd of the run. */
 function rates({ step, past }: Slices<Slice>, count: (slice: Slice) => number): readonly Point[] {
   const group = Math.max(1, Math.ceil(past.length / 32));
   const points: Point[] = [];
@@ -105,22 +105,25 @@ function inFlightOver({ slices, inFlight }: Flow, time: Nanoseconds): Chart {
   return { kind: 'lines', id: 'in-flight', title: { key: 'balance.chart.in-flight' }, unit: 'count', lines: [line] };
 }
 
-const record: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const record: Fold<Flow> = {
   on: ['balance.arrive', 'balance.done', 'balance.fail', 'balance.forgotten'],
   initial: { inFlight: 0, slices: slicesOf(empty(0)) },
-  step: (value, event) => see(value as Flow, event),
+  step: see,
 };
 
 /**
- * How many per cent of the requests that have lately come to an end were not answered; null where none has ended.
- * @param lost of those that nobody will answer, how many were sent since a time
+ * The percentage of recently ended requests that were not answered; null where none has ended.
+ * @param lost counts the requests sent since a time that will never be answered
  */
-export function failedLatelyMetric(name: string, lost: (worldView: WorldView, since: Nanoseconds) => number): Metric {
+export function failedLatelyMetric(
+  name: string,
+  lost: (worldView: WorldView, since: Nanoseconds) => number,
+): Metric<Flow> {
   return {
     name,
     ...record,
     read(value, worldView) {
-      const { slices } = latest(slicesTo(value as Flow, worldView.time), worldView.time, LATELY);
+      const { slices } = latest(slicesTo(value, worldView.time), worldView.time, LATELY);
       const failed = slices.reduce((total, { dropped }) => total + dropped, lost(worldView, worldView.time - LATELY));
       const ended = slices.reduce((total, { done }) => total + done, failed);
       return ended === 0 ? null : (100 * failed) / ended;
@@ -128,11 +131,10 @@ export function failedLatelyMetric(name: string, lost: (worldView: WorldView, si
   };
 }
 
-export const flowCharts: ChartFold = {
+export const flowCharts: ChartFold<Flow> = {
   name: 'balance.flow',
   ...record,
-  read(value, time) {
-    const flow = value as Flow;
+  read(flow, time) {
     const slices = slicesTo(flow, time);
     return { charts: [throughput(slices), inFlightOver({ inFlight: flow.inFlight, slices }, time)], warnings: [] };
   },

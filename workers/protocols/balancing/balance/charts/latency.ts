@@ -1,7 +1,7 @@
 /** Charts of how long requests took: their percentiles in all and lately, and how they went over time. */
 import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
-import type { Metric } from '../../../../core/model/invariant.ts';
+import type { Metric, Fold } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import {
   emptyHistogram,
@@ -15,12 +15,9 @@ import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.
 type Latencies = { readonly all: Histogram; readonly slices: Slices<Histogram> };
 
 const SLICES = 64;
-/**
- * How far "lately" reaches back: so far that a 99th percentile means something, and no farther, for what is set while
- * it runs to be seen.
- */
+/** How far "lately" reaches back: enough for a meaningful 99th percentile, yet a changed setting soon shows. */
 export const LATELY = 3 * SECOND;
-/** The metric of those that failed in the same time. */
+/** The name of the metric of the requests that failed in the same period. */
 export const FAILED_LATELY = 'failedLatelyPercent';
 /** Answers that a point over time is made of, at least. */
 const GROUP_MIN = 30;
@@ -40,10 +37,10 @@ function see(value: Latencies, event: TapeEvent): Latencies {
   return { all, slices };
 }
 
-const record: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const record: Fold<Latencies> = {
   on: ['balance.done'],
   initial: nothing,
-  step: (value, event) => see(value as Latencies, event),
+  step: see,
 };
 
 function percentilesOf(
@@ -61,7 +58,7 @@ function percentilesOf(
 /** A group of slices that follow one another. */
 type Group = { readonly from: Nanoseconds; readonly histogram: Histogram };
 
-/** Slices in groups of at least so many answers: the percentiles of a few would jump with each of them. */
+/** Slices in groups of at least `GROUP_MIN` answers: percentiles of fewer would jump with every answer. */
 function groupsOf({ step, past, current }: Slices<Histogram>): readonly Group[] {
   const groups: Group[] = [];
   let from = 0;
@@ -95,17 +92,17 @@ function overTime(slices: Slices<Histogram>): Chart {
 }
 
 /** Since the start. */
-export const latencyChart: ChartFold = {
+export const latencyChart: ChartFold<Latencies> = {
   name: 'balance.latency',
   tab: { chart: 'latency', name: 'balance.tab.latency', place: 1 },
   ...record,
   read: (value) => ({
-    charts: [percentilesOf('latency', { key: 'balance.chart.latency' }, (value as Latencies).all)],
+    charts: [percentilesOf('latency', { key: 'balance.chart.latency' }, value.all)],
     warnings: [],
   }),
 };
 
-export const recentLatencyChart: ChartFold = {
+export const recentLatencyChart: ChartFold<Latencies> = {
   name: 'balance.latency-lately',
   lately: true,
   ...record,
@@ -114,16 +111,16 @@ export const recentLatencyChart: ChartFold = {
     const chart = percentilesOf(
       'latency-lately',
       { key: 'balance.chart.latency-lately', args: { seconds } },
-      merged(latest((value as Latencies).slices, time, LATELY).slices),
+      merged(latest(value.slices, time, LATELY).slices),
     );
     return { charts: [{ ...chart, seconds, failed: FAILED_LATELY }], warnings: [] };
   },
 };
 
-export const latencyOverTimeChart: ChartFold = {
+export const latencyOverTimeChart: ChartFold<Latencies> = {
   name: 'balance.latency-over-time',
   ...record,
-  read: (value) => ({ charts: [overTime((value as Latencies).slices)], warnings: [] }),
+  read: (value) => ({ charts: [overTime(value.slices)], warnings: [] }),
 };
 
 function merged(histograms: readonly Histogram[]): Histogram {
@@ -136,16 +133,15 @@ function inMilliseconds(histogram: Histogram, percent: number): number | null {
 }
 
 /** @returns the metric of this percentile (ms) of all requests that were answered */
-export function latencyMetric(name: string, percent: number): Metric {
-  return { name, ...record, read: (value) => inMilliseconds((value as Latencies).all, percent) };
+export function latencyMetric(name: string, percent: number): Metric<Latencies> {
+  return { name, ...record, read: (value) => inMilliseconds(value.all, percent) };
 }
 
-/** @returns the same of those that were answered lately */
-export function recentLatencyMetric(name: string, percent: number): Metric {
+/** @returns the metric of this percentile (ms) of the requests that were answered lately */
+export function recentLatencyMetric(name: string, percent: number): Metric<Latencies> {
   return {
     name,
     ...record,
-    read: (value, { time }) =>
-      inMilliseconds(merged(latest((value as Latencies).slices, time, LATELY).slices), percent),
+    read: (value, { time }) => inMilliseconds(merged(latest(value.slices, time, LATELY).slices), percent),
   };
 }

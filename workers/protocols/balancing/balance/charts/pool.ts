@@ -2,9 +2,10 @@
 import type { ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
+import { noCharts, lineChart } from '../../../shared/charts/readings.ts';
 import { slicesAt, slicesOf, type Slices } from './slices.ts';
 
-/** As they were when the slice ended. */
+/** The numbers of servers at the end of a slice. */
 type Pool = { readonly wanted: number; readonly ready: number };
 /** Null until the count changes for the first time. */
 type Seen = { readonly slices: Slices<Pool> } | null;
@@ -23,23 +24,11 @@ function see(value: Seen, event: TapeEvent): Seen {
     if (key === 'balance.scale') {
       const from = Number(args['from']);
       const wanted = Number(args['to']);
-      const slices = now(seen ?? { slices: slicesOf({ wanted: from, ready: from }) }, event.time);
-      seen = {
-        slices: {
-          step: slices.step,
-          past: slices.past,
-          current: { wanted, ready: Math.min(slices.current.ready, wanted) },
-        },
-      };
+      const { step, past, current } = now(seen ?? { slices: slicesOf({ wanted: from, ready: from }) }, event.time);
+      seen = { slices: { step, past, current: { wanted, ready: Math.min(current.ready, wanted) } } };
     } else if (key === 'balance.ready' && seen) {
-      const slices = now(seen, event.time);
-      seen = {
-        slices: {
-          step: slices.step,
-          past: slices.past,
-          current: { wanted: slices.current.wanted, ready: Number(args['ready']) },
-        },
-      };
+      const { step, past, current } = now(seen, event.time);
+      seen = { slices: { step, past, current: { wanted: current.wanted, ready: Number(args['ready']) } } };
     }
   }
   return seen;
@@ -53,26 +42,15 @@ function lineOf(name: 'wanted' | 'ready', { step, past, current }: Slices<Pool>,
   return { name, title: { key: `balance.line.${name}` }, points: [...points, [time, current[name]]] };
 }
 
-export const poolCharts: ChartFold = {
+export const poolCharts: ChartFold<Seen> = {
   name: 'balance.pool',
   on: ['balance.scale', 'balance.ready'],
   initial: null,
-  step: (value, event) => see(value as Seen, event),
-  read(value, time) {
-    const seen = value as Seen;
-    if (!seen) return { charts: [], warnings: [] };
+  step: see,
+  read(seen, time) {
+    if (!seen) return noCharts;
     const slices = now(seen, time);
-    return {
-      charts: [
-        {
-          kind: 'lines',
-          id: 'pool',
-          title: { key: 'balance.chart.pool' },
-          unit: 'count',
-          lines: [lineOf('wanted', slices, time), lineOf('ready', slices, time)],
-        },
-      ],
-      warnings: [],
-    };
+    const lines = [lineOf('wanted', slices, time), lineOf('ready', slices, time)];
+    return lineChart({ id: 'pool', title: { key: 'balance.chart.pool' }, unit: 'count', lines });
   },
 };

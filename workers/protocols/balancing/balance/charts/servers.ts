@@ -1,20 +1,19 @@
 /** Charts of the servers: who waits where, who gets how much, and who gets more than it can serve. */
 import type { Chart, ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { WorldView, Metric } from '../../../../core/model/invariant.ts';
-import type { Json } from '../../../../core/util/json.ts';
+import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../../../shared/folds/counts.ts';
-import { configOf, stateAt } from '../world-view.ts';
+import { commonConfig, stateAt } from '../world-view.ts';
 import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
 import type { ServerState } from '../state.ts';
 
 /** By index of the server: how many waited at most at once, and requests sent there. */
 type Slice = { readonly waiting: Counts; readonly picks: Counts };
 
-/** All lines together: how many wait, and that number × time since the first time that somebody did. */
+/** All queues together: the number waiting, and its integral over time since the first request waited. */
 type Total = {
   readonly waiting: number;
   readonly area: number;
@@ -23,7 +22,7 @@ type Total = {
 };
 
 type Seen = {
-  /** Of each server, by its index; empty for one that nothing was heard of. */
+  /** The name of each server, by its index; empty until a note has named the server. */
   readonly names: readonly NodeId[];
   readonly waiting: Counts;
   readonly picks: Counts;
@@ -31,15 +30,12 @@ type Seen = {
   readonly total: Total;
 };
 
-/** Slices, as long as not too much is kept for very many servers. */
+/** The number of slices; fewer where slices × servers would exceed `KEPT`. */
 const SLICES = 256;
 const KEPT = 16_384;
 const LINES = 16;
 const BARS = 32;
-/**
- * Over how long it is judged whether a server gets more than it serves: the longer one tells it better, the shorter one
- * sooner.
- */
+/** The windows over which overload is judged: the longer one is more reliable, the shorter one reacts sooner. */
 const WINDOWS = [5 * SECOND, SECOND];
 
 const nothing: Seen = {
@@ -145,7 +141,7 @@ function areaAt({ waiting, area, at }: Total, time: Nanoseconds): number {
   return area + waiting * (time - at);
 }
 
-/** Whoever is down has no line. */
+/** A server that goes down loses its queue. */
 function emptied(seen: Seen, time: Nanoseconds, node: NodeId): Seen {
   const index = seen.names.indexOf(node);
   return index < 0 ? seen : waitingAt(seen, time, index, 0);
@@ -181,7 +177,7 @@ function waitingOf({ names, waiting, slices: { step, past, current } }: Seen, ti
  * autoscaling.
  */
 function poolOf(worldView: WorldView): { readonly servers: readonly NodeId[]; readonly ready: number } {
-  const config = configOf(worldView);
+  const config = commonConfig(worldView);
   const states = (config?.balancers ?? []).map((node) => stateAt(worldView, node));
   const ready = states.flatMap((state) => (state?.role === 'balancer' ? [state.scale.ready] : []));
   return { servers: config?.servers ?? [], ready: ready.length === 0 ? Infinity : Math.max(...ready) };
@@ -221,7 +217,7 @@ function overloadedIn(
   });
 }
 
-/** Each of them once, the worst first. */
+/** One warning for each overloaded server, the worst first. */
 function warnings(seen: Seen, time: Nanoseconds, worldView: WorldView): readonly TextRef[] {
   const all = WINDOWS.flatMap((window) => overloadedIn(window, seen, time, worldView));
   const each = all.filter(({ node }, at) => all.findIndex((other) => other.node === node) === at);
@@ -232,20 +228,19 @@ function warnings(seen: Seen, time: Nanoseconds, worldView: WorldView): readonly
   }));
 }
 
-const record: Pick<ChartFold, 'on' | 'initial' | 'step'> = {
+const record: Fold<Seen> = {
   on: ['balance.pick', 'balance.queue', 'balance.serve', 'balance.check', 'balance.checked', 'intervention'],
   initial: nothing,
-  step: (value: Json, event) => see(value as Seen, event),
+  step: see,
 };
 
 /** What was seen, up to now. */
-function seenUntil(value: Json, time: Nanoseconds): Seen {
-  const past = value as Seen;
+function seenUntil(past: Seen, time: Nanoseconds): Seen {
   const { names, waiting, picks, total } = past;
   return { names, waiting, picks, slices: slicesNow(past, time), total };
 }
 
-export const waitingChart: ChartFold = {
+export const waitingChart: ChartFold<Seen> = {
   name: 'balance.waiting',
   tab: { chart: 'waiting', name: 'balance.tab.waiting', place: 2 },
   ...record,
@@ -255,7 +250,7 @@ export const waitingChart: ChartFold = {
   },
 };
 
-export const sharesChart: ChartFold = {
+export const sharesChart: ChartFold<Seen> = {
   tab: { chart: 'shares', name: 'balance.tab.shares', place: 3 },
   name: 'balance.shares',
   ...record,
@@ -263,13 +258,12 @@ export const sharesChart: ChartFold = {
 };
 
 /** How many wait at all servers together: now, and on average since the first time that somebody did. */
-export const lineMetrics: readonly Metric[] = [
-  { name: 'requestsWaiting', ...record, read: (value) => (value as Seen).total.waiting },
+export const lineMetrics: readonly Metric<Seen>[] = [
+  { name: 'requestsWaiting', ...record, read: (value) => value.total.waiting },
   {
     name: 'requestsWaitingMean',
     ...record,
-    read(value, { time }) {
-      const { total } = value as Seen;
+    read({ total }, { time }) {
       return total.since === null || time === total.since ? null : areaAt(total, time) / (time - total.since);
     },
   },

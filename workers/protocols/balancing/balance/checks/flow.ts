@@ -18,20 +18,19 @@ const noFlow: Flow = { arrived: 0, done: 0, dropped: 0, inSystem: 0, waiting: em
 const flowNotes = ['balance.arrive', 'balance.done', 'balance.fail', 'balance.forgotten'];
 
 /** Requests that have arrived are done, dropped, or still waited for by their client. */
-export const conservation: Invariant = {
+export const conservation: Invariant<Flow> = {
   name: 'balance.conservation',
   source: 'Flow conservation: arrived = done + dropped + in the system',
   sense: 'always',
   on: ['start', ...flowNotes],
   initial: noFlow,
-  step(value, event, worldView, broken) {
-    const before = value as Flow;
+  step(before, event, worldView, broken) {
     const client = event.node ?? '';
     const state = stateAt(worldView, client);
     if (state?.role !== 'client') return before;
     const known = tableGet(before.waiting, client) ?? 0;
     const notes = countsOf(event);
-    // Whoever comes back without its disk does not even know that it has forgotten something.
+    // A client that comes back without its disk cannot report the requests that it has forgotten.
     const lost = event.input.kind === 'start' && notes.forgotten === 0 ? known : 0;
     const arrived = before.arrived + notes.arrived;
     const done = before.done + notes.done;
@@ -101,14 +100,13 @@ const TOLERANCE = 1e-6;
  * L = λW on every window. Where requests are under way at its ends, what they had spent before it does not count, and
  * what they have spent in it by then does: so the law is exact, for windows of any length.
  */
-export const littlesLaw: Invariant = {
+export const littlesLaw: Invariant<Window> = {
   name: 'balance.littles-law',
   source: 'Little 1961; on every window: Little: "Little\'s Law as Viewed on Its 50th Anniversary", 2011, theorem LL.2',
   sense: 'always',
   on: ['intervention', ...flowNotes],
   initial: noWindow,
-  step(value, event, worldView, broken) {
-    const before = value as Window;
+  step(before, event, worldView, broken) {
     if (before.phase === 'over') return before;
     const phase = phaseAfter(before, event, worldView);
     const { arrived, done, failed, forgotten, took } = countsOf(event);
@@ -144,9 +142,7 @@ function phaseAfter({ phase }: Window, event: TapeEvent, worldView: WorldView): 
   if (event.input.kind !== 'intervention') return phase;
   if (event.effects.some(({ kind }) => kind === 'clock')) return 'over';
   const isGone = event.effects.some(
-    (effect) =>
-      (effect.kind === 'node' || effect.kind === 'removed-node') &&
-      isClient(worldView, typeof effect.node === 'string' ? effect.node : ''),
+    (effect) => (effect.kind === 'node' || effect.kind === 'removed-node') && isClient(worldView, effect.node),
   );
   return isGone ? 'waits' : phase;
 }

@@ -3,7 +3,7 @@ import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
 import { weightOf } from '../available.ts';
-import { countAt, type Counts, isSame, noCounts, withCount } from '../../../shared/folds/counts.ts';
+import { countAt, isSame, noCounts, withCount, type Counts } from '../../../shared/folds/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
 
@@ -33,8 +33,8 @@ type Placed = {
 /** So many keys are followed. */
 const KEYS_MAX = 4096;
 /**
- * Maglev's table is large enough to be steady (the paper, section 5.3: M > 100 N): it moves at most so much besides,
- * and a few by chance.
+ * The check needs a table of 100 entries a server (the paper, section 5.3: M > 100 N). Maglev may then move `PART_MAX`
+ * of the keys needlessly, and `CHANCE` keys more.
  */
 const ENTRIES_EACH = 100;
 const PART_MAX = 0.05;
@@ -47,12 +47,12 @@ function follower(
   policy: string,
   follow: Follow,
   judge: (placed: Placed, move: Move) => NoteArgs | null,
-): Pick<Invariant, 'on' | 'initial' | 'step'> {
+): Pick<Invariant<Table<Placed>>, 'on' | 'initial' | 'step'> {
   return {
     on: ['start', 'balance.pick'],
     initial: emptyTable<Placed>(),
     step(value, event, worldView, broken) {
-      let all = value as Table<Placed>;
+      let all = value;
       const node = event.node ?? '';
       if (event.input.kind === 'start') return tableRemove(all, node);
       const state = stateAt(worldView, node);
@@ -102,7 +102,7 @@ function moved(
   return { after, move: isMoved ? { key, was: before.server, server } : null };
 }
 
-/** With what has changed in the set of servers since it was looked at last. */
+/** The record brought up to date with the servers and weights that the balancer has now. */
 function placedAt(
   before: Placed | undefined,
   { open }: BalancerState,
@@ -111,17 +111,8 @@ function placedAt(
   event: number,
 ): Placed {
   if (before === undefined || before.layout !== layout) {
-    return {
-      open,
-      weights,
-      set: 0,
-      gained: noCounts,
-      lost: noCounts,
-      places: emptyTable(),
-      stayed: 0,
-      moved: 0,
-      layout,
-    };
+    const places = emptyTable<Place>();
+    return { open, weights, set: 0, gained: noCounts, lost: noCounts, places, stayed: 0, moved: 0, layout };
   }
   if (isSame(before.open, open) && isSame(before.weights, weights)) return before;
   let { gained, lost } = before;
@@ -136,7 +127,7 @@ function placedAt(
 }
 
 /** On a ring a key moves only from a server that went (or lost weight), or to one that came (or gained some). */
-export const ringMonotone: Invariant = {
+export const ringMonotone: Invariant<Table<Placed>> = {
   name: 'balance.ring-monotone',
   source: 'Karger et al.: "Consistent Hashing and Random Trees", STOC 1997, section 4, monotonicity',
   sense: 'always',
@@ -149,7 +140,7 @@ export const ringMonotone: Invariant = {
 };
 
 /** Maglev moves what it must, and little besides. */
-export const maglevSteady: Invariant = {
+export const maglevSteady: Invariant<Table<Placed>> = {
   name: 'balance.maglev-steady',
   source:
     'Eisenbud et al.: "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, sections 3.4 and 5.3: minimal disruption',

@@ -1,7 +1,6 @@
 /** Numbers of a run: how much was served, how fast, by whom. */
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { WorldView, Metric } from '../../../../core/model/invariant.ts';
-import type { Json } from '../../../../core/util/json.ts';
+import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -10,7 +9,7 @@ import { FAILED_LATELY, latencyMetric, recentLatencyMetric } from '../charts/lat
 import { lineMetrics } from '../charts/servers.ts';
 import { keyOf } from '../client.ts';
 import { countAt, noCounts, withCount, type Counts } from '../../../shared/folds/counts.ts';
-import { configOf, stateAt } from '../world-view.ts';
+import { commonConfig, stateAt } from '../world-view.ts';
 
 /** By reason: time ran out, error, no room, rate limit, forgotten by a client that crashed. */
 type Drops = {
@@ -145,7 +144,7 @@ function worked(before: Work, event: TapeEvent): Work {
 
 /** Jain's index: 1 where all servers got the same, 1 / n where one got everything. */
 function fairness({ picks }: Work, worldView: WorldView): number | null {
-  const counts = (configOf(worldView)?.servers ?? []).map((_server, index) => countAt(picks, index));
+  const counts = (commonConfig(worldView)?.servers ?? []).map((_server, index) => countAt(picks, index));
   const sum = counts.reduce((total, count) => total + count, 0);
   const squares = counts.reduce((total, count) => total + count * count, 0);
   return over(sum * sum, counts.length * squares);
@@ -153,7 +152,7 @@ function fairness({ picks }: Work, worldView: WorldView): number | null {
 
 /** The part of the time in which a worker was busy, on average over all of them. */
 function utilisation({ busySum, firstAt, lastAt }: Work, worldView: WorldView): number | null {
-  const config = configOf(worldView);
+  const config = commonConfig(worldView);
   const workers = (config?.servers ?? []).length * (config?.workers ?? 0);
   return over(busySum, workers * (lastAt - (firstAt ?? lastAt)));
 }
@@ -165,7 +164,7 @@ function utilisation({ busySum, firstAt, lastAt }: Work, worldView: WorldView): 
  */
 function lostWithServer(worldView: WorldView, since: Nanoseconds = 0): number {
   let lost = 0;
-  for (const balancer of configOf(worldView)?.balancers ?? []) {
+  for (const balancer of commonConfig(worldView)?.balancers ?? []) {
     const state = stateAt(worldView, balancer);
     if (state?.role !== 'balancer') continue;
     const boots = state.servers.map(({ server }) => bootOf(worldView, server));
@@ -178,17 +177,15 @@ function lostWithServer(worldView: WorldView, since: Nanoseconds = 0): number {
   return lost;
 }
 
-/**
- * Those of them that will never be answered: no timeout ends them or has them sent again, and no connection is closed.
- */
+/** The requests lost with a server that will never end: no timeout applies, and no connection is closed. */
 function lostForGood(worldView: WorldView, since: Nanoseconds): number {
-  const { timeout = 0, attemptTimeout = 0, closeOnDown = false, healthInterval = 0 } = configOf(worldView) ?? {};
+  const { timeout = 0, attemptTimeout = 0, closeOnDown = false, healthInterval = 0 } = commonConfig(worldView) ?? {};
   return timeout > 0 || attemptTimeout > 0 || (closeOnDown && healthInterval > 0)
     ? 0
     : lostWithServer(worldView, since);
 }
 
-/** Since when a server is there; whoever is down has yet to come. */
+/** When a server started; Infinity while the server is down. */
 function bootOf(worldView: WorldView, server: NodeId): Nanoseconds {
   const state = stateAt(worldView, server);
   return state?.role === 'server' ? state.bootedAt : Infinity;
@@ -197,24 +194,24 @@ function bootOf(worldView: WorldView, server: NodeId): Nanoseconds {
 const elapsed = ({ firstAt, lastAt }: Requests): Nanoseconds => (firstAt === null ? 0 : lastAt - firstAt);
 const over = (part: number, whole: number): number | null => (whole === 0 ? null : part / whole);
 
-const requestsRecord: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const requestsRecord: Fold<Requests> = {
   on: ['balance.arrive', 'balance.done', 'balance.fail', 'balance.forgotten', 'balance.retry'],
   initial: noRequests,
-  step: (value: Json, event) => followed(value as Requests, event),
+  step: followed,
 };
 
-const workRecord: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const workRecord: Fold<Work> = {
   on: ['balance.pick', 'balance.served'],
   initial: noWork,
-  step: (value: Json, event) => worked(value as Work, event),
+  step: worked,
 };
 
-function ofRequests(name: string, read: (requests: Requests) => number | null): Metric {
-  return { name, ...requestsRecord, read: (value) => read(value as Requests) };
+function ofRequests(name: string, read: (requests: Requests) => number | null): Metric<Requests> {
+  return { name, ...requestsRecord, read };
 }
 
-function ofWork(name: string, read: (work: Work, worldView: WorldView) => number | null): Metric {
-  return { name, ...workRecord, read: (value, worldView) => read(value as Work, worldView) };
+function ofWork(name: string, read: (work: Work, worldView: WorldView) => number | null): Metric<Work> {
+  return { name, ...workRecord, read };
 }
 
 export const balanceMetrics: readonly Metric[] = [

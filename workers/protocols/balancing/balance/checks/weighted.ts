@@ -4,7 +4,7 @@ import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
 import { commonDivisor } from '../../policies/policy.ts';
 import { weightOf } from '../available.ts';
-import { countAt, type Counts, isSame, noCounts, withCount } from '../../../shared/folds/counts.ts';
+import { countAt, isSame, noCounts, withCount, type Counts } from '../../../shared/folds/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
 
@@ -25,7 +25,7 @@ type Cycle = {
 const weighted = ['wrr', 'interleaved-wrr', 'smooth-wrr', 'edf'];
 const CYCLE_MAX = 100_000;
 
-export const weightedCounts: Invariant = {
+export const weightedCounts: Invariant<Table<Cycle>> = {
   name: 'balance.weighted-counts',
   source:
     'Linux IPVS, nginx and Envoy, weighted round-robin: in a cycle each server is chosen as often as its weight says',
@@ -33,8 +33,7 @@ export const weightedCounts: Invariant = {
   // Servers may go and come back between two choices, and the policy begins anew all the same.
   on: ['start', 'balance.pick', 'balance.down', 'balance.up', 'balance.eject', 'balance.readmit', 'balance.return'],
   initial: emptyTable<Cycle>(),
-  step(value, event, worldView, broken) {
-    const cycles = value as Table<Cycle>;
+  step(cycles, event, worldView, broken) {
     const node = event.node ?? '';
     // A balancer that starts remembers nothing.
     if (event.input.kind === 'start') return tableRemove(cycles, node);
@@ -57,18 +56,15 @@ export const weightedCounts: Invariant = {
           expected: (weightOf(cycle, wrong) * cycle.cycle) / sumOf(cycle),
         });
       }
-      cycle = {
-        policy: cycle.policy,
-        open: cycle.open,
-        weights: cycle.weights,
-        cycle: cycle.cycle,
-        made: 0,
-        counts: noCounts,
-      };
+      cycle = restarted(cycle);
     }
     return tableSet(cycles, node, cycle);
   },
 };
+
+function restarted({ policy, open, weights, cycle }: Cycle): Cycle {
+  return { policy, open, weights, cycle, made: 0, counts: noCounts };
+}
 
 function picksOf({ effects }: TapeEvent): readonly number[] {
   return effects.flatMap((effect) =>
@@ -83,8 +79,8 @@ function chosen({ policy, open, weights, cycle, made, counts }: Cycle, server: n
 }
 
 /**
- * Goes on with the cycle, or begins one where the policy does; whose servers or weights have changed is somewhere in
- * the middle of one.
+ * The cycle to go on with. A new policy begins a cycle; after a change of servers or weights the position in the cycle
+ * is unknown.
  */
 function cycleAt(before: Cycle | undefined, { policy, open, servers }: BalancerState, config: Config): Cycle {
   const { weights } = config;
@@ -101,9 +97,7 @@ function cycleAt(before: Cycle | undefined, { policy, open, servers }: BalancerS
   return { policy, open, weights, cycle: 0, made: 0, counts: noCounts };
 }
 
-/**
- * Not where a key stays with its server, where one that is full is passed over, or where weights grow by the moment.
- */
+/** Whether shares are exact: not with sticky sessions, a limit of requests per server, or during a slow start. */
 function mayJudge({ sticky, requestsMax, slowStart }: Config, servers: BalancerState['servers']): boolean {
   return !sticky && requestsMax === 0 && (slowStart === 0 || servers.every(({ since }) => since < 0));
 }

@@ -5,21 +5,20 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { changedServer, DISK_CHANGES, isNew, nobody, ofServer, serversIn, withServer, type ByServer } from './seen.ts';
 
 /** "At most one leader can be elected in a given term." The value holds each term's leader. */
-const electionSafety: Invariant = {
+const electionSafety: Invariant<Table<NodeId>> = {
   name: 'raft.election-safety',
   source: 'Extended Raft paper, Figure 3 and section 5.2',
   sense: 'always',
   on: ['raft.leader'],
   initial: emptyTable<NodeId>(),
-  step(value, event, worldView, broken) {
-    const leaders = value as Table<NodeId>;
+  step(leaders, event, worldView, broken) {
     const state = changedServer(event, worldView);
-    if (state?.role !== 'leader') return value;
+    if (state?.role !== 'leader') return leaders;
     const term = state.currentTerm;
     const other = tableGet(leaders, String(term));
     if (other === undefined) return tableSet(leaders, String(term), event.node!);
     if (other !== event.node) broken({ node: event.node, other, term });
-    return value;
+    return leaders;
   },
   wrong(worldView) {
     const leaders = serversIn(worldView).filter(({ state }) => state.role === 'leader');
@@ -35,7 +34,7 @@ const electionSafety: Invariant = {
  * A server gives its vote to one candidate a term, and remembers it when it comes back from a crash. It has given it
  * when it is on the disk.
  */
-const oneVoteATerm: Invariant = {
+const oneVoteATerm: Invariant<Votes> = {
   name: 'raft.one-vote-a-term',
   source: 'Extended Raft paper, section 5.2; Figure 2, "votedFor" in "Persistent state"',
   sense: 'always',
@@ -45,7 +44,7 @@ const oneVoteATerm: Invariant = {
     const state = changedServer(event, worldView);
     if (state === null || state.votedFor === null || state.syncing) return value;
     const { currentTerm: term, votedFor } = state;
-    const { newest, all } = value as Votes;
+    const { newest, all } = value;
     const last = ofServer(newest, event.node!);
     if (last?.term === term && last.votedFor === votedFor) return value;
     const key = `${event.node} ${term}`;
@@ -64,17 +63,16 @@ type Votes = {
 };
 
 /** "Latest term server has seen (… increases monotonically)", across crashes too, because it is persistent state. */
-const termMonotonic: Invariant = {
+const termMonotonic: Invariant<ByServer<number>> = {
   name: 'raft.term-monotonic',
   source: 'Extended Raft paper, section 5.1; Figure 2, "currentTerm" in "Persistent state"',
   sense: 'always',
   on: DISK_CHANGES,
   initial: nobody,
-  step(value, event, worldView, broken) {
+  step(terms, event, worldView, broken) {
     const state = changedServer(event, worldView);
     // A term that the disk does not have yet has been told to nobody.
-    if (!state || state.syncing) return value;
-    const terms = value as ByServer<number>;
+    if (!state || state.syncing) return terms;
     const was = isNew(event) ? undefined : ofServer(terms, event.node!);
     if (was !== undefined && state.currentTerm < was) broken({ node: event.node, was, term: state.currentTerm });
     return withServer(terms, event.node!, state.currentTerm);
@@ -85,7 +83,7 @@ const termMonotonic: Invariant = {
  * "Index of highest log entry known to be committed (initialized to 0, increases monotonically)": it begins again with
  * every start.
  */
-const commitMonotonic: Invariant = {
+const commitMonotonic: Invariant<ByServer<number>> = {
   name: 'raft.commit-monotonic',
   source: 'Extended Raft paper, Figure 2, "commitIndex" in "Volatile state on all servers"',
   sense: 'always',
@@ -95,10 +93,10 @@ const commitMonotonic: Invariant = {
     const state = changedServer(event, worldView);
     if (!state) return value;
     const { commitIndex: index, log } = state;
-    const was = event.input.kind === 'start' ? 0 : (ofServer(value as ByServer<number>, event.node!) ?? 0);
+    const was = event.input.kind === 'start' ? 0 : (ofServer(value, event.node!) ?? 0);
     if (index < was) broken({ node: event.node, was, index });
     else if (index > log.lastIndex) broken({ node: event.node, was: log.lastIndex, index, form: 'beyond' });
-    return withServer(value as ByServer<number>, event.node!, index);
+    return withServer(value, event.node!, index);
   },
 };
 

@@ -1,7 +1,9 @@
 /** What must hold of leases. */
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import type { State } from '../state.ts';
+import { stateOf } from '../../../shared/folds/access.ts';
+import { notesOf } from '../../../shared/folds/notes.ts';
+import { raft } from '../protocol.ts';
 
 type Elected = { readonly node: NodeId; readonly term: number };
 
@@ -9,25 +11,21 @@ type Elected = { readonly node: NodeId; readonly term: number };
  * A leader may answer reads by itself as long as nobody else can have been elected. A client sees a wrong answer only
  * where somebody has written meanwhile; the rule is broken before that. The value holds the newest leader.
  */
-const leaseHolds: Invariant = {
+const leaseHolds: Invariant<Elected | null> = {
   name: 'raft.lease-holds',
   source: 'Dissertation, section 6.4.1',
   sense: 'always',
   on: ['raft.leader', 'raft.read-lease'],
   initial: null,
-  step(value, event, worldView, broken) {
-    const newest = value as Elected | null;
-    const state = worldView.state(event.node!, 'raft') as State | undefined;
-    if (!state) return value;
+  step(newest, event, worldView, broken) {
+    const state = stateOf(raft, worldView, event.node!);
+    if (!state) return newest;
     const { currentTerm: term } = state;
     if (!newest || term > newest.term) return { node: event.node!, term };
-    if (
-      term < newest.term &&
-      event.effects.some((effect) => effect.kind === 'note' && effect.key === 'raft.read-lease')
-    ) {
+    if (term < newest.term && notesOf(event, 'raft.read-lease').length > 0) {
       broken({ node: event.node, term, leader: newest.node, newest: newest.term });
     }
-    return value;
+    return newest;
   },
 };
 

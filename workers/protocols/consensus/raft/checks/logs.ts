@@ -1,7 +1,9 @@
 /** What must hold of logs and of what is committed. */
 import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { stateOf } from '../../../shared/folds/access.ts';
 import { isSame, nothing, valueAt, withValue, type ByIndex } from '../../../shared/folds/by-index.ts';
+import { raft } from '../protocol.ts';
 import { changedServer, DISK_CHANGES, nobody, ofServer, serversIn, withServer, type ByServer } from './seen.ts';
 import { entryAt, firstDifference, termAt, type Log } from '../log.ts';
 import type { Entry, State } from '../state.ts';
@@ -10,22 +12,21 @@ import type { Entry, State } from '../state.ts';
  * "A leader never overwrites or deletes entries in its log; it only appends new entries." The value holds the logs of
  * those who lead.
  */
-const leaderAppendOnly: Invariant = {
+const leaderAppendOnly: Invariant<readonly Led[]> = {
   name: 'raft.leader-append-only',
   source: 'Extended Raft paper, Figure 3 and section 5.3',
   sense: 'always',
   on: [...DISK_CHANGES, 'raft.leader'],
   initial: [],
-  step(value, event, worldView, broken) {
+  step(leaders, event, worldView, broken) {
     const state = changedServer(event, worldView);
-    if (!state) return value;
-    const leaders = value as readonly Led[];
+    if (!state) return leaders;
     const before = leaders.find(({ node }) => node === event.node);
-    if (state.role !== 'leader' && !before) return value;
+    if (state.role !== 'leader' && !before) return leaders;
     if (state.role !== 'leader') return leaders.filter((led) => led !== before);
     const { currentTerm: term, log } = state;
     if (before?.term === term) {
-      if (before.log === log) return value;
+      if (before.log === log) return leaders;
       const index = firstDifference(before.log, log);
       if (index <= before.log.lastIndex) broken({ node: event.node, term, index });
     }
@@ -41,7 +42,7 @@ type Led = { readonly node: NodeId; readonly term: number; readonly log: Log };
  * given index." It is enough that every entry ever seen with this index and term was the same and had a predecessor of
  * the same term: the rest follows by induction, and so each entry is looked at once, when it comes into a log.
  */
-const logMatching: Invariant = {
+const logMatching: Invariant<Matching> = {
   name: 'raft.log-matching',
   source: 'Extended Raft paper, Figure 3 and section 5.3',
   sense: 'always',
@@ -49,7 +50,7 @@ const logMatching: Invariant = {
   initial: { logs: nobody, known: nothing },
   step(value, event, worldView, broken) {
     const state = changedServer(event, worldView);
-    const { logs, known } = value as Matching;
+    const { logs, known } = value;
     const before = state ? ofServer(logs, event.node!) : undefined;
     if (!state || before === state.log) return value;
     const { log } = state;
@@ -77,16 +78,15 @@ type Matching = { readonly logs: ByServer<Log>; readonly known: ByIndex<readonly
  * higher-numbered terms." The value holds the committed terms, and the newest leader with its log when it was elected:
  * an older leader may come to know only later that its entry was committed.
  */
-const leaderCompleteness: Invariant = {
+const leaderCompleteness: Invariant<Completeness> = {
   name: 'raft.leader-completeness',
   source: 'Extended Raft paper, Figure 3 and section 5.4',
   sense: 'always',
   on: ['raft.leader', 'raft.commit'],
   initial: { committed: nothing, highest: 0, leader: null },
-  step(value, event, worldView, broken) {
+  step(seen, event, worldView, broken) {
     const state = changedServer(event, worldView);
-    if (!state) return value;
-    const seen = value as Completeness;
+    if (!state) return seen;
     let { committed, highest, leader } = seen;
     const missing = (led: Led, from: number, to: number): void => {
       for (let index = from; index <= to; index++) {
@@ -110,7 +110,7 @@ const leaderCompleteness: Invariant = {
       highest = state.commitIndex;
       if (leader && leader.term > state.currentTerm) missing(leader, first, highest);
     }
-    return highest === seen.highest && leader === seen.leader ? value : { committed, highest, leader };
+    return highest === seen.highest && leader === seen.leader ? seen : { committed, highest, leader };
   },
 };
 
@@ -120,7 +120,7 @@ type Completeness = { readonly committed: ByIndex<number>; readonly highest: num
  * "If a server has applied a log entry at a given index to its state machine, no other server will ever apply a
  * different log entry for the same index." A snapshot stands for all entries that it replaces.
  */
-const stateMachineSafety: Invariant = {
+const stateMachineSafety: Invariant<ByIndex<Applied>> = {
   name: 'raft.state-machine-safety',
   source: 'Extended Raft paper, Figure 3 and section 5.4.3',
   sense: 'always',
@@ -129,10 +129,10 @@ const stateMachineSafety: Invariant = {
   step(value, event, worldView, broken) {
     const state = changedServer(event, worldView);
     if (!state) return value;
-    let applied = value as ByIndex<Applied>;
+    let applied = value;
     for (const effect of event.effects) {
       if (effect.kind !== 'note' || effect.key !== 'raft.apply') continue;
-      const index = effect.args['index'] as number;
+      const index = Number(effect.args['index']);
       const entry = entryAt(state.log, index);
       const before = valueAt(applied, index);
       if (!entry) continue;
@@ -185,9 +185,9 @@ const commitReplicated: Invariant = {
   },
 };
 
-/** Whether a server has the leader's newest committed entry. The disk of one that is down cannot be seen: it may. */
+/** Whether a server may have the leader's newest committed entry. The disk of a server that is down cannot be seen. */
 function mayHold(worldView: WorldView, server: NodeId, leader: State): boolean {
-  const state = worldView.state(server, 'raft') as State | undefined;
+  const state = stateOf(raft, worldView, server);
   if (!state || state.log.snapshotIndex >= leader.commitIndex) return true;
   return termAt(state.log, leader.commitIndex) === termAt(leader.log, leader.commitIndex);
 }

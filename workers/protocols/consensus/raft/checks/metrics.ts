@@ -1,7 +1,9 @@
 /** Numbers of a run of Raft. */
-import type { Metric } from '../../../../core/model/invariant.ts';
+import type { Metric, Fold } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { isEventOf } from '../../../shared/folds/access.ts';
+import { raft } from '../protocol.ts';
 import { nobody, ofServer, withServer, type ByServer } from './seen.ts';
 import type { Message } from '../state.ts';
 
@@ -39,16 +41,16 @@ function copyOf({ votes, entries, heartbeats, snapshots, replies, bytes }: Sent)
   return { votes, entries, heartbeats, snapshots, replies, bytes };
 }
 
-const sent: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const sent: Fold<Sent> = {
   on: ['start', 'receive', 'timer', 'request', 'told'],
   initial: { votes: 0, entries: 0, heartbeats: 0, snapshots: 0, replies: 0, bytes: 0 },
   step(value, event) {
-    if (event.process !== 'raft') return value;
+    if (!isEventOf(raft, event)) return value;
     let count: Count | null = null;
     for (const effect of event.effects) {
       if (effect.kind !== 'send') continue;
-      count ??= copyOf(value as Sent);
-      const purpose = purposeOf(effect.message as Message);
+      count ??= copyOf(value);
+      const purpose = purposeOf(effect.message);
       count.bytes += effect.bytes;
       if (purpose) count[purpose]++;
     }
@@ -57,16 +59,16 @@ const sent: Pick<Metric, 'on' | 'initial' | 'step'> = {
 };
 
 /**
- * Elections that were won, each from when the winner began to ask for votes: when each server did, as far as it has not
- * given up.
+ * The elections that were won and their total duration. `since`: when each server began to ask for votes; null once the
+ * server has won or given up.
  */
 type Elections = { readonly since: ByServer<Nanoseconds | null>; readonly won: number; readonly total: Nanoseconds };
 
-const elections: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const elections: Fold<Elections> = {
   on: ['raft.pre-election', 'raft.election', 'raft.concede', 'raft.give-up', 'raft.leader'],
   initial: { since: nobody, won: 0, total: 0 },
   step(value, event) {
-    let seen = value as Elections;
+    let seen = value;
     for (const effect of event.effects) {
       if (effect.kind === 'note') seen = elect(seen, event.node!, effect.key, event.time);
     }
@@ -100,49 +102,49 @@ type Commits = {
   readonly lastAt: Nanoseconds;
 };
 
-const commits: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const commits: Fold<Commits | null> = {
   on: ['raft.commit'],
   initial: null,
-  step(value, event) {
-    const before = value as Commits | null;
+  step(before, event) {
     let index = 0;
     for (const effect of event.effects) {
       if (effect.kind === 'note' && effect.key === 'raft.commit') {
-        index = Math.max(index, effect.args['index'] as number);
+        index = Math.max(index, Number(effect.args['index']));
       }
     }
     if (before === null) return { first: index, firstAt: event.time, last: index, lastAt: event.time };
     return index > before.last
       ? { first: before.first, firstAt: before.firstAt, last: index, lastAt: event.time }
-      : value;
+      : before;
   },
 };
 
-export const raftMetrics: readonly Metric[] = [
-  { name: 'leaderElections', ...elections, read: (value) => (value as Elections).won },
+function commitRate(seen: Commits | null): number | null {
+  if (seen === null || seen.lastAt === seen.firstAt) return null;
+  return (seen.last - seen.first) / ((seen.lastAt - seen.firstAt) / SECOND);
+}
+
+const electionMetrics: readonly Metric<Elections>[] = [
+  { name: 'leaderElections', ...elections, read: ({ won }) => won },
   {
     name: 'electionTimeMeanMs',
     ...elections,
-    read(value) {
-      const { won, total } = value as Elections;
-      return won === 0 ? null : total / won / MILLISECOND;
-    },
+    read: ({ won, total }) => (won === 0 ? null : total / won / MILLISECOND),
   },
-  { name: 'entriesCommitted', ...commits, read: (value) => (value as Commits | null)?.last ?? 0 },
-  {
-    name: 'commitsPerSecond',
-    ...commits,
-    read(value) {
-      const seen = value as Commits | null;
-      return seen === null || seen.lastAt === seen.firstAt
-        ? null
-        : (seen.last - seen.first) / ((seen.lastAt - seen.firstAt) / SECOND);
-    },
-  },
-  { name: 'voteRequestsSent', ...sent, read: (value) => (value as Sent).votes },
-  { name: 'entryMessagesSent', ...sent, read: (value) => (value as Sent).entries },
-  { name: 'heartbeatsSent', ...sent, read: (value) => (value as Sent).heartbeats },
-  { name: 'snapshotChunksSent', ...sent, read: (value) => (value as Sent).snapshots },
-  { name: 'raftRepliesSent', ...sent, read: (value) => (value as Sent).replies },
-  { name: 'raftBytesSent', ...sent, read: (value) => (value as Sent).bytes },
 ];
+
+const commitMetrics: readonly Metric<Commits | null>[] = [
+  { name: 'entriesCommitted', ...commits, read: (seen) => seen?.last ?? 0 },
+  { name: 'commitsPerSecond', ...commits, read: commitRate },
+];
+
+const messageMetrics: readonly Metric<Sent>[] = [
+  { name: 'voteRequestsSent', ...sent, read: ({ votes }) => votes },
+  { name: 'entryMessagesSent', ...sent, read: ({ entries }) => entries },
+  { name: 'heartbeatsSent', ...sent, read: ({ heartbeats }) => heartbeats },
+  { name: 'snapshotChunksSent', ...sent, read: ({ snapshots }) => snapshots },
+  { name: 'raftRepliesSent', ...sent, read: ({ replies }) => replies },
+  { name: 'raftBytesSent', ...sent, read: ({ bytes }) => bytes },
+];
+
+export const raftMetrics: readonly Metric[] = [...electionMetrics, ...commitMetrics, ...messageMetrics];

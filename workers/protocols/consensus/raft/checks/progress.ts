@@ -1,18 +1,18 @@
 /** What must come of followers in the end. */
 import type { Invariant } from '../../../../core/model/invariant.ts';
+import { stateOf } from '../../../shared/folds/access.ts';
+import { raft } from '../protocol.ts';
 import { nobody, ofServer, withServer, type ByServer } from './seen.ts';
-import type { Progress, State } from '../state.ts';
+import type { Progress } from '../state.ts';
 
 /**
- * Rounds of heartbeats, each begun after the one before was answered, in which a follower may get no further. One is
- * enough for a correct one: what it answers was sent when the leader knew all that it had said before. Messages that
- * come late or twice cost some more.
+ * How many answered rounds of heartbeats a follower may go without progress. A correct follower needs one; late and
+ * duplicated messages cost a few more.
  */
 const EXCHANGES_MAX = 10;
 
 /**
- * How far a leader has come with a follower that lacks entries, and how often that has answered since without getting
- * further.
+ * The progress of a follower that lacks entries, and how many rounds the follower has answered since without progress.
  */
 type Watched = Pick<Progress, 'server' | 'matchIndex' | 'nextIndex'> & {
   readonly offset: number;
@@ -26,7 +26,7 @@ type Watch = { readonly term: number; readonly snapshotIndex: number; readonly f
  * answers its leader can be reached, so it gets further: it has more entries, more of a snapshot, or the leader has
  * gone back in its log for it. That is judged by answers, not by time, so that a slow network is no violation.
  */
-const followersCatchUp: Invariant = {
+const followersCatchUp: Invariant<ByServer<Watch>> = {
   name: 'raft.followers-catch-up',
   source: 'Extended Raft paper, section 5.3; section 7 for snapshots',
   sense: 'always',
@@ -36,34 +36,25 @@ const followersCatchUp: Invariant = {
     // A server that was restarted may begin again.
     if (event.input.kind === 'intervention') return nobody;
     const leader = event.node!;
-    const state = worldView.state(leader, 'raft') as State | undefined;
+    const state = stateOf(raft, worldView, leader);
     if (state?.role !== 'leader') return value;
     const { currentTerm: term, log, progress, round } = state;
-    const before = ofServer(value as ByServer<Watch>, leader);
+    const before = ofServer(value, leader);
     const known = before?.term === term && before.snapshotIndex === log.snapshotIndex ? before.followers : [];
     const followers: Watched[] = [];
     for (const follower of progress) {
       if (follower.matchIndex === log.lastIndex) continue;
-      const watched = watch(
-        known.find(({ server }) => server === follower.server),
-        follower,
-        round,
-      );
+      const earlier = known.find(({ server }) => server === follower.server);
+      const watched = watch(earlier, follower, round);
       followers.push(watched);
       if (watched.exchanges === EXCHANGES_MAX) {
-        broken({
-          node: follower.server,
-          leader,
-          term,
-          index: follower.matchIndex,
-          lastIndex: log.lastIndex,
-          answers: EXCHANGES_MAX,
-        });
+        const { server: node, matchIndex: index } = follower;
+        broken({ node, leader, term, index, lastIndex: log.lastIndex, answers: EXCHANGES_MAX });
       }
     }
     return followers.length === 0 && known.length === 0
       ? value
-      : withServer(value as ByServer<Watch>, leader, { term, snapshotIndex: log.snapshotIndex, followers });
+      : withServer(value, leader, { term, snapshotIndex: log.snapshotIndex, followers });
   },
 };
 
@@ -72,14 +63,8 @@ function watch(before: Watched | undefined, follower: Progress, round: number): 
   const offset = follower.snapshotOffset ?? 0;
   if (!before || matchIndex > before.matchIndex) return { server, matchIndex, nextIndex, offset, round, exchanges: 0 };
   if (nextIndex < before.nextIndex || offset > before.offset) {
-    return {
-      server,
-      matchIndex,
-      nextIndex: Math.min(nextIndex, before.nextIndex),
-      offset: Math.max(offset, before.offset),
-      round,
-      exchanges: 0,
-    };
+    const lowest = Math.min(nextIndex, before.nextIndex);
+    return { server, matchIndex, nextIndex: lowest, offset: Math.max(offset, before.offset), round, exchanges: 0 };
   }
   return follower.round < before.round ? before : { ...before, round, exchanges: before.exchanges + 1 };
 }

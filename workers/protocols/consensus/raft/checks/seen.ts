@@ -6,6 +6,8 @@ import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { Json } from '../../../../core/util/json.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { stateOf } from '../../../shared/folds/access.ts';
+import { raft } from '../protocol.ts';
 import type { State } from '../state.ts';
 
 /** Where term, vote or log may have changed, or have become durable. */
@@ -19,17 +21,14 @@ let found: State | null = null;
 export function changedServer(event: TapeEvent, worldView: WorldView): State | null {
   if (event === lookedAt) return found;
   lookedAt = event;
-  found =
-    event.process === 'raft' && event.node !== null
-      ? ((worldView.state(event.node, 'raft') as State | undefined) ?? null)
-      : null;
+  found = event.process === 'raft' && event.node !== null ? (stateOf(raft, worldView, event.node) ?? null) : null;
   return found;
 }
 
 /** All servers that run. */
 export function serversIn(worldView: WorldView): readonly { readonly node: NodeId; readonly state: State }[] {
   return worldView.nodes.flatMap((node) => {
-    const state = worldView.state(node, 'raft') as State | undefined;
+    const state = stateOf(raft, worldView, node);
     return state ? [{ node, state }] : [];
   });
 }

@@ -9,7 +9,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { bandsOf, ladderAfter, type Ladder } from './ladder.ts';
-import { configOf } from './sums.ts';
+import { commonConfig } from './sums.ts';
 
 type Span = ActivityRow['spans'][number];
 type Mark = ActivityRow['marks'][number];
@@ -77,7 +77,7 @@ function begin(doings: Draft, kind: Span['kind'], time: Nanoseconds, text: strin
 }
 
 function send(doings: Draft, time: Nanoseconds, text: string, waits: boolean): void {
-  // Whoever answers while it works goes on working.
+  // A node that replies while it works goes on working.
   if (waits) begin(doings, 'waits', time, text);
   else if (doings.spans.at(-1)?.kind === 'waits') stop(doings, time);
   if (doings.sent++ === 0) doings.firstSentAt = time;
@@ -96,7 +96,7 @@ function countWaiting(doings: Draft, time: Nanoseconds, args: NoteArgs): void {
   if (doings.points.at(-1)?.[1] !== value) doings.points = appended(doings.points, [time, value]);
 }
 
-/** Takes in what a note says of the node that wrote it. @returns whether it says anything of that */
+/** Applies a note to the record of the node that wrote it. @returns whether the note concerns the chart */
 function hear(doings: Draft, key: string, args: NoteArgs, time: Nanoseconds): boolean {
   const text = String(args['message'] ?? '');
   switch (key) {
@@ -133,7 +133,7 @@ function hear(doings: Draft, key: string, args: NoteArgs, time: Nanoseconds): bo
   }
 }
 
-/** Nodes that have gone down, or come back: either way they are at nothing. */
+/** The nodes that go down or start at this event: their open spans end. */
 function fallen({ input, node, effects }: TapeEvent): readonly NodeId[] {
   if (input.kind === 'start') return node === null ? [] : [node];
   return input.kind === 'intervention'
@@ -156,27 +156,18 @@ function saysOf({ sent: messages, firstSentAt, lastSentAt, lost: missed, points 
       ...(missed > 0 ? [{ key: 'patterns.activity.missing', args: { messages: missed } }] : []),
     ];
   }
-  const every =
-    messages > 1
-      ? [
-          {
-            key: 'patterns.activity.every',
-            args: { time: Math.round(((lastSentAt - firstSentAt) / (messages - 1) / MILLISECOND) * 10) / 10 },
-          },
-        ]
-      : [];
-  return [{ key: 'patterns.activity.sent', args: { messages } }, ...every];
+  const sent = { key: 'patterns.activity.sent', args: { messages } };
+  if (messages === 1) return [sent];
+  const interval = (lastSentAt - firstSentAt) / (messages - 1) / MILLISECOND;
+  return [sent, { key: 'patterns.activity.every', args: { time: Math.round(interval * 10) / 10 } }];
 }
 
 /** @param named whether messages of several senders have to be told apart */
 function rowOf(node: NodeId, doings: Doings, named: boolean): ActivityRow {
   const { spans, marks, points, room } = doings;
+  const firstPart = named ? 0 : 1;
   const textOf = ({ kind, text }: Span): string =>
-    kind === 'works'
-      ? splitNames(text)
-          .slice(named ? 0 : 1)
-          .join(' ')
-      : text;
+    kind === 'works' ? splitNames(text).slice(firstPart).join(' ') : text;
   return {
     node,
     spans: spans.map((span) => ({ ...span, text: textOf(span) })),
@@ -208,7 +199,7 @@ function allAfter(before: Table<Doings>, event: TapeEvent): Table<Doings> {
 
 /** Senders and receivers have their rows before they do anything, so that no row moves. */
 function rowsOf(all: Table<Doings>, time: Nanoseconds, worldView: WorldView): readonly ActivityRow[] {
-  const { senders: named = [], receivers = [] } = configOf(worldView) ?? {};
+  const { senders: named = [], receivers = [] } = commonConfig(worldView) ?? {};
   const nodes = [...new Set([...named, ...receivers, ...tableKeys(all)])].map((node) => ({
     node,
     doings: tableGet(all, node) ?? nothing,
@@ -224,19 +215,17 @@ function rowsOf(all: Table<Doings>, time: Nanoseconds, worldView: WorldView): re
 
 type Value = { readonly all: Table<Doings>; readonly ladder: Ladder };
 
-export const patternsActivity: ChartFold = {
+export const patternsActivity: ChartFold<Value> = {
   name: 'patterns.activity',
   activity: true,
   on: ['start', 'receive', 'timer', 'request', 'told', 'drop', 'intervention'],
   initial: { all: emptyTable<Doings>(), ladder: [] },
-  step(value, event) {
-    const before = value as Value;
+  step(before, event) {
     const all = allAfter(before.all, event);
     const ladder = all.size > 2 ? before.ladder : ladderAfter(before.ladder, event);
     return all === before.all && ladder === before.ladder ? before : { all, ladder };
   },
-  read(value, time, worldView) {
-    const { all, ladder } = value as Value;
+  read({ all, ladder }, time, worldView) {
     const rows = rowsOf(all, time, worldView);
     const [top, bottom] = rows;
     const isPair = top && bottom && worldView.nodes.length === 2;

@@ -1,8 +1,10 @@
 /** The packets between two programs, each from when its first bit leaves until its last one arrives or is lost. */
 import type { LadderPacket } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
-import type { PacketId } from '../../../../core/model/packet.ts';
+import type { PacketId, Flight } from '../../../../core/model/packet.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { isEventOf } from '../../../shared/folds/access.ts';
+import { patterns } from '../protocol.ts';
 import type { Message } from '../state.ts';
 
 export type Ladder = readonly (Omit<LadderPacket, 'down'> & { readonly packet: PacketId; readonly from: NodeId })[];
@@ -16,31 +18,31 @@ function ended(ladder: Ladder, packet: PacketId, ends: number, part: number): La
   return !band || (band.ends === ends && band.part === part) ? ladder : ladder.with(at, { ...band, ends, part });
 }
 
-export function ladderAfter(before: Ladder, { input, effects, time, process }: TapeEvent): Ladder {
+function rungOf(
+  packet: PacketId,
+  message: Message,
+  { from, transmitStart, transmitEnd, arrive }: Flight,
+): Ladder[number] {
+  const isAnswer = message.kind !== 'Message';
+  const text = isAnswer ? '' : String(message.number);
+  const transmission = transmitEnd - transmitStart;
+  return { packet, from, isAnswer, text, leaves: transmitStart, transmission, ends: arrive, part: 1 };
+}
+
+export function ladderAfter(before: Ladder, event: TapeEvent): Ladder {
+  const { input, time } = event;
   let ladder = before;
   if (input.kind === 'receive') ladder = ended(ladder, input.packet, time, 1);
   if (input.kind === 'drop') {
     ladder = ended(ladder, input.packet, time, input.position ?? (input.reason === 'queue' ? 0 : 1));
   }
-  for (const effect of effects) {
+  for (const effect of event.effects) {
     if (effect.kind === 'lost') ladder = ended(ladder, effect.packet, time, effect.position);
-    if (effect.kind !== 'send' || effect.flight === null || process !== 'patterns') continue;
-    const { from, transmitStart, transmitEnd, arrive } = effect.flight;
-    const message = effect.message as Message;
-    const text = message.kind === 'Message' ? String(message.number) : '';
-    ladder = [
-      ...ladder.slice(1 - KEPT),
-      {
-        packet: effect.packet,
-        from,
-        isAnswer: message.kind !== 'Message',
-        text,
-        leaves: transmitStart,
-        transmission: transmitEnd - transmitStart,
-        ends: arrive,
-        part: 1,
-      },
-    ];
+  }
+  if (!isEventOf(patterns, event)) return ladder;
+  for (const effect of event.effects) {
+    if (effect.kind !== 'send' || effect.flight === null) continue;
+    ladder = [...ladder.slice(1 - KEPT), rungOf(effect.packet, effect.message, effect.flight)];
   }
   return ladder;
 }

@@ -1,9 +1,11 @@
 /** Delay, throughput and reliability as sums with the numbers of the run. */
 import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
-import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
+import { configOf } from '../../../shared/folds/access.ts';
 import { readingOf, type Encoding } from '../encoding.ts';
+import { patterns } from '../protocol.ts';
 import { HEADERS, SMALLEST } from '../size.ts';
 import type { Config } from '../state.ts';
 import { onTheWay, tallied, type Tally } from '../tally.ts';
@@ -23,10 +25,10 @@ function delaySum({ delivered, delaySum: all, transmissionSum, propagationSum }:
   };
 }
 
-/** What is set, which is the same for all nodes. */
-export function configOf(worldView: WorldView): Config | undefined {
+/** The configuration, which is the same on all nodes. */
+export function commonConfig(worldView: WorldView): Config | undefined {
   const [node = ''] = worldView.nodes;
-  return worldView.config(node, 'patterns') as Config | undefined;
+  return configOf(patterns, worldView, node);
 }
 
 const encodings: readonly Encoding[] = ['json', 'cbor', 'messagepack', 'protobuf'];
@@ -36,7 +38,7 @@ const encodings: readonly Encoding[] = ['json', 'cbor', 'messagepack', 'protobuf
  * them.
  */
 function encodingSums(worldView: WorldView): readonly TextRef[] {
-  const { encoding = 'none', readings = 0, senders: [sender = ''] = [] } = configOf(worldView) ?? {};
+  const { encoding = 'none', readings = 0, senders: [sender = ''] = [] } = commonConfig(worldView) ?? {};
   const link = worldView.links.find(({ ends }) => ends.includes(sender));
   const bandwidth = link?.directions[link.ends[0] === sender ? 0 : 1].bandwidth ?? 0;
   if (encoding === 'none' || bandwidth === 0) return [];
@@ -49,44 +51,27 @@ function encodingSums(worldView: WorldView): readonly TextRef[] {
   });
 }
 
-export const patternsSums: ChartFold = {
+function measuredSums(seen: Tally, time: Nanoseconds, worldView: WorldView): readonly TextRef[] {
+  const { bytes, delivered, copies, wanted } = seen;
+  const sent = wanted - onTheWay(seen);
+  const throughput = { bytes, time: round(time / MILLISECOND), rate: round((bytes * MILLISECOND) / time) };
+  const sums = [
+    delaySum(seen),
+    { key: 'patterns.sum.throughput', args: throughput },
+    { key: 'patterns.sum.reliability', args: { delivered, sent, part: round((100 * delivered) / sent) } },
+  ];
+  if (commonConfig(worldView)?.pattern !== 'broadcast') return sums;
+  // Ways to broadcast differ in the number of copies that they cost.
+  return [...sums, { key: 'patterns.sum.copies', args: { copies, wanted, each: round(copies / wanted) } }];
+}
+
+export const patternsSums: ChartFold<Tally> = {
   name: 'patterns.sums',
   activity: true,
   ...tallied,
-  read(value, time, worldView) {
-    const seen = value as Tally;
-    const sent = seen.wanted - onTheWay(seen);
-    const sums: readonly TextRef[] =
-      seen.delivered === 0 || time === 0
-        ? []
-        : [
-            delaySum(seen),
-            {
-              key: 'patterns.sum.throughput',
-              args: {
-                bytes: seen.bytes,
-                time: round(time / MILLISECOND),
-                rate: round((seen.bytes * MILLISECOND) / time),
-              },
-            },
-            {
-              key: 'patterns.sum.reliability',
-              args: { delivered: seen.delivered, sent, part: round((100 * seen.delivered) / sent) },
-            },
-            // Ways to tell everybody differ in what they cost.
-            ...(configOf(worldView)?.pattern === 'broadcast'
-              ? [
-                  {
-                    key: 'patterns.sum.copies',
-                    args: { copies: seen.copies, wanted: seen.wanted, each: round(seen.copies / seen.wanted) },
-                  },
-                ]
-              : []),
-          ];
-    return {
-      charts: [],
-      warnings: [],
-      sums: [...sums, ...encodingSums(worldView).map((sum) => ({ ...sum, fixed: true as const }))],
-    };
+  read(seen, time, worldView) {
+    const measured = seen.delivered === 0 || time === 0 ? [] : measuredSums(seen, time, worldView);
+    const fixed = encodingSums(worldView).map((sum) => ({ ...sum, fixed: true as const }));
+    return { charts: [], warnings: [], sums: [...measured, ...fixed] };
   },
 };

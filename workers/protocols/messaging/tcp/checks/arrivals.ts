@@ -3,9 +3,11 @@ import type { TapeEvent } from '../../../../core/model/event.ts';
 import { escapedName } from '../../../../core/util/names.ts';
 import { tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { isEventOf } from '../../../shared/folds/access.ts';
 import { sharedStep } from '../../../shared/folds/shared-step.ts';
 import { initialOf } from '../initial.ts';
 import { connectionKey } from '../connection-key.ts';
+import { tcp } from '../protocol.ts';
 import { joined } from '../receiving.ts';
 import type { Range, Segment } from '../state.ts';
 
@@ -15,15 +17,16 @@ export const onSegments = ['receive', 'timer', 'told', 'request'];
 /** A segment and who is at the other end. */
 export type Passing = { readonly peer: NodeId; readonly segment: Segment };
 
-export function received({ input, process }: TapeEvent): Passing | null {
-  return input.kind === 'receive' && process === 'tcp' ? { peer: input.from, segment: input.message as Segment } : null;
+export function received(event: TapeEvent): Passing | null {
+  if (!isEventOf(tcp, event) || event.input.kind !== 'receive') return null;
+  return { peer: event.input.from, segment: event.input.message };
 }
 
-export function sent({ effects, process }: TapeEvent): readonly Passing[] {
+export function sent(event: TapeEvent): readonly Passing[] {
   const segments: Passing[] = [];
-  if (process !== 'tcp') return segments;
-  for (const effect of effects) {
-    if (effect.kind === 'send') segments.push({ peer: effect.to, segment: effect.message as Segment });
+  if (!isEventOf(tcp, event)) return segments;
+  for (const effect of event.effects) {
+    if (effect.kind === 'send') segments.push({ peer: effect.to, segment: effect.message });
   }
   return segments;
 }
@@ -46,7 +49,7 @@ export const withArrival = sharedStep((arrivals: Arrivals, event): Arrivals => {
   if (!came) return arrivals;
   const { seq, length, flags } = came.segment;
   const isSyn = flags.includes('SYN');
-  // One that comes late, when more has come, begins no new connection: the answer acknowledges all of it.
+  // A SYN that arrives late begins no new connection: its answer acknowledges more than the SYN.
   const isFirst = isSyn && sent(event).some(({ segment }) => segment.ack === 1);
   const until = seq + length + (isSyn || flags.includes('FIN') ? 1 : 0);
   if (until === seq || flags.includes('RST')) return arrivals;

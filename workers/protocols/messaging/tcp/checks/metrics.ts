@@ -1,7 +1,9 @@
 /** What is counted of all connections together. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
-import type { Metric } from '../../../../core/model/invariant.ts';
+import type { Metric, Fold } from '../../../../core/model/invariant.ts';
 import { SECOND } from '../../../../core/model/time.ts';
+import { isEventOf } from '../../../shared/folds/access.ts';
+import { tcp } from '../protocol.ts';
 import { onSegments } from './arrivals.ts';
 import type { Segment } from '../state.ts';
 
@@ -17,10 +19,10 @@ type Counts = {
 
 const nothing: Counts = { segments: 0, timeouts: 0, halvings: 0, read: 0, firstAt: null, lastAt: null };
 
-function count({ segments, timeouts, halvings, read, firstAt, lastAt }: Counts, event: TapeEvent): Counts {
+function count({ segments, timeouts, halvings, read, firstAt, lastAt }: Counts, event: TapeEvent<Segment>): Counts {
   const after = { segments, timeouts, halvings, read, firstAt, lastAt };
   for (const effect of event.effects) {
-    if (effect.kind === 'send' && (effect.message as Segment).length > 0) after.segments++;
+    if (effect.kind === 'send' && effect.message.length > 0) after.segments++;
     if (effect.kind !== 'note') continue;
     if (effect.key === 'tcp.timeout') after.timeouts++;
     if (effect.key === 'tcp.fast-retransmit' || effect.key === 'tcp.late-is-lost') after.halvings++;
@@ -33,14 +35,14 @@ function count({ segments, timeouts, halvings, read, firstAt, lastAt }: Counts, 
   return after;
 }
 
-const record: Pick<Metric, 'on' | 'initial' | 'step'> = {
+const record: Fold<Counts> = {
   on: onSegments,
   initial: nothing,
-  step: (value, event) => (event.process === 'tcp' ? count(value as Counts, event) : value),
+  step: (value, event) => (isEventOf(tcp, event) ? count(value, event) : value),
 };
 
-function metric(name: string, read: (counts: Counts) => number | null): Metric {
-  return { name, ...record, read: (value) => read(value as Counts) };
+function metric(name: string, read: (counts: Counts) => number | null): Metric<Counts> {
+  return { name, ...record, read };
 }
 
 export const tcpMetrics: readonly Metric[] = [

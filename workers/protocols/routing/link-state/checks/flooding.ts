@@ -3,18 +3,19 @@ import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
 import { millisecondsOf } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { isEventOf, stateOf } from '../../../shared/folds/access.ts';
 import { MAX_AGE, MIN_LS_ARRIVAL } from '../constants.ts';
 import { subjectOf } from '../lsa.ts';
 import { exchanges } from '../neighbours.ts';
 import { areaStatesOf } from '../area-states.ts';
-import { stateOf } from './real-network.ts';
+import { linkState } from '../protocol.ts';
 import { recordOf } from '../records.ts';
-import type { Copy, Learnt, Message, State } from '../state.ts';
+import type { Copy, Learnt, State } from '../state.ts';
 
 /** The LSAs that a router receives in an LS Update. */
 function updateIn(event: TapeEvent): readonly Copy[] | null {
-  if (event.process !== 'link-state' || event.input.kind !== 'receive') return null;
-  const message = event.input.message as Message;
+  if (!isEventOf(linkState, event) || event.input.kind !== 'receive') return null;
+  const { message } = event.input;
   return message.kind === 'LinkStateUpdate' ? message.lsas : null;
 }
 
@@ -24,7 +25,7 @@ function installedAt(
   worldView: WorldView,
 ): { readonly node: NodeId; readonly state: State; readonly last: Learnt } | null {
   const { node, time } = event;
-  const state = node !== null && updateIn(event) ? stateOf(worldView, node) : undefined;
+  const state = node !== null && updateIn(event) ? stateOf(linkState, worldView, node) : undefined;
   // Nothing was installed where the LSA learnt last is not of this moment.
   return state?.last && recordOf(state.database, state.last.lsa.origin)?.learnt === time
     ? { node: node!, state, last: state.last }
@@ -56,7 +57,7 @@ const floodedOnce: Invariant = {
   },
 };
 
-/** Or a router that says something new again and again keeps all others busy. */
+/** Without MinLSArrival, a router that keeps originating new instances keeps all others busy. */
 const arrivalsApart: Invariant = {
   name: 'link-state.arrivals-apart',
   source: 'RFC 2328, section 13 (5)(a)',
@@ -73,14 +74,14 @@ const arrivalsApart: Invariant = {
   },
 };
 
-/** Or an LSA whose router is gone is never forgotten. */
+/** An LSA that does not age is never removed after its router has gone. */
 const growsOlder: Invariant = {
   name: 'link-state.grows-older',
   source: 'RFC 2328, section 13.3 (5)',
   sense: 'always',
   on: ['receive'],
   initial: null,
-  step(value, event, _look, broken) {
+  step(value, event, _worldView, broken) {
     const ageless = updateIn(event)?.find(({ age }) => age < 1);
     if (ageless) broken({ node: event.node, origin: subjectOf(ageless.lsa), age: ageless.age });
     return value;
@@ -88,7 +89,8 @@ const growsOlder: Invariant = {
 };
 
 /**
- * Or what is lost on the way is missing for good. What a neighbour asked for is not waited for: that one asks again.
+ * A flooded LSA that is not retransmitted may be missing for good. An LSA that a neighbour requested is exempt: the
+ * neighbour asks again.
  */
 const awaitsAcknowledgement: Invariant = {
   name: 'link-state.awaits-acknowledgement',
@@ -97,28 +99,19 @@ const awaitsAcknowledgement: Invariant = {
   on: ['receive', 'timer', 'link'],
   initial: null,
   step(value, event, worldView, broken) {
-    const { node, process, input, effects } = event;
-    if (process !== 'link-state' || node === null) return value;
+    if (!isEventOf(linkState, event)) return value;
+    const { node, input, effects } = event;
     for (const effect of effects) {
       if (effect.kind !== 'send' || (input.kind === 'receive' && effect.to === input.from)) continue;
-      const message = effect.message as Message;
+      const { message } = effect;
       if (message.kind !== 'LinkStateUpdate' || message.group) continue;
-      const state = stateOf(worldView, node);
-      const neighbour =
-        state &&
-        areaStatesOf(state)
-          .flatMap(({ neighbours }) => neighbours)
-          .find(({ link }) => link === effect.link);
+      const state = stateOf(linkState, worldView, node);
+      const neighbours = state && areaStatesOf(state).flatMap((area) => area.neighbours);
+      const neighbour = neighbours?.find(({ link }) => link === effect.link);
       const [first] = message.lsas;
       // An adjacency that ends at the same moment waits for nothing any more.
-      if (
-        !first ||
-        !neighbour ||
-        !exchanges(neighbour) ||
-        neighbour.sent.lists.findLast((copies) => copies.some(({ lsa }) => lsa === first.lsa))
-      ) {
-        continue;
-      }
+      if (!first || !neighbour || !exchanges(neighbour)) continue;
+      if (neighbour.sent.lists.findLast((copies) => copies.some(({ lsa }) => lsa === first.lsa))) continue;
       broken({ node, neighbour: neighbour.node, origin: subjectOf(first.lsa) });
       break;
     }

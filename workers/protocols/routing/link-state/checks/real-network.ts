@@ -2,25 +2,23 @@
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { realNetwork, type RealNetwork } from '../../real-network.ts';
 import type { Edge } from '../../route-oracle.ts';
 import { areaBetween, areasOf } from '../areas.ts';
+import { linkState } from '../protocol.ts';
 import type { Config, State } from '../state.ts';
-
-export function stateOf(worldView: WorldView, node: NodeId): State | undefined {
-  return worldView.state(node, 'link-state') as State | undefined;
-}
 
 /** What a router knows in one of its areas. */
 export function stateIn(worldView: WorldView, node: NodeId, area: number): State {
-  const state = stateOf(worldView, node)!;
+  const state = stateOf(linkState, worldView, node)!;
   return state.beyond?.find((part) => part.area === area) ?? state;
 }
 
 /** The routers and what joins them: a shared segment joins each of its routers to each. */
 function routerNetwork(worldView: WorldView): RealNetwork {
   const whole = realNetwork(worldView, 'link-state');
-  const isRouter = whole.routers.map((node) => !stateOf(worldView, node)!.passive);
+  const isRouter = whole.routers.map((node) => !stateOf(linkState, worldView, node)!.passive);
   if (!isRouter.includes(false)) return whole;
   const joined = whole.edges.flatMap((edge): Edge[] => {
     if (!isRouter[edge.from]) return [];
@@ -43,8 +41,8 @@ function only({ routers, edges }: RealNetwork, isIn: (node: NodeId, index: numbe
   return { routers: kept, edges: inside };
 }
 
-function configOf(worldView: WorldView, node: NodeId | undefined): Pick<Config, 'areas'> {
-  return node === undefined ? { areas: [] } : (worldView.config(node, 'link-state') as Config);
+function areaConfig(worldView: WorldView, node: NodeId | undefined): Pick<Config, 'areas'> {
+  return node === undefined ? { areas: [] } : configOf(linkState, worldView, node)!;
 }
 
 /** Each area with its routers and links; `isOnly`: there is no other. */
@@ -52,7 +50,7 @@ export function areasIn(
   worldView: WorldView,
 ): readonly (RealNetwork & { readonly area: number; readonly isOnly: boolean })[] {
   const whole = routerNetwork(worldView);
-  const config = configOf(worldView, whole.routers[0]);
+  const config = areaConfig(worldView, whole.routers[0]);
   if (config.areas.length === 0) return [{ ...whole, area: 0, isOnly: true }];
   return config.areas.map((_members, area) => {
     const edges = whole.edges.filter(
@@ -76,7 +74,7 @@ type BeyondFault = {
 /** To a router of another area it is as far as to the best border router, and from there on (16.2). */
 export function faultBetweenAreas(worldView: WorldView): BeyondFault | null {
   const { routers } = routerNetwork(worldView);
-  const config = configOf(worldView, routers[0]);
+  const config = areaConfig(worldView, routers[0]);
   if (config.areas.length === 0) return null;
   const costOf = (from: NodeId, to: NodeId): number => tableGet(worldView.routes(from), to)?.cost ?? Infinity;
   for (const node of routers) {

@@ -2,11 +2,12 @@
  * Typed access for invariants, metrics and charts. World views and events hold the data of all protocols as JSON; a
  * protocol's name says which data is its own, and so of which types.
  */
-import type { TapeEvent } from '../../core/model/event.ts';
-import type { WorldView } from '../../core/model/invariant.ts';
-import type { Protocol } from '../../core/model/protocol.ts';
-import type { NodeId } from '../../core/model/topology.ts';
-import type { Json } from '../../core/util/json.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { CarriedMessage } from '../../../core/model/packet.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
 
 /** The state of the protocol's process on a node; undefined where that process does not run. */
 export function stateOf<Config, State, Message, Timer extends string, Request>(
@@ -35,4 +36,12 @@ export function isEventOf<Config, State, Message extends Json, Timer extends str
   event: TapeEvent,
 ): event is ProcessEvent<Message, Request> {
   return event.process === protocol.name;
+}
+
+/** Whether a message that a transport carries belongs to the protocol. */
+export function isMessageOf<Config, State, Message extends Json, Timer extends string, Request>(
+  protocol: Protocol<Config, State, Message, Timer, Request>,
+  carried: CarriedMessage,
+): carried is Omit<CarriedMessage, 'message'> & { readonly message: Message } {
+  return carried.process === protocol.name;
 }
