@@ -302,8 +302,9 @@ export function wayOf(world: World, key: DrawWords, flow: Flow): readonly LinkId
     const exit: Exit | null = via >= 0 && via !== at ? passOn(world, at, via) : routeFrom(world, key, at, flow);
     const link = exit && world.links[exit.direction >> 1]!;
     // A path with more links than the network has is a loop.
-    if (!link || !isDirectionUsable(world, link, exit.direction & 1 ? 1 : 0) || links.length > world.links.length)
+    if (!link || !isDirectionUsable(world, link, exit.direction & 1 ? 1 : 0) || links.length > world.links.length) {
       return null;
+    }
     links.push(link.spec.id);
     [at, via] = [link.ends[exit.direction & 1 ? 0 : 1], exit.via];
   }
