@@ -38,16 +38,9 @@ function rowsOf({ cart, others, gone, resolution }: ServerState): readonly Queue
 function project(state: State): View {
   if (state.role === 'client') {
     const { asked, saved } = state;
-    const says =
-      asked && asked.item !== ''
-        ? {
-            says: {
-              key: asked.removes ? 'multi-primary.says.removes' : 'multi-primary.says.adds',
-              args: { item: asked.item },
-            },
-          }
-        : {};
-    return { glyph: 'shopper', ...says, numbers: { saved } };
+    if (!asked || asked.item === '') return { glyph: 'shopper', numbers: { saved } };
+    const key = asked.removes ? 'multi-primary.says.removes' : 'multi-primary.says.adds';
+    return { glyph: 'shopper', says: { key, args: { item: asked.item } }, numbers: { saved } };
   }
   return {
     glyph: 'primary',

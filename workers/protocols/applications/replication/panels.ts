@@ -2,7 +2,7 @@ import type { ProtocolView } from '../../../core/model/presentation/appearance.t
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { View } from '../../../core/model/presentation/view.ts';
 import { slice } from './log.ts';
-import type { Message, ServerState, State } from './state.ts';
+import type { ClientState, Message, ServerState, State } from './state.ts';
 import { replicationAppearance } from './view.ts';
 
 /** Entries that the stage shows of a log, and the inspector. */
@@ -45,54 +45,47 @@ function rowsPanel({ rows }: ServerState): Panel {
   };
 }
 
+function clientPanel({ confirmed, server, stale }: ClientState): Panel {
+  const fields = [
+    { name: 'replication.field.confirmed', value: String(confirmed) },
+    { name: 'replication.field.server', value: server },
+    { name: 'replication.field.stale', value: String(stale) },
+  ];
+  return { kind: 'fields', id: 'client', title: { key: 'replication.panel.client' }, fields };
+}
+
+function receivedPanel({ received }: ServerState): Panel {
+  return {
+    kind: 'table',
+    id: 'received',
+    title: { key: 'replication.panel.received' },
+    columns: [{ title: 'replication.column.replica' }, { title: 'replication.column.length', align: 'end' }],
+    rows: received.map(({ node, length }) => ({ cells: [{ value: node, node }, { value: length }] })),
+  };
+}
+
+function logPanel({ log, applied }: ServerState): Panel {
+  const first = Math.max(0, log.length - LISTED);
+  const entries = slice(log, first, LISTED).map(({ timeline, client, number }, at) => ({
+    index: first + at + 1,
+    term: timeline,
+    command: `${client} ${number}`,
+  }));
+  return {
+    kind: 'log',
+    id: 'log',
+    title: { key: 'replication.panel.log' },
+    entries: entries.reverse(),
+    commitIndex: applied,
+    lastApplied: applied,
+    snapshotIndex: 0,
+  };
+}
+
 function panels(state: State): readonly Panel[] {
   if (state.role === 'monitor') return [];
-  if (state.role === 'client') {
-    const { confirmed, server, stale } = state;
-    return [
-      {
-        kind: 'fields',
-        id: 'client',
-        title: { key: 'replication.panel.client' },
-        fields: [
-          { name: 'replication.field.confirmed', value: String(confirmed) },
-          { name: 'replication.field.server', value: server },
-          { name: 'replication.field.stale', value: String(stale) },
-        ],
-      },
-    ];
-  }
-  const { log, applied, received } = state;
-  const first = Math.max(0, log.length - LISTED);
-  return [
-    ...(received.length === 0
-      ? []
-      : [
-          {
-            kind: 'table',
-            id: 'received',
-            title: { key: 'replication.panel.received' },
-            columns: [{ title: 'replication.column.replica' }, { title: 'replication.column.length', align: 'end' }],
-            rows: received.map(({ node, length }) => ({ cells: [{ value: node, node }, { value: length }] })),
-          } satisfies Panel,
-        ]),
-    {
-      kind: 'log',
-      id: 'log',
-      title: { key: 'replication.panel.log' },
-      entries: slice(log, first, LISTED)
-        .map(({ timeline, client, number }, at) => ({
-          index: first + at + 1,
-          term: timeline,
-          command: `${client} ${number}`,
-        }))
-        .reverse(),
-      commitIndex: applied,
-      lastApplied: applied,
-      snapshotIndex: 0,
-    },
-    rowsPanel(state),
-  ];
+  if (state.role === 'client') return [clientPanel(state)];
+  return [...(state.received.length === 0 ? [] : [receivedPanel(state)]), logPanel(state), rowsPanel(state)];
 }
 
 export const replicationView: ProtocolView<State, Message> = { ...replicationAppearance, project, panels };

@@ -29,14 +29,11 @@ export const replicationAppearance: ProtocolAppearance<Message> = {
   },
   versionsIn: () => [],
   opensAtCharts: true,
-  marks: (message) =>
-    message.kind === 'Log'
-      ? message.entries.length > 0
-        ? { entries: message.entries.length }
-        : { small: true }
-      : message.kind === 'ReadOnly'
-        ? { refused: true }
-        : {},
+  marks(message) {
+    if (message.kind === 'ReadOnly') return { refused: true };
+    if (message.kind !== 'Log') return {};
+    return message.entries.length > 0 ? { entries: message.entries.length } : { small: true };
+  },
   roles: {
     primary: { look: 'solid', hue: 'blue' },
     replica: { look: 'open', hue: 'slate' },

@@ -40,21 +40,13 @@ function projectClient({ role, phase, line, sending, waiting, published, receivi
     waiting: role === 'producer' ? waiting.size : line.length,
     held: receiving.size,
   };
-  const places = line
-    .slice(0, CELLS_MAX)
-    .map((message, at) =>
-      cellOf(
-        { content: message, group: '', qos: message.qos, retain: message.retain },
-        at === 0 ? 'works' : 'waits',
-        message.attempt,
-      ),
-    );
-  const queues =
-    role === 'consumer'
-      ? [{ name: '', cells: places, length: line.length }]
-      : unfinished > 0
-        ? [rowOf('', sending, waiting)]
-        : [];
+  const places = line.slice(0, CELLS_MAX).map((message, at) => {
+    const delivery = { content: message, group: '', qos: message.qos, retain: message.retain };
+    return cellOf(delivery, at === 0 ? 'works' : 'waits', message.attempt);
+  });
+  const queues: Queue[] = [];
+  if (role === 'consumer') queues.push({ name: '', cells: places, length: line.length });
+  else if (unfinished > 0) queues.push(rowOf('', sending, waiting));
   return { glyph: role, ...(phase !== 'connected' && { role: 'away' }), ...(queues.length > 0 && { queues }), numbers };
 }
 

@@ -103,17 +103,9 @@ function deathPanels(queue: Queue): readonly Panel[] {
     })),
   );
   const columns = [{ title: 'rabbitmq.column.message' }, { title: 'rabbitmq.column.died' }];
-  return rows.length === 0
-    ? []
-    : [
-        {
-          kind: 'table',
-          id: `deaths-${queue.name}`,
-          title: { key: 'rabbitmq.panel.deaths', args: { queue: queue.name } },
-          columns,
-          rows,
-        },
-      ];
+  if (rows.length === 0) return [];
+  const title = { key: 'rabbitmq.panel.deaths', args: { queue: queue.name } };
+  return [{ kind: 'table', id: `deaths-${queue.name}`, title, columns, rows }];
 }
 
 /** Which exchange sends what to where; nothing where all goes through the default exchange. */

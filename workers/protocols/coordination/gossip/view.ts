@@ -22,12 +22,10 @@ export const gossipAppearance: ProtocolAppearance<Message, Request> = {
     PushPull: { shape: 'hexagon', hue: 'teal' },
   },
   versionsIn: carried,
-  marks: (message) =>
-    'rumours' in message && message.kind !== 'Gossip'
-      ? message.rumours.length > 0
-        ? { entries: message.rumours.length }
-        : { small: true }
-      : {},
+  marks(message) {
+    if (!('rumours' in message) || message.kind === 'Gossip') return {};
+    return message.rumours.length > 0 ? { entries: message.rumours.length } : { small: true };
+  },
   roles: { leaving: { look: 'dashed', hue: 'slate' }, left: { look: 'open', hue: 'slate' } },
   asks: [
     {

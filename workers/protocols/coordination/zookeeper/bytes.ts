@@ -1,6 +1,6 @@
 /** Messages as ZooKeeper 3.8 writes them, without digests of its tree; what the lock protects is asked over HTTP. */
 import type { MessageBytes } from '../../../core/model/bytes.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { tableKeys, tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { NO_SESSION } from './deliver.ts';
@@ -8,6 +8,7 @@ import type {
   Answer,
   LeaderRequest,
   Change,
+  Config,
   Database,
   ErrorName,
   Message,
@@ -370,11 +371,10 @@ export function isAnswer(message: Message): boolean {
   }
 }
 
-export const zookeeperBytes: MessageBytes<Message> = {
+export const zookeeperBytes: MessageBytes<Message, Json, Config> = {
   below: { tcp: 2181 },
   format: 'zookeeper',
   formatOf,
   isAnswer,
-  fields: (message, { from, config }) =>
-    fieldsOf(message, 1 + Math.max(0, ((config['servers'] as readonly string[] | undefined) ?? []).indexOf(from))),
+  fields: (message, { from, config }) => fieldsOf(message, 1 + Math.max(0, config.servers.indexOf(from))),
 };

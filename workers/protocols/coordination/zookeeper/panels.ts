@@ -70,34 +70,32 @@ function projectServer(state: ServerState): View {
   };
 }
 
-function projectClient({ phase, work, paused, sentAt, timeout, session, lastZxid }: ClientState): View {
-  const { step, own, ahead, before, watchesOne } = work;
-  const role =
-    step === 'holds'
-      ? paused || phase !== 'connected'
-        ? 'assumes-lock'
-        : 'has-lock'
-      : phase === 'connected'
-        ? undefined
-        : 'unconnected';
-  const waits =
-    step === 'waits'
-      ? {
-          says: { key: 'zookeeper.says.waits', args: { owner: ownerOf(before) } },
-          ...(watchesOne && { watches: ownerOf(before) }),
-        }
-      : {};
-  const holds =
-    step === 'holds'
-      ? { says: { key: paused ? 'zookeeper.says.paused' : 'zookeeper.says.holds', args: { token: numberOf(own) } } }
-      : {};
-  const counts = step === 'counts' ? { says: { key: 'zookeeper.says.counts', args: { value: work.value } } } : {};
+function clientRole({ phase, work, paused }: ClientState): string | undefined {
+  if (work.step === 'holds') return paused || phase !== 'connected' ? 'assumes-lock' : 'has-lock';
+  if (paused) return 'paused';
+  return phase === 'connected' ? undefined : 'unconnected';
+}
+
+/** What a client says of its step, and whose node it watches. */
+function clientActivity({ work, paused }: ClientState): Pick<View, 'says' | 'watches'> {
+  const { step, own, before, watchesOne, value } = work;
+  if (step === 'counts') return { says: { key: 'zookeeper.says.counts', args: { value } } };
+  if (step === 'holds') {
+    return { says: { key: paused ? 'zookeeper.says.paused' : 'zookeeper.says.holds', args: { token: numberOf(own) } } };
+  }
+  if (step !== 'waits') return {};
+  const owner = ownerOf(before);
+  return { says: { key: 'zookeeper.says.waits', args: { owner } }, ...(watchesOne && { watches: owner }) };
+}
+
+function projectClient(state: ClientState): View {
+  const { phase, work, paused, sentAt, timeout, session, lastZxid } = state;
+  const { step, own, ahead, watchesOne } = work;
+  const role = clientRole(state);
   return {
     glyph: 'client',
-    ...(paused && step !== 'holds' ? { role: 'paused' } : role && { role }),
-    ...waits,
-    ...holds,
-    ...counts,
+    ...(role && { role }),
+    ...clientActivity(state),
     ...(own !== '' && { ticket: { ...ticketOf(own), version: lastZxid, watchesAll: step === 'waits' && !watchesOne } }),
     ...(!/^0+$/.test(session) && { ring: { from: sentAt, until: sentAt + timeout } }),
     numbers: {
@@ -289,12 +287,10 @@ function storagePanel({ writes }: StorageState): Panel {
 
 export const zookeeperView: ProtocolView<State, Message, Request> = {
   ...zookeeperAppearance,
-  project: (state) =>
-    state.role === 'server'
-      ? projectServer(state)
-      : state.role === 'client'
-        ? projectClient(state)
-        : projectStorage(state),
+  project(state) {
+    if (state.role === 'server') return projectServer(state);
+    return state.role === 'client' ? projectClient(state) : projectStorage(state);
+  },
   panels(state) {
     if (state.role === 'storage') return [storagePanel(state)];
     if (state.role === 'client') return [...(state.work.own === '' ? [] : [lockPanel(state)]), programPanel(state)];

@@ -24,12 +24,10 @@ export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   },
   versionsIn: () => [],
   remembers: true,
-  marks: (message) =>
-    message.kind === 'Refused'
-      ? { refused: true }
-      : message.kind === 'Promise' && message.accepted
-        ? { entries: 1 }
-        : {},
+  marks(message) {
+    if (message.kind === 'Refused') return { refused: true };
+    return message.kind === 'Promise' && message.accepted ? { entries: 1 } : {};
+  },
   compares: { ballot: ({ numbers }) => numbers['ballot'] },
   roles: {
     proposer: { look: 'dashed', hue: 'orange' },
