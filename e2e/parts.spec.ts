@@ -13,7 +13,7 @@ import {
 } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
-test.use({ expectedComplaint: /Failed to load resource|MissingPart/ });
+test.use({ expectedComplaint: /Failed to load resource|ImportError/ });
 
 test('a part that cannot be had says so in its own place and is had at the next try; the run goes on', async ({
   page,

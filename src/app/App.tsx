@@ -3,7 +3,7 @@ import { Gallery } from './gallery/Gallery.tsx';
 import { useText } from '../base/i18n/text.ts';
 import { OpenFile } from '../dialogs/open/OpenFile.tsx';
 import type { SimulatorClient } from '../run/worker/client.ts';
-import { ScenarioScreen, Sorry } from './shell/ScenarioScreen.tsx';
+import { ScenarioScreen, ErrorScreen } from './shell/ScenarioScreen.tsx';
 import { useSource } from './routing/useSource.ts';
 import { NavigationContext } from './routing/navigation.ts';
 
@@ -17,7 +17,7 @@ export function App({ client }: { readonly client: SimulatorClient }): ReactNode
         {source === undefined ? (
           <main className="sorry" data-idle="false" aria-busy="true" aria-label={text('app.opening')} />
         ) : null}
-        {isMissing ? <Sorry sentence={text('app.file-missing')} /> : null}
+        {isMissing ? <ErrorScreen sentence={text('app.file-missing')} /> : null}
         {source === null && !isMissing ? <Gallery simulator={client.simulator} /> : null}
         {source ? <ScenarioScreen key={number} client={client} source={source} /> : null}
       </NavigationContext>

@@ -10,8 +10,8 @@ import './styles/gallery.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { followLanguage } from '../base/i18n/text.ts';
-import { awaited } from '../base/util/lazy-import.ts';
-import { AwaitedParts } from '../base/ui/lazy-component.tsx';
+import { failedImports } from '../base/util/lazy-import.ts';
+import { FailedImportNotice } from '../base/ui/lazy-component.tsx';
 import { connect } from '../run/worker/client.ts';
 import { startWorker } from '../run/worker/start-worker.ts';
 import { applyPreferences, followOtherTabs } from '../base/preferences/preferences.ts';
@@ -26,12 +26,15 @@ async function start(element: HTMLElement): Promise<void> {
   followOtherTabs();
   const client = connect(() => startWorker('simulator'));
   // A language that cannot be had must not keep the page away.
-  await Promise.race([followLanguage(document.documentElement), new Promise((missing) => awaited.subscribe(missing))]);
+  await Promise.race([
+    followLanguage(document.documentElement),
+    new Promise((missing) => failedImports.subscribe(missing)),
+  ]);
   createRoot(element).render(
     <StrictMode>
       <ErrorBoundary>
         <App client={client} />
-        <AwaitedParts />
+        <FailedImportNotice />
       </ErrorBoundary>
     </StrictMode>,
   );

@@ -4,8 +4,8 @@ import { smallName } from '../base/i18n/message-names.ts';
 import { useText } from '../base/i18n/text.ts';
 import { sessionNames } from '../run/state/session-names.ts';
 import { Glyph } from '../base/protocols/Glyph.tsx';
-import { part } from '../base/ui/lazy-component.tsx';
-import { glyphOf, marksOf, messageName, seenOf, viewOf } from '../base/protocols/appearance.ts';
+import { lazyComponent } from '../base/ui/lazy-component.tsx';
+import { glyphOf, marksOf, messageName, visibleMessageOf, appearanceOf } from '../base/protocols/appearance.ts';
 import type { MessageGlyph, MessageMarks } from '../../workers/core/model/presentation/appearance.ts';
 import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Session } from '../run/state/types.ts';
@@ -15,17 +15,17 @@ import type { LanesDescription } from './scene/description.ts';
 import { RingKey } from './RingKey.tsx';
 import type { Size } from './layout/geometry.ts';
 
-const LaneKey = part(
+const LaneKey = lazyComponent(
   () => import('./lanes/LaneKey.tsx'),
   (module) => module.LaneKey,
 );
 
-const GossipKey = part(
+const GossipKey = lazyComponent(
   () => import('./overlays/gossip/GossipKey.tsx'),
   (module) => module.GossipKey,
 );
 
-const SearchKey = part(
+const SearchKey = lazyComponent(
   () => import('./overlays/search/SearchKey.tsx'),
   (module) => module.SearchKey,
 );
@@ -225,7 +225,7 @@ function withChunk(before: Seen, chunk: EventChunk): Seen {
   const refused = new Set(before.refused);
   let { news } = before;
   const meet = (message: EventChunk['opening']['flights'][number]['message'], process: string): void => {
-    const kind = `${seenOf(message, process).process} ${messageName(message, process)}`;
+    const kind = `${visibleMessageOf(message, process).process} ${messageName(message, process)}`;
     const isEmpty = marksOf(message, process).small === true && !glyphOf(message, process).hollow;
     (isEmpty ? empty : kinds).add(kind);
     news ||= carriedOf(process, message).length > 0;
@@ -273,10 +273,10 @@ function linesOf(session: Session, { kinds, empty }: Seen, cluster: boolean): re
   const lines = new Map<string, readonly KeyLine[]>();
   // Where there is no room for all, what a run is about comes before the connections that carry it.
   const protocols = [...new Set(processes.map((process) => process.protocol))].toSorted(
-    (a, b) => Number(viewOf(a)?.streams ?? false) - Number(viewOf(b)?.streams ?? false),
+    (a, b) => Number(appearanceOf(a)?.streams ?? false) - Number(appearanceOf(b)?.streams ?? false),
   );
   for (const protocol of protocols) {
-    for (const [kind, glyph] of Object.entries(viewOf(protocol)?.glyphs ?? {})) {
+    for (const [kind, glyph] of Object.entries(appearanceOf(protocol)?.glyphs ?? {})) {
       const look = JSON.stringify(glyph);
       const name = `${protocol} ${kind}`;
       const met = [...(kinds.has(name) ? [empty.has(name) ? bars : plain] : []), ...(empty.has(name) ? [small] : [])];

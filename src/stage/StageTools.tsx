@@ -4,19 +4,19 @@ import { keepsKeys } from '../base/ui/keys.ts';
 import { useText } from '../base/i18n/text.ts';
 import { IconButton } from '../base/ui/IconButton.tsx';
 import type { IconName } from '../base/ui/icons.tsx';
-import { part } from '../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../base/ui/lazy-component.tsx';
 import type { Session, Tool } from '../run/state/types.ts';
 import { preferences } from '../base/preferences/preferences.ts';
 import { useIsSheet } from './useIsSheet.ts';
 import type { PartitionDialog } from './PartitionDialog.tsx';
 
-const LazyPartition = part(
+const LazyPartition = lazyComponent(
   () => import('./PartitionDialog.tsx'),
   (module) => module.PartitionDialog,
 );
 
 // Only where somebody draws.
-const ShapesButton = part(
+const ShapesButton = lazyComponent(
   () => import('./editor/ShapesButton.tsx'),
   (module) => module.ShapesButton,
 );

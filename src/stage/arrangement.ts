@@ -10,7 +10,7 @@ import { BOXED_MAX, detailFor, LABELLED_MAX } from './layout/detail.ts';
 import { anyOverlap, type Point, type Size } from './layout/geometry.ts';
 import { insetsOf, isCramped } from './paint/insets.ts';
 import { giveKinds, kindsOf, type Kinds } from './scene/kinds.ts';
-import type * as LaneKit from './lanes/kit.ts';
+import type * as LanesModule from './lanes/mount-lanes.ts';
 import type { Layers } from './paint/layers.ts';
 import { layOut, placeBesideNeighbours } from './layout/layout.ts';
 import type { Sheet } from './scene/positions.ts';
@@ -68,7 +68,7 @@ export class Arrangement {
   private topology = -1;
   private set = '';
   private processes: Scenario['processes'] = [];
-  private kit: typeof LaneKit | null = null;
+  private lanesModule: typeof LanesModule | null = null;
   /** What each node of the network is, as far as is known. */
   private known: Kinds = new Map();
   /** The nodes as they were when their marks were given their kinds. */
@@ -120,7 +120,7 @@ export class Arrangement {
     if (found && this.drawSearch === null) {
       this.drawSearch = () => null;
       void importWithRetry(
-        async () => (await Promise.all([import('./overlays/search/kit.ts'), loadDeferredTexts()]))[0],
+        async () => (await Promise.all([import('./overlays/search/mount-search.ts'), loadDeferredTexts()]))[0],
       ).then(({ mountSearch }) => {
         this.drawSearch = mountSearch(this.parts.layers);
         const now = this.parts.frame();
@@ -154,7 +154,7 @@ export class Arrangement {
     const unplaced = nodes.filter((node) => !sheet.positions.has(node.id)).length;
     this.stops.layout();
     this.known = kindsOf(frame.nodes, this.known, this.parts.chunk(), this.parts.scenario());
-    if (this.awaitsKit()) return;
+    if (this.awaitsLanesModule()) return;
     if ((!sheet.moved || !sheet.lanes) && this.layLanes(links)) {
       sheet.restore();
       placeBesideNeighbours(
@@ -195,14 +195,14 @@ export class Arrangement {
    * What columns need is loaded when the first node is seen that stands in one.
    * @returns whether the network is taken up only then.
    */
-  private awaitsKit(): boolean {
-    if (this.kit || ![...this.known.values()].some(({ column }) => column !== undefined)) return false;
+  private awaitsLanesModule(): boolean {
+    if (this.lanesModule || ![...this.known.values()].some(({ column }) => column !== undefined)) return false;
     let stopped = false;
     this.stops.layout = () => {
       stopped = true;
     };
-    void importWithRetry(() => import('./lanes/kit.ts')).then((kit) => {
-      this.kit = kit;
+    void importWithRetry(() => import('./lanes/mount-lanes.ts')).then((lanesModule) => {
+      this.lanesModule = lanesModule;
       const frame = this.parts.frame();
       if (!stopped && frame) this.rebuild(frame);
     });
@@ -213,12 +213,12 @@ export class Arrangement {
   private layLanes(links: readonly LinkSpec[]): boolean {
     const { sheet } = this.parts;
     const plan =
-      this.kit?.lay(
+      this.lanesModule?.layOutLanes(
         this.parts.scenario(),
         this.known,
         links,
         this.size,
-        this.kit.rowsIn(this.parts.frame(), this.parts.chunk()),
+        this.lanesModule.rowsIn(this.parts.frame(), this.parts.chunk()),
       ) ?? null;
     sheet.lanes = plan;
     this.tellWords();
@@ -240,7 +240,9 @@ export class Arrangement {
     this.scene = scene;
     this.outlined = [];
     this.lanes =
-      this.kit && this.parts.sheet.lanes ? (this.lanes ?? this.kit.mountLanes(this.parts.layers.nodes)) : null;
+      this.lanesModule && this.parts.sheet.lanes
+        ? (this.lanes ?? this.lanesModule.mountLanes(this.parts.layers.nodes))
+        : null;
     scene.lanes = this.parts.sheet.lanes?.lanes ?? null;
     this.updateKinds();
     if (first || this.parts.camera().fitted) this.fit();

@@ -9,7 +9,7 @@ import type { Point, Size } from './layout/geometry.ts';
 import { buildLayers } from './paint/layers.ts';
 import { contextOf } from './input/make-context.ts';
 import type { StageMenu } from './input/menu.ts';
-import type { News } from './scene/version-spread.ts';
+import type { VersionSpread } from './scene/version-spread.ts';
 import { painterOf } from './paint/painter.ts';
 import { StagePicture } from './picture.ts';
 import { sheetOf } from './scene/positions.ts';
@@ -27,7 +27,7 @@ export type StageOptions = {
 export type MountedStage = {
   fit(): void;
   /** How many nodes have the newest of everything that spreads; null where nothing does. */
-  agreement(): ReturnType<News['agreement']>;
+  agreement(): ReturnType<VersionSpread['agreement']>;
   /** Draws again, for example in another language. */
   redraw(): void;
   /** Shows beforehand which links something would cut. */

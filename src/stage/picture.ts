@@ -16,13 +16,13 @@ import { describer, type StageDescription } from './scene/description.ts';
 import type { Focus } from './input/focus.ts';
 import type { Point, Size } from './layout/geometry.ts';
 import { cornerOf, coveredBy, type Layers } from './paint/layers.ts';
-import { LateLayer } from './paint/lazy-layer.ts';
-import { letterer } from './paint/lettering.ts';
-import { mountLift } from './paint/lift.ts';
+import { LazyLayer } from './paint/lazy-layer.ts';
+import { labelPlacer } from './paint/label-placer.ts';
+import { mountDragLayer } from './paint/drag-layer.ts';
 import { LinkAppearances } from './scene/link-appearance.ts';
 import { mountLinks } from './paint/links.ts';
 import { Appearance } from './scene/appearance.ts';
-import { News } from './scene/version-spread.ts';
+import { VersionSpread } from './scene/version-spread.ts';
 import { NodeAppearances } from './scene/node-appearance.ts';
 import { mountNodes } from './paint/nodes.ts';
 import { mountOverlay } from './paint/overlay.ts';
@@ -45,7 +45,7 @@ export type PictureParts = {
 
 /** Draws all layers of a stage for one frame: only what differs from what was drawn before is written. */
 export class StagePicture {
-  readonly news = new News();
+  readonly news = new VersionSpread();
   readonly appearance = new Appearance();
   readonly nodes;
   readonly links;
@@ -63,10 +63,10 @@ export class StagePicture {
   key: Size = { width: 0, height: 0 };
   private readonly parts: PictureParts;
   private readonly quorums;
-  private readonly lifts;
+  private readonly dragLayers;
   private readonly nodeAppearances = new NodeAppearances(this.appearance, this.news);
   private readonly linkAppearances = new LinkAppearances(this.appearance);
-  private readonly letter = letterer(this.appearance);
+  private readonly letter = labelPlacer(this.appearance);
   private readonly findCulprits = culpritFinder();
   private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly describe;
@@ -89,13 +89,13 @@ export class StagePicture {
     const { root, layers } = parts;
     this.parts = parts;
     this.nodes = mountNodes(layers.nodes, layers.moving.nodes);
-    this.lifts = { nodes: mountLift(layers.moving.nodes), links: mountLift(layers.moving.links) };
-    this.quorums = new LateLayer(
+    this.dragLayers = { nodes: mountDragLayer(layers.moving.nodes), links: mountDragLayer(layers.moving.links) };
+    this.quorums = new LazyLayer(
       ({ quorum, groups }) => (quorum ?? groups) !== undefined,
       async () => (await import('./paint/quorums.ts')).mountQuorums(layers.links),
       parts.redraw,
     );
-    this.hearsay = new LateLayer(
+    this.hearsay = new LazyLayer(
       ({ hearsay }) => hearsay !== undefined,
       async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links),
       parts.redraw,
@@ -108,23 +108,23 @@ export class StagePicture {
   }
 
   /** A node that is dragged, and its links, lie in layers of their own meanwhile. Null puts back what did. */
-  lift(node: NodeMark | null, scene: Scene): void {
+  raise(node: NodeMark | null, scene: Scene): void {
     if (node === this.carried) return;
     this.carried = node;
-    this.lifts.nodes.back();
-    this.lifts.links.back();
+    this.dragLayers.nodes.restore();
+    this.dragLayers.links.restore();
     this.lifted = new Set(node?.links.map(({ spec }) => spec.id));
     if (!node) return;
-    this.lifts.nodes.take([this.nodes.element(scene.nodes.indexOf(node))]);
+    this.dragLayers.nodes.raise([this.nodes.element(scene.nodes.indexOf(node))]);
     // A crack of the sheet lies over the links that it cuts.
     if (this.splits.list.length === 0) {
-      this.lifts.links.take(node.links.map((link) => this.links.element(scene.links.indexOf(link))));
+      this.dragLayers.links.raise(node.links.map((link) => this.links.element(scene.links.indexOf(link))));
     }
   }
 
   /** Draws the first `count` marks of a scene. */
   join(scene: Scene, count: number): void {
-    this.lift(null, scene);
+    this.raise(null, scene);
     this.drawn = { from: [], lookedAt: [] };
     this.links.join(scene, count);
     this.nodes.join(scene, count);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { detailFor, labelsAll } from './layout/detail.ts';
-import { freshLink, freshNode } from '../run/actions/fresh.ts';
+import { newLink, newNode } from '../run/actions/new-elements.ts';
 import { cutGroups, cutPosition, healAction, linksBetween, strokeAction } from './scene/cuts.ts';
 import { overlap } from './layout/geometry.ts';
 import { placeBeside } from './paint/labels.ts';
@@ -122,8 +122,8 @@ describe('the scene', () => {
 
   test('new nodes and links get names that are free', () => {
     const scene = new Scene([node('n1'), node('n3')], [link('n1', 'n3')], new Map());
-    expect(freshNode((id) => scene.node(id) !== undefined).id).toBe('n2');
-    expect(freshLink((id) => scene.link(id) !== undefined, 'n1', 'n3').id).toBe('n1-n3-2');
+    expect(newNode((id) => scene.node(id) !== undefined).id).toBe('n2');
+    expect(newLink((id) => scene.link(id) !== undefined, 'n1', 'n3').id).toBe('n1-n3-2');
   });
 });
 

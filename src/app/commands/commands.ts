@@ -4,7 +4,7 @@ import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
 import { nextSpeed } from '../../run/playback/speeds.ts';
 import type { Session } from '../../run/state/types.ts';
-import { ask } from '../../panels/shared/ask-why.ts';
+import { askWhy } from '../../panels/shared/ask-why.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
 
 export type CommandActions = {
@@ -24,7 +24,7 @@ export type Command = {
   /** As they are written: `⇧→`, `⌘Z` (Ctrl elsewhere). */
   readonly keys: readonly string[];
   readonly icon: IconName;
-  readonly act: (actions: CommandActions) => void;
+  readonly execute: (actions: CommandActions) => void;
 };
 
 /** In the order in which they are listed. */
@@ -34,47 +34,59 @@ export const commands: readonly Command[] = [
     group: 'time',
     keys: ['Space'],
     icon: 'play',
-    act: ({ session: { player, store } }) => (store.getState().playing ? player.pause() : player.play()),
+    execute: ({ session: { player, store } }) => (store.getState().playing ? player.pause() : player.play()),
   },
-  { id: 'forward', group: 'time', keys: ['→'], icon: 'stepForward', act: ({ session }) => session.player.step(1) },
-  { id: 'back', group: 'time', keys: ['←'], icon: 'stepBack', act: ({ session }) => session.player.step(-1) },
+  { id: 'forward', group: 'time', keys: ['→'], icon: 'stepForward', execute: ({ session }) => session.player.step(1) },
+  { id: 'back', group: 'time', keys: ['←'], icon: 'stepBack', execute: ({ session }) => session.player.step(-1) },
   {
     id: 'own-forward',
     group: 'time',
     keys: ['⇧→'],
     icon: 'stepForward',
-    act: ({ session }) => session.player.step(1, selectedNode(session)),
+    execute: ({ session }) => session.player.step(1, selectedNode(session)),
   },
   {
     id: 'own-back',
     group: 'time',
     keys: ['⇧←'],
     icon: 'stepBack',
-    act: ({ session }) => session.player.step(-1, selectedNode(session)),
+    execute: ({ session }) => session.player.step(-1, selectedNode(session)),
   },
-  { id: 'next-mark', group: 'time', keys: [']'], icon: 'nextMark', act: ({ session }) => session.player.seekMark(1) },
+  {
+    id: 'next-mark',
+    group: 'time',
+    keys: [']'],
+    icon: 'nextMark',
+    execute: ({ session }) => session.player.seekMark(1),
+  },
   {
     id: 'previous-mark',
     group: 'time',
     keys: ['['],
     icon: 'previousMark',
-    act: ({ session }) => session.player.seekMark(-1),
+    execute: ({ session }) => session.player.seekMark(-1),
   },
-  { id: 'cause', group: 'time', keys: [','], icon: 'left', act: ({ session }) => void walkTo('cause', session) },
-  { id: 'effect', group: 'time', keys: ['.'], icon: 'right', act: ({ session }) => void walkTo('effect', session) },
-  { id: 'why', group: 'time', keys: ['W'], icon: 'about', act: ({ session }) => ask(session) },
-  { id: 'slower', group: 'time', keys: ['-'], icon: 'minus', act: ({ session }) => changeSpeed(session, -1) },
-  { id: 'faster', group: 'time', keys: ['=', '+'], icon: 'plus', act: ({ session }) => changeSpeed(session, 1) },
-  { id: 'start', group: 'time', keys: ['Home'], icon: 'restart', act: ({ session }) => session.player.seekEvent(-1) },
-  { id: 'end', group: 'time', keys: ['End'], icon: 'nextMark', act: ({ session }) => toEnd(session) },
-  { id: 'go-to', group: 'time', keys: ['G'], icon: 'clock', act: ({ goTo }) => goTo() },
-  { id: 'fork', group: 'run', keys: ['F'], icon: 'fork', act: ({ fork }) => fork() },
-  { id: 'undo', group: 'run', keys: ['⌘Z'], icon: 'undo', act: ({ session }) => session.undo() },
-  { id: 'redo', group: 'run', keys: ['⇧⌘Z'], icon: 'redo', act: ({ session }) => session.redo() },
-  { id: 'drawer', group: 'run', keys: ['S'], icon: 'up', act: ({ session }) => toggleDrawer(session) },
-  { id: 'table', group: 'run', keys: ['T'], icon: 'table', act: ({ toggleTable }) => toggleTable() },
-  { id: 'palette', group: 'run', keys: ['⌘K'], icon: 'search', act: ({ palette }) => palette() },
-  { id: 'shortcuts', group: 'run', keys: ['?'], icon: 'about', act: ({ shortcuts }) => shortcuts() },
+  { id: 'cause', group: 'time', keys: [','], icon: 'left', execute: ({ session }) => void walkTo('cause', session) },
+  { id: 'effect', group: 'time', keys: ['.'], icon: 'right', execute: ({ session }) => void walkTo('effect', session) },
+  { id: 'why', group: 'time', keys: ['W'], icon: 'about', execute: ({ session }) => askWhy(session) },
+  { id: 'slower', group: 'time', keys: ['-'], icon: 'minus', execute: ({ session }) => changeSpeed(session, -1) },
+  { id: 'faster', group: 'time', keys: ['=', '+'], icon: 'plus', execute: ({ session }) => changeSpeed(session, 1) },
+  {
+    id: 'start',
+    group: 'time',
+    keys: ['Home'],
+    icon: 'restart',
+    execute: ({ session }) => session.player.seekEvent(-1),
+  },
+  { id: 'end', group: 'time', keys: ['End'], icon: 'nextMark', execute: ({ session }) => toEnd(session) },
+  { id: 'go-to', group: 'time', keys: ['G'], icon: 'clock', execute: ({ goTo }) => goTo() },
+  { id: 'fork', group: 'run', keys: ['F'], icon: 'fork', execute: ({ fork }) => fork() },
+  { id: 'undo', group: 'run', keys: ['⌘Z'], icon: 'undo', execute: ({ session }) => session.undo() },
+  { id: 'redo', group: 'run', keys: ['⇧⌘Z'], icon: 'redo', execute: ({ session }) => session.redo() },
+  { id: 'drawer', group: 'run', keys: ['S'], icon: 'up', execute: ({ session }) => toggleDrawer(session) },
+  { id: 'table', group: 'run', keys: ['T'], icon: 'table', execute: ({ toggleTable }) => toggleTable() },
+  { id: 'palette', group: 'run', keys: ['⌘K'], icon: 'search', execute: ({ palette }) => palette() },
+  { id: 'shortcuts', group: 'run', keys: ['?'], icon: 'about', execute: ({ shortcuts }) => shortcuts() },
 ];
 
 /** As far as the run is known. */

@@ -4,7 +4,7 @@ import type { BranchInfo } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { nextSpeed } from '../../run/playback/speeds.ts';
 import type { Player, Session, SessionState } from '../../run/state/types.ts';
-import { shortcutOf, type Manner } from './shortcuts.ts';
+import { shortcutOf, type KeyOptions } from './shortcuts.ts';
 
 const scenario: Partial<Scenario> = {
   topology: { nodes: [], links: [] },
@@ -46,7 +46,7 @@ class Bench {
   }
 
   /** @returns whether the key did something. */
-  press(key: string, besides: Partial<KeyboardEvent> = {}, manner: Partial<Manner> = {}): boolean {
+  press(key: string, besides: Partial<KeyboardEvent> = {}, manner: Partial<KeyOptions> = {}): boolean {
     const player: Partial<Player> = {
       step: this.spy('step'),
       play: this.spy('play'),
@@ -79,9 +79,9 @@ class Bench {
       palette: this.spy('palette'),
       shortcuts: this.spy('shortcuts'),
     };
-    const act = shortcutOf(event, { singleKeys: true, clicked: false, ...manner }, actions);
-    act?.();
-    return act !== null;
+    const execute = shortcutOf(event, { singleKeys: true, clicked: false, ...manner }, actions);
+    execute?.();
+    return execute !== null;
   }
 }
 

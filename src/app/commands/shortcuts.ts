@@ -4,7 +4,7 @@ import { isText, keepsKeys, leavesSpace } from '../../base/ui/keys.ts';
 
 type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'metaKey' | 'ctrlKey' | 'altKey' | 'target'>;
 
-export type Manner = {
+export type KeyOptions = {
   /** Keys without ⌘ or Ctrl do something. */
   readonly singleKeys: boolean;
   /** The focus is where it is because of a pointer, not of the keyboard. */
@@ -22,18 +22,18 @@ function writtenAs({ key, shiftKey, metaKey, ctrlKey }: Press): string {
 /** What a key does here, or null when it is not one of these. */
 export function shortcutOf(
   press: Press,
-  { singleKeys, clicked }: Manner,
+  { singleKeys, clicked }: KeyOptions,
   actions: CommandActions,
 ): (() => void) | null {
   if (press.altKey) return null;
   const name = writtenAs(press);
   const command = commands.find(({ keys }) => keys.includes(name));
-  const act = command ? () => command.act(actions) : null;
+  const execute = command ? () => command.execute(actions) : null;
   // Text has an undo of its own.
-  if (press.metaKey || press.ctrlKey) return command?.id !== 'palette' && isText(press.target) ? null : act;
+  if (press.metaKey || press.ctrlKey) return command?.id !== 'palette' && isText(press.target) ? null : execute;
   if (!singleKeys) return null;
-  if (name === 'Space') return leavesSpace(press.target, clicked) ? act : null;
-  return keepsKeys(press.target) ? null : (act ?? branchKey(press, actions));
+  if (name === 'Space') return leavesSpace(press.target, clicked) ? execute : null;
+  return keepsKeys(press.target) ? null : (execute ?? branchKey(press, actions));
 }
 
 /** Digits go to branches, in the order in which they were made. */

@@ -9,12 +9,16 @@ export function useShortcuts(actions: CommandActions): void {
   const listen = useEffectEvent((press: KeyboardEvent): void => {
     if (press.key === 'Tab') clicked.current = false;
     if (press.defaultPrevented) return;
-    const act = shortcutOf(press, { singleKeys: preferences.getState().singleKeys, clicked: clicked.current }, actions);
-    if (!act) return;
+    const execute = shortcutOf(
+      press,
+      { singleKeys: preferences.getState().singleKeys, clicked: clicked.current },
+      actions,
+    );
+    if (!execute) return;
     press.preventDefault();
     // Firefox presses a button when Space is let go, whatever became of the press.
     if (press.key === ' ') window.addEventListener('keyup', (release) => release.preventDefault(), { once: true });
-    act();
+    execute();
   });
   useEffect(() => {
     const listening = new AbortController();

@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'react';
 import { isWithin } from '../../base/ui/keys.ts';
 
-export type Typed = { readonly text: string; /** Enter was pressed after it. */ readonly entered: boolean };
+export type BufferedInput = { readonly text: string; /** Enter was pressed after it. */ readonly entered: boolean };
 
-const nothing: Typed = { text: '', entered: false };
+const nothing: BufferedInput = { text: '', entered: false };
 
 /**
  * Keeps what is typed while a dialog is still being loaded: those letters are meant for it, and are no keys of the
  * page.
  */
-export function useTypedAhead(waiting: boolean): Typed {
+export function useTypedAhead(waiting: boolean): BufferedInput {
   const [typed, setTyped] = useState(nothing);
   useEffect(() => {
     if (!waiting) return undefined;

@@ -1,10 +1,10 @@
 import { Suspense, type ReactNode } from 'react';
 import type { Simulator } from '../../../workers/service/contract.ts';
 import { loadDeferredTexts } from '../../base/i18n/text.ts';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 
 // Whoever opens a scenario's own address does not need the gallery.
-const GalleryPage = part(
+const GalleryPage = lazyComponent(
   async () => (await Promise.all([import('./GalleryPage.tsx'), loadDeferredTexts()]))[0],
   (module) => module.GalleryPage,
 );

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 type Point = readonly [x: number, y: number];
 
 /** The network of the hero picture: seven machines, the sheet cracked between the second and the third. */
-const nodes: readonly (readonly [look: '' | 'filled' | 'dashed', at: Point])[] = [
+const nodes: readonly (readonly [style: '' | 'filled' | 'dashed', at: Point])[] = [
   ['filled', [797, 74]],
   ['', [854, 196]],
   ['', [1025, 46]],
@@ -52,8 +52,8 @@ export function Hero(): ReactNode {
         <path className="solid" d="M-8.500-6.500H-3.200L-5.600-1-3.600 1-5.600 7H-8.500z" transform="rotate(-7)" />
         <path className="solid" d="M8.500 6.500H2.800L5-.5 3-2.500 5-7H8.500z" transform="rotate(8)" />
       </g>
-      {nodes.map(([look, [x, y]]) => (
-        <g key={x} className={`node ${look}`} transform={`translate(${x} ${y})`}>
+      {nodes.map(([style, [x, y]]) => (
+        <g key={x} className={`node ${style}`} transform={`translate(${x} ${y})`}>
           <circle className="behind" r="26" />
           <circle className="disc" r="20" />
         </g>

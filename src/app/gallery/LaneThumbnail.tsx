@@ -6,7 +6,7 @@ import { GlyphShape } from '../../base/protocols/Glyph.tsx';
 import { glyphOf, kindsIn, marksOf, plainNode } from '../../base/protocols/appearance.ts';
 import { pathOf, piece, type Size } from '../../stage/layout/geometry.ts';
 import { choicesOf, laneRole } from '../../stage/lanes/choices.ts';
-import { putLines } from '../../stage/lanes/kit.ts';
+import { putLines } from '../../stage/lanes/mount-lanes.ts';
 import { lanesOf } from '../../stage/lanes/lanes.ts';
 import { lineOf } from '../../stage/lanes/lines.ts';
 import { planLanes, type Ground } from '../../stage/lanes/plan.ts';

@@ -3,7 +3,7 @@ import type { Opening, Recording } from '../../../workers/service/contract.ts';
 import { NavigationContext } from '../routing/navigation.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { formatCount } from '../../base/i18n/format.ts';
-import type { Names } from '../../base/i18n/names.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -147,7 +147,7 @@ function doneIn(
   const [last, ...others] = actions;
   if (!last) return stepText(playhead, text);
   const node = (id: string): string => topology.nodes.find((each) => each.id === id)?.label ?? id;
-  const names: Names = {
+  const names: DisplayNames = {
     node,
     link: (id) =>
       topology.links

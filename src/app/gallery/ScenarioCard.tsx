@@ -5,7 +5,7 @@ import type { InEachLanguage } from '../../../workers/core/model/presentation/la
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
-import { viewOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import { stepText } from './step-text.ts';
 import { Thumbnail } from './Thumbnail.tsx';
@@ -40,7 +40,7 @@ export function ScenarioCard({ family, scenario, poster, left }: Props): ReactNo
 
 /** What the scenario is about: its protocols that have a title (a stream of probes has none), else its family. */
 function titlesOf({ processes }: Scenario, family: Family): readonly InEachLanguage[] {
-  const titles = [...new Set(processes.map(({ protocol }) => viewOf(protocol)?.title))].filter(
+  const titles = [...new Set(processes.map(({ protocol }) => appearanceOf(protocol)?.title))].filter(
     (title) => title !== undefined,
   );
   return titles.length > 0 ? titles : [family.name];

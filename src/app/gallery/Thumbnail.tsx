@@ -4,7 +4,7 @@ import { isWaiting, positionAt } from '../../../workers/core/model/packet.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeSpec } from '../../../workers/core/model/topology.ts';
 import { GlyphShape } from '../../base/protocols/Glyph.tsx';
-import { glyphOf, kindOf, marksOf, viewOf } from '../../base/protocols/appearance.ts';
+import { glyphOf, kindOf, marksOf, appearanceOf } from '../../base/protocols/appearance.ts';
 import { drawLand } from '../../stage/paint/land.ts';
 import { layOut, type Layout } from '../../stage/layout/layout.ts';
 import { lanesOfScenario, LaneThumbnail } from './LaneThumbnail.tsx';
@@ -144,8 +144,8 @@ function discOf(processes: NodeFrame['processes']): Shown {
 }
 
 function roleOf(shown: Shown): string {
-  const look = shown?.view.role === undefined ? undefined : viewOf(shown.process)?.roles?.[shown.view.role];
-  return look ? `role-${look.look} k-${look.hue}` : '';
+  const appearance = shown?.view.role === undefined ? undefined : appearanceOf(shown.process)?.roles?.[shown.view.role];
+  return appearance ? `role-${appearance.look} k-${appearance.hue}` : '';
 }
 
 function round(value: number): number {

@@ -2,19 +2,19 @@ import { useEffect, useEffectEvent, useId, useMemo, useState, type KeyboardEvent
 import type { Family } from '../../../workers/core/model/presentation/family.ts';
 import type { CommandActions } from '../commands/commands.ts';
 import { printed } from '../../base/ui/keys.ts';
-import type { Typed } from '../commands/useTypedAhead.ts';
+import type { BufferedInput } from '../commands/useTypedAhead.ts';
 import { loadFamilies } from '../../base/protocols/scenarios.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
 import { useModal } from '../../base/ui/useModal.ts';
-import { entriesFor, type Entry } from './entries.ts';
+import { entriesFor, type PaletteEntry } from './entries.ts';
 import './palette.css';
 
 type Props = {
   readonly actions: CommandActions;
   readonly more: readonly MenuItem[];
-  readonly typed: Typed;
+  readonly typed: BufferedInput;
   readonly close: () => void;
 };
 
@@ -28,7 +28,7 @@ export function Palette({ actions, more, typed, close }: Props): ReactNode {
   const { session } = actions;
   const dialog = useModal();
   const [families, setFamilies] = useState<readonly Family[]>([]);
-  const [edited, edit] = useState<Typed | null>(null);
+  const [edited, edit] = useState<BufferedInput | null>(null);
   // Whoever types fast presses Enter before the scenarios are there to be found.
   const { text: sought, entered } = edited ?? typed;
   const [at, setAt] = useState(0);
@@ -43,10 +43,10 @@ export function Palette({ actions, more, typed, close }: Props): ReactNode {
     document.getElementById(`${id}${chosen?.id}`)?.scrollIntoView({ block: 'nearest' });
   }, [session, id, chosen]);
   useEffect(() => () => session.store.setState({ hover: null, previewed: [] }), [session]);
-  const take = (entry: Entry | undefined): void => {
+  const take = (entry: PaletteEntry | undefined): void => {
     if (!entry) return;
     close();
-    entry.act();
+    entry.onSelect();
   };
   const takeChosen = useEffectEvent(() => take(chosen));
   useEffect(() => {
@@ -102,10 +102,10 @@ export function Palette({ actions, more, typed, close }: Props): ReactNode {
 
 type EntriesProps = {
   readonly id: string;
-  readonly entries: readonly Entry[];
-  readonly chosen: Entry | undefined;
+  readonly entries: readonly PaletteEntry[];
+  readonly chosen: PaletteEntry | undefined;
   readonly point: (at: number) => void;
-  readonly take: (entry: Entry) => void;
+  readonly take: (entry: PaletteEntry) => void;
 };
 
 function Entries({ id, entries, chosen, point, take }: EntriesProps): ReactNode {
@@ -118,7 +118,7 @@ function Entries({ id, entries, chosen, point, take }: EntriesProps): ReactNode 
             type="button"
             tabIndex={-1}
             aria-current={entry === chosen}
-            className={entry.hand ? 'hand' : ''}
+            className={entry.isIntervention ? 'hand' : ''}
             onPointerMove={() => point(number)}
             onClick={() => take(entry)}
           >

@@ -4,7 +4,7 @@ import { printed } from '../../base/ui/keys.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { usePreference } from '../../base/preferences/preferences.ts';
-import { actKeys } from './act-keys.ts';
+import { actionShortcuts } from './action-shortcuts.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
 import './palette.css';
 
@@ -56,7 +56,7 @@ export function Shortcuts({ close }: { readonly close: () => void }): ReactNode 
           <Group
             key={target}
             title={text(`shortcuts.${target}`)}
-            rows={actKeys(target).map(({ id, key }) => ({ name: text(`act.${id}`), keys: [key] }))}
+            rows={actionShortcuts(target).map(({ id, key }) => ({ name: text(`act.${id}`), keys: [key] }))}
           />
         ))}
       </div>

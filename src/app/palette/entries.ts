@@ -2,7 +2,7 @@
 import type { Family } from '../../../workers/core/model/presentation/family.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
-import { actsOnLink, actsOnNode, type Act } from '../../run/actions/actions.ts';
+import { actionsOnLink, actionsOnNode, type OfferedAction } from '../../run/actions/actions.ts';
 import { commands, type CommandActions } from '../commands/commands.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import { currentLanguage, type Translate } from '../../base/i18n/text.ts';
@@ -15,7 +15,7 @@ import { joins } from '../../run/frames/connection.ts';
 import type { Frame, LinkAt, Selection, Session } from '../../run/state/types.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
-export type Entry = {
+export type PaletteEntry = {
   readonly id: string;
   readonly name: string;
   readonly icon: IconName;
@@ -25,11 +25,11 @@ export type Entry = {
   readonly aside?: string;
   readonly keys?: string;
   /** It changes the run. */
-  readonly hand?: boolean;
+  readonly isIntervention?: boolean;
   /** What lights up on the stage while it is pointed at, and the links that it would cut. */
   readonly about?: Selection;
   readonly cuts?: readonly LinkId[];
-  readonly act: () => void;
+  readonly onSelect: () => void;
 };
 
 type Room = {
@@ -45,29 +45,29 @@ const LISTED = 40;
 const TARGETS = 60;
 
 /** The best entries for what was typed; without a word, what can be done with the run. */
-export function entriesFor(sought: string, room: Room): readonly Entry[] {
+export function entriesFor(sought: string, room: Room): readonly PaletteEntry[] {
   const found = [
     ...commandsIn(room),
     ...(sought.trim() === '' ? [] : [...onNetwork(sought, room), ...momentsOf(room), ...scenariosOf(room)]),
   ];
   const { fixed } = room.actions.session.store.getState().info;
-  const all = found.filter(({ hand }) => !(fixed && hand));
+  const all = found.filter(({ isIntervention }) => !(fixed && isIntervention));
   return matching(sought, all, ({ name, words = '', aside = '' }) => [name, words, aside]).slice(0, LISTED);
 }
 
-function commandsIn({ actions, more, text }: Room): readonly Entry[] {
+function commandsIn({ actions, more, text }: Room): readonly PaletteEntry[] {
   const own = commands.filter(({ id }) => id !== 'palette');
   return [
-    ...own.map(({ id, icon, keys, act }): Entry => ({
+    ...own.map(({ id, icon, keys, execute }): PaletteEntry => ({
       id,
       name: text(`command.${id}`),
       icon,
       keys: keys[0]!,
-      act: () => act(actions),
+      onSelect: () => execute(actions),
     })),
     ...more
       .filter(({ disabled, id }) => !disabled && !own.some((command) => command.id === id))
-      .map(({ id, name, icon = 'right', act }): Entry => ({ id: `more ${id}`, name, icon, act })),
+      .map(({ id, name, icon = 'right', onSelect }): PaletteEntry => ({ id: `more ${id}`, name, icon, onSelect })),
   ];
 }
 
@@ -80,7 +80,7 @@ function isNamed(sought: string, name: string): boolean {
     .some((word) => word !== '' && label.includes(word));
 }
 
-function onNetwork(sought: string, { actions: { session }, text }: Room): readonly Entry[] {
+function onNetwork(sought: string, { actions: { session }, text }: Room): readonly PaletteEntry[] {
   const frame = session.player.frame();
   if (!frame) return [];
   const names = sessionNames(session);
@@ -95,18 +95,18 @@ function onNetwork(sought: string, { actions: { session }, text }: Room): readon
         few || isNamed(sought, names.link(spec.id)) || spec.ends.some((end) => isNamed(sought, names.node(end))),
     )
     .slice(0, TARGETS);
-  const doing = (act: Act, about: Selection, what: string): Entry => ({
-    id: `${act.id} ${about.id}`,
-    name: text('palette.act', { act: text(`act.${act.id}`), what }),
-    icon: act.icon,
-    ...(act.shortcut !== undefined && { keys: act.shortcut }),
-    hand: true,
+  const doing = (action: OfferedAction, about: Selection, what: string): PaletteEntry => ({
+    id: `${action.id} ${about.id}`,
+    name: text('palette.act', { act: text(`act.${action.id}`), what }),
+    icon: action.icon,
+    ...(action.shortcut !== undefined && { keys: action.shortcut }),
+    isIntervention: true,
     about,
-    ...(act.cuts && { cuts: act.cuts }),
-    act: () => void session.act(act.action),
+    ...(action.cuts && { cuts: action.cuts }),
+    onSelect: () => void session.act(action.intervention),
   });
   return [
-    ...nodes.flatMap((node): readonly Entry[] => {
+    ...nodes.flatMap((node): readonly PaletteEntry[] => {
       const about: Selection = { kind: 'node', id: node.spec.id };
       const label = names.long(node.spec.id);
       return [
@@ -116,22 +116,28 @@ function onNetwork(sought: string, { actions: { session }, text }: Room): readon
           icon: 'eye',
           words: node.spec.label,
           about,
-          act: () => session.select(about),
+          onSelect: () => session.select(about),
         },
         ...cutOff(frame, session, about, text('palette.cut-off', { node: node.spec.id, what: label }), text),
-        ...actsOnNode(node).map((act) => doing(act, about, label)),
+        ...actionsOnNode(node).map((action) => doing(action, about, label)),
       ];
     }),
     ...links.flatMap((link) =>
-      actsOnLink(link).map((act) =>
-        doing(act, { kind: 'link', id: link.spec.id }, text('palette.link', { link: names.link(link.spec.id) })),
+      actionsOnLink(link).map((action) =>
+        doing(action, { kind: 'link', id: link.spec.id }, text('palette.link', { link: names.link(link.spec.id) })),
       ),
     ),
   ];
 }
 
 /** All links of a node at once, where it has several that are whole. */
-function cutOff({ links }: Frame, session: Session, about: Selection, name: string, text: Translate): readonly Entry[] {
+function cutOff(
+  { links }: Frame,
+  session: Session,
+  about: Selection,
+  name: string,
+  text: Translate,
+): readonly PaletteEntry[] {
   const whole = links
     .filter((link: LinkAt) => link.spec.ends.includes(about.id) && joins(link.state))
     .map(({ spec }) => spec.id);
@@ -143,15 +149,15 @@ function cutOff({ links }: Frame, session: Session, about: Selection, name: stri
       name,
       icon: 'scissors',
       aside: text('palette.links', { count: whole.length }),
-      hand: true,
+      isIntervention: true,
       about,
       cuts: whole,
-      act: () => void session.act(action),
+      onSelect: () => void session.act(action),
     },
   ];
 }
 
-function momentsOf({ actions: { session }, text }: Room): readonly Entry[] {
+function momentsOf({ actions: { session }, text }: Room): readonly PaletteEntry[] {
   const { index } = session.store.getState();
   const names = sessionNames(session);
   return (index?.moments ?? []).map(({ event, time, node, key, args }) => ({
@@ -160,14 +166,14 @@ function momentsOf({ actions: { session }, text }: Room): readonly Entry[] {
     icon: 'flag',
     words: text('palette.event', { event: formatCount(event) }),
     aside: `${(time / 1e9).toFixed(3)} s`,
-    act: () => {
+    onSelect: () => {
       session.player.pause();
       session.player.seekEvent(event);
     },
   }));
 }
 
-function scenariosOf({ families }: Room): readonly Entry[] {
+function scenariosOf({ families }: Room): readonly PaletteEntry[] {
   const language = currentLanguage();
   return families.flatMap(({ name, scenarios }) =>
     scenarios.map(({ id, text: words }) => ({
@@ -176,7 +182,7 @@ function scenariosOf({ families }: Room): readonly Entry[] {
       icon: 'network',
       words: id,
       aside: name[language],
-      act: () => {
+      onSelect: () => {
         location.hash = scenarioHash(id);
       },
     })),

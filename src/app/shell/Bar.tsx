@@ -3,13 +3,13 @@ import { useStore } from 'zustand';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { BrandMark, Icon } from '../../base/ui/icons.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { LanguageButton, ThemeButton } from './Choices.tsx';
 import type { CommandActions } from '../commands/commands.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import { keyName } from '../../base/ui/keys.ts';
-import { Hello } from './Hello.tsx';
+import { WelcomeBanner } from './WelcomeBanner.tsx';
 import { NewerPage } from './NewerPage.tsx';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
 import { useHistory } from '../commands/useHistory.ts';
@@ -17,7 +17,7 @@ import { useShortcuts } from '../commands/useShortcuts.ts';
 import { useTypedAhead } from '../commands/useTypedAhead.ts';
 import type { OpenedMenu } from '../../base/ui/open-menu.ts';
 
-const MoreMenu = part(
+const MoreMenu = lazyComponent(
   () => import('./MoreMenu.tsx'),
   (module) => module.MoreMenu,
 );
@@ -49,7 +49,7 @@ export function Bar({ actions, opened, open }: Props): ReactNode {
         <span className="sub rulesoff">{text('rules.off', { count: scenario.bugs.length })}</span>
       ) : null}
       <span className="grow">
-        <Hello session={session} className="only-desk" />
+        <WelcomeBanner session={session} className="only-desk" />
       </span>
       <History session={session} />
       <button type="button" className="find" onClick={() => open('palette')}>

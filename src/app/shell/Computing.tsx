@@ -9,5 +9,7 @@ export function Computing({ session }: { readonly session: Session }): ReactNode
   const awaited = useStore(store, (state) => state.awaited);
   const loading = useStore(store, ({ idle, stoppedAt }) => !idle && stoppedAt === null);
   if (awaited) return <Progress key={awaited.task} simulator={simulator} task={awaited.task} stop={awaited.stop} />;
-  return loading ? <Progress key="run" simulator={simulator} task="run" stop={() => void session.stay()} /> : null;
+  return loading ? (
+    <Progress key="run" simulator={simulator} task="run" stop={() => void session.cancelSeek()} />
+  ) : null;
 }

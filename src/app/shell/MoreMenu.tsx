@@ -4,7 +4,7 @@ import type { OpenRequest } from '../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
 import type { Session } from '../../run/state/types.ts';
@@ -15,35 +15,35 @@ import { CompareContext } from '../../run/session/compare-context.ts';
 import { openMenuItems } from './open-menu-items.ts';
 import { keyName } from '../../base/ui/keys.ts';
 import { useHistory } from '../commands/useHistory.ts';
-import type { Typed } from '../commands/useTypedAhead.ts';
+import type { BufferedInput } from '../commands/useTypedAhead.ts';
 import { NavigationContext } from '../routing/navigation.ts';
 import type { OpenedMenu } from '../../base/ui/open-menu.ts';
 
-const Palette = part(
+const Palette = lazyComponent(
   () => import('../palette/Palette.tsx'),
   (module) => module.Palette,
 );
-const Shortcuts = part(
+const Shortcuts = lazyComponent(
   () => import('../palette/Shortcuts.tsx'),
   (module) => module.Shortcuts,
 );
-const CompareMenu = part(
+const CompareMenu = lazyComponent(
   () => import('../../panels/compare/CompareMenu.tsx'),
   (module) => module.CompareMenu,
 );
-const HuntDialog = part(
+const HuntDialog = lazyComponent(
   () => import('../../dialogs/hunt/HuntDialog.tsx'),
   (module) => module.HuntDialog,
 );
-const ExploreDialog = part(
+const ExploreDialog = lazyComponent(
   () => import('../../dialogs/hunt/ExploreDialog.tsx'),
   (module) => module.ExploreDialog,
 );
-const ShareDialog = part(
+const ShareDialog = lazyComponent(
   () => import('../../dialogs/share/ShareDialog.tsx'),
   (module) => module.ShareDialog,
 );
-const SettingsDialog = part(
+const SettingsDialog = lazyComponent(
   () => import('../../panels/settings/SettingsDialog.tsx'),
   (module) => module.SettingsDialog,
 );
@@ -52,7 +52,7 @@ type Props = {
   readonly actions: CommandActions;
   readonly first: OpenedMenu;
   /** What was typed for the palette before it was there. */
-  readonly typed: Typed;
+  readonly typed: BufferedInput;
   /** Neither the menu nor what it opened is there any more. */
   readonly done: () => void;
 };
@@ -95,20 +95,25 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     if (asking === null) tellDone();
   }, [asking]);
   const onPhone: readonly MenuItem[] = [
-    { id: 'about', name: text('caption.about'), icon: 'about', act: () => session.store.setState({ reading: true }) },
-    { id: 'redo', name: redo.name, icon: 'redo', disabled: !redo.possible, act: () => session.redo() },
-    { id: 'restart', name: text('timeline.restart'), icon: 'restart', act: () => session.player.seekEvent(-1) },
+    {
+      id: 'about',
+      name: text('caption.about'),
+      icon: 'about',
+      onSelect: () => session.store.setState({ reading: true }),
+    },
+    { id: 'redo', name: redo.name, icon: 'redo', disabled: !redo.possible, onSelect: () => session.redo() },
+    { id: 'restart', name: text('timeline.restart'), icon: 'restart', onSelect: () => session.player.seekEvent(-1) },
     {
       id: 'language',
       name: language === 'en' ? '中文' : 'English',
       icon: 'right',
-      act: () => setPreference('language', language === 'en' ? 'zh' : 'en'),
+      onSelect: () => setPreference('language', language === 'en' ? 'zh' : 'en'),
     },
     {
       id: 'theme',
       name: theme.otherName,
       icon: theme.other === 'dark' ? 'moon' : 'sun',
-      act: () => setPreference('theme', theme.other),
+      onSelect: () => setPreference('theme', theme.other),
     },
   ];
   const run = pair && (pair.runs[0] === session ? 'A' : 'B');
@@ -118,18 +123,22 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
           id: 'compare',
           name: text(charts ? 'app.compare' : 'app.compare.settings'),
           icon: 'beside',
-          act: () => ask('compare'),
+          onSelect: () => ask('compare'),
         },
       ]
     : [];
   const besides: readonly MenuItem[] = run
-    ? [{ id: 'separate', name: text('app.separate', { run }), icon: 'beside', act: separate }]
+    ? [{ id: 'separate', name: text('app.separate', { run }), icon: 'beside', onSelect: separate }]
     : alone;
   const runAnew = async (request: OpenRequest): Promise<void> => {
     const beside = session.store.getState().info.scenario.opening.beside !== undefined || pair !== null;
     settle(
       beside
-        ? (await importWithRetry(() => import('../../panels/compare/beside.ts'))).anew(pair, session, request)
+        ? (await importWithRetry(() => import('../../panels/compare/second-run.ts'))).rerunRequest(
+            pair,
+            session,
+            request,
+          )
         : request,
     );
   };
@@ -140,37 +149,37 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
       id: 'afresh',
       name: text('app.afresh'),
       icon: 'restart',
-      act: () => startAfresh(session.store.getState().info.scenario),
+      onSelect: () => startAfresh(session.store.getState().info.scenario),
     },
     ...(drawable
-      ? [{ id: 'redraw', name: text('app.redraw'), icon: 'plus', act: () => drawOn(session) } as const]
+      ? [{ id: 'redraw', name: text('app.redraw'), icon: 'plus', onSelect: () => drawOn(session) } as const]
       : []),
-    { id: 'settings', name: text('parameters.title'), icon: 'pen', act: () => ask('settings') },
-    { id: 'hunt', name: text('app.hunt'), icon: 'search', act: () => ask('hunt') },
-    { id: 'explore', name: text('app.explore'), icon: 'fork', act: () => ask('explore') },
-    { id: 'share', name: text('app.share'), icon: 'share', separated: true, act: () => ask('share') },
-    { id: 'svg', name: text('app.picture.svg'), icon: 'save', act: () => void savePicture(session, 'svg') },
-    { id: 'png', name: text('app.picture.png'), icon: 'save', act: () => void savePicture(session, 'png') },
+    { id: 'settings', name: text('parameters.title'), icon: 'pen', onSelect: () => ask('settings') },
+    { id: 'hunt', name: text('app.hunt'), icon: 'search', onSelect: () => ask('hunt') },
+    { id: 'explore', name: text('app.explore'), icon: 'fork', onSelect: () => ask('explore') },
+    { id: 'share', name: text('app.share'), icon: 'share', separated: true, onSelect: () => ask('share') },
+    { id: 'svg', name: text('app.picture.svg'), icon: 'save', onSelect: () => void savePicture(session, 'svg') },
+    { id: 'png', name: text('app.picture.png'), icon: 'save', onSelect: () => void savePicture(session, 'png') },
     {
       id: 'large',
       name: text(large ? 'app.size.usual' : 'app.size.large'),
       icon: 'eye',
       separated: true,
-      act: () => setPreference('large', !large),
+      onSelect: () => setPreference('large', !large),
     },
     {
       id: 'palette',
       name: text('app.find'),
       icon: 'search',
       shortcut: keyName('K', 'command'),
-      act: () => ask('palette'),
+      onSelect: () => ask('palette'),
     },
-    { id: 'shortcuts', name: text('app.shortcuts'), icon: 'about', shortcut: '?', act: () => ask('shortcuts') },
+    { id: 'shortcuts', name: text('app.shortcuts'), icon: 'about', shortcut: '?', onSelect: () => ask('shortcuts') },
     {
       id: 'keys',
       name: text(singleKeys ? 'app.single-keys.off' : 'app.single-keys.on'),
       icon: singleKeys ? 'close' : 'check',
-      act: () => setPreference('singleKeys', !singleKeys),
+      onSelect: () => setPreference('singleKeys', !singleKeys),
     },
     ...openMenuItems(text, openFile),
   ];

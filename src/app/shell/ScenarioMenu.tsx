@@ -30,7 +30,7 @@ export function ScenarioMenu({ id, title }: { readonly id: string; readonly titl
       name: text('app.find-scenario'),
       icon: 'search',
       shortcut: keyName('K', 'command'),
-      act: () => openMenu('palette'),
+      onSelect: () => openMenu('palette'),
     },
     ...openMenuItems(text, openFile),
     ...ownFirst(families, id).flatMap(({ name, scenarios }) =>
@@ -39,7 +39,7 @@ export function ScenarioMenu({ id, title }: { readonly id: string; readonly titl
         name: words[language].title,
         checked: scenario === id,
         ...(at === 0 && { heading: name[language], separated: true }),
-        act: () => location.assign(scenarioHash(scenario)),
+        onSelect: () => location.assign(scenarioHash(scenario)),
       })),
     ),
   ];

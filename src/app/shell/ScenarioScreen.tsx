@@ -11,7 +11,7 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
-import { Guard, part } from '../../base/ui/lazy-component.tsx';
+import { RetryBoundary, lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { SimulatorClient } from '../../run/worker/client.ts';
 import type { Pair } from '../../run/session/pair.ts';
 import { RunsContext, type RunOnPage } from '../../run/state/runs.ts';
@@ -30,15 +30,15 @@ import { useSession } from './useSession.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 // Only some protocols have something to say about a run as such; of two, each has a letter.
-const Said = part(
-  () => import('../../dialogs/share/Said.tsx'),
-  (module) => module.Said,
+const Said = lazyComponent(
+  () => import('../../dialogs/share/SharedComment.tsx'),
+  (module) => module.SharedComment,
 );
-const Warnings = part(
+const Warnings = lazyComponent(
   () => import('./Warnings.tsx'),
   (module) => module.Warnings,
 );
-const RunHead = part(
+const RunHead = lazyComponent(
   () => import('../../panels/compare/RunHead.tsx'),
   (module) => module.RunHead,
 );
@@ -62,9 +62,9 @@ function Opening({ client, source, again }: OpeningProps): ReactNode {
         </main>
       );
     case 'refused':
-      return <Sorry sentence={text(runtimeKey(opened.problem.key), opened.problem.args)} />;
+      return <ErrorScreen sentence={text(runtimeKey(opened.problem.key), opened.problem.args)} />;
     case 'failed':
-      return <Sorry sentence={text('app.no-worker', { reason: opened.reason })} again={again} />;
+      return <ErrorScreen sentence={text('app.no-worker', { reason: opened.reason })} again={again} />;
     case 'open':
       return (
         <CompareContext value={opened}>
@@ -74,7 +74,13 @@ function Opening({ client, source, again }: OpeningProps): ReactNode {
   }
 }
 
-export function Sorry({ sentence, again }: { readonly sentence: string; readonly again?: () => void }): ReactNode {
+export function ErrorScreen({
+  sentence,
+  again,
+}: {
+  readonly sentence: string;
+  readonly again?: () => void;
+}): ReactNode {
   const text = useText();
   return (
     <main className="sorry">
@@ -142,21 +148,35 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   }, [title]);
   const warnings = useStore(session.store, (state) => state.info.warnings);
   const deferredUi = useDeferredUi(session);
-  const { Bar, Caption, Drawer, DrawerOpener, Hello, Inspector, keepRun, showNow, StageTable, Transport } = deferredUi;
+  const {
+    Bar,
+    Caption,
+    Drawer,
+    DrawerOpener,
+    WelcomeBanner,
+    Inspector,
+    keepRun,
+    writePlayheadAttributes,
+    StageTable,
+    Transport,
+  } = deferredUi;
   // Before the keys that were pressed early are pressed again.
   useLayoutEffect(() => keepRun(first, pair), [keepRun, first, pair]);
-  useEffect(() => (main.current ? showNow(main.current, session) : undefined), [showNow, session]);
+  useEffect(
+    () => (main.current ? writePlayheadAttributes(main.current, session) : undefined),
+    [writePlayheadAttributes, session],
+  );
   return (
     <OpenMenuContext value={open}>
       <div className={`app ${family}`}>
         <Bar actions={actions} opened={opened} open={open} />
         <main ref={main} className="main">
-          <Hello session={session} className="only-phone" />
+          <WelcomeBanner session={session} className="only-phone" />
           <section className={classes('stage', { two: pair !== null })}>
             {stages.map((run) => (
-              <Guard key={run.number}>
+              <RetryBoundary key={run.number}>
                 <StageOf run={run} pair={pair} focused={run === session} deferredUi={deferredUi} />
-              </Guard>
+              </RetryBoundary>
             ))}
             {table ? <StageTable session={session} /> : null}
             <DrawerOpener session={session} />
@@ -172,19 +192,19 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
               <Warnings warnings={warnings} />
             </Suspense>
           ) : null}
-          <Guard>
+          <RetryBoundary>
             <Caption session={session} />
-          </Guard>
-          <Guard>
+          </RetryBoundary>
+          <RetryBoundary>
             <Drawer session={session} />
-          </Guard>
+          </RetryBoundary>
         </main>
-        <Guard>
+        <RetryBoundary>
           <Inspector session={session} />
-        </Guard>
-        <Guard>
+        </RetryBoundary>
+        <RetryBoundary>
           <Transport session={session} asking={asking} ask={ask} />
-        </Guard>
+        </RetryBoundary>
       </div>
     </OpenMenuContext>
   );

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type * as DeferredUi from './deferred-ui.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Menu } from '../../base/ui/Menu.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import type { Point, Size } from '../../stage/layout/geometry.ts';
 import type { StageMenu } from '../../stage/input/menu.ts';
@@ -12,24 +12,24 @@ import { mountStage, type MountedStage } from '../../stage/mount.ts';
 import '../../stage/stage.css';
 
 // Few runs search step by step.
-const SearchStrip = part(
+const SearchStrip = lazyComponent(
   () => import('../../stage/overlays/search/SearchStrip.tsx'),
   (module) => module.SearchStrip,
 );
 
-const StageDelay = part(
+const StageDelay = lazyComponent(
   () => import('../../panels/delays/StageDelay.tsx'),
   (module) => module.StageDelay,
 );
-const StageLoads = part(
+const StageLoads = lazyComponent(
   () => import('../../panels/charts/StageLoads.tsx'),
   (module) => module.StageLoads,
 );
-const StageWay = part(
-  () => import('../../panels/why/StageWay.tsx'),
-  (module) => module.StageWay,
+const StageWay = lazyComponent(
+  () => import('../../panels/why/StagePath.tsx'),
+  (module) => module.StagePath,
 );
-const Hints = part(
+const Hints = lazyComponent(
   () => import('../../stage/editor/Hints.tsx'),
   (module) => module.Hints,
 );

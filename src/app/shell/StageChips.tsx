@@ -5,40 +5,40 @@ import { invariantText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
 import { useIsSheet } from '../../stage/useIsSheet.ts';
 import { powerless, withoutMajoritySince } from '../../stage/scene/islands.ts';
-import type { News } from '../../stage/scene/version-spread.ts';
+import type { VersionSpread } from '../../stage/scene/version-spread.ts';
 import type { TextKey } from '../../base/i18n/keys.ts';
 
 // Only where a run is measured as it goes.
-const Warnings = part(
+const Warnings = lazyComponent(
   () => import('../../panels/charts/Warnings.tsx'),
   (module) => module.Warnings,
 );
 
 // Only where something was lost.
-const Losses = part(
+const Losses = lazyComponent(
   () => import('../../panels/why/Losses.tsx'),
   (module) => module.Losses,
 );
 
 // Only where a capture is shown.
-const RecordedChips = part(
+const RecordedChips = lazyComponent(
   () => import('../../dialogs/open/RecordedChips.tsx'),
   (module) => module.RecordedChips,
 );
 
 // Only where messages are held.
-const Breakpoints = part(
+const Breakpoints = lazyComponent(
   () => import('../../panels/packets/Breakpoints.tsx'),
   (module) => module.Breakpoints,
 );
 
 // Only where somebody draws.
-const RunsButton = part(
+const RunsButton = lazyComponent(
   () => import('../../stage/editor/RunsButton.tsx'),
   (module) => module.RunsButton,
 );
@@ -46,7 +46,7 @@ const RunsButton = part(
 /** More would cover the network; the first are the cause. */
 const BROKEN_NAMED = 2;
 
-type Props = { readonly session: Session; readonly agreement: () => ReturnType<News['agreement']> };
+type Props = { readonly session: Session; readonly agreement: () => ReturnType<VersionSpread['agreement']> };
 
 /** What runs, and how it stands. The first stays, with its focus, while another branch is computed. */
 export function StageChips(props: Props): ReactNode {

@@ -1,7 +1,4 @@
-/**
- * What stands around the picture of a network and over it, in one piece: it is loaded when the first picture has been
- * drawn.
- */
+/** The controls around and over the network, in one chunk that is loaded after the first picture has been drawn. */
 export { Caption } from '../../panels/caption/Caption.tsx';
 export { Drawer, DrawerOpener } from '../../panels/drawer/Drawer.tsx';
 export { StageTable } from '../../panels/drawer/StageTable.tsx';
@@ -14,5 +11,5 @@ export { StageTools } from '../../stage/StageTools.tsx';
 export { keepRun } from '../../run/persistence/kept-run.ts';
 export { Transport } from '../../panels/timeline/Transport.tsx';
 export { Bar } from './Bar.tsx';
-export { Hello } from './Hello.tsx';
-export { showNow } from './playhead-attributes.ts';
+export { WelcomeBanner } from './WelcomeBanner.tsx';
+export { writePlayheadAttributes } from './playhead-attributes.ts';

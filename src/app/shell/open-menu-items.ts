@@ -11,9 +11,9 @@ export function openMenuItems(text: Translate, openFile: () => void): readonly M
       name: text('app.draw'),
       icon: 'pen',
       separated: true,
-      act: () => location.assign(scenarioHash(newSheet())),
+      onSelect: () => location.assign(scenarioHash(newSheet())),
     },
-    { id: 'file', name: text('app.open-file'), icon: 'open', act: openFile },
-    { id: 'gallery', name: text('app.all-scenarios'), icon: 'network', act: () => location.assign('#/') },
+    { id: 'file', name: text('app.open-file'), icon: 'open', onSelect: openFile },
+    { id: 'gallery', name: text('app.all-scenarios'), icon: 'network', onSelect: () => location.assign('#/') },
   ];
 }

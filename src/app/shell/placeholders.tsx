@@ -4,20 +4,20 @@ import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
 import type * as DeferredUi from './deferred-ui.ts';
-import { greets } from './greeting.ts';
+import { showsWelcome } from './welcome.ts';
 
 type Props = { readonly session: Session };
 
 const nothing = (): null => null;
 
-/** Keeps the places of what stands around the first picture, so that nothing moves when it comes. */
-export const blank: typeof DeferredUi = {
+/** Empty stand-ins that reserve the room of the deferred UI, so that nothing moves when the deferred UI arrives. */
+export const placeholders: typeof DeferredUi = {
   Bar: () => <header className="bar" />,
   Caption: FirstWords,
   Drawer,
   DrawerOpener: nothing,
-  Hello: ({ session, className }) =>
-    preferences.getState().greeted || !greets(session.store.getState()) ? null : (
+  WelcomeBanner: ({ session, className }) =>
+    preferences.getState().greeted || !showsWelcome(session.store.getState()) ? null : (
       <div className={`hello ${className}`}>
         <span className="ib" />
       </div>
@@ -26,7 +26,7 @@ export const blank: typeof DeferredUi = {
   keepRun: () => () => {},
   mountGestures: () => () => {},
   mountKeyboard: () => () => {},
-  showNow: () => () => {},
+  writePlayheadAttributes: () => () => {},
   StageChips: nothing,
   StageKey: nothing,
   StageTable: nothing,

@@ -4,7 +4,7 @@ import type { Session } from '../../run/state/types.ts';
  * Writes where the playhead is onto an element, past React: `data-event`, `data-time` (ns), and `data-idle` while
  * nothing is being loaded. Whoever drives the page from outside reads them.
  */
-export function showNow(element: HTMLElement, { player, store }: Session): () => void {
+export function writePlayheadAttributes(element: HTMLElement, { player, store }: Session): () => void {
   const showPlayhead = (): void => {
     const { event, time } = player.playhead;
     element.dataset['event'] = String(event);

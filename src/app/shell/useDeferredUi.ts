@@ -5,9 +5,9 @@ import { loadDeferredTexts } from '../../base/i18n/text.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Session } from '../../run/state/types.ts';
 import type * as DeferredUi from './deferred-ui.ts';
-import { blank } from './placeholders.tsx';
+import { placeholders } from './placeholders.tsx';
 
-const parts = createStore<{ readonly deferredUi: typeof DeferredUi }>(() => ({ deferredUi: blank }));
+const parts = createStore<{ readonly deferredUi: typeof DeferredUi }>(() => ({ deferredUi: placeholders }));
 
 /**
  * What stands around the picture of a run. It is loaded when the first picture has been drawn: until then its places
@@ -15,7 +15,7 @@ const parts = createStore<{ readonly deferredUi: typeof DeferredUi }>(() => ({ d
  */
 export function useDeferredUi({ player, store }: Session): typeof DeferredUi {
   const deferredUi = useStore(parts, (state) => state.deferredUi);
-  const isThere = deferredUi !== blank;
+  const isThere = deferredUi !== placeholders;
   useEffect(() => {
     if (isThere) return undefined;
     const load = async (): Promise<void> => {

@@ -3,7 +3,7 @@ import type { Answer, BranchId, Problem, Recorded } from '../../../workers/servi
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Runs, Scenario } from '../../../workers/core/model/scenario.ts';
 import { loadProtocols } from '../../base/i18n/text.ts';
-import type * as Beside from '../../panels/compare/beside.ts';
+import type * as Beside from '../../panels/compare/second-run.ts';
 import { firstPage } from '../../panels/shared/drawer-pages.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { SimulatorClient } from '../../run/worker/client.ts';
@@ -14,7 +14,7 @@ import type { Session } from '../../run/state/types.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
 import type { Comparing } from '../../run/session/compare-context.ts';
 
-export type Opened =
+export type SessionStatus =
   | { readonly kind: 'opening' }
   | { readonly kind: 'open'; readonly session: OpenSession; readonly pair: Pair | null }
   | { readonly kind: 'refused'; readonly problem: Problem }
@@ -24,8 +24,8 @@ export type Opened =
 export function useSession(
   client: SimulatorClient,
   source: Source,
-): Opened & Comparing & { readonly stop: () => void } {
-  const [opened, setOpened] = useState<Opened>({ kind: 'opening' });
+): SessionStatus & Comparing & { readonly stop: () => void } {
+  const [opened, setOpened] = useState<SessionStatus>({ kind: 'opening' });
   /** What is to be closed: with it goes the run beside it. */
   const current = useRef<Session | null>(null);
   const comparing = useRef(false);
@@ -52,7 +52,7 @@ export function useSession(
       const keeping =
         source.kind === 'file' ? await importWithRetry(() => import('../../run/persistence/kept-run.ts')) : null;
       if (!left) await keeping?.keepOpened(session, pair);
-      if (stopped.current && !left) await session.stay();
+      if (stopped.current && !left) await session.cancelSeek();
       if (left) pair?.end(session);
       else setOpened({ kind: 'open', session, pair });
     };
@@ -81,11 +81,11 @@ export function useSession(
     [opened],
   );
   const compare = useCallback(
-    (set: JsonObject, runs?: Runs) => stand((session, { openBeside }) => openBeside(session, set, runs)),
+    (set: JsonObject, runs?: Runs) => stand((session, { openSecondRun }) => openSecondRun(session, set, runs)),
     [stand],
   );
   const compareBranch = useCallback(
-    (branch: BranchId) => stand((session, { openBranchBeside }) => openBranchBeside(session, branch)),
+    (branch: BranchId) => stand((session, { openBranchAsSecondRun }) => openBranchAsSecondRun(session, branch)),
     [stand],
   );
   const separate = useCallback((): void => {
@@ -109,9 +109,9 @@ async function besideFrom(session: OpenSession, source: Source): Promise<Pair | 
     recorded,
   } = session.store.getState().info;
   const second = recorded && secondOf(recorded, source);
-  if (second) return beside(session, ({ openRecordedBeside }) => openRecordedBeside(session, second));
+  if (second) return beside(session, ({ openRecordedSecondRun }) => openRecordedSecondRun(session, second));
   const set = recorded ? undefined : opening.beside;
-  return set ? beside(session, ({ openBeside }) => openBeside(session, set)) : null;
+  return set ? beside(session, ({ openSecondRun }) => openSecondRun(session, set)) : null;
 }
 
 function secondOf(recorded: Recorded, source: Source): Source | null {
@@ -134,7 +134,7 @@ async function beside(
   session: OpenSession,
   open: (module: typeof Beside) => Promise<Answer<Pair>>,
 ): Promise<Pair | null> {
-  const module = await importWithRetry(() => import('../../panels/compare/beside.ts'));
+  const module = await importWithRetry(() => import('../../panels/compare/second-run.ts'));
   try {
     const answer = await open(module);
     if (answer.ok) {

@@ -1,7 +1,7 @@
 import { use, type ReactNode } from 'react';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
-import { parseTemplate, type Piece } from './markup.ts';
-import { NamesContext, pluralText, slotText, type Names } from './names.ts';
+import { parseTemplate, type TemplatePiece } from './markup.ts';
+import { NamesContext, pluralText, slotText, type DisplayNames } from './names.ts';
 import { template, useText } from './text.ts';
 import type { TextKey } from './keys.ts';
 
@@ -16,12 +16,12 @@ export function Text({ id, args = {} }: { readonly id: TextKey; readonly args?: 
 }
 
 /** Like `Text`, for a template that a story or a placement holds itself. */
-export function Written({ text, args = {} }: { readonly text: string; readonly args?: NoteArgs }): ReactNode {
+export function TemplateText({ text, args = {} }: { readonly text: string; readonly args?: NoteArgs }): ReactNode {
   const names = use(NamesContext);
   return draw(parseTemplate(text), args, names);
 }
 
-function draw(pieces: readonly Piece[], args: NoteArgs, names: Names): ReactNode {
+function draw(pieces: readonly TemplatePiece[], args: NoteArgs, names: DisplayNames): ReactNode {
   return pieces.map((piece, index) => {
     if (piece.kind === 'text') return piece.text;
     if (piece.kind === 'slot') return slotText(piece.slot, args, names);
@@ -30,7 +30,7 @@ function draw(pieces: readonly Piece[], args: NoteArgs, names: Names): ReactNode
   });
 }
 
-type MarkPiece = Extract<Piece, { kind: 'mark' }>;
+type MarkPiece = Extract<TemplatePiece, { kind: 'mark' }>;
 
 function Marked({
   piece,
@@ -39,7 +39,7 @@ function Marked({
 }: {
   readonly piece: MarkPiece;
   readonly args: NoteArgs;
-  readonly names: Names;
+  readonly names: DisplayNames;
 }): ReactNode {
   switch (piece.mark) {
     case 'n':
@@ -60,7 +60,7 @@ function NodeName({
 }: {
   readonly piece: MarkPiece;
   readonly args: NoteArgs;
-  readonly names: Names;
+  readonly names: DisplayNames;
 }): ReactNode {
   const slot = piece.pieces.find((inner) => inner.kind === 'slot')?.slot;
   const value = slot === undefined ? undefined : args[slot];

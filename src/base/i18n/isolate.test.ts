@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { isolated } from './isolate.ts';
-import { slotText, type Names } from './names.ts';
+import { slotText, type DisplayNames } from './names.ts';
 
-const names: Names = { node: (id) => (id === 'a' ? '\u202eabc' : id), link: () => `${isolated('\u202eabc')}–b` };
+const names: DisplayNames = { node: (id) => (id === 'a' ? '\u202eabc' : id), link: () => `${isolated('\u202eabc')}–b` };
 
 test('a name that turns its line round does so for itself alone, whatever stands in it', () => {
   expect(slotText('node', { node: 'a' }, names)).toBe('\u2068\u202eabc\u2069');

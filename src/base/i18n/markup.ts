@@ -6,20 +6,20 @@
  */
 export type Mark = 'n' | 'h' | 'v' | 'b';
 
-export type Piece =
+export type TemplatePiece =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'slot'; readonly slot: string }
   | { readonly kind: 'plural'; readonly slot: string; readonly one: string; readonly other: string }
-  | { readonly kind: 'mark'; readonly mark: Mark; readonly pieces: readonly Piece[] };
+  | { readonly kind: 'mark'; readonly mark: Mark; readonly pieces: readonly TemplatePiece[] };
 
 const token = /<(\/?)([nhvb])>|\{(\w+)(?::([\w ]+)\|([\w ]+))?\}/g;
 
 /** More than one screen shows: the templates of runs that were closed do not stay. */
 const PARSED_MAX = 500;
-const parsed = new Map<string, readonly Piece[]>();
+const parsed = new Map<string, readonly TemplatePiece[]>();
 
 /** @throws Error where a mark is not closed in order: a mistake in a text file. */
-export function parseTemplate(template: string): readonly Piece[] {
+export function parseTemplate(template: string): readonly TemplatePiece[] {
   const known = parsed.get(template);
   if (known) return known;
   const pieces = parse(template);
@@ -28,8 +28,8 @@ export function parseTemplate(template: string): readonly Piece[] {
   return pieces;
 }
 
-function parse(template: string): readonly Piece[] {
-  type Open = { readonly mark: Mark | null; readonly pieces: Piece[] };
+function parse(template: string): readonly TemplatePiece[] {
+  type Open = { readonly mark: Mark | null; readonly pieces: TemplatePiece[] };
   const root: Open = { mark: null, pieces: [] };
   const open: Open[] = [root];
   let end = 0;
@@ -57,7 +57,7 @@ function parse(template: string): readonly Piece[] {
 /** Names of all slots, in order of appearance, each once. */
 export function slotsOf(template: string): readonly string[] {
   const slots = new Set<string>();
-  const collect = (pieces: readonly Piece[]): void => {
+  const collect = (pieces: readonly TemplatePiece[]): void => {
     for (const piece of pieces) {
       if (piece.kind === 'mark') collect(piece.pieces);
       else if (piece.kind !== 'text') slots.add(piece.slot);

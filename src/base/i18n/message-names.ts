@@ -5,7 +5,7 @@ export function plainName(process: string, kind: string): string {
   return translateOr(`${process}.message.${kind}`, kind);
 }
 
-/** What one is called that carries nothing, such as a heartbeat. */
+/** The name of a message without payload, such as a heartbeat. */
 export function smallName(process: string, kind: string): string {
   return translateOr(`${process}.message.${kind}.small`, kind);
 }

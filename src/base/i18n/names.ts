@@ -3,10 +3,10 @@ import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { formatNumber } from './format.ts';
 import { isolated } from './isolate.ts';
-import type { Piece } from './markup.ts';
+import type { TemplatePiece } from './markup.ts';
 
 /** How things of a network are called in sentences: the run has ids, people read names. */
-export type Names = {
+export type DisplayNames = {
   /** Short, as written in the node: `DNVR`. */
   readonly node: (id: NodeId) => string;
   /** `Denver–Kansas City`. */
@@ -16,10 +16,10 @@ export type Names = {
 };
 
 /** Where no network is known, an id is its own name. */
-export const plainNames: Names = { node: (id) => id, link: (id) => id };
+export const plainNames: DisplayNames = { node: (id) => id, link: (id) => id };
 
 /** Names of the run that a component speaks about. */
-export const NamesContext = createContext<Names>(plainNames);
+export const NamesContext = createContext<DisplayNames>(plainNames);
 
 /** Slots that hold the id of a node, or ids of nodes. Inside `<n>` every slot does. */
 const nodeSlots: ReadonlySet<string> = new Set([
@@ -50,7 +50,7 @@ const linkSlots: ReadonlySet<string> = new Set(['link', 'links']);
  * What stands in a slot: ids become names, lists are joined by commas, nothing is a dash. An unknown slot shows itself,
  * so that it is found.
  */
-export function slotText(slot: string, args: NoteArgs, names: Names, insideNode = false): string {
+export function slotText(slot: string, args: NoteArgs, names: DisplayNames, insideNode = false): string {
   const value = args[slot];
   if (value === undefined) return `{${slot}}`;
   if (value === null || (Array.isArray(value) && value.length === 0)) return '–';
@@ -67,7 +67,7 @@ export function slotText(slot: string, args: NoteArgs, names: Names, insideNode 
  * The word that agrees with a slot: with its number, which may have been written out already, or with the length of its
  * list.
  */
-export function pluralText({ slot, one, other }: Extract<Piece, { kind: 'plural' }>, args: NoteArgs): string {
+export function pluralText({ slot, one, other }: Extract<TemplatePiece, { kind: 'plural' }>, args: NoteArgs): string {
   const value = args[slot];
   return Number(Array.isArray(value) ? value.length : value) === 1 ? one : other;
 }

@@ -1,7 +1,7 @@
-import { viewOf } from '../protocols/appearance.ts';
+import { appearanceOf } from '../protocols/appearance.ts';
 import { capital } from './format.ts';
 
 /** How a protocol of a run is written where people read it. */
 export function protocolName(name: string): string {
-  return viewOf(name)?.spelling ?? capital(name);
+  return appearanceOf(name)?.spelling ?? capital(name);
 }

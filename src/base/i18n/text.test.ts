@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test, vi, expectTypeOf } from 'vitest';
 import { setPreference } from '../preferences/preferences.ts';
-import { slotText, type Names } from './names.ts';
+import { slotText, type DisplayNames } from './names.ts';
 import {
   loadDeferredTexts,
   followLanguage,
@@ -19,7 +19,7 @@ vi.hoisted(() => void vi.resetModules());
 const beforeLoading = translate('caption.before');
 await loadDeferredTexts();
 
-const names: Names = { node: (id) => ({ n1: 'DNVR', n2: 'KSCY' })[id] ?? id, link: () => 'Denver–Kansas City' };
+const names: DisplayNames = { node: (id) => ({ n1: 'DNVR', n2: 'KSCY' })[id] ?? id, link: () => 'Denver–Kansas City' };
 
 beforeEach(async () => {
   await setLanguage('en');

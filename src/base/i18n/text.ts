@@ -5,12 +5,12 @@ import { preferences, type Language } from '../preferences/preferences.ts';
 import { loadAppearances } from '../protocols/appearance.ts';
 import { eagerTexts, importChineseTexts, importDeferredTexts, importProtocolTexts } from './catalogue.ts';
 import type { RuntimeKey, TextKey } from './keys.ts';
-import { parseTemplate, type Piece } from './markup.ts';
+import { parseTemplate, type TemplatePiece } from './markup.ts';
 import type { Texts } from './merged.ts';
-import { plainNames, pluralText, slotText, type Names } from './names.ts';
+import { plainNames, pluralText, slotText, type DisplayNames } from './names.ts';
 
 /** A template with its slots filled, marks taken out. */
-export type Translate = (key: TextKey, args?: NoteArgs, names?: Names) => string;
+export type Translate = (key: TextKey, args?: NoteArgs, names?: DisplayNames) => string;
 
 /**
  * The texts that are loaded, and the current language. English is the fallback for a text that Chinese lacks.
@@ -99,7 +99,7 @@ function written(keys: readonly string[]): string | undefined {
 }
 
 /** Parsed templates as the texts are now: the names of a thousand nodes are made of a dozen of them in one picture. */
-const parsed = new Map<string, readonly Piece[]>();
+const parsed = new Map<string, readonly TemplatePiece[]>();
 onLanguage(() => parsed.clear());
 
 /**
@@ -108,7 +108,7 @@ onLanguage(() => parsed.clear());
  * @returns no pieces while the text may still be loading
  * @throws in development and in tests, when all texts are loaded and the key has none
  */
-export function template(key: TextKey, args: NoteArgs = {}): readonly Piece[] {
+export function template(key: TextKey, args: NoteArgs = {}): readonly TemplatePiece[] {
   const { count, form } = args;
   const plurals = typeof count !== 'number' ? [''] : count === 1 ? ['_one', '_other', ''] : ['_other', ''];
   const names = (typeof form === 'string' ? [`${key}_${form}`, key] : [key]).flatMap((name) =>
@@ -137,11 +137,11 @@ export function translateOr(key: string, fallback: string): string {
 }
 
 /** A template that a story or a placement holds itself, as plain text. */
-export function plainOf(text: string, args: NoteArgs, names: Names): string {
+export function plainOf(text: string, args: NoteArgs, names: DisplayNames): string {
   return plain(parseTemplate(text), args, names, false);
 }
 
-function plain(pieces: readonly Piece[], args: NoteArgs, names: Names, insideNode: boolean): string {
+function plain(pieces: readonly TemplatePiece[], args: NoteArgs, names: DisplayNames, insideNode: boolean): string {
   let text = '';
   for (const piece of pieces) {
     if (piece.kind === 'text') text += piece.text;

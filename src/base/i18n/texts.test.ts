@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { filesUnder, isTest } from '../../../workers/dev/testing/sources.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
 import { eagerTexts, importChineseTexts, importDeferredTexts, importProtocolTexts } from './catalogue.ts';
-import { parseTemplate, slotsOf, type Piece } from './markup.ts';
+import { parseTemplate, slotsOf, type TemplatePiece } from './markup.ts';
 import type { Texts } from './merged.ts';
 
 const chinese = await importChineseTexts();
@@ -14,7 +14,7 @@ const english: Texts = { ...eagerTexts, ...(await importDeferredTexts()), ...(aw
 const oneText = (key: string): string => key.replace(/_(one|other)$/, '');
 const textKeys = (texts: Texts): string[] => [...new Set(Object.keys(texts).map(oneText))].sort();
 
-function marksOf(pieces: readonly Piece[]): string[] {
+function marksOf(pieces: readonly TemplatePiece[]): string[] {
   return pieces.flatMap((piece) => (piece.kind === 'mark' ? [piece.mark, ...marksOf(piece.pieces)] : []));
 }
 

@@ -18,12 +18,10 @@ const modules = import.meta.glob<ViewModule>('/workers/protocols/**/view.ts');
 /** The protocol of a view: the name of its folder. */
 const protocolOf = (path: string): string => path.split('/').at(-2) ?? '';
 
-/** What each protocol shows of itself, as far as it has been brought. */
+/** The appearances that are loaded, by protocol. */
 const views = new Map<string, Partial<AnyProtocolAppearance>>();
 
-/**
- * Brings what these protocols show of themselves, before anything of their runs is drawn; without a list, that of all.
- */
+/** Loads the appearances of these protocols, before their runs are drawn; without a list, those of all protocols. */
 export async function loadAppearances(protocols?: readonly string[]): Promise<void> {
   const wanted = Object.entries(modules).filter(
     ([path]) => !views.has(protocolOf(path)) && (!protocols || protocols.includes(protocolOf(path))),
@@ -38,24 +36,24 @@ export async function loadAppearances(protocols?: readonly string[]): Promise<vo
   );
 }
 
-/** What a protocol shows of itself, as far as it is there. */
-export function viewOf(process: string): Partial<AnyProtocolAppearance> | undefined {
+/** A protocol's appearance; undefined until it is loaded. */
+export function appearanceOf(process: string): Partial<AnyProtocolAppearance> | undefined {
   return views.get(process);
 }
 
-/** What a process shows, as a frame has it. */
-export type Shown = { readonly process: string; readonly view: View };
+/** A process's name and view, as a frame holds them. */
+export type ProcessView = { readonly process: string; readonly view: View };
 
-/** What no protocol says anything of. */
+/** The kind of a node for which no protocol declares one. */
 export const plainNode: NodeKind = { name: 'stage.node', outline: 'circle' };
 
-/** What a process makes of its node; undefined where it leaves that to others. */
-export function kindOf({ process, view }: Shown): NodeKind | undefined {
+/** The kind that a process gives its node; undefined where the process declares none. */
+export function kindOf({ process, view }: ProcessView): NodeKind | undefined {
   return views.get(process)?.nodes?.[view.glyph];
 }
 
-/** What a node is: what the highest process on it says of it. */
-export function kindOfNode(processes: readonly Shown[]): NodeKind {
+/** A node's kind: the one that its highest process declares. */
+export function kindOfNode(processes: readonly ProcessView[]): NodeKind {
   for (let at = processes.length - 1; at >= 0; at -= 1) {
     const kind = kindOf(processes[at]!);
     if (kind) return kind;
@@ -85,17 +83,17 @@ export function kindsIn({
 }
 
 /** The term that a process is in, where it has terms. */
-export function termOf({ process, view }: Shown): number | undefined {
+export function termOf({ process, view }: ProcessView): number | undefined {
   return views.get(process)?.termOf?.(view);
 }
 
 /** The text that names such a term. */
-export function termNameOf({ process }: Shown): string {
+export function termNameOf({ process }: ProcessView): string {
   return views.get(process)?.termName ?? 'stage.node.term';
 }
 
 /** Whether a process leads the others. */
-export function leads({ process, view: { role } }: Shown): boolean {
+export function leads({ process, view: { role } }: ProcessView): boolean {
   return role !== undefined && views.get(process)?.roles?.[role]?.leads === true;
 }
 
@@ -105,15 +103,15 @@ export function noteKindOf(key: string): NoteKind | undefined {
   return undefined;
 }
 
-/** What is seen of a message: that which it carries, where that one's protocol wants it so. */
-export function seenOf(message: Json, process: string): { readonly message: Json; readonly process: string } {
+/** The message to draw: the carried message where its protocol asks for that, otherwise the message itself. */
+export function visibleMessageOf(message: Json, process: string): { readonly message: Json; readonly process: string } {
   const held = typeof message === 'object' && message !== null ? views.get(process)?.holds?.(message) : undefined;
   return held && views.get(held.process)?.seenThrough ? held : { message, process };
 }
 
 /** The name of a message as its protocol calls it: RequestVote, LSA. It stays Latin in every language. */
 export function messageName(whole: Json, carrier: string): string {
-  const { message, process } = seenOf(whole, carrier);
+  const { message, process } = visibleMessageOf(whole, carrier);
   if (typeof message === 'string') return message;
   const named = views.get(process)?.called?.(message);
   if (named !== undefined) return named;
@@ -131,14 +129,14 @@ const marksBy = weakCache<MessageMarks>();
 
 /** What is drawn on the glyph of this message; kept with the message, which never changes. */
 export function marksOf(whole: Json, carrier: string): MessageMarks {
-  const { message, process } = seenOf(whole, carrier);
+  const { message, process } = visibleMessageOf(whole, carrier);
   const marks = views.get(process)?.marks;
   if (!marks || typeof message !== 'object' || message === null) return noMarks;
   return marksBy(message, () => marks(message));
 }
 
 export function glyphOf(whole: Json, carrier: string): MessageGlyph {
-  const { message, process } = seenOf(whole, carrier);
+  const { message, process } = visibleMessageOf(whole, carrier);
   const appearance = views.get(process);
   return appearance?.glyph?.(message) ?? appearance?.glyphs?.[messageName(message, process)] ?? plainGlyph;
 }

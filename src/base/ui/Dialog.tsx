@@ -2,7 +2,7 @@ import { useId, type ReactNode } from 'react';
 import { useText } from '../i18n/text.ts';
 import { IconButton } from './IconButton.tsx';
 import { useModal } from './useModal.ts';
-import './kit.css';
+import './ui.css';
 
 type Props = {
   readonly title: string;

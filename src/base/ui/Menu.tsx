@@ -1,11 +1,11 @@
 import { Suspense, type ReactNode } from 'react';
 import type { MenuProps } from './MenuList.tsx';
-import { part } from './lazy-component.tsx';
-import './kit.css';
+import { lazyComponent } from './lazy-component.tsx';
+import './ui.css';
 
 export type { MenuItem } from './MenuList.tsx';
 
-const MenuList = part(
+const MenuList = lazyComponent(
   () => import('./MenuList.tsx'),
   (module) => module.MenuList,
 );

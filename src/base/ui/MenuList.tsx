@@ -1,6 +1,6 @@
 import { useEffect, useRef, type KeyboardEvent, type ReactNode, type RefObject } from 'react';
 import { Icon, type IconName } from './icons.tsx';
-import { followTyping, type Typed } from './typeahead.ts';
+import { followTyping, type TypeaheadState } from './typeahead.ts';
 
 export type MenuItem = {
   readonly id: string;
@@ -10,7 +10,7 @@ export type MenuItem = {
   readonly icon?: IconName;
   readonly shortcut?: string;
   /** It changes the run: drawn in the colour of your hand. */
-  readonly hand?: boolean;
+  readonly isIntervention?: boolean;
   readonly disabled?: boolean;
   /** A line is drawn above it. */
   readonly separated?: boolean;
@@ -18,7 +18,7 @@ export type MenuItem = {
   readonly heading?: string;
   /** One of several of which this one holds now. */
   readonly checked?: boolean;
-  readonly act: () => void;
+  readonly onSelect: () => void;
 };
 
 export type MenuProps = {
@@ -37,7 +37,7 @@ export type MenuProps = {
  */
 export function MenuList({ title, items, at, close, preview }: MenuProps): ReactNode {
   const list = usePopover(at, close);
-  const typed = useRef<Typed>({ text: '', time: 0 });
+  const typed = useRef<TypeaheadState>({ text: '', time: 0 });
 
   const onKeyDown = (event: KeyboardEvent): void => {
     const element = list.current;
@@ -136,7 +136,7 @@ function Row({
         role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
         aria-checked={item.checked}
         tabIndex={-1}
-        className={item.hand ? 'hand' : undefined}
+        className={item.isIntervention ? 'hand' : undefined}
         disabled={item.disabled}
         data-name={item.name}
         onPointerEnter={() => preview?.(item)}
@@ -145,7 +145,7 @@ function Row({
           // The second click of a double one was meant for what opened the menu.
           if (detail > 1) return;
           close();
-          item.act();
+          item.onSelect();
         }}
       >
         {item.icon ? <Icon name={item.icon} /> : null}

@@ -1,14 +1,14 @@
 import { useId, useState, type ReactNode } from 'react';
 
 /** What was typed, as a value; or what was expected instead, in a sentence. */
-export type Read<Value> = { readonly value: Value } | { readonly problem: string };
+export type ParseResult<Value> = { readonly value: Value } | { readonly problem: string };
 
 type Props<Value> = {
   /** Its accessible name. */
   readonly name: string;
   /** The value that holds, as it can be typed back. */
   readonly shown: string;
-  readonly read: (typed: string) => Read<Value>;
+  readonly read: (typed: string) => ParseResult<Value>;
   readonly change: (value: Value) => void;
 };
 

@@ -1,13 +1,13 @@
 import { Component, createElement, lazy, useState, type ComponentType, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../i18n/text.ts';
-import { awaited, lazyImport, MissingPart, tryAgain } from '../util/lazy-import.ts';
+import { failedImports, lazyImport, ImportError, retryFailedImports } from '../util/lazy-import.ts';
 
 /**
- * A component that is loaded when it is first drawn. Where it cannot be had, that is said in its own place, and can be
- * tried again; everything else on the page stays.
+ * A component that is loaded when it is first rendered. A failure is shown in the component's place, with a button to
+ * try again; the rest of the page stays.
  */
-export function part<Module, Props extends object>(
+export function lazyComponent<Module, Props extends object>(
   load: () => Promise<Module>,
   pick: (module: Module) => ComponentType<Props>,
 ): ComponentType<Props> {
@@ -20,7 +20,7 @@ export function part<Module, Props extends object>(
       if (Shown === newest) newest = begin();
       show(() => newest);
     };
-    return <Guard again={loadAgain}>{createElement(Shown, props)}</Guard>;
+    return <RetryBoundary again={loadAgain}>{createElement(Shown, props)}</RetryBoundary>;
   };
 }
 
@@ -30,8 +30,8 @@ type GuardProps = {
   readonly children: ReactNode;
 };
 
-/** A region of the page that may fail alone: it says so in its place, and can be drawn again. */
-export class Guard extends Component<GuardProps, { readonly failed: unknown }> {
+/** An error boundary for one region of the page: shows the error in the region's place, and offers to try again. */
+export class RetryBoundary extends Component<GuardProps, { readonly failed: unknown }> {
   override state = { failed: null };
 
   static getDerivedStateFromError(failed: unknown): { readonly failed: unknown } {
@@ -49,22 +49,22 @@ export class Guard extends Component<GuardProps, { readonly failed: unknown }> {
   }
 }
 
-/** What has no place of its own and could not be had. */
-export function AwaitedParts(): ReactNode {
-  const [first] = useStore(awaited);
+/** The notice for a failure of `importWithRetry`. */
+export function FailedImportNotice(): ReactNode {
+  const [first] = useStore(failedImports);
   return first ? (
     <div className="awaited">
-      <Missing failed={first.part} again={tryAgain} />
+      <Missing failed={first.part} again={retryFailedImports} />
     </div>
   ) : null;
 }
 
-/** What failed, and the ways on. */
+/** An error, with buttons to try again or to reload. */
 function Missing({ failed, again }: { readonly failed: unknown; readonly again: () => void }): ReactNode {
   const text = useText();
-  const answers = failed instanceof MissingPart && failed.answers;
+  const answers = failed instanceof ImportError && failed.answers;
   const sentence =
-    failed instanceof MissingPart
+    failed instanceof ImportError
       ? text(answers ? 'kit.missing.answers' : 'kit.missing')
       : text('kit.failed', { reason: failed instanceof Error ? failed.message : String(failed) });
   return (

@@ -23,21 +23,21 @@ export function watchTokens<Name extends string>(
   probe.hidden = true;
   parent.append(probe);
   let colours = read(probe, tokens);
-  const look = (): void => {
+  const update = (): void => {
     colours = read(probe, tokens);
     changed();
   };
-  const observer = new MutationObserver(look);
+  const observer = new MutationObserver(update);
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
   const queries = ['(prefers-color-scheme: dark)', '(prefers-contrast: more)', '(forced-colors: active)'].map((query) =>
     matchMedia(query),
   );
-  for (const query of queries) query.addEventListener('change', look);
+  for (const query of queries) query.addEventListener('change', update);
   return {
     colours: () => colours,
     stop: () => {
       observer.disconnect();
-      for (const query of queries) query.removeEventListener('change', look);
+      for (const query of queries) query.removeEventListener('change', update);
       probe.remove();
     },
   };

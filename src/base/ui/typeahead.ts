@@ -1,17 +1,17 @@
 /** What has been typed in a list so far, and when the last letter came (ms). */
-export type Typed = { readonly text: string; readonly time: number };
+export type TypeaheadState = { readonly text: string; readonly time: number };
 
 /** After this pause a new word begins (ms). */
 const PAUSE = 700;
 
 /** Finds the next name that begins with what was typed; the same letter again goes on to the next. */
 export function followTyping(
-  typed: Typed,
+  typed: TypeaheadState,
   letter: string,
   time: number,
   names: readonly string[],
   now: number,
-): { readonly next: Typed; readonly found: number | null } {
+): { readonly next: TypeaheadState; readonly found: number | null } {
   const before = time - typed.time > PAUSE ? '' : typed.text;
   const repeated = before === letter.toLowerCase();
   const text = repeated ? before : before + letter.toLowerCase();

@@ -19,7 +19,7 @@ type RowWindow = {
 export function useRowWindow({ count, current, height, head = 0 }: Rows): RowWindow {
   const box = useRef<HTMLDivElement>(null);
   const [seen, setSeen] = useState({ top: 0, height: 240 });
-  const look = (): void => {
+  const update = (): void => {
     const element = box.current;
     if (element) setSeen({ top: element.scrollTop, height: element.clientHeight });
   };
@@ -31,12 +31,12 @@ export function useRowWindow({ count, current, height, head = 0 }: Rows): RowWin
     if (top < element.scrollTop || top + height > element.scrollTop + room) {
       element.scrollTop = top - Math.floor(room / 2 / height) * height;
     }
-    look();
+    update();
   }, [current, height, head]);
   useEffect(() => {
     const element = box.current;
     if (!element) return;
-    const observer = new ResizeObserver(look);
+    const observer = new ResizeObserver(update);
     observer.observe(element);
     return () => observer.disconnect();
   }, []);
@@ -44,18 +44,6 @@ export function useRowWindow({ count, current, height, head = 0 }: Rows): RowWin
     box,
     first: Math.max(0, Math.floor(seen.top / height) - MARGIN_ROWS),
     last: Math.min(count, Math.ceil((seen.top + seen.height) / height) + MARGIN_ROWS),
-    onScroll: look,
+    onScroll: update,
   };
-}
-
-/** The last of ascending events that is not after `now`. */
-export function currentOf(count: number, eventAt: (index: number) => number, now: number): number {
-  let low = 0;
-  let high = count;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (eventAt(middle) <= now) low = middle + 1;
-    else high = middle;
-  }
-  return Math.max(0, low - 1);
 }

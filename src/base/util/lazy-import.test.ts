@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { awaited, lazyImport, importWithRetry, MissingPart, tryAgain } from './lazy-import.ts';
+import { failedImports, lazyImport, importWithRetry, ImportError, retryFailedImports } from './lazy-import.ts';
 
 beforeEach(() => {
   vi.stubGlobal('location', { pathname: '/' });
@@ -11,9 +11,9 @@ afterEach(() => {
 
 test('a part that cannot be had says whether the server answers', async () => {
   const load = (): Promise<never> => Promise.reject(new TypeError('Importing a module script failed.'));
-  await expect(lazyImport(load)).rejects.toMatchObject({ name: 'MissingPart', answers: true });
+  await expect(lazyImport(load)).rejects.toMatchObject({ name: 'ImportError', answers: true });
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Load failed')));
-  await expect(lazyImport(load)).rejects.toMatchObject({ name: 'MissingPart', answers: false });
+  await expect(lazyImport(load)).rejects.toMatchObject({ name: 'ImportError', answers: false });
 });
 
 test('an import with retry waits until a person has tried again', async () => {
@@ -22,10 +22,10 @@ test('an import with retry waits until a person has tried again', async () => {
     if (!server) throw new TypeError('Importing a module script failed.');
     return 'the part';
   });
-  await vi.waitUntil(() => awaited.getState().length > 0);
-  expect(awaited.getState()[0]?.part).toBeInstanceOf(MissingPart);
+  await vi.waitUntil(() => failedImports.getState().length > 0);
+  expect(failedImports.getState()[0]?.part).toBeInstanceOf(ImportError);
   server = true;
-  tryAgain();
+  retryFailedImports();
   expect(await wanted).toBe('the part');
-  expect(awaited.getState()).toEqual([]);
+  expect(failedImports.getState()).toEqual([]);
 });

@@ -1,13 +1,10 @@
-/**
- * Parts of the page that are loaded when they are first wanted. They may not be had: the network is down, or the server
- * has another build by now, with other file names.
- */
+/** Dynamic imports that can fail: the network is down, or the server has a newer build with other file names. */
 import { createStore } from 'zustand/vanilla';
 
-/** A part that could not be had. */
-export class MissingPart extends Error {
-  override readonly name = 'MissingPart';
-  /** The server answers: its files may be those of another build, and then only the whole page can be had. */
+/** A module that could not be loaded. */
+export class ImportError extends Error {
+  override readonly name = 'ImportError';
+  /** The server answers, so it may hold a newer build. Then only reloading the page helps. */
   readonly answers: boolean;
 
   constructor(cause: unknown, answers: boolean) {
@@ -16,22 +13,25 @@ export class MissingPart extends Error {
   }
 }
 
-/** How often the module at an address was asked for in vain: browsers remember for good that one could not be had. */
+/** Failed attempts by address. Browsers remember a failed address for good, so each attempt needs a new one. */
 const tries = new Map<string, number>();
 
-/** @throws MissingPart; whoever asks again asks by another address */
+/**
+ * Imports a module, with one more attempt under a new address.
+ * @throws ImportError
+ */
 export async function lazyImport<Module>(load: () => Promise<Module>): Promise<Module> {
   try {
     return await load();
   } catch (error) {
     const address = /https?:\S+/.exec(String(error))?.[0];
-    if (address === undefined) throw new MissingPart(error, await serverAnswers());
+    if (address === undefined) throw new ImportError(error, await serverAnswers());
     const tried = tries.get(address) ?? 0;
     try {
       return await import(/* @vite-ignore */ `${address}?${tried}`);
     } catch {
       tries.set(address, tried + 1);
-      throw new MissingPart(error, await serverAnswers());
+      throw new ImportError(error, await serverAnswers());
     }
   }
 }
@@ -44,29 +44,26 @@ async function serverAnswers(): Promise<boolean> {
   }
 }
 
-/** Somebody waits for a part that has no place of its own in the page. */
-export type Awaited = { readonly part: MissingPart; readonly again: () => void };
+/** An import that has failed, and the function that tries the import again. */
+export type FailedImport = { readonly part: ImportError; readonly again: () => void };
 
-export const awaited = createStore<readonly Awaited[]>(() => []);
+export const failedImports = createStore<readonly FailedImport[]>(() => []);
 
-/**
- * For a part that has no place of its own: what is missing is said on the page, and the answer waits until it has been
- * had.
- */
+/** For a module that is no component: a failure is shown in a notice, and the promise waits for a successful retry. */
 export async function importWithRetry<Module>(load: () => Promise<Module>): Promise<Module> {
   for (;;) {
     try {
       return await lazyImport(load);
     } catch (error) {
-      if (!(error instanceof MissingPart)) throw error;
-      await new Promise<void>((again) => awaited.setState((before) => [...before, { part: error, again }], true));
+      if (!(error instanceof ImportError)) throw error;
+      await new Promise<void>((again) => failedImports.setState((before) => [...before, { part: error, again }], true));
     }
   }
 }
 
-/** Tries again to get everything that somebody waits for. */
-export function tryAgain(): void {
-  const before = awaited.getState();
-  awaited.setState([], true);
+/** Tries all failed imports again. */
+export function retryFailedImports(): void {
+  const before = failedImports.getState();
+  failedImports.setState([], true);
   for (const { again } of before) again();
 }

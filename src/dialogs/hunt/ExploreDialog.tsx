@@ -9,7 +9,7 @@ import { Dialog } from '../../base/ui/Dialog.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { explore, unexplored, type ExploreState } from './explorer.ts';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
-import { useSearch, whole } from './search.ts';
+import { useSearch, parseWholeNumber } from './search.ts';
 import { SearchForm } from './SearchForm.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
@@ -38,7 +38,7 @@ export function ExploreDialog({
     off: scenario.bugs,
   });
   const { state, start, stop } = useSearch<ExploreState>();
-  const most = whole(asked.most);
+  const most = parseWholeNumber(asked.most);
   const protocols = [...new Set(scenario.processes.map(({ protocol }) => protocol))];
 
   useEffect(() => session.player.pause(), [session]);

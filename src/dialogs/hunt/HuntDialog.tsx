@@ -8,9 +8,9 @@ import { useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { atStart, hunt, type HuntState } from './hunter.ts';
+import { initialHuntState, hunt, type HuntState } from './hunter.ts';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
-import { useSearch, whole } from './search.ts';
+import { useSearch, parseWholeNumber } from './search.ts';
 import { SearchForm } from './SearchForm.tsx';
 
 /** What is asked for before a hunt. */
@@ -35,9 +35,11 @@ export function HuntDialog({ session, close }: { readonly session: Session; read
 
   const begin = (): void => {
     const request: HuntRequest = { scenario: { ...scenario, bugs: [] }, bugs: asked.off, faults: asked.faults };
-    const [first, count] = [whole(asked.first) ?? 1, whole(asked.count) ?? 1];
+    const [first, count] = [parseWholeNumber(asked.first) ?? 1, parseWholeNumber(asked.count) ?? 1];
     setTotal(count);
-    start(atStart, (simulator, tell) => hunt({ simulator, request, first, count, now: () => performance.now(), tell }));
+    start(initialHuntState, (simulator, tell) =>
+      hunt({ simulator, request, first, count, now: () => performance.now(), tell }),
+    );
   };
   return (
     <Dialog title={text('hunt.title')} close={close}>
@@ -61,8 +63,8 @@ export function HuntDialog({ session, close }: { readonly session: Session; read
 }
 
 function isValid({ first, count }: Asked): boolean {
-  const seeds = whole(count);
-  return whole(first) !== null && seeds !== null && seeds >= 1 && seeds <= COUNT_MAX;
+  const seeds = parseWholeNumber(count);
+  return parseWholeNumber(first) !== null && seeds !== null && seeds >= 1 && seeds <= COUNT_MAX;
 }
 
 function Form({ asked, change }: { readonly asked: Asked; readonly change: (asked: Asked) => void }): ReactNode {

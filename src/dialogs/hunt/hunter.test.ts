@@ -1,7 +1,7 @@
 // "Find a bug" seed by seed, with a worker that is played.
 import { expect, test } from 'vitest';
 import type { Counterexample, HuntOutcome, HuntRequest } from '../../../workers/service/contract.ts';
-import { atStart, hunt, type HuntState } from './hunter.ts';
+import { initialHuntState, hunt, type HuntState } from './hunter.ts';
 
 const request: HuntRequest = { scenario: 'raft-chaos', faults: ['crash'] };
 
@@ -43,7 +43,7 @@ async function play(ends: { readonly [seed: number]: HuntOutcome['result'] }, co
 test('without a failure every seed is run once', async () => {
   const { asked, last } = await play({ 3: 'unknown', 5: 'halted' }, 20);
   expect(asked.flat()).toEqual(Array.from({ length: 20 }, (_, index) => index + 1));
-  expect(last).toEqual({ ...atStart, phase: 'over', done: 20, unknown: 1, halted: 1, seedsPerSecond: 10 });
+  expect(last).toEqual({ ...initialHuntState, phase: 'over', done: 20, unknown: 1, halted: 1, seedsPerSecond: 10 });
 });
 
 test('fast seeds come in large pieces, slow ones alone', async () => {
@@ -78,5 +78,5 @@ test('what the worker refuses ends it', async () => {
     now: () => 0,
     tell: (state) => states.push(state),
   });
-  expect(states).toEqual([{ ...atStart, phase: 'over', problem }]);
+  expect(states).toEqual([{ ...initialHuntState, phase: 'over', problem }]);
 });

@@ -24,7 +24,7 @@ export type HuntState = {
   readonly problem: Problem | null;
 };
 
-export const atStart: HuntState = {
+export const initialHuntState: HuntState = {
   phase: 'hunting',
   done: 0,
   unknown: 0,
@@ -50,7 +50,7 @@ type Hunting = {
 
 /** Hunts until a seed fails or all are done. It is stopped by taking its worker away. */
 export async function hunt({ simulator, request, first, count, now, tell }: Hunting): Promise<void> {
-  let state = atStart;
+  let state = initialHuntState;
   const become = (change: Partial<HuntState>): void => {
     state = { ...state, ...change };
     tell(state);

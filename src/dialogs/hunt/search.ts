@@ -62,6 +62,6 @@ export function useOpener(close: () => void): (found: Counterexample | null) => 
 }
 
 /** A whole number that somebody typed; null where it is none. */
-export function whole(text: string): number | null {
+export function parseWholeNumber(text: string): number | null {
   return /^\d{1,15}$/.test(text.trim()) ? Number(text) : null;
 }

@@ -2,13 +2,13 @@ import { useId, type ReactNode } from 'react';
 import type { GraphProtocol, GraphSummary, OpenFileRequest } from '../../../workers/service/contract.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
-import { viewOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 
-export type Choice = Omit<OpenFileRequest, 'name' | 'bytes'>;
+export type GraphOptions = Omit<OpenFileRequest, 'name' | 'bytes'>;
 
 /** What is chosen before anybody has chosen. */
-export function firstChoice(summary: GraphSummary): Choice {
+export function defaultGraphOptions(summary: GraphSummary): GraphOptions {
   const cost = summary.costs.find((name) => /^(cost|weight|metric)$/i.test(name));
   const protocol = summary.protocols.find((each) => fits(each, summary));
   return {
@@ -26,12 +26,16 @@ function divisorOf(
   { divisors }: GraphSummary,
   protocol: GraphProtocol | undefined,
   cost: string,
-): Pick<Choice, 'costDivide'> {
+): Pick<GraphOptions, 'costDivide'> {
   const divisor = protocol?.wholeCosts && Object.hasOwn(divisors, cost) ? divisors[cost] : undefined;
   return divisor === undefined ? {} : { costDivide: divisor };
 }
 
-type Props = { readonly summary: GraphSummary; readonly choice: Choice; readonly choose: (choice: Choice) => void };
+type Props = {
+  readonly summary: GraphSummary;
+  readonly choice: GraphOptions;
+  readonly choose: (choice: GraphOptions) => void;
+};
 
 /** What was read of a graph, and what should run on it with which costs. */
 export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
@@ -66,7 +70,7 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
               disabled={!fits(each, summary)}
               onChange={() => changeTo({ protocol: each })}
             />
-            <b>{viewOf(each.name)?.title?.[language] ?? each.name}</b>
+            <b>{appearanceOf(each.name)?.title?.[language] ?? each.name}</b>
             <span className="muted">
               {fits(each, summary)
                 ? text(runtimeKey(`${each.name}.on-graphs`))

@@ -6,7 +6,7 @@ import { loadProtocols, useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { countOfRuns } from '../../run/persistence/runs-file.ts';
-import { firstChoice, GraphChoices, type Choice } from './GraphChoices.tsx';
+import { defaultGraphOptions, GraphChoices, type GraphOptions } from './GraphChoices.tsx';
 import { ImportRuns } from './ImportRuns.tsx';
 import { limits } from '../../base/util/file-limits.ts';
 
@@ -52,7 +52,7 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
     };
   }, [file, simulator]);
 
-  const run = async (choice: Choice): Promise<void> => {
+  const run = async (choice: GraphOptions): Promise<void> => {
     if (stage.kind !== 'read') return;
     setStage({ ...stage, problem: null, opening: true });
     const whole = { name: file.name, bytes: stage.bytes, ...choice };
@@ -147,12 +147,14 @@ type ChoicesProps = {
   readonly summary: FileSummary;
   readonly problem: Problem | null;
   readonly opening: boolean;
-  readonly run: (choice: Choice) => Promise<void>;
+  readonly run: (choice: GraphOptions) => Promise<void>;
 };
 
 function Choices({ summary, problem, opening, run }: ChoicesProps): ReactNode {
   const text = useText();
-  const [choice, setChoice] = useState<Choice>(() => (summary.kind === 'graph' ? firstChoice(summary) : {}));
+  const [choice, setChoice] = useState<GraphOptions>(() =>
+    summary.kind === 'graph' ? defaultGraphOptions(summary) : {},
+  );
   return (
     <form
       className="filechoices"

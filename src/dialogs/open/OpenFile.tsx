@@ -2,13 +2,13 @@ import { createContext, Suspense, useCallback, useEffect, useMemo, useRef, useSt
 import type { OpenFileRequest, Simulator } from '../../../workers/service/contract.ts';
 import { loadDeferredTexts, useText } from '../../base/i18n/text.ts';
 import { FileInput } from '../../base/ui/FileInput.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { takeLaunched } from './launch.ts';
 import { useDropped } from './useDropped.ts';
 import './open.css';
 
 /** With its words, which do not come with the first picture: a dialog without them would be empty. */
-const OpenDialog = part(
+const OpenDialog = lazyComponent(
   async () => (await Promise.all([import('./OpenDialog.tsx'), loadDeferredTexts()]))[0],
   (module) => module.OpenDialog,
 );

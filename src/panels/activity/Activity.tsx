@@ -3,12 +3,12 @@ import { useLayoutEffect, useRef, useState, type ReactNode, type RefObject } fro
 import { useStore } from 'zustand';
 import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
 import { joinNames } from '../../../workers/core/util/names.ts';
-import { aheadBy } from '../charts/ahead.ts';
+import { windowEndMeasures } from '../charts/window-end-measures.ts';
 import { useMeasures } from '../../run/state/measures.ts';
-import { widthOf } from '../charts/paper.ts';
+import { labelWidth } from '../charts/dimensions.ts';
 import { Past } from '../charts/drawings/Past.tsx';
 import type { Scale } from '../charts/scales.ts';
-import { roundLength, useStretch } from '../charts/stretch.ts';
+import { roundLength, useTimeWindow } from '../charts/time-window.ts';
 import { TimeAxis } from '../charts/drawings/TimeAxis.tsx';
 import { useHeight } from '../charts/useHeight.ts';
 import { usePolicyName } from '../controls/usePolicyName.ts';
@@ -37,7 +37,7 @@ function lengthOf({ store }: Session): number {
   return roundLength(index?.ended ? Math.min(part, (4 * index.time) / 3 + 1) : part);
 }
 
-const useAhead = aheadBy(lengthOf);
+const useAhead = windowEndMeasures(lengthOf);
 
 /** Who waits and who works, of one run or of two, on one clock. */
 export function Activity({ session }: { readonly session: Session }): ReactNode {
@@ -60,9 +60,9 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
   const width = Math.floor((whole + GAP) / columns.length) - GAP;
   const isKeyAbove = isBeside && width < KEYED;
   const height = all - useHeads(box, isBeside ? 1 : runs.length) - (isKeyAbove ? KEY_HEIGHT : 0);
-  const stretch = useStretch(session, lengthOf);
+  const stretch = useTimeWindow(session, lengthOf);
   const isNarrow = width < NARROW;
-  const left = Math.max(isNarrow ? 50 : 74, ...named.map((name) => Math.min(widthOf(name) + 12, width / 4)));
+  const left = Math.max(isNarrow ? 50 : 74, ...named.map((name) => Math.min(labelWidth(name) + 12, width / 4)));
   const x = scaleLinear(
     [stretch.from, stretch.until],
     [left, width - (isNarrow ? 8 : width < KEYED ? SAYS_SHORT : SAYS)],

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { LadderPacket } from '../../../workers/core/model/presentation/chart.ts';
-import { widthOf } from '../charts/paper.ts';
+import { labelWidth } from '../charts/dimensions.ts';
 import type { Scale } from '../charts/scales.ts';
 
 type Props = {
@@ -47,7 +47,7 @@ function Rung({
             : `M${x(leaves)} ${start}h${width}L${last} ${end}h${-width}z`
         }
       />
-      {part === 1 && width > widthOf(text) + 10 ? (
+      {part === 1 && width > labelWidth(text) + 10 ? (
         <text x={(x(leaves) + last) / 2} y={height / 2 + 4}>
           {text}
         </text>

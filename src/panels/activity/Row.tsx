@@ -1,7 +1,7 @@
 import { area, curveStepAfter, line as path } from 'd3-shape';
 import type { ReactNode } from 'react';
 import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
-import { widthOf } from '../charts/paper.ts';
+import { labelWidth } from '../charts/dimensions.ts';
 import type { Scale } from '../charts/scales.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Ladder } from './Ladder.tsx';
@@ -37,7 +37,7 @@ export function Row({
       {sends.map(({ at, text }, place) => (
         <g key={`${at} ${text}`} className="sends" transform={`translate(${x(at)} 2)`}>
           <rect x={-1.5} width={3} height={bar} rx={1} />
-          {spans.length === 0 && x(sends[place + 1]?.at ?? end) - x(at) > widthOf(text) + 8 ? (
+          {spans.length === 0 && x(sends[place + 1]?.at ?? end) - x(at) > labelWidth(text) + 8 ? (
             <text x={5} y={bar / 2 + 4}>
               {text}
             </text>
@@ -78,7 +78,7 @@ function Span({
       ) : (
         <rect x={left} y={2} width={Math.max(LEAST, right - left)} height={bar} rx={2} />
       )}
-      {right - left > widthOf(text) + 12 ? (
+      {right - left > labelWidth(text) + 12 ? (
         <text x={left + 7} y={bar / 2 + 6}>
           {text}
         </text>

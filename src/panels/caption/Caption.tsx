@@ -7,31 +7,31 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { ask } from '../shared/ask-why.ts';
+import { askWhy } from '../shared/ask-why.ts';
 import { useChallenges } from './Challenges.tsx';
 import type { Sentence } from '../../run/interventions/sentences.ts';
-import { describe, describeNext, type CaptionContext, type Spoken } from './describe.ts';
+import { describe, describeNext, type CaptionContext, type EventDescription } from './describe.ts';
 import { keepHeight } from './keep-height.ts';
-import { LiveRegion, type SaidLines } from './LiveRegion.tsx';
-import { Say } from './Say.tsx';
+import { LiveRegion, type Announcement } from './LiveRegion.tsx';
+import { CaptionText } from './CaptionText.tsx';
 import { sceneOf } from './scene.ts';
 import { strokeLines } from './stroke.ts';
-import { Trouble } from './Trouble.tsx';
+import { ProblemBanner } from './ProblemBanner.tsx';
 import { useOpening } from './useOpening.ts';
 import { useTopic, type Topic } from './useTopic.ts';
 import { brokenLine, invariantText } from '../../run/checks/violations.ts';
 import './caption.css';
 
 // Few runs are told as a story, and few scenarios show two runs.
-const StoryCaption = part(
+const StoryCaption = lazyComponent(
   () => import('../stories/StoryCaption.tsx'),
   (module) => module.StoryCaption,
 );
-const CaptionOfTwo = part(
+const CaptionOfTwo = lazyComponent(
   () => import('./CaptionOfTwo.tsx'),
   (module) => module.CaptionOfTwo,
 );
@@ -62,7 +62,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   if (story) {
     return (
       <NamesContext value={names}>
-        <Trouble session={session} />
+        <ProblemBanner session={session} />
         <div className="caption">
           <Suspense fallback={<div className="say" />}>
             <StoryCaption session={session} at={story} />
@@ -73,13 +73,13 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   }
   return (
     <NamesContext value={names}>
-      <Trouble session={session} />
+      <ProblemBanner session={session} />
       <div
         ref={opening ? keepHeight : null}
         className={classes('caption', { wrong: violation !== null, running: !violation && !opening })}
       >
         {drawn ? (
-          <Said said={drawn} broken={null} />
+          <Description said={drawn} broken={null} />
         ) : opening ? (
           <div className="say">
             <p>{words.try}</p>
@@ -92,7 +92,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
             <CaptionOfTwo session={session} runs={runs} />
           </Suspense>
         ) : (
-          <Said said={said} broken={violation} />
+          <Description said={said} broken={violation} />
         )}
         <WrongStep session={session} violations={violations} event={event} />
         {violation ? (
@@ -113,7 +113,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
       {challenges.list}
       <LiveRegion
         session={session}
-        said={opening || two ? null : linesOf(said)}
+        announcement={opening || two ? null : linesOf(said)}
         names={names}
         urgent={violation !== null}
       />
@@ -129,12 +129,12 @@ function lossAt({ index }: SessionState, event: number | undefined): Violation |
 }
 
 /** What is wrong is said before anything else. */
-function speakOf(wrong: readonly (Violation | null)[], spoken: Spoken | null): Spoken | null {
+function speakOf(wrong: readonly (Violation | null)[], spoken: EventDescription | null): EventDescription | null {
   const first = wrong.find((each) => each !== null);
   return first ? { sentence: brokenLine(first), why: null, weight: 100 } : spoken;
 }
 
-function linesOf(said: Spoken | null): SaidLines | null {
+function linesOf(said: EventDescription | null): Announcement | null {
   return (
     said && {
       lines: [said.sentence, ...(said.why ? [said.why] : [])].map((line) => ({ run: null, line })),
@@ -144,11 +144,17 @@ function linesOf(said: Spoken | null): SaidLines | null {
 }
 
 /** @param broken the violation that the sentence is about: its invariant is named first. */
-function Said({ said, broken }: { readonly said: Spoken | null; readonly broken: Violation | null }): ReactNode {
+function Description({
+  said,
+  broken,
+}: {
+  readonly said: EventDescription | null;
+  readonly broken: Violation | null;
+}): ReactNode {
   const text = useText();
   if (!said) return <div className="say" />;
   return (
-    <Say>
+    <CaptionText>
       <p>
         {broken ? (
           <>
@@ -164,12 +170,12 @@ function Said({ said, broken }: { readonly said: Spoken | null; readonly broken:
           </span>
         </div>
       ) : null}
-    </Say>
+    </CaptionText>
   );
 }
 
 /** The sentence about a topic; before the first event, that nothing has happened yet. */
-function speak(topic: Topic | null, scene: CaptionContext | null): Spoken | null {
+function speak(topic: Topic | null, scene: CaptionContext | null): EventDescription | null {
   if (!topic || !scene) return null;
   if (topic.event) return describe(topic.event, scene);
   return { sentence: { key: 'caption.before', args: {} }, why: null, weight: 0 };
@@ -217,7 +223,11 @@ function Why({
 }): ReactNode {
   const text = useText();
   return (
-    <button type="button" className={classes('btn ghost askwhy', { withheld })} onClick={() => ask(session, violation)}>
+    <button
+      type="button"
+      className={classes('btn ghost askwhy', { withheld })}
+      onClick={() => askWhy(session, violation)}
+    >
       {text('caption.why')}
     </button>
   );

@@ -1,8 +1,8 @@
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { LiveRegion, type SaidLines } from './LiveRegion.tsx';
+import { LiveRegion, type Announcement } from './LiveRegion.tsx';
 import { describeNext } from './describe.ts';
-import { Say } from './Say.tsx';
+import { CaptionText } from './CaptionText.tsx';
 import { sceneOf } from './scene.ts';
 import { useTopic, type Topic } from './useTopic.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
@@ -11,7 +11,7 @@ import { Text } from '../../base/i18n/Text.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { describeBoth, twinOf, type Part, type SaidOfTwo, type Told } from './counterpart.ts';
+import { describeBoth, counterpartOf, type CaptionLine, type PairDescription, type EventOfRun } from './counterpart.ts';
 
 type Props = { readonly session: Session; readonly runs: readonly RunOnPage[] };
 
@@ -25,7 +25,7 @@ export function CaptionOfTwo({ session, runs }: Props): ReactNode {
   const said = useMemo(() => say(spoken, session), [spoken, session]);
   return (
     <>
-      <Say>
+      <CaptionText>
         <p>
           {said.sentences.map((part, at) => (
             <Sentence key={at} part={part} />
@@ -40,14 +40,14 @@ export function CaptionOfTwo({ session, runs }: Props): ReactNode {
             ))}
           </div>
         ) : null}
-      </Say>
+      </CaptionText>
       <NextOfTwo spoken={spoken} session={session} playing={playing} />
-      <LiveRegion session={session} said={spokenLines(said)} names={sessionNames(session)} urgent={false} />
+      <LiveRegion session={session} announcement={spokenLines(said)} names={sessionNames(session)} urgent={false} />
     </>
   );
 }
 
-function Sentence({ part: { run, line } }: { readonly part: Part }): ReactNode {
+function Sentence({ part: { run, line } }: { readonly part: CaptionLine }): ReactNode {
   return (
     <>
       {run === null ? null : <b className="ofrun">{run}</b>}
@@ -79,17 +79,17 @@ function leadOf(spoken: readonly Spoken[], session: Session): Spoken | undefined
 }
 
 /** What happened in one run, and what the other one made of the same. */
-function say(spoken: readonly Spoken[], session: Session): SaidOfTwo {
+function say(spoken: readonly Spoken[], session: Session): PairDescription {
   const lead = leadOf(spoken, session);
   const event = lead?.topic.event;
   if (!event) return { sentences: [{ run: null, line: { key: 'caption.before', args: {} } }], whys: [], weight: 0 };
-  const told = spoken.flatMap(({ run, topic }): Told[] => {
-    const twin = run === lead.run ? event : twinOf(event, topic.chunk, run.session.player.playhead.event);
-    return twin
+  const told = spoken.flatMap(({ run, topic }): EventOfRun[] => {
+    const counterpart = run === lead.run ? event : counterpartOf(event, topic.chunk, run.session.player.playhead.event);
+    return counterpart
       ? [
           {
             run: run.letter ?? '',
-            event: twin,
+            event: counterpart,
             scene: sceneOf(run.session, topic.chunk, run === lead.run ? topic.frame : null),
           },
         ]
@@ -99,7 +99,7 @@ function say(spoken: readonly Spoken[], session: Session): SaidOfTwo {
 }
 
 /** For a screen reader: what is seen. */
-function spokenLines({ sentences, whys, weight }: SaidOfTwo): SaidLines {
+function spokenLines({ sentences, whys, weight }: PairDescription): Announcement {
   return { lines: [...sentences, ...whys], weight };
 }
 

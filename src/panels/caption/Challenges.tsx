@@ -4,7 +4,7 @@ import type { Challenge } from '../../../workers/core/model/presentation/appeara
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
-import { viewOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { isMet } from './challenge.ts';
@@ -17,7 +17,7 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 export function useChallenges(session: Session): { readonly button: ReactNode; readonly list: ReactNode } {
   const [open, setOpen] = useState(false);
   const { processes } = session.store.getState().info.scenario;
-  const challenges = [...new Set(processes.flatMap(({ protocol }) => viewOf(protocol)?.challenges ?? []))];
+  const challenges = [...new Set(processes.flatMap(({ protocol }) => appearanceOf(protocol)?.challenges ?? []))];
   if (challenges.length === 0) return { button: null, list: null };
   return {
     button: <ChallengesButton open={open} toggle={() => setOpen(!open)} />,

@@ -1,19 +1,19 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import type { Names } from '../../base/i18n/names.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 
 /** What is said, line after line, of which run where there are two, and how much it matters (0 to 100). */
-export type SaidLines = {
+export type Announcement = {
   readonly lines: readonly { readonly run: string | null; readonly line: Sentence }[];
   readonly weight: number;
 };
 
 type Props = {
   readonly session: Session;
-  readonly said: SaidLines | null;
-  readonly names: Names;
+  readonly announcement: Announcement | null;
+  readonly names: DisplayNames;
   readonly urgent: boolean;
 };
 
@@ -22,24 +22,24 @@ const PAUSE = 2000;
 const WEIGHTY = 90;
 
 /** Tells a screen reader what the caption says: each step while paused, only what matters most while playing. */
-export function LiveRegion({ session, said, names, urgent }: Props): ReactNode {
+export function LiveRegion({ session, announcement, names, urgent }: Props): ReactNode {
   const [spoken, setSpoken] = useState('');
   const last = useRef(-Infinity);
   useEffect(() => {
-    if (!said) return;
+    if (!announcement) return;
     const { playing } = session.store.getState();
     const now = performance.now();
-    if (playing && (said.weight < WEIGHTY || now - last.current < PAUSE)) return;
+    if (playing && (announcement.weight < WEIGHTY || now - last.current < PAUSE)) return;
     last.current = now;
     setSpoken(
-      said.lines
+      announcement.lines
         .map(
           ({ run, line }) =>
             (run === null ? '' : translate('caption.of', { run })) + translate(line.key, line.args, names),
         )
         .join(' '),
     );
-  }, [session, said, names]);
+  }, [session, announcement, names]);
   return (
     <div className="unseen">
       <p aria-live="polite">{urgent ? '' : spoken}</p>

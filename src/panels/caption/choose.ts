@@ -1,7 +1,7 @@
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { viewOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { heaviestNote } from './notes.ts';
 
 /** At most so many events are weighed; at high speed the newest of them stand for the rest. */
@@ -21,11 +21,11 @@ const ROUTINE_MAX = 64;
  * process has started.
  */
 export function isCarried({ processes }: Pick<Scenario, 'processes'>): boolean {
-  return processes.some(({ protocol }) => viewOf(protocol)?.seenThrough);
+  return processes.some(({ protocol }) => appearanceOf(protocol)?.seenThrough);
 }
 
 function isCarrier({ process }: TapeEvent): boolean {
-  return viewOf(process ?? '')?.holds !== undefined;
+  return appearanceOf(process ?? '')?.holds !== undefined;
 }
 
 /** What a connection always does is not worth a sentence while a run about its messages plays. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NoteArgs, TapeEvent } from '../../../workers/core/model/event.ts';
-import { describeBoth, twinOf } from './counterpart.ts';
+import { describeBoth, counterpartOf } from './counterpart.ts';
 
 function picked(event: number, request: number, args: NoteArgs = {}, among: readonly string[] = []): TapeEvent {
   const note = {
@@ -58,22 +58,22 @@ function crashed(event: number): TapeEvent {
   };
 }
 
-describe('the twin of an event', () => {
+describe('the counterpart of an event', () => {
   const chunk = chunkOf(picked(0, 7), picked(1, 8), picked(2, 7, { attempt: 2 }), crashed(3));
 
   test('is what the other run made of the same attempt at the same request', () => {
-    expect(twinOf(picked(5, 7), chunk, 3)?.event).toBe(0);
-    expect(twinOf(picked(5, 7, { attempt: 2 }), chunk, 3)?.event).toBe(2);
-    expect(twinOf(picked(5, 9), chunk, 3)).toBeNull();
+    expect(counterpartOf(picked(5, 7), chunk, 3)?.event).toBe(0);
+    expect(counterpartOf(picked(5, 7, { attempt: 2 }), chunk, 3)?.event).toBe(2);
+    expect(counterpartOf(picked(5, 9), chunk, 3)).toBeNull();
   });
 
   test('has happened already', () => {
-    expect(twinOf(picked(5, 8), chunk, 0)).toBeNull();
+    expect(counterpartOf(picked(5, 8), chunk, 0)).toBeNull();
   });
 
   test('is the same action at the same time', () => {
-    expect(twinOf(crashed(9), chunk, 3)?.event).toBe(3);
-    expect(twinOf({ ...crashed(9), time: 71 }, chunk, 3)).toBeNull();
+    expect(counterpartOf(crashed(9), chunk, 3)?.event).toBe(3);
+    expect(counterpartOf({ ...crashed(9), time: 71 }, chunk, 3)).toBeNull();
   });
 });
 

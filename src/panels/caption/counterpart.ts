@@ -1,4 +1,4 @@
-/** What two runs side by side make of the same thing. Pure. */
+/** Finds and describes the events that correspond in two runs side by side. Pure. */
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
 import { describe, type CaptionContext } from './describe.ts';
@@ -10,7 +10,7 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Note = Extract<Effect, { kind: 'note' }>;
 
-/** At most so many events before the playhead are looked at: what happened to a request longer ago is another story. */
+/** How many events before the playhead are searched for a counterpart. */
 const LOOKED_AT = 1_500;
 
 function isAboutTheSame(a: Note, b: Note): boolean {
@@ -29,10 +29,10 @@ function isSameAction(a: TapeEvent, b: TapeEvent): boolean {
 }
 
 /**
- * The event of another run, the latest up to `last`, that is the same action or tells of the same; null where there is
- * none.
+ * The other run's latest event up to `last` that is the same intervention, or has a note about the same thing; null
+ * where there is none.
  */
-export function twinOf(event: TapeEvent, chunk: EventChunk, last: number): TapeEvent | null {
+export function counterpartOf(event: TapeEvent, chunk: EventChunk, last: number): TapeEvent | null {
   const own = heaviestNote(event)?.note;
   const from = last - chunk.opening.event - 1;
   for (let at = from; at >= Math.max(0, from - LOOKED_AT); at--) {
@@ -44,27 +44,27 @@ export function twinOf(event: TapeEvent, chunk: EventChunk, last: number): TapeE
   return null;
 }
 
-/** One of two runs, and what happened in it. */
-export type Told = { readonly run: string; readonly event: TapeEvent; readonly scene: CaptionContext };
+/** An event, and the one of two runs in which the event happened. */
+export type EventOfRun = { readonly run: string; readonly event: TapeEvent; readonly scene: CaptionContext };
 
-/** What is said, and of which run; of both where none is named. */
-export type Part = { readonly run: string | null; readonly line: Sentence };
+/** A sentence, and the run that the sentence is about; null for both runs. */
+export type CaptionLine = { readonly run: string | null; readonly line: Sentence };
 
-export type SaidOfTwo = {
-  readonly sentences: readonly Part[];
-  readonly whys: readonly Part[];
+export type PairDescription = {
+  readonly sentences: readonly CaptionLine[];
+  readonly whys: readonly CaptionLine[];
   readonly weight: number;
 };
 
 /**
- * The sentences about what happened in one run, or about the same in two: what it is about once, then what each makes
- * of it.
+ * The sentences about an event of one run, or about counterparts in two: the common subject once, then each run's
+ * outcome.
  */
-export function describeBoth(told: readonly Told[]): SaidOfTwo {
+export function describeBoth(told: readonly EventOfRun[]): PairDescription {
   const spoken = told.map(({ run, event, scene }) => ({ run, event, ...describe(event, scene) }));
   const [first] = spoken;
   const weight = Math.max(0, ...spoken.map((each) => each.weight));
-  const whys = (run: boolean): readonly Part[] =>
+  const whys = (run: boolean): readonly CaptionLine[] =>
     spoken.flatMap((each) => (each.why ? [{ run: run ? each.run : null, line: each.why }] : []));
   if (!first) return { sentences: [], whys: [], weight };
   if (spoken.length > 1 && spoken.every((each) => saysTheSame(each.sentence, first.sentence))) {
@@ -88,8 +88,8 @@ function saysTheSame(a: Sentence, b: Sentence): boolean {
 }
 
 /**
- * What a run makes of what both were asked, where its protocol has written that. Where nothing else was looked at, it
- * may have written so.
+ * One run's outcome of a request that both runs got, where the protocol has a text for the outcome. The variant
+ * `.alone` serves where there was no other candidate.
  */
 function phraseOf(run: string, event: TapeEvent): Sentence | null {
   const note = heaviestNote(event)?.note;

@@ -7,7 +7,7 @@ import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { currentLanguage, hasText } from '../../base/i18n/text.ts';
 import { formatBandwidth, formatBytes, formatDuration, formatInstant, formatPercent } from '../../base/i18n/format.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
-import { messageName, viewOf } from '../../base/protocols/appearance.ts';
+import { messageName, appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame } from '../../run/state/types.ts';
 import { actionLabel, actionSentence, type Sentence } from '../../run/interventions/sentences.ts';
 import { inputWeight } from './choose.ts';
@@ -19,7 +19,7 @@ import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
  * What is said about an event: who did what and because of what, the same in numbers, and how much it matters (0 to
  * 100).
  */
-export type Spoken = { readonly sentence: Sentence; readonly why: Sentence | null; readonly weight: number };
+export type EventDescription = { readonly sentence: Sentence; readonly why: Sentence | null; readonly weight: number };
 
 /** Where the event stands. */
 export type CaptionContext = {
@@ -37,7 +37,7 @@ export type CaptionContext = {
   readonly label: (line: Sentence) => string;
 };
 
-export function describe(event: TapeEvent, scene: CaptionContext): Spoken {
+export function describe(event: TapeEvent, scene: CaptionContext): EventDescription {
   const plain = { ...describeInput(event, scene), weight: inputWeight(event) };
   const heaviest = heaviestNote(event);
   if (!heaviest || !hasText(`${heaviest.note.key}.sentence`)) return plain;
@@ -71,7 +71,7 @@ export function describeNext(next: TapeEvent, scene: CaptionContext): Sentence {
   return { key: `caption.next.${kind}`, args: { node: next.node, ...inputArgs(next, scene) } };
 }
 
-type Said = Omit<Spoken, 'weight'>;
+type Said = Omit<EventDescription, 'weight'>;
 
 /** What a protocol has written about one of its timers: `hello`, or `dead:LINK` for the one that watches a link. */
 export function timerLine(
@@ -138,7 +138,7 @@ function inputArgs({ process, input }: TapeEvent, scene: CaptionContext): NoteAr
   const named = protocolName(process ?? '');
   switch (input.kind) {
     case 'start':
-      return { process: viewOf(process ?? '')?.title?.[currentLanguage()] ?? named };
+      return { process: appearanceOf(process ?? '')?.title?.[currentLanguage()] ?? named };
     case 'receive':
       return { from: input.from, message: messageName(input.message, process ?? '') };
     case 'timer':

@@ -46,7 +46,7 @@ export function useOpening(
       last = event;
       return weightiest !== null && weigh(weightiest) >= WEIGHTY;
     };
-    const look = (): void => {
+    const update = (): void => {
       const { event } = session.player.playhead;
       if (event === -1) setOver(false);
       weighty = passed(event) || weighty;
@@ -61,10 +61,10 @@ export function useOpening(
       if (since > STAY || (since > READ && weighty)) setOver(true);
     };
     const stops = sessions.flatMap(({ player, store }, at) => [
-      player.onFrame(look),
+      player.onFrame(update),
       store.subscribe(({ branch, playing }, before) => {
         // Pausing draws no frame, and the place must be known before the first jump from it.
-        if (before.playing && !playing) look();
+        if (before.playing && !playing) update();
         if (branch === branches[at]) return;
         // Who asks for it afterwards reads it in this branch as well.
         branches[at] = branch;

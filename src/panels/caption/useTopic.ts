@@ -53,7 +53,7 @@ export function useTopic(session: Session): Topic | null {
       }
       show(chunk && event ? topicOf(session, chunk, event) : topicAtPlayhead(session));
     };
-    const look = (): void => {
+    const update = (): void => {
       const changed = session.player.playhead.event !== spoken || session.player.chunk() !== shownChunk;
       if (!changed || timer !== undefined) return;
       shownChunk = session.player.chunk();
@@ -63,8 +63,8 @@ export function useTopic(session: Session): Topic | null {
       else timer = setTimeout(showWeightiest, wait);
     };
     let shownChunk: EventChunk | null = null;
-    look();
-    const stopFrames = session.player.onFrame(look);
+    update();
+    const stopFrames = session.player.onFrame(update);
     // Who pauses wants to know what has just happened, at once.
     const stopStore = session.store.subscribe((state, before) => {
       if (before.playing && !state.playing) show(topicAtPlayhead(session));

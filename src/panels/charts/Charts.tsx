@@ -13,30 +13,36 @@ import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
 import { Tracks } from './tracks/Tracks.tsx';
-import { groupsOf, ofKind, type Group } from './groups.ts';
+import { groupsOf, ofKind, type ChartGroup } from './groups.ts';
 import { LinesChart } from './drawings/LinesChart.tsx';
 import { useMeasuresOf } from '../../run/state/measures.ts';
-import { isShown, type Shown } from './pages.ts';
-import type { Size } from './paper.ts';
+import { passesFilter, type ChartFilter } from './chart-filter.ts';
+import type { ChartSize } from './dimensions.ts';
 import { PercentilesChart } from './drawings/PercentilesChart.tsx';
 import { ReadersChart } from './drawings/ReadersChart.tsx';
 import { SharesChart } from './drawings/SharesChart.tsx';
-import { countText, summaryOf, tableOf } from './told.ts';
+import { countText, summaryOf, tableOf } from './text-alternatives.ts';
 import { useHeight } from './useHeight.ts';
 import { useInView } from './useInView.ts';
-import { useLooked } from './useLooked.ts';
+import { useHighlightedNode } from './useHighlightedNode.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import './charts.css';
 
-const all: Shown = { kind: 'all' };
+const all: ChartFilter = { kind: 'all' };
 
 /** What this run measures at the playhead, drawn; beside the other run's where two stand side by side. */
-export function Charts({ session, shown = all }: { readonly session: Session; readonly shown?: Shown }): ReactNode {
+export function Charts({
+  session,
+  shown = all,
+}: {
+  readonly session: Session;
+  readonly shown?: ChartFilter;
+}): ReactNode {
   const text = useText();
   const runs = useRuns(session);
   const measures = useMeasuresOf(runs.map((run) => run.session));
-  const groups = groupsOf(runs, measures).filter(({ id }) => isShown(id, shown, session.store.getState().info));
-  const looked = useLooked(runs);
+  const groups = groupsOf(runs, measures).filter(({ id }) => passesFilter(id, shown, session.store.getState().info));
+  const looked = useHighlightedNode(runs);
   const page = useRef<HTMLElement>(null);
   const room = useHeight(page);
   const low = useMedia(LOW);
@@ -80,7 +86,7 @@ const [LOWEST, TALLEST] = [120, 260];
 const AROUND = 46;
 
 type FigureProps = {
-  readonly group: Group;
+  readonly group: ChartGroup;
   readonly height: number;
   readonly looked: NodeId | null;
   /** Stands in the place of the title. */
@@ -122,7 +128,7 @@ function Figure({ group, height, looked, heading }: FigureProps): ReactNode {
 }
 
 /** What each run's lines show, in words. */
-function Findings({ group }: { readonly group: Group }): ReactNode {
+function Findings({ group }: { readonly group: ChartGroup }): ReactNode {
   const runs = ofKind(group, 'lines').filter(({ chart }) => chart.findings);
   if (runs.length === 0) return null;
   return (
@@ -141,7 +147,7 @@ function Findings({ group }: { readonly group: Group }): ReactNode {
   );
 }
 
-type DrawingProps = { readonly group: Group; readonly size: Size; readonly looked: NodeId | null };
+type DrawingProps = { readonly group: ChartGroup; readonly size: ChartSize; readonly looked: NodeId | null };
 
 function Drawing({ group, size, looked }: DrawingProps): ReactNode {
   switch (group.of[0]?.chart.kind) {
@@ -183,7 +189,7 @@ function Worst({
 }
 
 /** How many were measured, or what the strokes mean. */
-function Aside({ group }: { readonly group: Group }): ReactNode {
+function Aside({ group }: { readonly group: ChartGroup }): ReactNode {
   const text = useText();
   const [one, other] = ofKind(group, 'percentiles').map(({ chart }) => chart);
   if (one) {
@@ -210,7 +216,7 @@ function Aside({ group }: { readonly group: Group }): ReactNode {
   );
 }
 
-function FigureTable({ group, summary }: { readonly group: Group; readonly summary: string }): ReactNode {
+function FigureTable({ group, summary }: { readonly group: ChartGroup; readonly summary: string }): ReactNode {
   const text = useText();
   const { columns, rows } = tableOf(group, text);
   return (

@@ -3,7 +3,7 @@ import type { Measures } from '../../../workers/service/contract.ts';
 import type { Chart, ChartLine } from '../../../workers/core/model/presentation/chart.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { TextRef } from '../../../workers/core/model/presentation/view.ts';
-import type { Names } from '../../base/i18n/names.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Translate } from '../../base/i18n/text.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
@@ -16,12 +16,12 @@ export type ChartOf<Kind extends ChartKind> = Extract<Chart, { readonly kind: Ki
 /** A chart, and the run of which it is. */
 export type RunChart<Kind extends ChartKind = ChartKind> = {
   readonly letter: Letter;
-  readonly names: Names;
+  readonly names: DisplayNames;
   readonly chart: ChartOf<Kind>;
 };
 
 /** A drawing: a chart of each run, all of one kind. */
-export type Group = {
+export type ChartGroup = {
   readonly id: string;
   readonly title: TextRef;
   /** Until when it is drawn, and how long the run is. */
@@ -31,7 +31,7 @@ export type Group = {
 };
 
 /** All charts of the runs, by their ids, in the order in which their protocols give them. */
-export function groupsOf(runs: readonly RunOnPage[], measures: readonly (Measures | null)[]): readonly Group[] {
+export function groupsOf(runs: readonly RunOnPage[], measures: readonly (Measures | null)[]): readonly ChartGroup[] {
   const known = runs.flatMap(({ session, letter }, index) => {
     const measured = measures[index];
     return measured
@@ -50,7 +50,7 @@ export function groupsOf(runs: readonly RunOnPage[], measures: readonly (Measure
 }
 
 /** Those of this kind: charts of one id are of one kind. */
-export function ofKind<Kind extends ChartKind>({ of }: Group, kind: Kind): readonly RunChart<Kind>[] {
+export function ofKind<Kind extends ChartKind>({ of }: ChartGroup, kind: Kind): readonly RunChart<Kind>[] {
   return of.flatMap(({ letter, names, chart }) => (isOfKind(chart, kind) ? [{ letter, names, chart }] : []));
 }
 
@@ -64,6 +64,6 @@ export function withLetter(letter: Letter, name: string): string {
 }
 
 /** What a line is called: by its title, or as the node that it is of. */
-export function lineName({ name, title }: ChartLine, names: Names, text: Translate): string {
+export function lineName({ name, title }: ChartLine, names: DisplayNames, text: Translate): string {
   return title ? text(runtimeKey(title.key), title.args) : names.node(name);
 }

@@ -7,8 +7,8 @@ import { parameterOf } from '../../run/settings/settings.ts';
 import { useSettings } from '../controls/useSettings.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
-import { setByHand } from '../settings/by-hand.ts';
-import { shownOf } from '../settings/groups.ts';
+import { setByHand } from '../settings/live-changes.ts';
+import { describeParameter } from '../settings/groups.ts';
 import { nameOf, valueName } from '../settings/names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { valuesOf } from '../../run/settings/compared.ts';
@@ -34,7 +34,7 @@ export function CompareMenu({ session, at, compare, close }: Props): ReactNode {
     id: 'same',
     name: text('beside.itself'),
     about: text('beside.itself.how'),
-    act: () => compare({}),
+    onSelect: () => compare({}),
   };
   const others = parameter
     ? choiceItems(
@@ -56,14 +56,14 @@ function otherValues(
 ): readonly MenuItem[] {
   return scenario.parameters.flatMap((parameter) => {
     const { name, type, list, choices = [] } = parameter;
-    const shown = shownOf(scenario, parameter);
+    const shown = describeParameter(scenario, parameter);
     const values: readonly (boolean | string)[] = list ? [] : type === 'boolean' ? [true, false] : choices;
     return values
       .filter((value) => value !== now[name])
       .map((value): MenuItem => ({
         id: `${name}:${String(value)}`,
         name: text('beside.value', { setting: nameOf(shown, text), value: valueName(shown, value, text) }),
-        act: () => compare({ [name]: value }),
+        onSelect: () => compare({ [name]: value }),
       }));
   });
 }

@@ -6,8 +6,8 @@ import { usePolicy } from '../controls/usePolicyName.ts';
 import { useSettings } from '../controls/useSettings.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { setByHand } from '../settings/by-hand.ts';
-import { shownOf } from '../settings/groups.ts';
+import { setByHand } from '../settings/live-changes.ts';
+import { describeParameter } from '../settings/groups.ts';
 import { nameOf, valueName } from '../settings/names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { differencesOf, differingParameters, valuesOf } from '../../run/settings/compared.ts';
@@ -76,7 +76,7 @@ function DifferingParameters({ session, other }: Props): ReactNode {
     ...setByHand(run),
   }));
   return differingParameters(scenario, [own ?? {}, others ?? {}]).map((parameter) => {
-    const shown = shownOf(scenario, parameter);
+    const shown = describeParameter(scenario, parameter);
     return (
       <Difference
         key={parameter.name}

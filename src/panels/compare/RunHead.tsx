@@ -2,11 +2,11 @@ import type { ReactNode } from 'react';
 import { Figures } from '../charts/Figures.tsx';
 import { PolicyButton } from '../controls/PolicyButton.tsx';
 import { useText } from '../../base/i18n/text.ts';
-import { kindsIn, viewOf } from '../../base/protocols/appearance.ts';
+import { kindsIn, appearanceOf } from '../../base/protocols/appearance.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { Differences } from './Differences.tsx';
-import './beside.css';
+import './compare.css';
 
 /** What a run is called and how it does, over its stage. */
 export function RunHead({ session }: { readonly session: Session }): ReactNode {
@@ -54,5 +54,5 @@ function isNetwork(session: Session): boolean {
 /** Whether clients ask again only when they are answered. */
 function asksOnAnswers(session: Session): boolean {
   const { processes } = session.store.getState().info.scenario;
-  return processes.some(({ protocol, config }) => viewOf(protocol)?.asksOnAnswers?.(config) ?? false);
+  return processes.some(({ protocol, config }) => appearanceOf(protocol)?.asksOnAnswers?.(config) ?? false);
 }

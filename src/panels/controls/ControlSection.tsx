@@ -7,9 +7,9 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
 import { controlsOf } from '../../run/settings/catalogue.ts';
-import { Act } from '../shared/Head.tsx';
+import { ActionButton } from '../shared/InspectorHeader.tsx';
 import { EachField, FIELDS_MAX, OneField, SettingField, Switch } from './fields.tsx';
-import { offersAt } from '../../run/settings/offered-changes.ts';
+import { offeredChangesAt } from '../../run/settings/offered-changes.ts';
 import { ChoiceButton } from './PolicyButton.tsx';
 import {
   applies,
@@ -37,8 +37,8 @@ export const ControlSections = memo(DrawnSections);
 function DrawnSections({ session, node }: Props): ReactNode {
   const { scenario } = useStore(session.store, ({ info }) => info);
   const settingsOn = useSettings(session);
-  const offers = offersAt(scenario, node).map(({ id, name, action }) => (
-    <Act key={id} icon="right" name={name} act={() => void session.act(action)} />
+  const offers = offeredChangesAt(scenario, node).map(({ id, name, action }) => (
+    <ActionButton key={id} icon="right" name={name} onClick={() => void session.act(action)} />
   ));
   const sections = scenario.processes.map(({ protocol, nodes }) => {
     if (nodes !== 'all' && !nodes.includes(node)) return null;

@@ -89,7 +89,7 @@ export function choiceItems(
       about: text(runtimeKey(`setting.${setting}.${choice}.how`)),
       checked: choice === now,
       ...(place === 0 && { heading: text(runtimeKey(`setting.${setting}.group.${id}`)) }),
-      act: () => {
+      onSelect: () => {
         if (choice !== now) choose(choice);
       },
     })),

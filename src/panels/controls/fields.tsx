@@ -7,7 +7,7 @@ import { useText, translateOr } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { TypedField } from '../../base/ui/TypedField.tsx';
 import { stepped, USUAL, withOne } from '../../run/settings/settings.ts';
-import { readSetting, showSetting, singly } from './values.ts';
+import { readSetting, showSetting, itemParameter } from './values.ts';
 
 type SwitchProps = { readonly name: string; readonly holds: boolean; readonly change: (holds: boolean) => void };
 
@@ -126,7 +126,7 @@ export function OneField({
   return (
     <SettingField
       {...rest}
-      parameter={singly(parameter)}
+      parameter={itemParameter(parameter)}
       value={own}
       change={(next) => change(withOne(value, nodes.length, place, next, USUAL))}
     />

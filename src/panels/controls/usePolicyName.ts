@@ -10,7 +10,7 @@ import { useSettings } from './useSettings.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** The setting that names a run, and what is set at the playhead where it is. */
-export type Policy = {
+export type CurrentPolicy = {
   readonly protocol: string;
   readonly control: Control;
   readonly holder: NodeId;
@@ -18,7 +18,7 @@ export type Policy = {
 };
 
 /** The policy of a run; null where its scenario has none. */
-export function usePolicy(session: Session): Policy | null {
+export function usePolicy(session: Session): CurrentPolicy | null {
   const scenario = useStore(session.store, ({ info }) => info.scenario);
   const settingsOn = useSettings(session);
   const naming = namingControl(scenario);

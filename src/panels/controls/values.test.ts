@@ -2,7 +2,7 @@
 // configuration.
 import { describe, expect, test } from 'vitest';
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
-import { misfit, readSetting, showSetting, singly } from './values.ts';
+import { misfit, readSetting, showSetting, itemParameter } from './values.ts';
 
 const rate: Parameter = { name: 'rate', type: 'number', default: 100, minimum: 0.001, maximum: 1000, sets: [] };
 const tableSize: Parameter = {
@@ -32,7 +32,7 @@ describe('what is shown can be typed back', () => {
     [timeout, 250_000_000, '250 ms'],
     [timeout, 0, '0'],
     [weights, [5, 1, 0], '5, 1, 0'],
-    [singly(weights), 3, '3'],
+    [itemParameter(weights), 3, '3'],
   ] as const)('%o %j is %s', (parameter, value, shown) => {
     expect(showSetting(parameter, value)).toBe(shown);
     expect(readSetting(parameter, shown, 'it')).toEqual({ value });

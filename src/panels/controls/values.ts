@@ -7,7 +7,7 @@ import { readValue, showValue } from '../../run/settings/values.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** The parameter for one value of its list. */
-export function singly({ list: _list, counts: _counts, ...rest }: Parameter): Parameter {
+export function itemParameter({ list: _list, counts: _counts, ...rest }: Parameter): Parameter {
   return rest;
 }
 

@@ -5,11 +5,11 @@ import { actionText } from '../../run/interventions/sentences.ts';
 import { formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { translate, useText } from '../../base/i18n/text.ts';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
 
-const BranchDifference = part(
+const BranchDifference = lazyComponent(
   () => import('../compare/BranchDifference.tsx'),
   (module) => module.BranchDifference,
 );

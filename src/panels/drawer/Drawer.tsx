@@ -2,7 +2,7 @@ import { Suspense, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -11,8 +11,8 @@ import { firstPage } from '../shared/drawer-pages.ts';
 // The first screen is shown before anybody opens the drawer.
 /** Drawings in it are made once, so their words have to be there. */
 const panels = () => import('./DrawerPanels.tsx');
-const DesktopDrawer = part(panels, (module) => module.DesktopDrawer);
-const PhonePanel = part(panels, (module) => module.PhonePanel);
+const DesktopDrawer = lazyComponent(panels, (module) => module.DesktopDrawer);
+const PhonePanel = lazyComponent(panels, (module) => module.PhonePanel);
 
 /**
  * Lists below the caption: events, packets, branches, checks, numbers. On a phone always there, with the inspector as a

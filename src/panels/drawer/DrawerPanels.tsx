@@ -1,17 +1,17 @@
 import { Suspense, useCallback, useState, useSyncExternalStore, type ComponentProps, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Shown } from '../charts/pages.ts';
+import type { ChartFilter } from '../charts/chart-filter.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { InspectorBody } from '../inspector/Inspector.tsx';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Tabs, type Tab } from '../../base/ui/Tabs.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
-import { viewOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { useRuns } from '../../run/state/runs.ts';
-import type { Asked, Selection, Session, SessionState } from '../../run/state/types.ts';
+import type { WhyQuestion, Selection, Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { Operations } from '../operations/Operations.tsx';
 import { Legend } from '../spacetime/Legend.tsx';
@@ -27,39 +27,39 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 import './drawer.css';
 
 // Charts bring scales of their own.
-const ChartLegend = part(
+const ChartLegend = lazyComponent(
   () => import('../charts/ChartLegend.tsx'),
   (module) => module.ChartLegend,
 );
-const RunName = part(
+const RunName = lazyComponent(
   () => import('../charts/RunName.tsx'),
   (module) => module.RunName,
 );
-const SearchStrip = part(
+const SearchStrip = lazyComponent(
   () => import('../../stage/overlays/search/SearchStrip.tsx'),
   (module) => module.SearchStrip,
 );
-const Logs = part(
+const Logs = lazyComponent(
   () => import('../logs/Logs.tsx'),
   (module) => module.Logs,
 );
-const Activity = part(
+const Activity = lazyComponent(
   () => import('../activity/Activity.tsx'),
   (module) => module.Activity,
 );
-const Layers = part(
+const Layers = lazyComponent(
   () => import('../why/Layers.tsx'),
   (module) => module.Layers,
 );
-const Streams = part(
+const Streams = lazyComponent(
   () => import('../streams/Streams.tsx'),
   (module) => module.Streams,
 );
-const Traffic = part(
+const Traffic = lazyComponent(
   () => import('../packets/Traffic.tsx'),
   (module) => module.Traffic,
 );
-const LazyCharts = part(
+const LazyCharts = lazyComponent(
   () => import('../charts/Charts.tsx'),
   (module) => module.Charts,
 );
@@ -191,7 +191,7 @@ function usePages(session: Session): readonly Page[] {
 /** Whether a protocol of the run has clients whose operations can be looked at. */
 function hasClients(session: Session): boolean {
   const { processes } = session.store.getState().info.scenario;
-  return processes.some(({ protocol }) => viewOf(protocol)?.notes?.['client.invoke'] !== undefined);
+  return processes.some(({ protocol }) => appearanceOf(protocol)?.notes?.['client.invoke'] !== undefined);
 }
 
 function useTabs(session: Session, shown: readonly Page[]): readonly Tab<Page>[] {
@@ -263,7 +263,7 @@ function isChartPage(id: string): id is ChartPage {
 }
 
 /** On a phone there is room for one chart at a time: those of this run that deserve it have a tab each. */
-function useChartTabs(session: Session): readonly (Tab<ChartPage> & { readonly shown: Shown })[] {
+function useChartTabs(session: Session): readonly (Tab<ChartPage> & { readonly shown: ChartFilter })[] {
   const text = useText();
   const { chartTabs = [] } = session.store.getState().info;
   const whole = useRuns(session).length > 1 ? 'drawer.compare' : 'drawer.charts';
@@ -293,7 +293,9 @@ export function PhonePanel({ session }: { readonly session: Session }): ReactNod
   const looked = useStore(session.store, (state) => state.asked ?? state.selection);
   // What has just been selected is what one wants to read about, until one turns to another tab.
   // A run that has charts is read in them, whatever its opening has selected.
-  const [leftFor, setLeftFor] = useState<Selection | Asked | null>(firstPage(session) === 'charts' ? looked : null);
+  const [leftFor, setLeftFor] = useState<Selection | WhyQuestion | null>(
+    firstPage(session) === 'charts' ? looked : null,
+  );
   const inspector = looked ? [{ id: 'inspector' as const, name: text('inspector.title') }] : [];
   const charts = useChartTabs(session);
   const [chosen, setChart] = useState<ChartPage | null>(null);

@@ -9,8 +9,9 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
-import { currentOf, useRowWindow } from '../../base/ui/useRowWindow.ts';
+import { useRowWindow } from '../../base/ui/useRowWindow.ts';
 import type { Session } from '../../run/state/types.ts';
+import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
 /** Height of a row (px), as in drawer.css; rows outside the window are not drawn. */
 const ROW = 26;
@@ -102,7 +103,10 @@ type ListProps = {
 function EventList({ session, chunk, events, now }: ListProps): ReactNode {
   const text = useText();
   const scene = useMemo(() => sceneOf(session, chunk, null), [session, chunk]);
-  const current = currentOf(events.length, (index) => events[index]!.event, now);
+  const current = Math.max(
+    0,
+    lastIndexWhere(events, ({ event }) => event <= now),
+  );
   const { box, first, last, onScroll } = useRowWindow({ count: events.length, current, height: ROW });
 
   // The focus follows the playhead too, once it is in the list.

@@ -1,8 +1,8 @@
 import { Suspense, type ReactNode } from 'react';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 
-const StageTables = part(
+const StageTables = lazyComponent(
   () => import('./StageTables.tsx'),
   (module) => module.StageTables,
 );

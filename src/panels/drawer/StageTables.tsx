@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
-import { actsOnLink, actsOnNode, type Act } from '../../run/actions/actions.ts';
+import { actionsOnLink, actionsOnNode, type OfferedAction } from '../../run/actions/actions.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -107,7 +107,7 @@ function Nodes({ session, frame }: Props): ReactNode {
           <td className="n">
             <Commands
               session={session}
-              acts={actsOnNode(node)}
+              actions={actionsOnNode(node)}
               only={['crash', 'restart-node']}
               of={names.long(node.spec.id)}
             />
@@ -154,7 +154,7 @@ function Links({ session, frame }: Props): ReactNode {
               {both(formatDuration(state.directions[0].latency), formatDuration(state.directions[1].latency))}
             </td>
             <td className="n">
-              <Commands session={session} acts={actsOnLink(link)} only={['cut', 'restore']} of={name} />
+              <Commands session={session} actions={actionsOnLink(link)} only={['cut', 'restore']} of={name} />
             </td>
           </tr>
         );
@@ -201,24 +201,24 @@ function Messages({ session, frame }: Props): ReactNode {
 
 type CommandsProps = {
   readonly session: Session;
-  readonly acts: readonly Act[];
+  readonly actions: readonly OfferedAction[];
   readonly only: readonly string[];
   readonly of: string;
 };
 
 /** Verbs beside their object: the object is said to whoever does not see the row. */
-function Commands({ session, acts, only, of }: CommandsProps): ReactNode {
+function Commands({ session, actions, only, of }: CommandsProps): ReactNode {
   const text = useText();
   if (session.store.getState().info.fixed) return null;
-  return acts
+  return actions
     .filter(({ id }) => only.includes(id))
-    .map(({ id, action }) => (
+    .map(({ id, intervention }) => (
       <button
         key={id}
         type="button"
         className="command"
         aria-label={`${text(`act.${id}`)} ${of}`}
-        onClick={() => void session.act(action)}
+        onClick={() => void session.act(intervention)}
       >
         {text(`act.${id}`)}
       </button>

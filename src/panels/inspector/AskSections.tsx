@@ -2,9 +2,9 @@ import { useState, type KeyboardEvent, type ReactNode } from 'react';
 import type { Ask } from '../../../workers/core/model/presentation/appearance.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { viewOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
-import { Act } from '../shared/Head.tsx';
+import { ActionButton } from '../shared/InspectorHeader.tsx';
 import { Section } from '../../base/ui/Section.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
@@ -13,7 +13,7 @@ type Props = { readonly session: Session; readonly frame: Frame; readonly node: 
 /** What a person may ask of the processes of a node, as a client would. */
 export function AskSections({ session, frame, node }: Props): ReactNode {
   return node.processes.map(({ process, view }) => {
-    const asks = viewOf(process)?.asks?.filter((ask) => ask.offered(view)) ?? [];
+    const asks = appearanceOf(process)?.asks?.filter((ask) => ask.offered(view)) ?? [];
     return asks.length === 0 ? null : (
       <AskSection key={process} session={session} frame={frame} node={node} process={process} asks={asks} />
     );
@@ -88,7 +88,7 @@ function AskSection({
           </label>
         ))}
         <div className="acts">
-          <Act icon="right" name={text('inspector.ask.do')} submits />
+          <ActionButton icon="right" name={text('inspector.ask.do')} submits />
         </div>
       </form>
     </Section>

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { clockOffset, clockReading, trueClock, type ClockError } from '../../../workers/core/model/clock.ts';
-import { actsOnNode } from '../../run/actions/actions.ts';
+import { actionsOnNode } from '../../run/actions/actions.ts';
 import { formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
-import { Acts } from '../shared/Head.tsx';
+import { ActionButtons } from '../shared/InspectorHeader.tsx';
 import { clockQuantities } from './quantities.ts';
 import { QuantityField } from './QuantityField.tsx';
 import { Section } from '../../base/ui/Section.tsx';
@@ -50,7 +50,7 @@ export function ClockSection({
         </tbody>
       </table>
       <div className="acts">
-        <Acts session={session} acts={actsOnNode(node)} only={['stop-clock', 'run-clock']} />
+        <ActionButtons session={session} actions={actionsOnNode(node)} only={['stop-clock', 'run-clock']} />
       </div>
     </Section>
   );

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Frame, Selection, Session, SessionState } from '../../run/state/types.ts';
@@ -11,17 +11,17 @@ import { NodeInspector } from './NodeInspector.tsx';
 import './inspector.css';
 
 // A scenario may open with a node selected, never with a link or a packet.
-const LinkInspector = part(
+const LinkInspector = lazyComponent(
   () => import('./LinkInspector.tsx'),
   (module) => module.LinkInspector,
 );
-const PacketInspector = part(
+const PacketInspector = lazyComponent(
   () => import('./PacketInspector.tsx'),
   (module) => module.PacketInspector,
 );
 
 /** Its sentences may be about what is not on the first screen. */
-const Why = part(
+const Why = lazyComponent(
   () => import('../why/Why.tsx'),
   (module) => module.Why,
 );

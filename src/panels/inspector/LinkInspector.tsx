@@ -1,23 +1,23 @@
 import { Suspense, useState, type ReactNode } from 'react';
 import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import type { LinkDirection } from '../../../workers/core/model/topology.ts';
-import { actsOnLink } from '../../run/actions/actions.ts';
+import { actionsOnLink } from '../../run/actions/actions.ts';
 import { formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Glyph } from '../../base/protocols/Glyph.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { glyphOf, messageName } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, Session } from '../../run/state/types.ts';
-import { Acts, Head } from '../shared/Head.tsx';
+import { ActionButtons, InspectorHeader } from '../shared/InspectorHeader.tsx';
 import { Pages } from './Pages.tsx';
 import { quantities } from './quantities.ts';
 import { QuantityField } from './QuantityField.tsx';
 import { Section } from '../../base/ui/Section.tsx';
 
 // It measures the run, as charts do.
-const LinkDelays = part(
+const LinkDelays = lazyComponent(
   () => import('../delays/LinkDelays.tsx'),
   (module) => module.LinkDelays,
 );
@@ -38,15 +38,15 @@ export function LinkInspector({ session, frame, link }: Props): ReactNode {
   const { id, ends } = link.spec;
   return (
     <>
-      <Head
+      <InspectorHeader
         session={session}
         picture={<LinkPicture cut={key !== 'link.up'} />}
         title={names.link(id)}
         subtitle={text('inspector.link.subtitle', { state: text(key), a: ends[0], b: ends[1] }, names)}
       >
-        <Acts session={session} acts={actsOnLink(link)} only={['cut', 'restore']} />
+        <ActionButtons session={session} actions={actionsOnLink(link)} only={['cut', 'restore']} />
         {key === 'link.up' ? <CutOneWay session={session} link={link} /> : null}
-      </Head>
+      </InspectorHeader>
       <Parameters session={session} frame={frame} link={link} />
       <Section title={text('inspector.link.delay')}>
         <Suspense fallback={null}>
@@ -83,12 +83,12 @@ function CutOneWay({ session, link }: { readonly session: Session; readonly link
           items={link.spec.ends.map((from, side) => ({
             id: from,
             icon: 'scissors' as const,
-            hand: true,
+            isIntervention: true,
             name: text('inspector.link.from-to', {
               from: names.long(from),
               to: names.long(link.spec.ends[1 - side] ?? from),
             }),
-            act: () => void session.act({ kind: 'cut', link: link.spec.id, from }),
+            onSelect: () => void session.act({ kind: 'cut', link: link.spec.id, from }),
           }))}
         />
       ) : null}

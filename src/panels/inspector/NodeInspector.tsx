@@ -2,19 +2,19 @@ import { Suspense, type ReactNode } from 'react';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
 import { otherEnd } from '../../../workers/core/model/topology.ts';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
-import { actsOnNode } from '../../run/actions/actions.ts';
+import { actionsOnNode } from '../../run/actions/actions.ts';
 import { useMeasures } from '../../run/state/measures.ts';
 import { offersControls } from '../../run/settings/offers.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { part } from '../../base/ui/lazy-component.tsx';
-import { viewOf } from '../../base/protocols/appearance.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
 import { ClockSection } from './ClockSection.tsx';
-import { Acts, Head } from '../shared/Head.tsx';
+import { ActionButtons, InspectorHeader } from '../shared/InspectorHeader.tsx';
 import { NodePicture } from './NodePicture.tsx';
 import { Pages } from './Pages.tsx';
 import { PanelView } from './PanelView.tsx';
@@ -22,11 +22,11 @@ import { roleLine } from './role.ts';
 import { Section } from '../../base/ui/Section.tsx';
 
 // Few protocols have anything that can be asked of them, or set while they run.
-const AskSections = part(
+const AskSections = lazyComponent(
   () => import('./AskSections.tsx'),
   (module) => module.AskSections,
 );
-const ControlSections = part(
+const ControlSections = lazyComponent(
   () => import('../controls/ControlSection.tsx'),
   (module) => module.ControlSections,
 );
@@ -47,7 +47,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
     (up || spec.name !== undefined ? plain : text('inspector.node.crashed'));
   // What a run is about, and what can be asked of it, stands before the connections that carry it.
   const rank = ({ process }: { readonly process: string }): number =>
-    viewOf(process)?.seenThrough ? 0 : viewOf(process)?.streams ? 2 : 1;
+    appearanceOf(process)?.seenThrough ? 0 : appearanceOf(process)?.streams ? 2 : 1;
   const panels = frame.panels
     .filter((panel) => panel.node === spec.id)
     .toSorted((a, b) => rank(a) - rank(b))
@@ -56,9 +56,18 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
     );
   return (
     <>
-      <Head session={session} picture={<NodePicture node={node} />} title={spec.name ?? spec.label} subtitle={subtitle}>
-        <Acts session={session} acts={actsOnNode(node)} only={['crash', 'power-failure', 'restart-node']} />
-      </Head>
+      <InspectorHeader
+        session={session}
+        picture={<NodePicture node={node} />}
+        title={spec.name ?? spec.label}
+        subtitle={subtitle}
+      >
+        <ActionButtons
+          session={session}
+          actions={actionsOnNode(node)}
+          only={['crash', 'power-failure', 'restart-node']}
+        />
+      </InspectorHeader>
       {session.store.getState().info.activity ? <MeasuredPanels session={session} node={node} /> : null}
       {panels.filter(isDrawing).map(({ id, panel }) => (
         <PanelView key={id} session={session} panel={panel} />
@@ -73,7 +82,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
         .map(({ id, panel }) => (
           <PanelView key={id} session={session} panel={panel} />
         ))}
-      {up && node.processes.some(({ process }) => viewOf(process)?.asks) ? (
+      {up && node.processes.some(({ process }) => appearanceOf(process)?.asks) ? (
         <Suspense>
           <AskSections key={spec.id} session={session} frame={frame} node={node} />
         </Suspense>
@@ -109,7 +118,7 @@ function Links({ session, frame, node }: Props): ReactNode {
   const names = sessionNames(session);
   // Where each hop costs one, that goes without saying, as on the stage.
   const priced =
-    session.store.getState().info.scenario.processes.some(({ protocol }) => viewOf(protocol)?.costs) ||
+    session.store.getState().info.scenario.processes.some(({ protocol }) => appearanceOf(protocol)?.costs) ||
     frame.links.some(({ state }) => state.directions.some(({ cost }) => cost !== 1));
   return (
     <Section title={text('inspector.links')} aside={text('inspector.links.count', { count: links.length })}>

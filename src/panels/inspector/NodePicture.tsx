@@ -8,10 +8,10 @@ import { roleOf } from '../../stage/scene/roles.ts';
 export function NodePicture({ node }: { readonly node: NodeAt }): ReactNode {
   const { outline } = kindOfNode(node.processes);
   const role = roleOf(node);
-  const look = role ? `role-${role.look.look} k-${role.look.hue}` : '';
+  const roleClass = role ? `role-${role.appearance.look} k-${role.appearance.hue}` : '';
   return (
     <svg className="big nodepicture" viewBox="-15 -15 30 30" aria-hidden="true">
-      <g className={`${classOfOutline(outline)} ${look} ${node.up ? '' : 'crashed'}`}>
+      <g className={`${classOfOutline(outline)} ${roleClass} ${node.up ? '' : 'crashed'}`}>
         {outline === 'tag' || outline === 'box' || outline === 'frame' ? (
           <rect className="box" x="-12" y="-9" width="24" height="18" rx="5" />
         ) : null}

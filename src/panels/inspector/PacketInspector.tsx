@@ -4,26 +4,26 @@ import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import { isAwaitingRelease, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
 import { parseDuration, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { actsOnPacket } from '../../run/actions/actions.ts';
+import { actionsOnPacket } from '../../run/actions/actions.ts';
 import { packetsOf, type PacketFacts } from '../caption/packets.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../base/i18n/format.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Glyph } from '../../base/protocols/Glyph.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
-import { glyphOf, marksOf, messageName, viewOf } from '../../base/protocols/appearance.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
+import { glyphOf, marksOf, messageName, appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
 import { DelayBar } from './DelayBar.tsx';
-import { Act, Acts, Head } from '../shared/Head.tsx';
+import { ActionButton, ActionButtons, InspectorHeader } from '../shared/InspectorHeader.tsx';
 import { JsonFields } from './JsonFields.tsx';
 import { Sender } from './Sender.tsx';
 import { Section } from '../../base/ui/Section.tsx';
 
-const ChangeForm = part(
+const ChangeForm = lazyComponent(
   () => import('../packets/ChangeForm.tsx'),
   (module) => module.ChangeForm,
 );
-const BytesSection = part(
+const BytesSection = lazyComponent(
   () => import('../packets/BytesSection.tsx'),
   (module) => module.BytesSection,
 );
@@ -39,7 +39,9 @@ export function PacketInspector({ session, frame, packet }: Props): ReactNode {
   const flying = frame.flights.find((flight) => flight.packet === packet);
   const facts = factsOf(session, packet, flying);
   if (!facts) {
-    return <Head session={session} picture={null} title={packet} subtitle={text('inspector.packet.unknown')} />;
+    return (
+      <InspectorHeader session={session} picture={null} title={packet} subtitle={text('inspector.packet.unknown')} />
+    );
   }
   const { message, process, from, to } = facts;
   const way = { from, to, bytes: formatBytes(facts.bytes) };
@@ -52,17 +54,23 @@ export function PacketInspector({ session, frame, packet }: Props): ReactNode {
   const bytesFirst = readsPackets && changing !== packet;
   return (
     <>
-      <Head
+      <InspectorHeader
         session={session}
         picture={<Glyph glyph={glyphOf(message, process)} marks={marksOf(message, process)} size={30} />}
         title={messageName(message, process)}
         subtitle={text(flying ? 'inspector.packet.way' : 'inspector.packet.gone', way, sessionNames(session))}
       >
         {flying ? (
-          <Acts session={session} acts={actsOnPacket(flying)} only={['drop', 'hold', 'release', 'duplicate']} />
+          <ActionButtons
+            session={session}
+            actions={actionsOnPacket(flying)}
+            only={['drop', 'hold', 'release', 'duplicate']}
+          />
         ) : null}
-        {flying && !fixed ? <Act icon="pen" name={text('packets.change')} act={() => setChanging(packet)} /> : null}
-      </Head>
+        {flying && !fixed ? (
+          <ActionButton icon="pen" name={text('packets.change')} onClick={() => setChanging(packet)} />
+        ) : null}
+      </InspectorHeader>
       {bytesFirst ? bytes : null}
       {flying && !isAwaitingRelease(flying.flight) ? <WayBar flying={flying} time={frame.playhead.time} /> : null}
       {flying && !isAwaitingRelease(flying.flight) && !fixed ? <DelayBy session={session} packet={packet} /> : null}
@@ -86,7 +94,7 @@ export function PacketInspector({ session, frame, packet }: Props): ReactNode {
 function comparison(frame: Frame, process: string, to: NodeId, text: Translate): (field: string) => string | null {
   const receiver = frame.nodes.find(({ spec }) => spec.id === to);
   const view = receiver?.up ? receiver.processes.find((each) => each.process === process)?.view : undefined;
-  const compares = viewOf(process)?.compares ?? {};
+  const compares = appearanceOf(process)?.compares ?? {};
   return (field) => {
     const has = view && compares[field]?.(view);
     return has === undefined ? null : text('inspector.packet.has', { label: receiver?.spec.label ?? to, value: has });
@@ -198,7 +206,7 @@ function DelayBy({ session, packet }: { readonly session: Session; readonly pack
           }}
         />
       </label>
-      <Act icon="clock" name={text('act.delay')} act={act} />
+      <ActionButton icon="clock" name={text('act.delay')} onClick={act} />
       {wrong ? (
         <p className="fieldproblem" role="alert">
           {text('quantity.latency.expected')}

@@ -2,22 +2,22 @@ import { memo, Suspense, useContext, type ReactNode } from 'react';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Cell, NodeList, Panel } from '../../../workers/core/model/presentation/panel.ts';
 import type { TextRef } from '../../../workers/core/model/presentation/view.ts';
-import { NamesContext, type Names } from '../../base/i18n/names.ts';
+import { NamesContext, type DisplayNames } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText, translateOr } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Pages } from './Pages.tsx';
 import { Section } from '../../base/ui/Section.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 // Drawn of balancers that choose by a hash alone.
-const HashPanel = part(
+const HashPanel = lazyComponent(
   () => import('./hash/HashPanels.tsx'),
   (module) => module.HashPanel,
 );
-const LogPanel = part(
+const LogPanel = lazyComponent(
   () => import('./LogPanel.tsx'),
   (module) => module.LogPanel,
 );
@@ -144,7 +144,7 @@ function DrawnCell({ session, cell, end }: CellProps): ReactNode {
 }
 
 /** `HSTN 902, IPLS 548`, and what stands after it. */
-function listText(nodes: NodeList, names: Names, after: string): string {
+function listText(nodes: NodeList, names: DisplayNames, after: string): string {
   const items = nodes.map(({ node, value }) =>
     value === undefined ? names.node(node) : `${names.node(node)} ${value}`,
   );

@@ -1,18 +1,18 @@
 import { capital } from '../../base/i18n/format.ts';
-import type { Names } from '../../base/i18n/names.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import type { Translate } from '../../base/i18n/text.ts';
-import { kindOf, kindOfNode, termNameOf, termOf, viewOf } from '../../base/protocols/appearance.ts';
+import { kindOf, kindOfNode, termNameOf, termOf, appearanceOf } from '../../base/protocols/appearance.ts';
 import type { NodeAt } from '../../run/state/types.ts';
 import { roleOf, roleText } from '../../stage/scene/roles.ts';
-import { saysOf } from '../../stage/scene/node-status.ts';
+import { statusOf } from '../../stage/scene/node-status.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /**
  * What a node plays, in which term, and what it says of that; where it plays no role, what it is; null where that says
  * nothing.
  */
-export function roleLine(node: NodeAt, text: Translate, names: Names): string | null {
+export function roleLine(node: NodeAt, text: Translate, names: DisplayNames): string | null {
   const role = roleOf(node);
   if (!role) return node.up ? kindLine(node, text, names) : null;
   const shown = node.processes.findLast((each) => each.view.role !== undefined);
@@ -25,7 +25,7 @@ export function roleLine(node: NodeAt, text: Translate, names: Names): string | 
       : text('inspector.role', { role: name, term: text(runtimeKey(termNameOf(shown)), { term }) });
   // A broker that follows in its Raft may well lead its partitions.
   const isBelow =
-    shown && node.processes.some((each) => each !== shown && kindOf(each) && viewOf(each.process)?.seenThrough);
+    shown && node.processes.some((each) => each !== shown && kindOf(each) && appearanceOf(each.process)?.seenThrough);
   if (isBelow) {
     return [
       kindLine(node, text, names),
@@ -36,9 +36,9 @@ export function roleLine(node: NodeAt, text: Translate, names: Names): string | 
 }
 
 /** Where its protocol names its nodes: what this one is, and what it says of that. */
-function kindLine(node: NodeAt, text: Translate, names: Names): string | null {
+function kindLine(node: NodeAt, text: Translate, names: DisplayNames): string | null {
   const own = node.processes.findLast((each) => kindOf(each));
   if (!own) return null;
   const name = text(runtimeKey(kindOfNode(node.processes).name));
-  return [capital(name), saysOf(node, names)].filter((part) => part !== '').join(text('stage.separator'));
+  return [capital(name), statusOf(node, names)].filter((part) => part !== '').join(text('stage.separator'));
 }

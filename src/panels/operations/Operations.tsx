@@ -15,7 +15,7 @@ import { useWidth } from '../../base/ui/useWidth.ts';
 import { useGestures, walk } from './gestures.ts';
 import { OperationBar } from './OperationBar.tsx';
 import { OperationDetail } from './OperationDetail.tsx';
-import { brokenSince, faultsOf, firstView, pointsOf, rowsOf, type Fault } from './rows.ts';
+import { brokenSince, faultsOf, firstView, pointsOf, rowsOf, type FaultSpan } from './rows.ts';
 import { useOperations } from './useOperations.ts';
 import './operations.css';
 
@@ -258,7 +258,7 @@ function heightOf(lanes: number, lane: number): number {
   return lanes * lane + 6;
 }
 
-function lanesOf(faults: readonly Fault[]): number {
+function lanesOf(faults: readonly FaultSpan[]): number {
   return Math.max(...faults.map(({ lane }) => lane)) + 1;
 }
 
@@ -275,7 +275,7 @@ function Axis({ span, width }: { readonly span: Span; readonly width: number }):
 }
 
 type FaultProps = {
-  readonly fault: Fault;
+  readonly fault: FaultSpan;
   readonly left: number;
   readonly right: number;
   readonly name: string;

@@ -87,7 +87,7 @@ export function pointsOf(
  * Something that was done to the network, and until when it lasts: Infinity where nothing has undone it, its own time
  * where it is over at once.
  */
-export type Fault = {
+export type FaultSpan = {
   readonly event: number;
   readonly from: Nanoseconds;
   readonly until: Nanoseconds;
@@ -129,12 +129,12 @@ const harmless: ReadonlySet<Intervention['kind']> = new Set(['request', 'configu
  * Faults with their ends; those that overlap lie in lanes. A fault of several links is over when the last of them is
  * mended.
  */
-export function faultsOf(marks: readonly Mark[]): readonly Fault[] {
+export function faultsOf(marks: readonly Mark[]): readonly FaultSpan[] {
   const actions = marks.flatMap(({ kind, event, time, applied, do: action }) =>
     kind === 'intervention' && applied && action ? [{ event, time, action }] : [],
   );
   const busyUntil: Nanoseconds[] = [];
-  return actions.flatMap(({ event, time, action }, at): Fault[] => {
+  return actions.flatMap(({ event, time, action }, at): FaultSpan[] => {
     if (harmless.has(action.kind)) return [];
     const ends = brokenBy(action).map(
       (broken) => actions.slice(at + 1).find((later) => mendedBy(later.action).includes(broken))?.time ?? Infinity,

@@ -9,7 +9,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { messageName } from '../../base/protocols/appearance.ts';
 import type { Session } from '../../run/state/types.ts';
-import { Hex, type Place } from './Hex.tsx';
+import { Hex, type ByteRange } from './Hex.tsx';
 import { DamageForm } from './DamageForm.tsx';
 import { describeMessage } from './info.ts';
 import { endsOf } from './protocols.ts';
@@ -63,7 +63,7 @@ export function BytesSection({
 }): ReactNode {
   const text = useText();
   const detail = useDetail(session, packet);
-  const [lit, setLit] = useState<Place | null>(null);
+  const [lit, setLit] = useState<ByteRange | null>(null);
   const [open, setOpen] = useState<{ readonly packet: PacketId; readonly at: number } | null>(null);
   const [picked, setPicked] = useState<number | null>(null);
   const wire = useRef<HTMLDivElement>(null);
@@ -126,8 +126,8 @@ export function BytesSection({
 }
 
 /** The smallest field that has this byte. */
-function placeAt(layers: readonly Layer[], at: number): Place | null {
-  let found: Place | null = null;
+function placeAt(layers: readonly Layer[], at: number): ByteRange | null {
+  let found: ByteRange | null = null;
   const look = (fields: readonly Field[]): void => {
     for (const field of fields.map(inOneLine)) {
       if (at < field.offset || at >= field.offset + field.length) continue;
@@ -139,7 +139,8 @@ function placeAt(layers: readonly Layer[], at: number): Place | null {
   return found;
 }
 
-const isSame = (a: Place | null, b: Place): boolean => a !== null && a.offset === b.offset && a.length === b.length;
+const isSame = (a: ByteRange | null, b: ByteRange): boolean =>
+  a !== null && a.offset === b.offset && a.length === b.length;
 
 /** A header of HTTP is a name and a value: it needs one line, not three. */
 function inOneLine(field: Field): Field {
@@ -150,8 +151,8 @@ function inOneLine(field: Field): Field {
 
 type FieldsProps = {
   readonly fields: readonly Field[];
-  readonly lit: Place | null;
-  readonly light: (place: Place) => void;
+  readonly lit: ByteRange | null;
+  readonly light: (place: ByteRange) => void;
   /** A field was clicked, which begins at this byte. */
   readonly pick: ((at: number) => void) | undefined;
 };

@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react';
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { PacketId } from '../../../workers/core/model/packet.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { Act } from '../shared/Head.tsx';
+import { ActionButton } from '../shared/InspectorHeader.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { changedBy, leavesOf } from './leaves.ts';
 import { PacketForm } from './PacketForm.tsx';
@@ -40,13 +40,13 @@ export function ChangeForm({ session, packet, message, done }: Props): ReactNode
         </label>
       ))}
       <div className="acts">
-        <Act
+        <ActionButton
           submits
           icon="check"
           name={text('packets.change.done')}
           disabled={leaves.every(({ path, value }) => (typed[path] ?? value) === value)}
         />
-        <Act icon="close" name={text('packets.change.back')} act={done} />
+        <ActionButton icon="close" name={text('packets.change.back')} onClick={done} />
       </div>
     </PacketForm>
   );

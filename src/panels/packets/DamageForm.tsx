@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import type { PacketId } from '../../../workers/core/model/packet.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { Act } from '../shared/Head.tsx';
+import { ActionButton } from '../shared/InspectorHeader.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { hexOf } from './Hex.tsx';
 import { PacketForm } from './PacketForm.tsx';
@@ -42,7 +42,7 @@ export function DamageForm({ session, packet, offset, byte, done }: Props): Reac
       </label>
       <p className="muted">{text('packets.damage.why')}</p>
       <div className="acts">
-        <Act
+        <ActionButton
           submits
           icon="crash"
           name={text('packets.damage', { place: hexOf(offset, 4) })}

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 
-export type Place = { readonly offset: number; readonly length: number };
+export type ByteRange = { readonly offset: number; readonly length: number };
 
 /** Bytes of a row, and rows that are shown: a whole Ethernet frame. */
 const ROW = 8;
@@ -8,15 +8,15 @@ const ROWS = 190;
 
 type Props = {
   readonly bytes: Uint8Array;
-  readonly shaded: Place | null;
-  readonly lit: Place | null;
+  readonly shaded: ByteRange | null;
+  readonly lit: ByteRange | null;
   readonly light: (at: number) => void;
   /** A byte was clicked. */
   readonly pick?: ((at: number) => void) | undefined;
 };
 
 export const hexOf = (number: number, digits: number): string => number.toString(16).padStart(digits, '0');
-const has = (place: Place | null, at: number): boolean =>
+const has = (place: ByteRange | null, at: number): boolean =>
   place !== null && at >= place.offset && at < place.offset + place.length;
 const letterOf = (byte: number): string => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '.');
 

@@ -11,7 +11,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { Glyph } from '../../base/protocols/Glyph.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
-import { currentOf, useRowWindow } from '../../base/ui/useRowWindow.ts';
+import { useRowWindow } from '../../base/ui/useRowWindow.ts';
 import { glyphOf, messageName } from '../../base/protocols/appearance.ts';
 import type { Session } from '../../run/state/types.ts';
 import { ColumnsMenu } from './ColumnsMenu.tsx';
@@ -19,6 +19,7 @@ import { fieldsOf, isOwn, useColumns, type OwnColumn } from './columns.ts';
 import { FilterField } from './FilterField.tsx';
 import { saveCapture, saveTable } from './save.ts';
 import { useTraffic } from './useTraffic.ts';
+import { lastAtMost } from '../../../workers/core/util/binary-search.ts';
 import './packets.css';
 
 /** Heights of the head, of a row, and of a row that a finger hits (px). */
@@ -126,7 +127,7 @@ function Rows({ session, list, ask, columns }: RowsProps): ReactNode {
     selection?.id === chosen.row.packet &&
     flying.has(chosen.row.packet) &&
     events[chosen.index] === chosen.row.event;
-  const current = stays ? chosen.index : currentOf(events.length, (index) => events[index]!, now);
+  const current = stays ? chosen.index : Math.max(0, lastAtMost(events, now));
   const { box, first, last, onScroll } = useRowWindow({ count: events.length, current, height, head: HEAD });
   const known = first >= list.first && last <= list.first + rows.length;
   useEffect(() => {

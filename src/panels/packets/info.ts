@@ -1,5 +1,5 @@
 import type { Json } from '../../../workers/core/util/json.ts';
-import { messageName, seenOf, viewOf } from '../../base/protocols/appearance.ts';
+import { messageName, visibleMessageOf, appearanceOf } from '../../base/protocols/appearance.ts';
 
 /** Characters of what a message says that have room in a line. */
 const LENGTH = 90;
@@ -10,13 +10,13 @@ const LENGTH = 90;
  */
 export function describeMessage(message: Json, process: string): string {
   if (message === null || typeof message !== 'object' || Array.isArray(message)) return '';
-  const held = viewOf(process)?.holds?.(message);
+  const held = appearanceOf(process)?.holds?.(message);
   if (held) {
     const said = describeMessage(held.message, held.process);
-    const isNamed = seenOf(message, process).message === held.message;
+    const isNamed = visibleMessageOf(message, process).message === held.message;
     return isNamed ? said : `${messageName(held.message, held.process)} ${said}`;
   }
-  const line = viewOf(process)?.line?.(message);
+  const line = appearanceOf(process)?.line?.(message);
   if (line !== undefined) return line;
   const fields = Object.entries(message).filter(
     ([name, value]) => name !== 'kind' && value !== null && value !== false && value !== '',

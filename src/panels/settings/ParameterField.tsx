@@ -4,13 +4,13 @@ import { knownByIdentifiers } from '../../run/settings/catalogue.ts';
 import { formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
-import type { Shown } from './groups.ts';
+import type { DescribedParameter } from './groups.ts';
 import { choiceName, isNamed, nameOf } from './names.ts';
 import { TraceField } from './TraceField.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Props = {
-  readonly shown: Shown;
+  readonly shown: DescribedParameter;
   readonly scenario: Scenario;
   /** The id of its field in the document. */
   readonly id: string;
@@ -50,13 +50,13 @@ export function ParameterField({ shown, scenario, id, value, own, change, read }
         </small>
       )}
       {isTrace ? <TraceField {...field} read={read} /> : <ValueField shown={shown} scenario={scenario} {...field} />}
-      {own === null ? null : <AsOwn own={choiceName(shown, own, text)} back={() => change(own)} />}
+      {own === null ? null : <ResetButton own={choiceName(shown, own, text)} back={() => change(own)} />}
     </div>
   );
 }
 
 /** Puts back what the scenario has. */
-export function AsOwn({ own, back }: { readonly own: string; readonly back: () => void }): ReactNode {
+export function ResetButton({ own, back }: { readonly own: string; readonly back: () => void }): ReactNode {
   const text = useText();
   return (
     <button type="button" className="asown" onClick={back}>

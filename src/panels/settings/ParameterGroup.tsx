@@ -1,11 +1,11 @@
 import { useState, type ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
-import type { Group } from './groups.ts';
+import type { ParameterSection } from './groups.ts';
 import { nameOf } from './names.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Props = {
-  readonly group: Group;
+  readonly group: ParameterSection;
   /** How many of its settings are not as the scenario has them. */
   readonly differing: number;
   readonly folded: boolean;

@@ -11,13 +11,21 @@ import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { limits } from '../../base/util/file-limits.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { setByHand } from './by-hand.ts';
-import { groupsOf, meaningful, type Group, type Shown } from './groups.ts';
+import { setByHand } from './live-changes.ts';
+import { groupsOf, meaningful, type ParameterSection, type DescribedParameter } from './groups.ts';
 import { isNamed, nameOf } from './names.ts';
-import { AsOwn, ParameterField } from './ParameterField.tsx';
+import { ResetButton, ParameterField } from './ParameterField.tsx';
 import { ParameterGroup } from './ParameterGroup.tsx';
 import { RuleSwitches } from './RuleSwitches.tsx';
-import { isSame, misfitOf, ownOf, refusedBy, requestOf, typedOf, type Refused } from './typed.ts';
+import {
+  isSame,
+  misfitOf,
+  defaultFormValues,
+  refusedBy,
+  requestOf,
+  formValuesOf,
+  type FormError,
+} from './form-values.ts';
 import './settings.css';
 
 /** So many settings are all shown at once. */
@@ -39,11 +47,11 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const { scenario, bugs: rules = [] } = useStore(session.store, (state) => state.info);
   const letter = useRuns(session).find((run) => run.session === session)?.letter ?? null;
   const original = useOriginal(scenario);
-  const own = ownOf(scenario, original, letter);
+  const own = defaultFormValues(scenario, original, letter);
   const [off, setOff] = useState(scenario.bugs);
   const [seed, setSeed] = useState(String(scenario.seed));
-  const [typed, setTyped] = useState(() => typedOf(scenario, setByHand(session)));
-  const [refused, refuse] = useState<Refused | null>(null);
+  const [typed, setTyped] = useState(() => formValuesOf(scenario, setByHand(session)));
+  const [refused, refuse] = useState<FormError | null>(null);
   const all = leadingFirst(groupsOf(scenario), scenario);
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
@@ -66,13 +74,13 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
     refuse(answer.ok ? null : refusedBy(answer.problem));
     return answer.ok ? answer.value : null;
   };
-  const differs = ({ parameter }: Shown): boolean => !isSame(parameter, typed, own);
+  const differs = ({ parameter }: DescribedParameter): boolean => !isSame(parameter, typed, own);
   const groups = all.map((group) => ({
     ...group,
     shown: group.shown.filter((each) => differs(each) || meaningful(each, scenario, typed)),
   }));
   const differing = groups.flatMap(({ shown }) => shown.filter(differs));
-  const fields = (shown: readonly Shown[]): ReactNode =>
+  const fields = (shown: readonly DescribedParameter[]): ReactNode =>
     shown.map((each) => {
       const { name } = each.parameter;
       const change = (value: string): void => setTyped((before) => ({ ...before, [name]: value }));
@@ -165,15 +173,18 @@ function SeedField({
         <label htmlFor={id}>{text('parameters.seed')}</label>
         <small>{text('parameters.seed.what')}</small>
         <input id={id} inputMode="numeric" value={seed} onChange={(event) => change(event.target.value)} />
-        {seed === own ? null : <AsOwn own={own} back={() => change(own)} />}
+        {seed === own ? null : <ResetButton own={own} back={() => change(own)} />}
       </div>
     </div>
   );
 }
 
 /** A scenario names first the parameter that it is about: its group stands on top, unfolded. */
-function leadingFirst(groups: readonly Group[], { parameters: [first] }: Scenario): readonly Group[] {
-  const leads = ({ shown }: Group): number => Number(shown.some(({ parameter }) => parameter === first));
+function leadingFirst(
+  groups: readonly ParameterSection[],
+  { parameters: [first] }: Scenario,
+): readonly ParameterSection[] {
+  const leads = ({ shown }: ParameterSection): number => Number(shown.some(({ parameter }) => parameter === first));
   return groups.toSorted((a, b) => leads(b) - leads(a));
 }
 
@@ -203,7 +214,10 @@ async function textOf(file: File, simulator: Pick<Simulator, 'readText'>): Promi
 }
 
 /** What is open is left only for a run that opens. */
-async function tryToOpen(request: OpenRequest, simulator: Pick<Simulator, 'open' | 'close'>): Promise<Refused | null> {
+async function tryToOpen(
+  request: OpenRequest,
+  simulator: Pick<Simulator, 'open' | 'close'>,
+): Promise<FormError | null> {
   const answer = await simulator.open(request);
   if (!answer.ok) return refusedBy(answer.problem);
   await simulator.close(answer.value.run);

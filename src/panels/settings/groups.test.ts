@@ -2,12 +2,13 @@
 import { expect, test } from 'vitest';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
 import { texts } from '../../../workers/protocols/balancing/text.en.ts';
-import { groupsOf, meaningful, type Shown } from './groups.ts';
-import { typedOf } from './typed.ts';
+import { groupsOf, meaningful, type DescribedParameter } from './groups.ts';
+import { formValuesOf } from './form-values.ts';
 
 const balancing = builtinScenarios.filter(({ processes }) => processes.some(({ protocol }) => protocol === 'balance'));
 const others = builtinScenarios.filter((scenario) => !balancing.includes(scenario) && scenario.family !== 'broker');
-const namesOf = (shown: readonly Shown[]): readonly string[] => shown.map(({ parameter }) => parameter.name);
+const namesOf = (shown: readonly DescribedParameter[]): readonly string[] =>
+  shown.map(({ parameter }) => parameter.name);
 
 test.each(balancing)('every parameter of $id is in one group and has a name, and so has its group', (scenario) => {
   const groups = groupsOf(scenario);
@@ -48,6 +49,6 @@ test('parameters of families without groups stay in one list, in their order', (
 test('a setting of one policy means nothing with another one', () => {
   const scenario = balancing.find(({ id }) => id === 'balance')!;
   const choices = groupsOf(scenario)[0]!.shown.find(({ parameter }) => parameter.name === 'choices')!;
-  expect(meaningful(choices, scenario, typedOf(scenario))).toBe(false);
-  expect(meaningful(choices, scenario, typedOf(scenario, { policy: 'power-of-two' }))).toBe(true);
+  expect(meaningful(choices, scenario, formValuesOf(scenario))).toBe(false);
+  expect(meaningful(choices, scenario, formValuesOf(scenario, { policy: 'power-of-two' }))).toBe(true);
 });

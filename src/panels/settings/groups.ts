@@ -2,11 +2,11 @@ import type { Control } from '../../../workers/core/model/presentation/control.t
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { controlsOf, declared } from '../../run/settings/catalogue.ts';
 import { parameterOf } from '../../run/settings/settings.ts';
-import type { Typed } from './typed.ts';
+import type { FormValues } from './form-values.ts';
 import { showValue } from '../../run/settings/values.ts';
 
 /** A parameter, and what is known of the setting that it is. */
-export type Shown = {
+export type DescribedParameter = {
   readonly parameter: Parameter;
   /** The name of its setting, where the protocol has words for it: the text `setting.NAME`. */
   readonly setting: string | null;
@@ -14,15 +14,15 @@ export type Shown = {
 };
 
 /** Parameters that belong together; null: all that no protocol has put into a group. */
-export type Group = { readonly id: string | null; readonly shown: readonly Shown[] };
+export type ParameterSection = { readonly id: string | null; readonly shown: readonly DescribedParameter[] };
 
 /**
  * The parameters of a scenario in groups, in the order in which their settings are declared; those without a group come
  * last.
  */
-export function groupsOf(scenario: Pick<Scenario, 'parameters'>): readonly Group[] {
-  const all = scenario.parameters.map((parameter) => shownOf(scenario, parameter));
-  const groups = new Map<string, Shown[]>();
+export function groupsOf(scenario: Pick<Scenario, 'parameters'>): readonly ParameterSection[] {
+  const all = scenario.parameters.map((parameter) => describeParameter(scenario, parameter));
+  const groups = new Map<string, DescribedParameter[]>();
   for (const [protocol, settings] of declared) {
     for (const [setting, { group }] of Object.entries(settings)) {
       if (group === undefined) continue;
@@ -36,7 +36,7 @@ export function groupsOf(scenario: Pick<Scenario, 'parameters'>): readonly Group
   ].filter(({ shown }) => shown.length > 0);
 }
 
-export function shownOf(scenario: Pick<Scenario, 'parameters'>, parameter: Parameter): Shown {
+export function describeParameter(scenario: Pick<Scenario, 'parameters'>, parameter: Parameter): DescribedParameter {
   const [goes] = parameter.sets;
   const setting = goes && declared.get(goes.protocol)?.[goes.config]?.group !== undefined ? goes.config : null;
   const control = goes && controlsOf(scenario, goes.protocol).find((each) => each.setting === goes.config);
@@ -45,9 +45,9 @@ export function shownOf(scenario: Pick<Scenario, 'parameters'>, parameter: Param
 
 /** Whether a setting means anything with these values of the others, as they are typed. */
 export function meaningful(
-  { parameter, control }: Shown,
+  { parameter, control }: DescribedParameter,
   scenario: Pick<Scenario, 'parameters'>,
-  typed: Typed,
+  typed: FormValues,
 ): boolean {
   const when = control?.when;
   const protocol = parameter.sets[0]?.protocol;

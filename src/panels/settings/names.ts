@@ -2,14 +2,14 @@
 import type { Json } from '../../../workers/core/util/json.ts';
 import { showSetting } from '../controls/values.ts';
 import { hasText, type Translate } from '../../base/i18n/text.ts';
-import type { Shown } from './groups.ts';
+import type { DescribedParameter } from './groups.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /**
  * The text that names a parameter: that of its setting, which outside groups belongs to one protocol, that of the nodes
  * which it counts, or its own.
  */
-function keyOf({ parameter, setting }: Shown): string {
+function keyOf({ parameter, setting }: DescribedParameter): string {
   const {
     counts,
     name,
@@ -21,17 +21,17 @@ function keyOf({ parameter, setting }: Shown): string {
 }
 
 /** Whether it has a name in words; otherwise it is called by its identifier. */
-export function isNamed(shown: Shown): boolean {
+export function isNamed(shown: DescribedParameter): boolean {
   return hasText(keyOf(shown));
 }
 
 /** What a parameter is called, as it stands inside a sentence. */
-export function nameOf(shown: Shown, text: Translate): string {
+export function nameOf(shown: DescribedParameter, text: Translate): string {
   return isNamed(shown) ? text(runtimeKey(keyOf(shown))) : shown.parameter.name;
 }
 
 /** A value as it is typed, in the words that its setting has for it. */
-export function choiceName(shown: Shown, value: string, text: Translate): string {
+export function choiceName(shown: DescribedParameter, value: string, text: Translate): string {
   const { parameter } = shown;
   if (parameter.type === 'boolean' && !parameter.list) {
     return text(value === 'true' ? 'parameters.on' : 'parameters.off');
@@ -41,6 +41,6 @@ export function choiceName(shown: Shown, value: string, text: Translate): string
 }
 
 /** A value in words, with its unit. */
-export function valueName(shown: Shown, value: Json, text: Translate): string {
+export function valueName(shown: DescribedParameter, value: Json, text: Translate): string {
   return choiceName(shown, showSetting(shown.parameter, value), text);
 }

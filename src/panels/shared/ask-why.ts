@@ -7,7 +7,7 @@ import type { Session } from '../../run/state/types.ts';
  * is so. Where protocols stand on each other, the way to the cause is drawn through them, too, unless the space–time
  * diagram is open and shows it.
  */
-export function ask(session: Session, violation: Violation | null = null): void {
+export function askWhy(session: Session, violation: Violation | null = null): void {
   const { player, store } = session;
   const event = violation?.event ?? player.playhead.event;
   if (event < 0) return;

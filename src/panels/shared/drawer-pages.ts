@@ -1,10 +1,10 @@
-import { viewOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Session } from '../../run/state/types.ts';
 
 /** Whether the run is about a connection, whose bytes can be followed. */
 export function hasStreams({ store }: Session): boolean {
   const { processes, topology } = store.getState().info.scenario;
-  return topology.nodes.length === 2 && processes.every(({ protocol }) => viewOf(protocol)?.streams === true);
+  return topology.nodes.length === 2 && processes.every(({ protocol }) => appearanceOf(protocol)?.streams === true);
 }
 
 /** Whether so many protocols stand on each other that there is something to sort out. */
@@ -18,7 +18,7 @@ export function isStacked({ store }: Session): boolean {
  */
 export function firstPage(session: Session): 'activity' | 'streams' | 'charts' | 'spacetime' {
   const { activity = false, charts = false, scenario } = session.store.getState().info;
-  if (activity && !scenario.processes.some(({ protocol }) => viewOf(protocol)?.opensAtCharts)) return 'activity';
+  if (activity && !scenario.processes.some(({ protocol }) => appearanceOf(protocol)?.opensAtCharts)) return 'activity';
   if (hasStreams(session)) return 'streams';
   return charts || scenario.opening.beside ? 'charts' : 'spacetime';
 }

@@ -2,7 +2,7 @@
 import type { Reason } from '../../../workers/service/contract.ts';
 import { moved, valueOf, type AxisKind, type Extent, type Span } from '../timeline/axis.ts';
 import { lineOf } from './model/arrows.ts';
-import type { Lit } from './model/highlight.ts';
+import type { Highlight } from './model/highlight.ts';
 import type { SpacetimeColours } from './paint/colours.ts';
 import { placeOfEvent } from './input/hit-test.ts';
 import { turn, write, type Pen } from './paint/pen.ts';
@@ -25,7 +25,11 @@ export function spanOfSteps(steps: readonly Reason[], kind: AxisKind, extent: Ex
 }
 
 /** Each packet that ends at a step, or between two, is lit on all its hops: a lost one too. */
-export function litBySteps(arrows: readonly Arrow[], steps: readonly Reason[], hidden: readonly string[]): Lit {
+export function highlightOfSteps(
+  arrows: readonly Arrow[],
+  steps: readonly Reason[],
+  hidden: readonly string[],
+): Highlight {
   const events = new Set(steps.flatMap(({ event, via = [] }) => [event.event, ...via]));
   const packets = new Set(arrows.filter(({ ended }) => events.has(ended)).map(({ packet }) => packet));
   return {

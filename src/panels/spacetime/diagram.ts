@@ -8,15 +8,15 @@ import { textWidth } from '../../stage/layout/geometry.ts';
 import { valueOf, zoomed } from '../timeline/axis.ts';
 import { drawerWindow } from '../timeline/drawer-window.ts';
 import { actionAt } from './input/actions.ts';
-import { litBySteps, spanOfSteps } from './causal-chain.ts';
-import type { KeyActs } from './input/keys.ts';
+import { highlightOfSteps, spanOfSteps } from './causal-chain.ts';
+import type { KeyHandlers } from './input/keys.ts';
 import { mountLifelines, type Lifelines } from './lifelines.ts';
-import type { Lit } from './model/highlight.ts';
+import type { Highlight } from './model/highlight.ts';
 import { toPlace, type Plan } from './model/plan.ts';
 import { Pointer } from './input/pointer.ts';
 import { mountSurface, type Surface } from './paint/surface.ts';
 import { mountTips, type Tips } from './input/tooltips.ts';
-import { remembered, Viewer, type Shape, type View } from './model/view.ts';
+import { remembered, Viewer, type DiagramLayout, type View } from './model/view.ts';
 import { LifelineNames } from './words.ts';
 
 /** The same list each time: another one would be painted anew. */
@@ -24,7 +24,7 @@ const nothingHidden: readonly string[] = [];
 
 const PHONE_WIDTH = 720;
 
-export class Diagram implements KeyActs {
+export class Diagram implements KeyHandlers {
   readonly root: HTMLElement;
   readonly session: Session;
   readonly viewer: Viewer;
@@ -36,8 +36,8 @@ export class Diagram implements KeyActs {
   readonly #nameOf: (node: NodeId) => string;
   readonly #words = new LifelineNames();
   readonly #gutter = remembered<number>();
-  readonly #litChain = remembered<Lit>();
-  #shape: Shape = { vertical: false, width: 0, height: 0, gutter: 44 };
+  readonly #litChain = remembered<Highlight>();
+  #shape: DiagramLayout = { vertical: false, width: 0, height: 0, gutter: 44 };
   #followed: NodeId | null = null;
   #steps: readonly Reason[] = [];
   #destroyed = false;
@@ -172,7 +172,7 @@ export class Diagram implements KeyActs {
       lit:
         steps.length === 0 || pointer.points
           ? lit
-          : this.#litChain([arrows, steps, hidden], () => litBySteps(arrows, steps, hidden ?? nothingHidden)),
+          : this.#litChain([arrows, steps, hidden], () => highlightOfSteps(arrows, steps, hidden ?? nothingHidden)),
       steps,
       pulled: pulled && { ...pulled, action: actionAt(pulled.arrow, pulled.place, plan, kind) },
     });

@@ -6,7 +6,7 @@ import { actionAt } from './input/actions.ts';
 import { densityOf } from './paint/density.ts';
 import { arrowAt, eventAt, placeOfEvent } from './input/hit-test.ts';
 import { kindOf } from './model/kinds.ts';
-import type { Arrow, Piece } from './model/piece.ts';
+import type { Arrow, DiagramPiece } from './model/piece.ts';
 import { planOf, toPlace, toValue, type Plan } from './model/plan.ts';
 import { stepFrom, ticksOf, writtenAt } from './model/ticks.ts';
 
@@ -159,7 +159,7 @@ describe('an arrow', () => {
 });
 
 /** Three events, one a lifeline, and one arrow. */
-const piece: Piece = {
+const piece: DiagramPiece = {
   number: 0,
   first: 0,
   count: 3,

@@ -17,13 +17,13 @@ export type Lifelines = {
   focused(): NodeId | null;
 };
 
-export type LifelineActs = {
+export type LifelineHandlers = {
   readonly follow: (node: NodeId) => void;
   /** Lights a node while its lifeline is pointed at or has the focus. */
   readonly light: (node: NodeId | null) => void;
 };
 
-export function mountLifelines(parent: HTMLElement, { follow, light }: LifelineActs): Lifelines {
+export function mountLifelines(parent: HTMLElement, { follow, light }: LifelineHandlers): Lifelines {
   const buttons = new Map<NodeId, HTMLButtonElement>();
   let order: readonly NodeId[] = [];
   let entrance: NodeId | null = null;

@@ -3,7 +3,7 @@ import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import type { Story, StoryAt } from '../../../workers/core/model/presentation/story.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useLanguage, plainOf, useText } from '../../base/i18n/text.ts';
-import { Written } from '../../base/i18n/Text.tsx';
+import { TemplateText } from '../../base/i18n/Text.tsx';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
@@ -90,7 +90,7 @@ function Sentence({ session, at, story, said: { step, slots } }: SentenceProps):
         ) : (
           <p>
             {told.task ? <span className="turn">{text('story.by-hand')} </span> : null}
-            <Written text={sentence} args={slots} />
+            <TemplateText text={sentence} args={slots} />
           </p>
         )}
         <span className="dots" aria-hidden="true">

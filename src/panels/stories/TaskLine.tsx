@@ -3,14 +3,14 @@ import type { Task } from '../../../workers/core/model/presentation/story.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { isDone, show, standingOf } from './tell.ts';
+import { isDone, show, snapshotOf } from './tell.ts';
 
 /** Whether a task is done, judged on the run as it stands; there is nothing to do where there is none. */
 export function useTask(session: Session, task: Task | undefined): boolean {
   const subscribe = useCallback((changed: () => void) => session.player.onFrame(changed), [session]);
   return useSyncExternalStore(subscribe, () => {
     const frame = session.player.frame();
-    return !task || (frame !== null && isDone(task, standingOf(session, frame)));
+    return !task || (frame !== null && isDone(task, snapshotOf(session, frame)));
   });
 }
 

@@ -8,10 +8,10 @@ import { joins } from '../../run/frames/connection.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { islandsOf } from '../../stage/scene/islands.ts';
 
-/** A moment of a run: its picture, and what hands have done up to it. */
-export type Standing = { readonly frame: Frame; readonly actions: readonly Intervention[] };
+/** A moment of a run: the frame, and the interventions up to that moment. */
+export type RunSnapshot = { readonly frame: Frame; readonly actions: readonly Intervention[] };
 
-export function holds(fact: Fact, { frame, actions }: Standing): boolean {
+export function holds(fact: Fact, { frame, actions }: RunSnapshot): boolean {
   const { nodes, links, flights } = frame;
   const named = (id: NodeId | undefined): NodeAt | undefined =>
     nodes.find(({ spec }) => spec.id === (id ?? frame.current?.node));

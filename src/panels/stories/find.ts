@@ -7,10 +7,8 @@ import { eventAt, frameAt } from '../../run/frames/frame.ts';
 import { lastEvent } from '../../run/frames/chunk-cache.ts';
 import { holds, slotsAt } from './facts.ts';
 
-/**
- * A branch to read: its chunks by their numbers (null: beyond the end), and what hands have done in it up to a time.
- */
-export type Tape = {
+/** Reads a branch: its chunks by their numbers (null: beyond the end), and its interventions up to a time. */
+export type BranchReader = {
   readonly branch: BranchId;
   readonly chunkLength: number;
   readonly read: (number: number) => Promise<EventChunk | null>;
@@ -21,7 +19,7 @@ export type Tape = {
 const CHUNKS_MAX = 40;
 
 /** The first place after an event at which a moment is so; null where it does not come. */
-export async function findMoment(tape: Tape, moment: StoryMoment, after: number): Promise<StoryPlace | null> {
+export async function findMoment(tape: BranchReader, moment: StoryMoment, after: number): Promise<StoryPlace | null> {
   const first = Math.floor(Math.max(0, after + 1) / tape.chunkLength);
   for (let number = first; number < first + CHUNKS_MAX; number++) {
     const chunk = await tape.read(number);
@@ -36,7 +34,7 @@ export async function findMoment(tape: Tape, moment: StoryMoment, after: number)
 }
 
 function placeAt(
-  { branch, actionsUntil }: Tape,
+  { branch, actionsUntil }: BranchReader,
   moment: StoryMoment,
   chunk: EventChunk,
   number: number,
@@ -46,6 +44,6 @@ function placeAt(
   const next = eventAt(chunk, number + 1)?.time ?? chunk.nextTime ?? Infinity;
   // What comes within that while is passed over: the picture stays that of this event.
   const time = Math.min(next, event.time + (moment.after ?? 0));
-  const standing = { frame: frameAt(chunk, { event: number, time }), actions: actionsUntil(time) };
-  return (moment.facts ?? []).every((fact) => holds(fact, standing)) ? { branch, event: number, time } : null;
+  const snapshot = { frame: frameAt(chunk, { event: number, time }), actions: actionsUntil(time) };
+  return (moment.facts ?? []).every((fact) => holds(fact, snapshot)) ? { branch, event: number, time } : null;
 }

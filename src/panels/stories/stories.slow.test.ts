@@ -11,7 +11,7 @@ import { runningClock } from '../../run/testing/fake-clock.ts';
 import { FakeWorker } from '../../run/testing/fake-worker.ts';
 import { loadStories } from './catalogue.ts';
 import { holds } from './facts.ts';
-import { isDone, show, slotsOf, standingOf, tellAgain, tellNext } from './tell.ts';
+import { isDone, show, slotsOf, snapshotOf, tellAgain, tellNext } from './tell.ts';
 
 const stories = await loadStories();
 const clients: SimulatorClient[] = [];
@@ -45,7 +45,7 @@ function idle(session: OpenSession): Promise<void> {
 }
 
 const at = (session: OpenSession): StoryAt => session.store.getState().story!;
-const standing = (session: OpenSession) => standingOf(session, session.player.frame()!);
+const standing = (session: OpenSession) => snapshotOf(session, session.player.frame()!);
 
 async function goOn(session: OpenSession, story: Story): Promise<void> {
   const { step } = at(session);

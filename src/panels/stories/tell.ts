@@ -6,7 +6,7 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import { eventAt } from '../../run/frames/frame.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
-import { actionIn, holds, slotsAt, type Standing } from './facts.ts';
+import { actionIn, holds, slotsAt, type RunSnapshot } from './facts.ts';
 import { findMoment } from './find.ts';
 
 /** What lies between two sentences is passed in this time (ms), while the new one is read. */
@@ -23,12 +23,12 @@ function actionsUntil({ store }: Session, time: Nanoseconds): readonly Intervent
   );
 }
 
-export function standingOf(session: Session, frame: Frame): Standing {
+export function snapshotOf(session: Session, frame: Frame): RunSnapshot {
   return { frame, actions: actionsUntil(session, frame.playhead.time) };
 }
 
-export function isDone(task: Task, standing: Standing): boolean {
-  return task.until.every((fact) => holds(fact, standing));
+export function isDone(task: Task, snapshot: RunSnapshot): boolean {
+  return task.until.every((fact) => holds(fact, snapshot));
 }
 
 /** Tells the next sentence where it is true. @returns whether it comes in this run */

@@ -5,7 +5,16 @@ import { useText } from '../../base/i18n/text.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
-import { cellBytes, endsIn, reachOf, receivedCells, sentCells, type Cell, type Ends, type Reach } from './strips.ts';
+import {
+  cellBytes,
+  endsIn,
+  reachOf,
+  receivedCells,
+  sentCells,
+  type StreamCell,
+  type Ends,
+  type Reach,
+} from './strips.ts';
 import './streams.css';
 
 /** A segment's cell, the room for the names of the ends, and for what is folded (px). */
@@ -132,16 +141,16 @@ function Fold({ bytes, y }: { readonly bytes: number; readonly y: number }): Rea
   );
 }
 
-type SegmentProps = { readonly cell: Cell; readonly x: (byte: number) => number; readonly y: number };
+type SegmentProps = { readonly cell: StreamCell; readonly x: (byte: number) => number; readonly y: number };
 
 /** One segment, with the number of its first byte, and how often it was sent. */
-function Segment({ cell: { from, to, standing, times }, x, y }: SegmentProps): ReactNode {
+function Segment({ cell: { from, to, status, times }, x, y }: SegmentProps): ReactNode {
   const [left, width] = [x(from), x(to) - x(from) - 3];
   if (width <= 0) return null;
   return (
-    <g className={`segment ${standing}`}>
+    <g className={`segment ${status}`}>
       <rect x={left} y={y} width={width} height={ROW} rx={4} />
-      {standing !== 'free' && standing !== 'missing' && width > 20 ? (
+      {status !== 'free' && status !== 'missing' && width > 20 ? (
         <text x={left + width / 2} y={y + ROW / 2 + 4}>
           {from}
         </text>
@@ -159,28 +168,28 @@ function Segment({ cell: { from, to, standing, times }, x, y }: SegmentProps): R
 }
 
 type Part = readonly [from: number, name: string, bytes: number];
-type Placed = { readonly name: string; readonly told: string; readonly left: number };
+type PlacedLabel = { readonly name: string; readonly description: string; readonly left: number };
 
 /**
  * Where each name stands: over the beginning of its stretch, or after the one before. The last ones may have no room.
  */
 function placed(
   parts: readonly Part[],
-  told: (bytes: number) => string,
+  describe: (bytes: number) => string,
   x: (byte: number) => number,
   reach: Reach,
   end: number,
-): readonly Placed[] {
-  const found: Placed[] = [];
+): readonly PlacedLabel[] {
+  const found: PlacedLabel[] = [];
   let free = NAMES;
   for (const [from, name, bytes] of parts) {
     if (bytes <= 0 || from >= reach.to) continue;
     const label = {
       name,
-      told: told(bytes),
+      description: describe(bytes),
       left: Math.max(free, from <= reach.from && reach.from > 1 ? NAMES : x(from)),
     };
-    free = label.left + 7 * Math.max(name.length, label.told.length) + 14;
+    free = label.left + 7 * Math.max(name.length, label.description.length) + 14;
     if (free > end) break;
     found.push(label);
   }
@@ -204,11 +213,11 @@ function Labels({ parts, x, y, reach, end }: LabelsProps): ReactNode {
     x,
     reach,
     end,
-  ).map(({ name, told, left }) => (
+  ).map(({ name, description, left }) => (
     <text key={name} className="part" x={left} y={y}>
       <tspan className="name">{name}</tspan>
       <tspan x={left} dy={13}>
-        {told}
+        {description}
       </tspan>
     </text>
   ));

@@ -48,8 +48,8 @@ test('a few bytes have a cell each', () => {
 });
 
 test('the sender: done, in flight or lost, allowed, and not yet', () => {
-  const standings = sentCells(sender, 100, { from: 201, to: 2201 }).map(({ standing }) => standing);
-  expect(standings).toEqual([
+  const statuses = sentCells(sender, 100, { from: 201, to: 2201 }).map(({ status }) => status);
+  expect(statuses).toEqual([
     ...Array<string>(3).fill('done'),
     'lost',
     'beyond',
@@ -62,10 +62,10 @@ test('the sender: done, in flight or lost, allowed, and not yet', () => {
 
 test('the receiver: in order, a gap, what waits behind it, and room', () => {
   expect(receivedCells(receiver, 100, { from: 401, to: 1201 })).toEqual([
-    { from: 401, to: 501, standing: 'done', times: 1 },
-    { from: 501, to: 601, standing: 'missing', times: 1 },
-    { from: 601, to: 701, standing: 'beyond', times: 1 },
-    { from: 701, to: 801, standing: 'beyond', times: 1 },
-    { from: 801, to: 1201, standing: 'free', times: 1 },
+    { from: 401, to: 501, status: 'done', times: 1 },
+    { from: 501, to: 601, status: 'missing', times: 1 },
+    { from: 601, to: 701, status: 'beyond', times: 1 },
+    { from: 701, to: 801, status: 'beyond', times: 1 },
+    { from: 801, to: 1201, status: 'free', times: 1 },
   ]);
 });

@@ -6,11 +6,11 @@ import type { Frame } from '../../run/state/types.ts';
 /** One that sends bytes, and one that receives them. */
 export type Ends = { readonly from: NodeId; readonly to: NodeId; readonly sender: Stream; readonly receiver: Stream };
 
-export type Standing = 'done' | 'flying' | 'lost' | 'allowed' | 'later' | 'missing' | 'beyond' | 'free';
-export type Cell = {
+export type CellStatus = 'done' | 'flying' | 'lost' | 'allowed' | 'later' | 'missing' | 'beyond' | 'free';
+export type StreamCell = {
   readonly from: number;
   readonly to: number;
-  readonly standing: Standing;
+  readonly status: CellStatus;
   /** How often it was sent. */
   readonly times: number;
 };
@@ -45,13 +45,13 @@ export function reachOf({ sender, receiver }: Ends, cells: number, size: number)
 }
 
 /** Cuts a stretch into segments. */
-function cut(from: number, to: number, size: number, standing: Standing): readonly Cell[] {
-  const cells: Cell[] = [];
-  for (let at = from; at < to; at += size) cells.push({ from: at, to: Math.min(to, at + size), standing, times: 1 });
+function cut(from: number, to: number, size: number, status: CellStatus): readonly StreamCell[] {
+  const cells: StreamCell[] = [];
+  for (let at = from; at < to; at += size) cells.push({ from: at, to: Math.min(to, at + size), status, times: 1 });
   return cells;
 }
 
-function inReach(cells: readonly Cell[], reach: Reach): readonly Cell[] {
+function inReach(cells: readonly StreamCell[], reach: Reach): readonly StreamCell[] {
   return cells.filter(({ from, to }) => from < reach.to && to > reach.from);
 }
 
@@ -60,15 +60,15 @@ export function sentCells(
   { acknowledged, flight, next, allowed, written }: Stream,
   size: number,
   reach: Reach,
-): readonly Cell[] {
+): readonly StreamCell[] {
   const may = Math.min(allowed, written);
   return inReach(
     [
       ...cut(reach.from, acknowledged, size, 'done'),
-      ...flight.map(({ from, to, fate, times }): Cell => ({
+      ...flight.map(({ from, to, fate, times }): StreamCell => ({
         from,
         to,
-        standing: fate === 'lost' ? 'lost' : fate === 'arrived' ? 'beyond' : 'flying',
+        status: fate === 'lost' ? 'lost' : fate === 'arrived' ? 'beyond' : 'flying',
         times,
       })),
       ...cut(next, may, size, 'allowed'),
@@ -79,12 +79,12 @@ export function sentCells(
 }
 
 /** What the receiver has of them. */
-export function receivedCells({ received, beyond, room }: Stream, size: number, reach: Reach): readonly Cell[] {
-  const cells: Cell[] = [...cut(reach.from, received, size, 'done')];
+export function receivedCells({ received, beyond, room }: Stream, size: number, reach: Reach): readonly StreamCell[] {
+  const cells: StreamCell[] = [...cut(reach.from, received, size, 'done')];
   let at = received;
   for (const { from, to } of beyond) {
     cells.push(...cut(at, from, size, 'missing'), ...cut(from, to, size, 'beyond'));
     at = to;
   }
-  return inReach([...cells, { from: at, to: Math.min(room, reach.to), standing: 'free', times: 1 }], reach);
+  return inReach([...cells, { from: at, to: Math.min(room, reach.to), status: 'free', times: 1 }], reach);
 }

@@ -1,10 +1,10 @@
 import { Suspense, useState, type ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 
-const ForkMenu = part(
+const ForkMenu = lazyComponent(
   () => import('./ForkMenu.tsx'),
   (module) => module.ForkMenu,
 );

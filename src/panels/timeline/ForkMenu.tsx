@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { BranchInfo } from '../../../workers/service/contract.ts';
-import { actsOn } from '../../run/actions/actions.ts';
+import { actionsOn } from '../../run/actions/actions.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
-import type { Names } from '../../base/i18n/names.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
@@ -26,14 +26,14 @@ export function ForkMenu({ session, at, close }: MenuProps): ReactNode {
     selection,
     info: { fixed },
   } = session.store.getState();
-  const doing = (fixed ? [] : actsOn(selection, session.player.frame())).map(({ id, action }): MenuItem => ({
+  const doing = (fixed ? [] : actionsOn(selection, session.player.frame())).map(({ id, intervention }): MenuItem => ({
     id,
     name: `${text(`act.${id}`)}: ${nameOf(selection, names)}`,
-    hand: true,
-    act: () => void session.act(action),
+    isIntervention: true,
+    onSelect: () => void session.act(intervention),
   }));
   const nothing: readonly MenuItem[] = [
-    { id: 'nothing', name: text('timeline.fork.nothing'), disabled: true, act: () => {} },
+    { id: 'nothing', name: text('timeline.fork.nothing'), disabled: true, onSelect: () => {} },
   ];
   const going: readonly MenuItem[] = branches.map((info, place) => ({
     id: `branch ${info.branch}`,
@@ -41,7 +41,7 @@ export function ForkMenu({ session, at, close }: MenuProps): ReactNode {
     ...(place < 9 ? { shortcut: String(place + 1) } : {}),
     checked: info.branch === branch,
     separated: place === 0,
-    act: () => session.switchBranch(info.branch),
+    onSelect: () => session.switchBranch(info.branch),
   }));
   return (
     <Menu
@@ -53,7 +53,7 @@ export function ForkMenu({ session, at, close }: MenuProps): ReactNode {
   );
 }
 
-function nameOf(selection: Selection | null, names: Names): string {
+function nameOf(selection: Selection | null, names: DisplayNames): string {
   if (!selection) return '';
   return selection.kind === 'node'
     ? names.node(selection.id)
@@ -63,7 +63,7 @@ function nameOf(selection: Selection | null, names: Names): string {
 }
 
 /** A branch by all that was done in it by hand. */
-function branchName(info: BranchInfo, branches: readonly BranchInfo[], names: Names, text: Translate): string {
+function branchName(info: BranchInfo, branches: readonly BranchInfo[], names: DisplayNames, text: Translate): string {
   if (info.parent === null) return text('timeline.branch.original');
   if (info.edit?.kind === 'remove') return text('timeline.branch.removed');
   const actions: string[] = [];

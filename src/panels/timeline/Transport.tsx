@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Clock } from './Clock.tsx';
 import { ForkButton } from './ForkButton.tsx';
@@ -12,7 +12,7 @@ import { SpeedList } from './SpeedList.tsx';
 import { useRepeat } from './useRepeat.ts';
 import './transport.css';
 
-const GoTo = part(
+const GoTo = lazyComponent(
   () => import('./GoTo.tsx'),
   (module) => module.GoTo,
 );

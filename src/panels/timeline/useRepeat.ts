@@ -13,20 +13,20 @@ type Handlers = {
 };
 
 /** A button that acts when it is pressed, and again and again while it is held. */
-export function useRepeat(act: () => void): Handlers {
+export function useRepeat(callback: () => void): Handlers {
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const repeated = useRef(false);
   const stop = (): void => clearTimeout(timer.current);
   useEffect(() => () => clearTimeout(timer.current), []);
   const again = (): void => {
     repeated.current = true;
-    act();
+    callback();
     timer.current = setTimeout(again, INTERVAL);
   };
   return {
     onClick: () => {
       // The click that ends a hold is not one more.
-      if (!repeated.current) act();
+      if (!repeated.current) callback();
       repeated.current = false;
     },
     onPointerDown: () => {

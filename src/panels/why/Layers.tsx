@@ -9,7 +9,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
-import { layerName, layerOf, layersOf, sayingOf, useAnswer, wayIn } from './reasons.ts';
+import { layerName, layerOf, layersOf, sentenceOfStep, useAnswer, wayIn } from './reasons.ts';
 import './layers.css';
 
 /**
@@ -161,7 +161,7 @@ function Way({ session, steps, course, shown, width }: WayProps): ReactNode {
         <path className="because" d={line} />
       </svg>
       {places.map(({ reason, number, x: left, lane, room }, at) => {
-        const said = sayingOf(session, reason, number === 1 ? violation : undefined);
+        const said = sentenceOfStep(session, reason, number === 1 ? violation : undefined);
         const words = typeof said === 'string' ? said : <Text id={said.key} args={said.args} />;
         // The only step of a lane has all of it for its words; the line reaches it from the step before.
         const start = places[at - 1]?.x ?? left;
@@ -203,20 +203,20 @@ type BarsProps = {
 /** What took time in each layer: the waits of timers, and routing until its last new route. */
 function Bars({ course: { waits, rerouted }, shown, cause, x }: BarsProps): ReactNode {
   const text = useText();
-  const bars = waits.map(({ process, from, to }) => ({ process, from, to, look: 'wait' }));
+  const bars = waits.map(({ process, from, to }) => ({ process, from, to, kind: 'wait' }));
   if (rerouted && rerouted.time > cause) {
-    bars.push({ process: rerouted.process, from: cause, to: rerouted.time, look: 'rerouting' });
+    bars.push({ process: rerouted.process, from: cause, to: rerouted.time, kind: 'rerouting' });
   }
   return bars
     .filter(({ process }) => shown.includes(process))
-    .map(({ process, from, to, look }) => {
+    .map(({ process, from, to, kind }) => {
       const [start, end, top] = [x(Math.max(from, cause)), x(to), middle(shown.indexOf(process)) - WAIT / 2];
       return (
-        <g key={`${process}/${from}`} className={look}>
+        <g key={`${process}/${from}`} className={kind}>
           <rect x={start} y={top} width={Math.max(0, end - start)} height={WAIT} />
           {end - start < WORDS_MIN ? null : (
-            <text x={look === 'wait' ? end - BESIDE : start} y={top - 3}>
-              {text(look === 'wait' ? 'why.waits' : 'why.rerouted', { time: formatDuration(to - from) })}
+            <text x={kind === 'wait' ? end - BESIDE : start} y={top - 3}>
+              {text(kind === 'wait' ? 'why.waits' : 'why.rerouted', { time: formatDuration(to - from) })}
             </text>
           )}
         </g>

@@ -5,7 +5,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
-import { ask } from '../shared/ask-why.ts';
+import { askWhy } from '../shared/ask-why.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** What was lost although nothing failed, a chip a statement. It leads to the last loss, and says why. */
@@ -18,7 +18,7 @@ export function Losses({ session }: { readonly session: Session }): ReactNode {
     const own = before.filter((loss) => loss.invariant === invariant);
     const counted = text(runtimeKey(`invariant.${invariant}.lost`), { count: own.length });
     return (
-      <button key={invariant} type="button" className="chip bad" onClick={() => ask(session, own.at(-1))}>
+      <button key={invariant} type="button" className="chip bad" onClick={() => askWhy(session, own.at(-1))}>
         <Icon name="warning" size={13} />
         <span>{own.length < LOSSES_MAX ? counted : text('why.at-least', { counted })}</span>
         <em>{text('caption.why')}</em>

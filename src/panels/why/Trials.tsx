@@ -8,10 +8,10 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
-import { shownOf } from '../settings/groups.ts';
+import { describeParameter } from '../settings/groups.ts';
 import { nameOf, valueName } from '../settings/names.ts';
 import type { Session } from '../../run/state/types.ts';
-import { spokenOf } from './reasons.ts';
+import { describeStep } from './reasons.ts';
 
 type Props = {
   readonly session: Session;
@@ -64,7 +64,7 @@ export function Trials({ session, loss, cause }: Props): ReactNode {
 
 /** The same in numbers, or in a sentence, as the caption would say it there. */
 function End({ session, end }: { readonly session: Session; readonly end: Trial['end'] }): ReactNode {
-  const spoken = end && spokenOf(session, { event: end });
+  const spoken = end && describeStep(session, { event: end });
   const line = spoken?.why ?? spoken?.sentence;
   return line ? (
     <small>
@@ -77,7 +77,7 @@ function nameOfChange(session: Session, change: Change, text: Translate): string
   const { scenario } = session.store.getState().info;
   if (change.kind === 'without') return text('why.without', { action: actionText(change.do, sessionNames(session)) });
   const parameter = scenario.parameters.find(({ name }) => name === change.name);
-  const shown = parameter && shownOf(scenario, parameter);
+  const shown = parameter && describeParameter(scenario, parameter);
   return shown
     ? text('beside.value', { setting: nameOf(shown, text), value: valueName(shown, change.value, text) })
     : change.name;

@@ -8,13 +8,13 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { isStacked } from '../shared/drawer-pages.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
-import { Head } from '../shared/Head.tsx';
+import { InspectorHeader } from '../shared/InspectorHeader.tsx';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
-import { ask } from '../shared/ask-why.ts';
-import { hasCause, layerName, layerOf, sayingOf, useAnswer, wayIn } from './reasons.ts';
-import { Spent } from './Spent.tsx';
+import { askWhy } from '../shared/ask-why.ts';
+import { hasCause, layerName, layerOf, sentenceOfStep, useAnswer, wayIn } from './reasons.ts';
+import { LatencyBreakdown } from './LatencyBreakdown.tsx';
 import { Trials } from './Trials.tsx';
 import './why.css';
 
@@ -34,7 +34,7 @@ export function Why({ session }: { readonly session: Session }): ReactNode {
   return (
     <NamesContext value={sessionNames(session)}>
       <div ref={body} className="inspectorbody why" tabIndex={-1} aria-busy={answer === null}>
-        <Head session={session} picture={null} title={text('why.title')} subtitle={text('why.times')} />
+        <InspectorHeader session={session} picture={null} title={text('why.title')} subtitle={text('why.times')} />
         {violation ? <Others session={session} violation={violation} /> : null}
         <Steps session={session} steps={first} {...(violation && { violation })} />
         {answer && first !== answer.happened && hasCause(answer.happened) ? (
@@ -43,7 +43,7 @@ export function Why({ session }: { readonly session: Session }): ReactNode {
             <Steps session={session} steps={answer.happened} />
           </>
         ) : null}
-        {answer?.course ? <Spent course={answer.course} /> : null}
+        {answer?.course ? <LatencyBreakdown course={answer.course} /> : null}
         {answer && violation ? (
           <Trials session={session} loss={violation} cause={first.at(-1)?.event.event ?? null} />
         ) : null}
@@ -62,7 +62,7 @@ function Others({ session, violation }: { readonly session: Session; readonly vi
   );
   if (at < 0 || own.length < 2) return null;
   const go = (to: Violation | undefined): void => {
-    if (to) ask(session, to);
+    if (to) askWhy(session, to);
   };
   return (
     <div className="others">
@@ -96,7 +96,7 @@ function Steps({ session, steps, violation }: StepsProps): ReactNode {
         const { event } = reason;
         const layer = layerOf(reason);
         if (at > 0 && layer !== null && hidden.includes(layer)) return null;
-        const said = sayingOf(session, reason, at === 0 ? violation : undefined);
+        const said = sentenceOfStep(session, reason, at === 0 ? violation : undefined);
         return (
           <li key={event.event} className={event.input.kind === 'intervention' ? 'hand' : undefined}>
             <button

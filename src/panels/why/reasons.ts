@@ -3,18 +3,18 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { BranchId, Reason, EventChunk, Why as Answer } from '../../../workers/service/contract.ts';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
-import { describe, type CaptionContext, type Spoken } from '../caption/describe.ts';
+import { describe, type CaptionContext, type EventDescription } from '../caption/describe.ts';
 import { sceneOf } from '../caption/scene.ts';
 import { brokenLine } from '../../run/checks/violations.ts';
 import { actionText, type Sentence } from '../../run/interventions/sentences.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { seenOf, viewOf } from '../../base/protocols/appearance.ts';
-import type { Asked, Session } from '../../run/state/types.ts';
+import { visibleMessageOf, appearanceOf } from '../../base/protocols/appearance.ts';
+import type { WhyQuestion, Session } from '../../run/state/types.ts';
 import type { Language } from '../../base/preferences/preferences.ts';
 
 export function layerName(protocol: string, language: Language): string {
-  return viewOf(protocol)?.title?.[language] ?? protocolName(protocol);
+  return appearanceOf(protocol)?.title?.[language] ?? protocolName(protocol);
 }
 
 /** The protocols of a run, the highest first. */
@@ -24,17 +24,17 @@ export function layersOf({ store }: Session): readonly string[] {
 
 /** In which layer a step happened; null: in the network itself. */
 export function layerOf({ event, packet }: Reason): string | null {
-  const process = packet ? seenOf(packet.message, packet.process).process : event.process;
+  const process = packet ? visibleMessageOf(packet.message, packet.process).process : event.process;
   // Of what a router has passed on nobody here knows the sender.
   return process === '' ? null : process;
 }
 
 /** The list and the drawing ask for the same. */
-const answers = new WeakMap<Asked, { readonly branch: BranchId; readonly answer: Promise<Answer> }>();
+const answers = new WeakMap<WhyQuestion, { readonly branch: BranchId; readonly answer: Promise<Answer> }>();
 
 /** @returns null until it is there */
-export function useAnswer({ simulator, store }: Session, asked: Asked | null): Answer | null {
-  const [told, setTold] = useState<{ readonly asked: Asked; readonly answer: Answer } | null>(null);
+export function useAnswer({ simulator, store }: Session, asked: WhyQuestion | null): Answer | null {
+  const [told, setTold] = useState<{ readonly asked: WhyQuestion; readonly answer: Answer } | null>(null);
   const run = useStore(store, (state) => state.info.run);
   const branch = useStore(store, (state) => state.branch);
   useEffect(() => {
@@ -72,18 +72,20 @@ export function wayIn({ missing, happened }: Answer): readonly Reason[] {
 }
 
 /** @param violation what the step says, where it is a loss */
-export function sayingOf(session: Session, reason: Reason, violation?: Violation): Sentence | string {
+export function sentenceOfStep(session: Session, reason: Reason, violation?: Violation): Sentence | string {
   const { input } = reason.event;
   if (input.kind === 'intervention') return actionText(input.intervention.do, sessionNames(session));
   return violation ? brokenLine(violation) : lineOf(session, reason);
 }
 
 function lineOf(session: Session, reason: Reason): Sentence {
-  return spokenOf(session, reason)?.sentence ?? { key: 'caption.before', args: {} };
+  return describeStep(session, reason)?.sentence ?? { key: 'caption.before', args: {} };
 }
 
-/** What the caption says of a step. What it names is in no chunk that is loaded, so it brings its packet. */
-export function spokenOf(session: Session, { event, packet }: Reason): Spoken | null {
+/**
+ * The caption's description of a step. The step's packet is in no loaded chunk, so the step brings the packet along.
+ */
+export function describeStep(session: Session, { event, packet }: Reason): EventDescription | null {
   const chunk = session.player.chunk();
   if (!chunk) return null;
   const own: EventChunk = {

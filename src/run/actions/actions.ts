@@ -1,6 +1,6 @@
 /**
- * What a person can do to a node, a link or a packet, as it stands. Menus, keys, the inspector, the tables and "Fork
- * here" all offer what stands here.
+ * The actions that a node, a link or a packet offers in its current state. Menus, keys, the inspector, the tables and
+ * "Fork here" all read this one list.
  */
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import { DRIFT_MIN, isStopped } from '../../../workers/core/model/clock.ts';
@@ -8,55 +8,60 @@ import type { Cut, Intervention, NetworkChange } from '../../../workers/core/mod
 import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
-import { viewOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, NodeAt, Selection } from '../state/types.ts';
-import { freshLink, freshNode } from './fresh.ts';
+import { newLink, newNode } from './new-elements.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
 
-export type Act = {
+export type OfferedAction = {
   /** Its name is the text `act.ID`. */
   readonly id: IdsUnder<'act.'>;
   readonly icon: IconName;
   /** The key that does it, as it is written: `⇧D` is D with Shift. */
   readonly shortcut?: string;
-  readonly action: Intervention;
+  readonly intervention: Intervention;
   /** The links that it cuts, which can be shown beforehand. */
   readonly cuts?: readonly LinkId[];
 };
 
 /** @param frame the network around it, where that is known: a copy of a node has its links */
-export function actsOnNode({ spec, up, clock, processes }: NodeAt, frame: Frame | null = null): readonly Act[] {
+export function actionsOnNode(
+  { spec, up, clock, processes }: NodeAt,
+  frame: Frame | null = null,
+): readonly OfferedAction[] {
   const { id: node } = spec;
   // Where there is a log or a promise to lose, some crashes take more than memory.
-  const hasDisk = up && processes.some(({ process, view }) => view.strip || viewOf(process)?.remembers);
+  const hasDisk = up && processes.some(({ process, view }) => view.strip || appearanceOf(process)?.remembers);
   return [
     up
-      ? { id: 'crash', icon: 'crash', shortcut: 'K', action: { kind: 'crash', node } }
-      : { id: 'restart-node', icon: 'restart', shortcut: 'K', action: { kind: 'restart', node } },
+      ? { id: 'crash', icon: 'crash', shortcut: 'K', intervention: { kind: 'crash', node } }
+      : { id: 'restart-node', icon: 'restart', shortcut: 'K', intervention: { kind: 'restart', node } },
     ...(hasDisk
       ? ([
-          { id: 'power-failure', icon: 'crash', action: { kind: 'crash', node, disk: 'synced' } },
-          { id: 'crash-lost', icon: 'crash', action: { kind: 'crash', node, disk: 'lost' } },
+          { id: 'power-failure', icon: 'crash', intervention: { kind: 'crash', node, disk: 'synced' } },
+          { id: 'crash-lost', icon: 'crash', intervention: { kind: 'crash', node, disk: 'lost' } },
         ] as const)
       : []),
     clock && isStopped(clock)
-      ? { id: 'run-clock', icon: 'clock', shortcut: 'P', action: { kind: 'set-clock', node, drift: 0 } }
-      : { id: 'stop-clock', icon: 'clock', shortcut: 'P', action: { kind: 'set-clock', node, drift: DRIFT_MIN } },
-    ...(frame ? [{ id: 'copy-node', icon: 'duplicate', shortcut: '⇧C', action: copyOf(spec, frame) } as const] : []),
-    { id: 'remove-node', icon: 'bin', shortcut: '⌫', action: { kind: 'remove-node', node } },
+      ? { id: 'run-clock', icon: 'clock', shortcut: 'P', intervention: { kind: 'set-clock', node, drift: 0 } }
+      : { id: 'stop-clock', icon: 'clock', shortcut: 'P', intervention: { kind: 'set-clock', node, drift: DRIFT_MIN } },
+    ...(frame
+      ? [{ id: 'copy-node', icon: 'duplicate', shortcut: '⇧C', intervention: copyOf(spec, frame) } as const]
+      : []),
+    { id: 'remove-node', icon: 'bin', shortcut: '⌫', intervention: { kind: 'remove-node', node } },
   ];
 }
 
 /** Another node with the same links. */
 function copyOf({ id, label }: NodeSpec, { nodes, links }: Frame): Intervention {
-  const fresh = freshNode((taken) => nodes.some(({ spec }) => spec.id === taken));
+  const fresh = newNode((taken) => nodes.some(({ spec }) => spec.id === taken));
   const node =
     label === id ? fresh : { ...fresh, label: freshLabel(label, new Set(nodes.map(({ spec }) => spec.label))) };
   const names = new Set(links.map(({ spec }) => spec.id));
   const joined = links.flatMap(({ spec: { ends }, state: { directions } }): NetworkChange[] => {
     if (!ends.includes(id) || ends[0] === ends[1]) return [];
     const [from, to] = ends[0] === id ? [node.id, ends[1]] : [ends[0], node.id];
-    const link = freshLink((taken) => names.has(taken), from, to, directions);
+    const link = newLink((taken) => names.has(taken), from, to, directions);
     names.add(link.id);
     return [{ kind: 'add-link', link }];
   });
@@ -72,47 +77,54 @@ function freshLabel(label: string, taken: ReadonlySet<string>): string {
 }
 
 /** @param at where it is cut, and which end can send no longer where only one way is */
-export function actsOnLink(
+export function actionsOnLink(
   { spec: { id: link, ends }, state }: LinkAt,
   { position, from = ends[0] }: Pick<Cut, 'position' | 'from'> = {},
-): readonly Act[] {
+): readonly OfferedAction[] {
   const cut = { kind: 'cut', link, ...(position !== undefined && { position }) } as const;
   const cuts = state.cut.filter((place) => place !== null).length;
   return [
-    ...(cuts < 2 ? [{ id: 'cut', icon: 'scissors', shortcut: 'X', action: cut, cuts: [link] } as const] : []),
-    ...(cuts > 0 ? [{ id: 'restore', icon: 'heal', shortcut: 'H', action: { kind: 'restore', link } } as const] : []),
-    ...(cuts === 0 ? [{ id: 'cut-one-way', icon: 'right', action: { ...cut, from }, cuts: [link] } as const] : []),
-    { id: 'remove-link', icon: 'bin', shortcut: '⌫', action: { kind: 'remove-link', link } },
+    ...(cuts < 2 ? [{ id: 'cut', icon: 'scissors', shortcut: 'X', intervention: cut, cuts: [link] } as const] : []),
+    ...(cuts > 0
+      ? [{ id: 'restore', icon: 'heal', shortcut: 'H', intervention: { kind: 'restore', link } } as const]
+      : []),
+    ...(cuts === 0
+      ? [{ id: 'cut-one-way', icon: 'right', intervention: { ...cut, from }, cuts: [link] } as const]
+      : []),
+    { id: 'remove-link', icon: 'bin', shortcut: '⌫', intervention: { kind: 'remove-link', link } },
   ];
 }
 
-export function actsOnPacket({ packet, flight }: Pick<PacketInFlight, 'packet' | 'flight'>): readonly Act[] {
+export function actionsOnPacket({
+  packet,
+  flight,
+}: Pick<PacketInFlight, 'packet' | 'flight'>): readonly OfferedAction[] {
   // As long as its link takes, so that it shows at every speed.
   const by = Math.max(1000, flight.arrive - flight.transmitEnd);
   return [
-    { id: 'drop', icon: 'close', shortcut: '⌫', action: { kind: 'drop', packet } },
-    { id: 'delay', icon: 'clock', shortcut: 'D', action: { kind: 'delay', packet, by } },
+    { id: 'drop', icon: 'close', shortcut: '⌫', intervention: { kind: 'drop', packet } },
+    { id: 'delay', icon: 'clock', shortcut: 'D', intervention: { kind: 'delay', packet, by } },
     isAwaitingRelease(flight)
-      ? { id: 'release', icon: 'play', shortcut: '⇧D', action: { kind: 'release', packet } }
-      : { id: 'hold', icon: 'pause', shortcut: '⇧D', action: { kind: 'hold', packet } },
-    { id: 'duplicate', icon: 'duplicate', shortcut: '⇧C', action: { kind: 'duplicate', packet } },
+      ? { id: 'release', icon: 'play', shortcut: '⇧D', intervention: { kind: 'release', packet } }
+      : { id: 'hold', icon: 'pause', shortcut: '⇧D', intervention: { kind: 'hold', packet } },
+    { id: 'duplicate', icon: 'duplicate', shortcut: '⇧C', intervention: { kind: 'duplicate', packet } },
   ];
 }
 
 /** What can be done to what is selected; nothing to what is not there any more. */
-export function actsOn(target: Selection | null, frame: Frame | null): readonly Act[] {
+export function actionsOn(target: Selection | null, frame: Frame | null): readonly OfferedAction[] {
   if (!target || !frame) return [];
   const { kind, id } = target;
-  if (kind === 'packet') return frame.flights.filter(({ packet }) => packet === id).flatMap(actsOnPacket);
-  if (kind === 'link') return frame.links.filter(({ spec }) => spec.id === id).flatMap((link) => actsOnLink(link));
-  return frame.nodes.filter(({ spec }) => spec.id === id).flatMap((node) => actsOnNode(node, frame));
+  if (kind === 'packet') return frame.flights.filter(({ packet }) => packet === id).flatMap(actionsOnPacket);
+  if (kind === 'link') return frame.links.filter(({ spec }) => spec.id === id).flatMap((link) => actionsOnLink(link));
+  return frame.nodes.filter(({ spec }) => spec.id === id).flatMap((node) => actionsOnNode(node, frame));
 }
 
 /** The act that a key does. */
-export function actByKey(
-  acts: readonly Act[],
+export function actionByKey(
+  actions: readonly OfferedAction[],
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
-): Act | undefined {
+): OfferedAction | undefined {
   const written = key === 'Backspace' || key === 'Delete' ? '⌫' : `${shiftKey ? '⇧' : ''}${key.toUpperCase()}`;
-  return acts.find(({ shortcut }) => shortcut === written);
+  return actions.find(({ shortcut }) => shortcut === written);
 }

@@ -1,4 +1,4 @@
-/** A network as somebody writes it down, and how the one on the sheet becomes it. Pure. */
+/** Turns an edge list into the changes that make the drawn network match the list. Pure. */
 import {
   DEFAULT_DETECTION,
   defaultDirection,
@@ -8,11 +8,11 @@ import {
   type Topology,
 } from '../../../workers/core/model/topology.ts';
 import type { NetworkChange } from '../../../workers/core/model/intervention.ts';
-import { freshLink, freshNode } from './fresh.ts';
+import { newLink, newNode } from './new-elements.ts';
 import type { Frame } from '../state/types.ts';
 
 /** Nodes by their names, links by the names of their ends, with what each way costs. */
-export type Plan = {
+export type EdgeList = {
   readonly nodes: readonly string[];
   readonly links: readonly { readonly ends: readonly [string, string]; readonly costs: readonly [number, number] }[];
 };
@@ -25,7 +25,7 @@ export function networkOf({ nodes, links }: Pick<Frame, 'nodes' | 'links'>): Top
   };
 }
 
-/** What makes one network of another: what goes, what comes, what is set. */
+/** The removals, additions and settings that turn one network into another. */
 export function changesBetween(before: Topology, after: Topology): readonly NetworkChange[] {
   const [nodes, links] = [
     new Map(after.nodes.map((node) => [node.id, node])),
@@ -53,14 +53,14 @@ export function changesBetween(before: Topology, after: Topology): readonly Netw
   ];
 }
 
-/** A plan on top of a network: whoever keeps his name stays who he is, and so does a link between the same two. */
-export function planned({ nodes, links }: Topology, plan: Plan): Topology {
+/** The network of an edge list. Nodes that keep their names, and links between the same two nodes, keep their ids. */
+export function applyEdgeList({ nodes, links }: Topology, plan: EdgeList): Topology {
   const byLabel = new Map(nodes.map((node) => [node.label, node]));
   const taken = new Set(nodes.map(({ id }) => id));
   const named = plan.nodes.map((label): NodeSpec => {
     const known = byLabel.get(label);
     if (known) return known;
-    const { id } = freshNode((candidate) => taken.has(candidate));
+    const { id } = newNode((candidate) => taken.has(candidate));
     taken.add(id);
     return { id, label };
   });
@@ -76,7 +76,7 @@ export function planned({ nodes, links }: Topology, plan: Plan): Topology {
       );
       const [old] = at < 0 ? [] : left.splice(at, 1);
       if (!old) {
-        const link = freshLink((id) => names.has(id), from, to, [
+        const link = newLink((id) => names.has(id), from, to, [
           { ...defaultDirection, cost: costs[0] },
           { ...defaultDirection, cost: costs[1] },
         ]);
@@ -96,7 +96,10 @@ export function planned({ nodes, links }: Topology, plan: Plan): Topology {
 }
 
 /** The one node that has another name now, where that is all that became of the nodes. */
-export function renamedIn({ nodes }: Topology, plan: Plan): { readonly node: NodeId; readonly label: string } | null {
+export function renamedIn(
+  { nodes }: Topology,
+  plan: EdgeList,
+): { readonly node: NodeId; readonly label: string } | null {
   if (nodes.length !== plan.nodes.length) return null;
   const gone = nodes.filter(({ label }) => !plan.nodes.includes(label));
   const come = plan.nodes.filter((label) => !nodes.some((node) => node.label === label));

@@ -5,7 +5,7 @@ import type { BranchId, EventChunk, ChunkRequest, RunId, Simulator } from '../..
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { eventAt, prepare } from './frame.ts';
-import { lastIndexWhere } from './binary-search.ts';
+import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
 type Slot = 'current' | 'ahead';
 

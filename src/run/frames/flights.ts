@@ -3,8 +3,8 @@ import type { PacketInFlight, EventChunk } from '../../../workers/service/contra
 import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { DropReason, Flight, PacketId } from '../../../workers/core/model/packet.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import { lastIndexWhere } from './binary-search.ts';
 import type { TornPacket } from '../state/types.ts';
+import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
 /** How long a lost packet stays to be seen, torn in two: virtual time, so that back is forward reversed. */
 export const TORN_FOR: Nanoseconds = 40_000_000;

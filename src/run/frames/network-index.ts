@@ -8,8 +8,8 @@ import type { Effect, LinkState, TapeEvent } from '../../../workers/core/model/e
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
-import { lastAtMost, lastIndexWhere } from './binary-search.ts';
 import type { LinkAt, NodeAt } from '../state/types.ts';
+import { lastAtMost, lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
 /** What something was after each event that changed it, oldest first. The same object as long as nothing changed. */
 type Track<Value> = { readonly events: number[]; readonly values: Value[] };

@@ -7,8 +7,8 @@ import type { LinkDirection } from '../../../workers/core/model/topology.ts';
 import { formatBandwidth, formatBytes, formatDuration, formatNumber, formatPercent } from '../../base/i18n/format.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { hasText, translate, translateOr } from '../../base/i18n/text.ts';
-import { viewOf } from '../../base/protocols/appearance.ts';
-import type { Names } from '../../base/i18n/names.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
 import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 
 /** A text by its key, with what fills its slots. */
@@ -80,7 +80,7 @@ function actionArgs(action: Action): NoteArgs {
       return {
         node: action.node,
         process: protocolName(action.process),
-        request: viewOf(action.process)?.requestText?.(action.request) ?? JSON.stringify(action.request),
+        request: appearanceOf(action.process)?.requestText?.(action.request) ?? JSON.stringify(action.request),
       };
     case 'configure':
       return {
@@ -99,7 +99,7 @@ export function actionLabel(action: Action): Sentence {
   return { key, args: actionArgs(action) };
 }
 
-export function actionText(action: Action, names: Names): string {
+export function actionText(action: Action, names: DisplayNames): string {
   const { key, args } = actionLabel(action);
   return translate(key, args, names);
 }
@@ -191,7 +191,7 @@ export function valueText(process: string, name: string, value: Json): string {
     return translateOr(`setting.${name}.${value}`, value);
   }
   if (typeof value === 'number') {
-    return viewOf(process)?.times?.includes(name) ? formatDuration(value) : formatNumber(value);
+    return appearanceOf(process)?.times?.includes(name) ? formatDuration(value) : formatNumber(value);
   }
   if (!Array.isArray(value)) return JSON.stringify(value);
   const items: readonly Json[] = value;

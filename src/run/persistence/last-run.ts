@@ -2,7 +2,7 @@
 import type { BranchId, OpenRequest, Recording, RunId, Simulator } from '../../../workers/service/contract.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { isAlone } from '../settings/compared.ts';
+import { appliesToOneRun } from '../settings/compared.ts';
 import type { RecentRun } from './types.ts';
 
 type LastRun = {
@@ -19,7 +19,7 @@ const KEY = 'netsplit.last-run';
 const REVISION = 1;
 
 /** Gives it to be kept as a recording, once. */
-export async function takenOver(simulator: Simulator, keep: (run: RecentRun) => Promise<boolean>): Promise<void> {
+export async function takeLastRun(simulator: Simulator, keep: (run: RecentRun) => Promise<boolean>): Promise<void> {
   const last = lastRun();
   if (!last) return;
   // What cannot be done again is not tried again either; what cannot be stored is.
@@ -69,7 +69,7 @@ async function recordingOf(
   const first = await doneAgain(simulator, { scenario: id, revision: REVISION }, interventions);
   if (!first) return null;
   const { beside: set, ...opening } = first.scenario.opening;
-  const common = interventions.filter(({ do: action }) => !isAlone(action, first.scenario));
+  const common = interventions.filter(({ do: action }) => !appliesToOneRun(action, first.scenario));
   const second =
     set && (await doneAgain(simulator, { scenario: { ...first.scenario, opening }, set }, [...common, ...alone]));
   const beside = second && (await simulator.export(second.run, second.branch, -1));

@@ -4,7 +4,7 @@ import type { Simulator } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { FILE_HASH, fileHash } from './route.ts';
 import { hasFailedSince } from './failed-writes.ts';
-import { takenOver } from './last-run.ts';
+import { takeLastRun } from './last-run.ts';
 import { outlined, scenariosOf, withScenarios } from './outline.ts';
 import type { RecentRun } from './types.ts';
 import type { KeptRun } from '../state/source.ts';
@@ -70,7 +70,7 @@ async function evictViewed(): Promise<void> {
 /** The records, the newest first. What an earlier version of the page has left is taken over. */
 export async function recentRuns(simulator: Simulator): Promise<readonly RecentRun[]> {
   // After a failure it is still there for the next visit, and the other runs can be listed.
-  await takenOver(simulator, (run) => keep(run, null)).catch(() => {});
+  await takeLastRun(simulator, (run) => keep(run, null)).catch(() => {});
   return all();
 }
 

@@ -1,5 +1,5 @@
-/** What a person does to the runs on one clock happens one after the other, however slow the machine is. */
-export class Turns {
+/** Runs a person's actions on the runs of one clock strictly one after the other, however slow the machine is. */
+export class ActionQueue {
   private readonly arrived: () => Promise<void>;
   private last: Promise<void> = Promise.resolve();
   private waiting = 0;

@@ -7,10 +7,10 @@ import type { Playhead, Speed } from '../state/types.ts';
 export type Pace = { pace: 'time' | 'even' | 'still' | null; rest: number };
 
 /** `elapsed`: on the wall (ms). `still`: nothing may move between two events. */
-export type Way = { readonly speed: Speed; readonly still: boolean; readonly elapsed: number };
+export type PaceStep = { readonly speed: Speed; readonly still: boolean; readonly elapsed: number };
 
 /** Travels on; what is left of the count is kept for the next time. */
-export function paced(road: Road, from: Playhead, played: Pace, way: Way): Travelled {
+export function paced(road: Road, from: Playhead, played: Pace, way: PaceStep): Travelled {
   const pace = way.still ? 'still' : way.speed === 'even' ? 'even' : 'time';
   if (pace !== played.pace) {
     played.pace = pace;
@@ -21,7 +21,7 @@ export function paced(road: Road, from: Playhead, played: Pace, way: Way): Trave
   return travelled;
 }
 
-function travel(road: Road, from: Playhead, rest: number, { speed, still, elapsed }: Way): Travelled {
+function travel(road: Road, from: Playhead, rest: number, { speed, still, elapsed }: PaceStep): Travelled {
   if (still) {
     // One step each interval, and nothing moves in between.
     const steps = rest + elapsed / STILL_INTERVAL;

@@ -4,12 +4,12 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { Destination } from './destination.ts';
 import { timeOfPlace, type MergedPosition } from './merge.ts';
-import { nearestMarks, placeWith, standing, type Stop } from './shared-clock.ts';
+import { nearestMarks, placeWith, currentStop, type Stop } from './shared-clock.ts';
 import { stepDuration, tweenAt } from './motion.ts';
 import { advance, type Played } from './playing.ts';
 import type { Screen } from './screen.ts';
 import { Steps } from './steps.ts';
-import { Turns } from './action-queue.ts';
+import { ActionQueue } from './action-queue.ts';
 import type { Playhead } from '../state/types.ts';
 
 /** The animation frames of a window, or of a test. Times are on the wall (ms). */
@@ -35,7 +35,7 @@ type Glide = {
  * instant in several runs is shown done in all of them.
  */
 export class Playback {
-  readonly turns = new Turns(() => this.arrived());
+  readonly turns = new ActionQueue(() => this.arrived());
   /** Told as soon as every run shows what it was told to show. */
   private arrivals: (() => void)[] = [];
   private readonly options: PlaybackOptions;
@@ -68,7 +68,7 @@ export class Playback {
     this.runs = [...before, run];
     run.store.setState({ playing: this.playing });
     // Those that stand somewhere stay there; the one that has come goes along.
-    if (!this.target) this.goTo(new Map(before.map((other) => [other, standing(other)])));
+    if (!this.target) this.goTo(new Map(before.map((other) => [other, currentStop(other)])));
     else this.arrive();
   }
 

@@ -7,8 +7,8 @@ import type { Screen } from './screen.ts';
 /** Where a playhead is to go: an event of null is still being located, a time of null is its event's. */
 export type Stop = { readonly branch: BranchId; readonly event: number | null; readonly time: Nanoseconds | null };
 
-/** Where a run stands, to stay there. */
-export function standing(run: Screen): Stop {
+/** A run's current position, as a destination. */
+export function currentStop(run: Screen): Stop {
   return { branch: run.branch ?? run.store.getState().branch, ...run.playhead };
 }
 

@@ -1,8 +1,8 @@
 import { Suspense, useEffect, useState, type ReactNode } from 'react';
-import { part } from '../../base/ui/lazy-component.tsx';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { ProgressProps } from './ProgressBar.tsx';
 
-const ProgressBar = part(
+const ProgressBar = lazyComponent(
   () => import('./ProgressBar.tsx'),
   (module) => module.ProgressBar,
 );

@@ -4,7 +4,7 @@ import type { BranchId } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Runs } from '../../../workers/core/model/scenario.ts';
 
-/** How a second run comes to stand beside the one that is open, and goes. */
+/** Opens and closes a second run beside the open one. */
 export type Comparing = {
   /** @param runs what the second one runs on the same network, where that is something else */
   readonly compare: (set: JsonObject, runs?: Runs) => Promise<void>;

@@ -6,7 +6,7 @@ import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import { catalog } from '../../../workers/protocols/registry.ts';
 import { link } from '../../../workers/protocols/shared/scenarios/topology.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
-import { isAlone } from '../settings/compared.ts';
+import { appliesToOneRun } from '../settings/compared.ts';
 import { connect, type SimulatorClient } from '../worker/client.ts';
 import { createPair, type Pair } from './pair.ts';
 import { createSession, type OpenSession } from './session.ts';
@@ -66,7 +66,7 @@ beforeEach(async () => {
   if (!opened.ok) throw new Error(opened.problem.key);
   a = opened.value;
   a.player.pause();
-  const made = await createPair(a, { set: { policy: 'power-of-two' } }, { isAlone });
+  const made = await createPair(a, { set: { policy: 'power-of-two' } }, { appliesToOneRun });
   if (!made.ok) throw new Error(made.problem.key);
   pair = made.value;
   b = pair.runs[1];
@@ -243,7 +243,7 @@ describe('two runs side by side', () => {
     await a.act(crash);
     await idle();
     await a.act(policy('maglev'));
-    const made = await createPair(a, { set: { policy: 'random' } }, { isAlone });
+    const made = await createPair(a, { set: { policy: 'random' } }, { appliesToOneRun });
     if (!made.ok) throw new Error(made.problem.key);
     b = made.value.runs[1];
     await idle();
@@ -276,7 +276,7 @@ test('a node that is drawn in mid-run joins a cluster: both runs begin again, ea
   );
   if (!opened.ok) throw new Error(opened.problem.key);
   a = opened.value;
-  const made = await createPair(a, { runs: { what: 'raft' } }, { isAlone });
+  const made = await createPair(a, { runs: { what: 'raft' } }, { appliesToOneRun });
   if (!made.ok) throw new Error(made.problem.key);
   b = made.value.runs[1];
   await standAt(a, 5);

@@ -10,14 +10,14 @@ import type { PacketId } from '../../../workers/core/model/packet.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { findBranch, lineage } from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
-import { createSession, type OpenSession, type Together } from './session.ts';
+import { createSession, type OpenSession, type PairDelegate } from './session.ts';
 import type { Source } from '../state/source.ts';
-import { standing, type Stop } from '../playback/shared-clock.ts';
+import { currentStop, type Stop } from '../playback/shared-clock.ts';
 import type { Frame, Selection, SessionState } from '../state/types.ts';
 
 export type PairOptions = {
   /** Whether such an action belongs to the run alone in which it is done: it sets what is compared. */
-  readonly isAlone: (action: Intervention, scenario: Scenario) => boolean;
+  readonly appliesToOneRun: (action: Intervention, scenario: Scenario) => boolean;
 };
 
 type Turned = readonly [run: OpenSession, stop: Stop | null];
@@ -36,7 +36,9 @@ export async function createPair(
   // A recording may have more in its first branch than its scenario does itself.
   const own = new Set(scenario.interventions.map(({ id }) => id));
   const interventions =
-    branches[0]?.interventions.filter(({ id, do: action }) => own.has(id) || !options.isAlone(action, scenario)) ?? [];
+    branches[0]?.interventions.filter(
+      ({ id, do: action }) => own.has(id) || !options.appliesToOneRun(action, scenario),
+    ) ?? [];
   const request: OpenRequest = { scenario: { ...scenario, opening, interventions }, ...other };
   const answer = await createSession(
     session.client,
@@ -73,7 +75,7 @@ export async function createPairFrom(
   return { ok: true, value: pair };
 }
 
-export class Pair implements Together {
+export class Pair implements PairDelegate {
   readonly runs: readonly [OpenSession, OpenSession];
   /** The run of which panels and caption speak, and how many actions were done since the two stand side by side. */
   readonly store: StoreApi<{ readonly focused: OpenSession; readonly actions: number }>;
@@ -103,7 +105,7 @@ export class Pair implements Together {
       if (edit === null || edit.kind === 'draw') continue;
       const number = ++this.actions;
       this.made.get(first)?.set(made, number);
-      if (edit.kind === 'add' && this.isAlone(first, edit.do)) continue;
+      if (edit.kind === 'add' && this.appliesToOneRun(first, edit.do)) continue;
       const stop = await second.history.edit(edit);
       if (stop) this.made.get(second)?.set(stop.branch, number);
     }
@@ -147,13 +149,15 @@ export class Pair implements Together {
   }
 
   async act(run: OpenSession, action: Intervention): Promise<void> {
-    const twin = this.twinAction(run, action);
-    await this.perform(run, (each) => (each === run ? each.record(action) : twin && each.record(twin)));
+    const counterpart = this.counterpartAction(run, action);
+    await this.perform(run, (each) => (each === run ? each.record(action) : counterpart && each.record(counterpart)));
   }
 
   async edit(run: OpenSession, edit: BranchEdit): Promise<void> {
-    const twin = this.twinEdit(run, edit);
-    await this.perform(run, (each) => (each === run ? each.history.edit(edit) : twin && each.history.edit(twin)));
+    const counterpart = this.counterpartEdit(run, edit);
+    await this.perform(run, (each) =>
+      each === run ? each.history.edit(edit) : counterpart && each.history.edit(counterpart),
+    );
   }
 
   /** Takes back the latest action, in every run in which it was done. */
@@ -218,7 +222,7 @@ export class Pair implements Together {
     for (const {
       player: { screen },
     } of this.runs) {
-      if (!stops.has(screen) && screen.playhead.time === first.time) stops.set(screen, standing(screen));
+      if (!stops.has(screen) && screen.playhead.time === first.time) stops.set(screen, currentStop(screen));
     }
     this.runs[0].player.playback.goTo(stops);
   }
@@ -229,8 +233,8 @@ export class Pair implements Together {
     const { branches, branch } = other.store.getState();
     const wanted = this.common(lead, lead.store.getState().branch);
     if (this.common(other, branch) === wanted) return [other, null];
-    const twin = branches.findLast((info) => this.common(other, info.branch) === wanted);
-    return [other, twin ? other.history.switchTo(twin.branch) : null];
+    const counterpart = branches.findLast((info) => this.common(other, info.branch) === wanted);
+    return [other, counterpart ? other.history.switchTo(counterpart.branch) : null];
   }
 
   /** What was done in a branch of a run that was done in the other run, too. */
@@ -245,40 +249,40 @@ export class Pair implements Together {
   }
 
   /** Whether such an action concerns one run only: what it sets is compared. */
-  isAlone(run: OpenSession, action: Intervention): boolean {
-    return this.options.isAlone(action, run.store.getState().info.scenario);
+  appliesToOneRun(run: OpenSession, action: Intervention): boolean {
+    return this.options.appliesToOneRun(action, run.store.getState().info.scenario);
   }
 
   /** What an action is in the other run; null where it is none. */
-  private twinAction(run: OpenSession, action: Intervention): Intervention | null {
-    if (this.isAlone(run, action)) return null;
+  private counterpartAction(run: OpenSession, action: Intervention): Intervention | null {
+    if (this.appliesToOneRun(run, action)) return null;
     if (!('packet' in action)) return action;
-    const packet = twinPacket(action.packet, run.player.frame(), this.other(run).player.frame());
+    const packet = counterpartPacket(action.packet, run.player.frame(), this.other(run).player.frame());
     return packet === null ? null : { ...action, packet };
   }
 
-  private twinEdit(run: OpenSession, edit: BranchEdit): BranchEdit | null {
+  private counterpartEdit(run: OpenSession, edit: BranchEdit): BranchEdit | null {
     if (edit.kind === 'draw') return edit;
     if (edit.kind !== 'remove') {
-      const action = this.twinAction(run, edit.do);
+      const action = this.counterpartAction(run, edit.do);
       if (!action) return null;
       if (edit.kind === 'add') return { kind: 'add', at: edit.at, do: action };
     }
-    const id = this.twinId(run, edit.id);
+    const id = this.counterpartId(run, edit.id);
     return id === null ? null : { ...edit, id };
   }
 
   /** By which name an intervention goes in the other run. */
-  private twinId(run: OpenSession, id: string): string | null {
+  private counterpartId(run: OpenSession, id: string): string | null {
     const { info, branches } = run.store.getState();
     if (info.scenario.interventions.some((own) => own.id === id)) return id;
     const made = branches.find(({ edit }) => edit?.kind === 'add' && edit.id === id);
     const number = made && this.numberOf(run, made.branch);
     const other = this.other(run);
-    const twin = other.store
+    const counterpart = other.store
       .getState()
       .branches.find((each) => number !== undefined && this.numberOf(other, each.branch) === number);
-    return twin?.edit?.kind === 'add' ? (twin.edit.id ?? null) : null;
+    return counterpart?.edit?.kind === 'add' ? (counterpart.edit.id ?? null) : null;
   }
 
   /** What is chosen on the page for one run holds for the other. */
@@ -290,7 +294,7 @@ export class Pair implements Together {
     if (now.drawer !== before.drawer) other.store.setState({ drawer: now.drawer });
     if (now.tool !== before.tool) other.store.setState({ tool: now.tool });
     if (now.reading !== before.reading) other.store.setState({ reading: now.reading ?? false });
-    if (now.selection !== before.selection) other.select(this.twinSelection(run, now.selection));
+    if (now.selection !== before.selection) other.select(this.counterpartSelection(run, now.selection));
     this.sharing = false;
     // Where playing stops at what is wrong, that is what one wants to read about.
     const { event } = run.player.playhead;
@@ -299,9 +303,9 @@ export class Pair implements Together {
     }
   }
 
-  private twinSelection(run: OpenSession, selection: Selection | null): Selection | null {
+  private counterpartSelection(run: OpenSession, selection: Selection | null): Selection | null {
     if (selection?.kind !== 'packet') return selection;
-    const packet = twinPacket(selection.id, run.player.frame(), this.other(run).player.frame());
+    const packet = counterpartPacket(selection.id, run.player.frame(), this.other(run).player.frame());
     return packet === null ? null : { kind: 'packet', id: packet };
   }
 }
@@ -312,11 +316,11 @@ function isDrawnBefore({ branches, branch }: SessionState, made: ReadonlyMap<Bra
 }
 
 /** The packet that carries the same message in another picture: the one of the same number, where several do. */
-function twinPacket(packet: PacketId, here: Frame | null, there: Frame | null): PacketId | null {
+function counterpartPacket(packet: PacketId, here: Frame | null, there: Frame | null): PacketId | null {
   const flight = here?.flights.find((each) => each.packet === packet);
   if (!flight) return null;
   const message = JSON.stringify(flight.message);
-  const twins =
+  const counterparts =
     there?.flights.filter((each) => each.process === flight.process && JSON.stringify(each.message) === message) ?? [];
-  return (twins.find((each) => each.packet === packet) ?? twins[0])?.packet ?? null;
+  return (counterparts.find((each) => each.packet === packet) ?? counterparts[0])?.packet ?? null;
 }

@@ -139,7 +139,7 @@ describe('a session', () => {
     const known = session.store.getState().index!.events - 1;
     session.player.seekTime(30 * 24 * 3600 * SECOND);
     expect(session.store.getState().idle).toBe(false);
-    await session.stay();
+    await session.cancelSeek();
     await idle(session);
     const { interrupted } = session.store.getState();
     expect(interrupted?.event).toBeGreaterThanOrEqual(known);

@@ -95,8 +95,8 @@ function storyOf(source: Source, recorded: Recorded | undefined): StoryAt | null
   return source.kind === 'scenario' && source.story !== undefined ? { id: source.story, step: -1, told: [] } : null;
 }
 
-/** What a run leaves to the pair of which it is one (`pair.ts`), so that it is done to both. */
-export interface Together {
+/** The operations that a run hands to its pair (`pair.ts`), so that both runs get them. */
+export interface PairDelegate {
   readonly runs: readonly OpenSession[];
   act(run: OpenSession, action: Intervention): Promise<void>;
   edit(run: OpenSession, edit: BranchEdit): Promise<void>;
@@ -120,7 +120,7 @@ export class OpenSession implements Session {
   /** Which of all that were opened on this page it is. */
   readonly number = ++sessions;
   /** The two runs of which it is one, where another stands beside it. */
-  pair: Together | null = null;
+  pair: PairDelegate | null = null;
   closed = false;
   private readonly chunks: ChunkCache;
   private readonly unsubscribe: readonly (() => void)[];
@@ -240,7 +240,7 @@ export class OpenSession implements Session {
     if (!scenario.runs || !frame || frame.playhead.event === -1 || !isDrawn(intervention)) return null;
     // Two runs have one clock: where one has to begin again, both do.
     const processes = this.runs.flatMap((run) => run.state.info.scenario.processes);
-    return (await importWithRetry(() => import('../actions/newcomers.ts'))).restartWith(
+    return (await importWithRetry(() => import('../actions/restart-for-new-node.ts'))).restartForNewNode(
       intervention,
       { ...scenario, processes },
       frame,
@@ -265,9 +265,9 @@ export class OpenSession implements Session {
     );
   }
 
-  async stay(): Promise<void> {
-    const { stay } = await importWithRetry(() => import('./stay.ts'));
-    if (!this.closed) await this.survive(stay(this.runs));
+  async cancelSeek(): Promise<void> {
+    const { cancelSeek } = await importWithRetry(() => import('./cancel-seek.ts'));
+    if (!this.closed) await this.survive(cancelSeek(this.runs));
   }
 
   async waitFor<Value>(task: Task, work: (signal: AbortSignal) => Promise<Value>): Promise<Value> {

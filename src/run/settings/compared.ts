@@ -1,4 +1,4 @@
-/** What two runs side by side are compared by. Pure. */
+/** The settings by which two runs side by side are compared. Pure. */
 import type { Control } from '../../../workers/core/model/presentation/control.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
@@ -19,8 +19,8 @@ function comparedIn(scenario: Scenario, process: string): readonly string[] {
   );
 }
 
-/** Whether an action sets nothing but what is compared. */
-export function isAlone(action: Intervention, scenario: Scenario): boolean {
+/** Whether an intervention sets only compared settings, and so is applied to one run of a pair. */
+export function appliesToOneRun(action: Intervention, scenario: Scenario): boolean {
   if (action.kind !== 'configure') return false;
   if (!namingControl(scenario)) return true;
   const compared = comparedIn(scenario, action.process);

@@ -5,11 +5,11 @@ import { translate } from '../../base/i18n/text.ts';
 import { controlsOf } from './catalogue.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
-/** Something that a node offers to be, and what is done to make it that. */
-export type Offer = { readonly id: string; readonly name: string; readonly action: Intervention };
+/** A role that a node can be given with one click, and the intervention that gives the role. */
+export type OfferedChange = { readonly id: string; readonly name: string; readonly action: Intervention };
 
 /** What a node of this run can be made by a press, such as the one where paths start. */
-export function offersAt(scenario: Scenario, node: NodeId): readonly Offer[] {
+export function offeredChangesAt(scenario: Scenario, node: NodeId): readonly OfferedChange[] {
   return [...new Set(scenario.processes.map(({ protocol }) => protocol))].flatMap((process) =>
     controlsOf(scenario, process)
       .filter(({ here }) => here)

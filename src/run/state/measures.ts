@@ -68,8 +68,8 @@ class RunMeasures implements MeasuresStore {
 
   readonly subscribe = (changed: () => void): (() => void) => {
     this.listeners.add(changed);
-    this.stopFollowing ??= this.session.player.onFrame(() => this.look());
-    this.look();
+    this.stopFollowing ??= this.session.player.onFrame(() => this.update());
+    this.update();
     return () => {
       this.listeners.delete(changed);
       if (this.listeners.size > 0) return;
@@ -95,7 +95,7 @@ class RunMeasures implements MeasuresStore {
     return { run: chunk.run, branch: chunk.branch, event: this.eventNow() };
   }
 
-  private look(): void {
+  private update(): void {
     const place = this.place();
     if (!place || this.timer !== undefined || (this.asked && isSame(place, this.asked))) return;
     const { playing } = this.session.store.getState();
@@ -103,12 +103,12 @@ class RunMeasures implements MeasuresStore {
     if (playing && this.answers > 0) return;
     const wait = this.askedAt + (playing ? INTERVAL_PLAYING : INTERVAL_STEPPING) - performance.now();
     if (wait <= 0) void this.ask(place);
-    else this.timer = setTimeout(() => this.lookAgain(), wait);
+    else this.timer = setTimeout(() => this.updateAfterPause(), wait);
   }
 
-  private lookAgain(): void {
+  private updateAfterPause(): void {
     this.timer = undefined;
-    if (this.listeners.size > 0) this.look();
+    if (this.listeners.size > 0) this.update();
   }
 
   private async ask(place: Place): Promise<void> {
@@ -124,7 +124,7 @@ class RunMeasures implements MeasuresStore {
       this.measures = answer;
       for (const changed of this.listeners) changed();
     }
-    if (this.listeners.size > 0) this.look();
+    if (this.listeners.size > 0) this.update();
   }
 }
 

@@ -2,7 +2,7 @@ import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { LinkId, LinkSpec, NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import type { Session } from './types.ts';
 import { isolated } from '../../base/i18n/isolate.ts';
-import type { Names } from '../../base/i18n/names.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
 
 type Directory = {
   readonly topology: number;
@@ -11,7 +11,7 @@ type Directory = {
 };
 
 /** The names of a session's network, with those of nodes and links that were added by hand. */
-export type SessionNames = Names & {
+export type SessionNames = DisplayNames & {
   /** The long name where there is one: `Denver`. */
   readonly long: (id: NodeId) => string;
   readonly nodeSpec: (id: NodeId) => NodeSpec | undefined;

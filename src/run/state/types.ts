@@ -78,7 +78,7 @@ export type Stroke = {
 };
 
 /** An event, and what a statement says of it that was false there. */
-export type Asked = { readonly event: number; readonly violation?: Violation };
+export type WhyQuestion = { readonly event: number; readonly violation?: Violation };
 
 export type Tool = 'select' | 'scissors' | 'add';
 
@@ -101,7 +101,7 @@ export type SessionState = {
   /** What whoever shared the run says of it; empty when it has been read. */
   readonly comment?: string;
   /** Somebody asks why this happened, or why this was lost. */
-  readonly asked?: Asked | null;
+  readonly asked?: WhyQuestion | null;
   /** Protocols whose messages are not drawn, and which are passed over where causes are told. */
   readonly hidden?: readonly string[];
   /** What the pointer or the focus is on. */
@@ -191,7 +191,7 @@ export interface Session {
   redo(): void;
   switchBranch(branch: BranchId): void;
   /** Ends a long computation of what was sought, and stays at the last event that it has come to. */
-  stay(): Promise<void>;
+  cancelSeek(): Promise<void>;
   /** Does long work while the page shows its progress. Stop ends the worker's task, and aborts the signal. */
   waitFor<Value>(task: Task, work: (signal: AbortSignal) => Promise<Value>): Promise<Value>;
   select(selection: Selection | null): void;

@@ -17,7 +17,7 @@ export function useWhileComputed({ store }: Session, ask: (run: RunId, branch: B
     let wanted = true;
     let known = -1;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const look = async (): Promise<void> => {
+    const update = async (): Promise<void> => {
       const index = store.getState().index;
       const events = index?.branch === branch ? index.events : -1;
       if (events !== known) {
@@ -27,9 +27,9 @@ export function useWhileComputed({ store }: Session, ask: (run: RunId, branch: B
         known = events;
         take?.();
       }
-      timer = setTimeout(() => void look(), INTERVAL);
+      timer = setTimeout(() => void update(), INTERVAL);
     };
-    void look();
+    void update();
     return () => {
       wanted = false;
       clearTimeout(timer);

@@ -99,9 +99,9 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
     const changes = frame ? changesBetween(scenario.topology, networkOf(frame)) : [];
     void session.edit({ kind: 'draw', do: { kind: 'run', runs: runsOf(offer, node), changes } });
   };
-  const closing = (act: () => void) => (): void => {
+  const closing = (callback: () => void) => (): void => {
     close();
-    act();
+    callback();
   };
   return (
     <ul className="choices">

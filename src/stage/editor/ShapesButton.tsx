@@ -9,10 +9,10 @@ import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
 import { sheetOf } from '../scene/positions.ts';
 import { listOf, readList } from './list.ts';
-import { changesBetween, networkOf, planned, renamedIn } from '../../run/actions/network-changes.ts';
+import { changesBetween, networkOf, applyEdgeList, renamedIn } from '../../run/actions/network-changes.ts';
 import { placesFor } from './places.ts';
 import { Popover } from './Popover.tsx';
-import { shaped, shapes, type Shape } from './shapes.ts';
+import { shaped, shapes, type TopologyShape } from './shapes.ts';
 import './draw.css';
 
 type Props = { readonly session: Session; /** Shows all of the sheet. */ readonly fit: () => void };
@@ -77,7 +77,7 @@ function Shapes({ session, fit }: Props): ReactNode {
   const text = useText();
   const [count, setCount] = useState(6);
   const id = useId();
-  const put = async (shape: Shape): Promise<void> => {
+  const put = async (shape: TopologyShape): Promise<void> => {
     const after = shaped(shape, count);
     if (await redraw(session, after)) fit();
   };
@@ -102,7 +102,7 @@ function Shapes({ session, fit }: Props): ReactNode {
         <span>{text('draw.shapes.nodes')}</span>
       </p>
       <div className="shapegrid">
-        {(Object.keys(shapes) as Shape[]).map((shape) => (
+        {(Object.keys(shapes) as TopologyShape[]).map((shape) => (
           <button key={shape} type="button" onClick={() => void put(shape)}>
             <ShapePicture shape={shape} />
             {text(`draw.shape.${shape}`)}
@@ -124,10 +124,10 @@ async function redraw(session: Session, after: Topology): Promise<boolean> {
   return true;
 }
 
-const pictures = new Map<Shape, string>();
+const pictures = new Map<TopologyShape, string>();
 
 /** The shape itself, small. Those that are drawn by lot have one picture for as long as the page is open. */
-function ShapePicture({ shape }: { readonly shape: Shape }): ReactNode {
+function ShapePicture({ shape }: { readonly shape: TopologyShape }): ReactNode {
   const path = pictures.get(shape) ?? pictureOf(shaped(shape, shape === 'fat-tree' ? 20 : shape === 'tree' ? 7 : 6));
   pictures.set(shape, path);
   return (
@@ -181,7 +181,7 @@ function List({ session, fit }: Props): ReactNode {
     if (name) await session.edit({ kind: 'draw', do: { kind: 'rename', ...name } });
     const now = session.player.frame();
     const before = now ? networkOf(now) : network;
-    const after = planned(before, plan);
+    const after = applyEdgeList(before, plan);
     const changes = changesBetween(before, after);
     if (changes.length === 0) return;
     const { places, anew } = await placesFor(before, after, sheetOf(session).positions);

@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { sheetOf } from '../../../workers/core/model/sheet.ts';
 import type { Topology } from '../../../workers/core/model/topology.ts';
 import { listOf, readList } from './list.ts';
-import { changesBetween, planned, renamedIn, type Plan } from '../../run/actions/network-changes.ts';
-import { restartWith } from '../../run/actions/newcomers.ts';
+import { changesBetween, applyEdgeList, renamedIn, type EdgeList } from '../../run/actions/network-changes.ts';
+import { restartForNewNode } from '../../run/actions/restart-for-new-node.ts';
 import { placesFor } from './places.ts';
-import { shaped, shapes, type Shape } from './shapes.ts';
+import { shaped, shapes, type TopologyShape } from './shapes.ts';
 
 const nothing: Topology = { nodes: [], links: [] };
 
-function plan(text: string): Plan {
+function plan(text: string): EdgeList {
   const read = readList(text);
   if ('why' in read) throw new Error(`line ${read.line}: ${read.why}`);
   return read;
@@ -19,11 +19,11 @@ function plan(text: string): Plan {
 describe('a list of links', () => {
   test.each(['Home Café 4\nHome Lab 3\nCafé Lab 2', '"New York" Boston 4.5 7\n家 咖啡馆 1\nalone', 'a b 1\na b 2'])(
     'is the network, and the network is the list: %j',
-    (text) => expect(listOf(planned(nothing, plan(text)))).toBe(text),
+    (text) => expect(listOf(applyEdgeList(nothing, plan(text)))).toBe(text),
   );
 
   test('may leave the cost out, and take commas or semicolons', () =>
-    expect(listOf(planned(nothing, plan('a, b\nb; c; 5\n\n')))).toBe('a b 1\nb c 5'));
+    expect(listOf(applyEdgeList(nothing, plan('a, b\nb; c; 5\n\n')))).toBe('a b 1\nb c 5'));
 
   test.each([
     ['a b x', { line: 1, why: 'cost' }],
@@ -31,22 +31,22 @@ describe('a list of links', () => {
   ])('says which line cannot be read: %j', (text, wrong) => expect(readList(text)).toEqual(wrong));
 
   test.each(['0 4 3\n4 0 2\n3 2 0', '- 4 3\n4 - 2\n3 2 -'])('may be a matrix: %j', (text) =>
-    expect(listOf(planned(nothing, plan(text)))).toBe('n1 n2 4\nn1 n3 3\nn2 n3 2'),
+    expect(listOf(applyEdgeList(nothing, plan(text)))).toBe('n1 n2 4\nn1 n3 3\nn2 n3 2'),
   );
 
   test('may be a matrix with names, and other costs on the way back', () =>
-    expect(listOf(planned(nothing, plan('. u v\nu 0 2\nv 5 0')))).toBe('u v 2 5'));
+    expect(listOf(applyEdgeList(nothing, plan('. u v\nu 0 2\nv 5 0')))).toBe('u v 2 5'));
 });
 
 describe('a changed list', () => {
-  const before = planned(nothing, plan('a b 1\nb c 2'));
+  const before = applyEdgeList(nothing, plan('a b 1\nb c 2'));
 
   test('changes nothing but what was changed in it', () => {
-    expect(changesBetween(before, planned(before, plan('a b 1\nb c 2')))).toEqual([]);
-    expect(changesBetween(before, planned(before, plan('a b 7\nb c 2')))).toMatchObject([
+    expect(changesBetween(before, applyEdgeList(before, plan('a b 1\nb c 2')))).toEqual([]);
+    expect(changesBetween(before, applyEdgeList(before, plan('a b 7\nb c 2')))).toMatchObject([
       { kind: 'set-link', link: 'n1-n2', set: { cost: 7 } },
     ]);
-    expect(changesBetween(before, planned(before, plan('a b 1\nb d 2'))).map(({ kind }) => kind)).toEqual([
+    expect(changesBetween(before, applyEdgeList(before, plan('a b 1\nb d 2'))).map(({ kind }) => kind)).toEqual([
       'remove-node',
       'add-node',
       'add-link',
@@ -59,7 +59,7 @@ describe('a changed list', () => {
   });
 });
 
-describe.each(Object.keys(shapes) as Shape[])('the shape %s', (shape) => {
+describe.each(Object.keys(shapes) as TopologyShape[])('the shape %s', (shape) => {
   test.each([2, 5, 6, 20])('of about %i nodes hangs together, each link once, no node on another', (count) => {
     const { nodes, links } = shaped(shape, count);
     const reached = new Set([nodes[0]!.id]);
@@ -93,11 +93,11 @@ test('links between numbered nodes are not taken for a matrix', () => {
 });
 
 test('a list that replaces the network is laid out anew, wherever nodes with its ids once stood; one more line leaves the others in place', async () => {
-  const three = planned(nothing, plan('a b 1\nb c 1'));
+  const three = applyEdgeList(nothing, plan('a b 1\nb c 1'));
   const stale = new Map(three.nodes.map(({ id }) => [id, { x: 7, y: 7 }]));
   const first = await placesFor(nothing, three, stale);
   expect([first.anew, new Set([...first.places.values()].map(({ x, y }) => `${x} ${y}`)).size]).toEqual([true, 3]);
-  const second = await placesFor(three, planned(three, plan('a b 1\nb c 1\nc d 1')), first.places);
+  const second = await placesFor(three, applyEdgeList(three, plan('a b 1\nb c 1\nc d 1')), first.places);
   expect([second.anew, [...second.places.keys()]]).toEqual([false, ['n4']]);
 });
 
@@ -110,7 +110,7 @@ test.each([
     processes: [{ protocol, nodes: 'all', config: {} } as const],
   };
   const action = { kind: 'add-node', node: { id: 'n1', label: 'n1' } } as const;
-  expect(restartWith(action, scenario, { nodes: [], links: [] })).toEqual(
+  expect(restartForNewNode(action, scenario, { nodes: [], links: [] })).toEqual(
     again ? { kind: 'draw', do: { kind: 'run', runs: { what: protocol }, changes: [action] } } : null,
   );
 });

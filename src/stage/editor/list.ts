@@ -1,9 +1,9 @@
 /** A network as a list of its links, one a line, or as a matrix of costs. Pure. */
 import type { Topology } from '../../../workers/core/model/topology.ts';
-import type { Plan } from '../../run/actions/network-changes.ts';
+import type { EdgeList } from '../../run/actions/network-changes.ts';
 
 /** What cannot be read, and in which line. */
-export type Unread = { readonly line: number; readonly why: 'cost' | 'words' | 'row' };
+export type ListError = { readonly line: number; readonly why: 'cost' | 'words' | 'row' };
 
 /**
  * `Home Café 4`; what costs otherwise on the way back has a second number, and a node without links a line of its own.
@@ -37,7 +37,7 @@ function isCost(text: string): boolean {
 }
 
 /** @returns the network that is written there, or the first line that cannot be read */
-export function readList(text: string): Plan | Unread {
+export function readList(text: string): EdgeList | ListError {
   const lines = text
     .normalize('NFC')
     .split('\n')
@@ -48,9 +48,9 @@ export function readList(text: string): Plan | Unread {
 
 type Line = { readonly line: number; readonly words: readonly Word[] };
 
-function readLinks(lines: readonly Line[]): Plan | Unread {
+function readLinks(lines: readonly Line[]): EdgeList | ListError {
   const nodes = new Set<string>();
-  const links: Plan['links'][number][] = [];
+  const links: EdgeList['links'][number][] = [];
   for (const { line, words } of lines) {
     const [a, b, there, back, more] = words;
     if (!a || more) return { line, why: 'words' };
@@ -84,7 +84,7 @@ function isMatrix(rows: readonly (readonly Word[])[]): boolean {
   );
 }
 
-function readMatrix(lines: readonly Line[]): Plan | Unread {
+function readMatrix(lines: readonly Line[]): EdgeList | ListError {
   const header = lines[0]!.words.every(({ text }) => isCost(text) || NONE.test(text)) ? null : lines[0]!;
   const body = header ? lines.slice(1) : lines;
   const size = body.length;
@@ -95,7 +95,7 @@ function readMatrix(lines: readonly Line[]): Plan | Unread {
   );
   const costs = body.map(({ words }) => words.slice(-size).map(({ text }) => (NONE.test(text) ? null : Number(text))));
   const links = nodes.flatMap((a, from) =>
-    nodes.slice(from + 1).flatMap((b, offset): Plan['links'] => {
+    nodes.slice(from + 1).flatMap((b, offset): EdgeList['links'] => {
       const to = from + 1 + offset;
       const [there, back] = [costs[from]![to] ?? null, costs[to]![from] ?? null];
       const cost = there ?? back;

@@ -6,7 +6,7 @@ import { layOut, placeBesideNeighbours } from '../layout/layout.ts';
 const BESIDE = 120;
 
 /** `anew`: most nodes are new, so all have been laid out. */
-export type Placed = { readonly places: ReadonlyMap<NodeId, Point>; readonly anew: boolean };
+export type ListPlacement = { readonly places: ReadonlyMap<NodeId, Point>; readonly anew: boolean };
 
 /**
  * Where the nodes of a typed list go. They count as put by hand, so that a link and a second run show the same picture.
@@ -16,7 +16,7 @@ export async function placesFor(
   before: Topology,
   { nodes, links }: Topology,
   positions: ReadonlyMap<NodeId, Point>,
-): Promise<Placed> {
+): Promise<ListPlacement> {
   const ids = nodes.map(({ id }) => id);
   const kept = new Map(
     [...positions].filter(([id]) => ids.includes(id) && before.nodes.some((node) => node.id === id)),

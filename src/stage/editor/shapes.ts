@@ -141,10 +141,10 @@ function fatTree(count: number): Drawn {
 
 /** By their names, in the order in which they are offered. */
 export const shapes = { ring, line, star, tree, grid, mesh, geometric, preferential, 'fat-tree': fatTree } as const;
-export type Shape = keyof typeof shapes;
+export type TopologyShape = keyof typeof shapes;
 
 /** A network of a shape with about so many nodes, n1 to nN; every link costs 1. */
-export function shaped(shape: Shape, count: number): Topology {
+export function shaped(shape: TopologyShape, count: number): Topology {
   const { places, links } = shapes[shape](count);
   const nodes = places.map(([x, y], at): NodeSpec => ({
     id: `n${at + 1}`,

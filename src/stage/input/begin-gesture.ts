@@ -3,12 +3,12 @@ import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Gesture, StageContext } from './context.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { NodeMark } from '../scene/scene.ts';
-import { nodeAt, selectionOf, type Under } from './hit-test.ts';
+import { nodeAt, selectionOf, type Hit } from './hit-test.ts';
 
 /** What a press at this place begins. */
-export function begin(
+export function beginGesture(
   context: StageContext,
-  thing: Under,
+  thing: Hit,
   at: Point,
   { shift, finger }: { readonly shift: boolean; readonly finger: boolean },
 ): Gesture {

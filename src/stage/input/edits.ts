@@ -1,8 +1,8 @@
 /** Drawing on the stage: nodes and links are added, and their names and costs written. */
 import type { Selection } from '../../run/state/types.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
-import { freshLink, freshNode } from '../../run/actions/fresh.ts';
-import type { Coming } from './name-field.ts';
+import { newLink, newNode } from '../../run/actions/new-elements.ts';
+import type { FieldTarget } from './name-field.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { StageContext } from './context.ts';
 import type { Sheet } from '../scene/positions.ts';
@@ -16,7 +16,7 @@ export function editsOf(
   const joined = new Set<LinkId>();
 
   /** @param coming what has just been drawn, and is written before it is there */
-  function write(target: Selection, coming?: Coming): void {
+  function write(target: Selection, coming?: FieldTarget): void {
     void importWithRetry(() => import('./name-field.ts')).then(({ openField }) => {
       if (!stage().closed.aborted) openField(stage(), target, coming);
     });
@@ -26,7 +26,7 @@ export function editsOf(
     addNode(at) {
       const { session, camera, scene } = stage();
       // Whoever draws fast is ahead of the picture: a place is taken at once.
-      const node = freshNode((id) => scene().node(id) !== undefined || sheet.positions.has(id));
+      const node = newNode((id) => scene().node(id) !== undefined || sheet.positions.has(id));
       sheet.put(node.id, camera.unproject(at));
       camera.hold();
       write({ kind: 'node', id: node.id }, { at, value: node.label, there: session.act({ kind: 'add-node', node }) });
@@ -35,7 +35,7 @@ export function editsOf(
       const { session, scene } = stage();
       const [a, b] = [scene().node(from), scene().node(to)];
       if (!a || !b) return;
-      const link = freshLink((id) => scene().link(id) !== undefined || joined.has(id), from, to);
+      const link = newLink((id) => scene().link(id) !== undefined || joined.has(id), from, to);
       joined.add(link.id);
       const at = { x: (a.box.x + b.box.x) / 2, y: (a.box.y + b.box.y) / 2 };
       write(

@@ -1,7 +1,7 @@
 import type { Selection } from '../../run/state/types.ts';
 import type { StageContext } from './context.ts';
 import { Press } from './press.ts';
-import { isControl, isFinger, placeOf, selectionOf, under } from './hit-test.ts';
+import { isControl, isFinger, placeOf, selectionOf, hitTest } from './hit-test.ts';
 import { mountZoom } from './zoom.ts';
 
 /** Mouse, pen and finger on the stage. @returns removes the listeners. */
@@ -53,7 +53,7 @@ function listenToPointing(context: StageContext, press: Press, signal: AbortSign
           context,
           isControl(event.target)
             ? null
-            : selectionOf(under(context, event.target, placeOf(context, event), isFinger(event))),
+            : selectionOf(hitTest(context, event.target, placeOf(context, event), isFinger(event))),
         );
       }
     },
@@ -72,7 +72,7 @@ function listenToPointing(context: StageContext, press: Press, signal: AbortSign
       // A keyboard's menu key points at nothing: it means what has the focus.
       const focused = event.button === 2 || event.ctrlKey ? null : context.focus();
       const at = placeOf(context, event);
-      context.openMenu(focused ?? selectionOf(under(context, event.target, at, false)), at);
+      context.openMenu(focused ?? selectionOf(hitTest(context, event.target, at, false)), at);
     },
     { signal },
   );
@@ -82,7 +82,7 @@ function listenToPointing(context: StageContext, press: Press, signal: AbortSign
     'click',
     (event) => {
       if (event.detail !== 0 || isControl(event.target)) return;
-      const thing = selectionOf(under(context, event.target, { x: -1000, y: -1000 }, false));
+      const thing = selectionOf(hitTest(context, event.target, { x: -1000, y: -1000 }, false));
       if (thing) context.session.select(thing);
     },
     { signal },

@@ -13,7 +13,7 @@ const FINGER_REACH = 22;
  * What is under the pointer. A rim is a node's edge, from which a link is drawn; a crack through the sheet goes by the
  * key of its cuts.
  */
-export type Under =
+export type Hit =
   | { readonly kind: 'crack'; readonly key: string }
   | { readonly kind: 'node' | 'rim'; readonly id: NodeId }
   | { readonly kind: 'link'; readonly id: LinkId }
@@ -38,8 +38,8 @@ export function placeOf({ root }: StageContext, event: MouseEvent): Point {
   return { x: event.clientX - frame.left, y: event.clientY - frame.top };
 }
 
-/** The thing of the drawing at a place, seen with the event's own target. */
-export function under(context: StageContext, target: EventTarget | null, at: Point, coarse: boolean): Under {
+/** The part of the drawing at a point, found with the help of the event's target. */
+export function hitTest(context: StageContext, target: EventTarget | null, at: Point, coarse: boolean): Hit {
   const element = target instanceof Element ? target : null;
   const button = element?.closest<HTMLElement>('.packetbtn');
   if (button?.dataset['packet'] !== undefined) return { kind: 'packet', id: button.dataset['packet'] };
@@ -66,7 +66,7 @@ export function nodeAt(context: StageContext, { x, y }: Point, but?: NodeId): No
 }
 
 /** However small a node is drawn, a finger finds it. */
-function nodeNear(context: StageContext, at: Point): Under {
+function nodeNear(context: StageContext, at: Point): Hit {
   const [near] = context
     .scene()
     .nodes.filter(({ box }) => distance(box, at) <= FINGER_REACH)
@@ -74,7 +74,7 @@ function nodeNear(context: StageContext, at: Point): Under {
   return near ? { kind: 'node', id: near.spec.id } : null;
 }
 
-function lineUnder(element: Element | null): Under {
+function lineUnder(element: Element | null): Hit {
   const crack = element?.closest<SVGGElement>('[data-crack]')?.dataset['crack'];
   if (crack !== undefined) return { kind: 'crack', key: crack };
   const link = element?.closest<SVGGElement>('[data-link]')?.dataset['link'];
@@ -82,7 +82,7 @@ function lineUnder(element: Element | null): Under {
 }
 
 /** What a press on something selects. */
-export function selectionOf(thing: Under): Selection | null {
+export function selectionOf(thing: Hit): Selection | null {
   if (!thing || thing.kind === 'crack') return null;
   return { kind: thing.kind === 'rim' ? 'node' : thing.kind, id: thing.id };
 }

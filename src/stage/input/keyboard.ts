@@ -1,8 +1,8 @@
 import type { Selection, Tool } from '../../run/state/types.ts';
-import { actByKey, actsOn } from '../../run/actions/actions.ts';
+import { actionByKey, actionsOn } from '../../run/actions/actions.ts';
 import { keepsKeys } from '../../base/ui/keys.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
-import { carrierOf, type Carrier } from './move-by-keys.ts';
+import { createKeyboardMover, type KeyboardMover } from './move-by-keys.ts';
 import type { StageContext } from './context.ts';
 import type { Point } from '../layout/geometry.ts';
 import { walkerOf } from './focus-keys.ts';
@@ -20,7 +20,7 @@ export function mountKeyboard(context: StageContext): () => void {
   const { root } = context;
   const listening = new AbortController();
   const { signal } = listening;
-  const carrier = carrierOf(context);
+  const carrier = createKeyboardMover(context);
   const walk = walkerOf(context, signal);
 
   root.addEventListener(
@@ -37,7 +37,7 @@ export function mountKeyboard(context: StageContext): () => void {
   );
   document.addEventListener(
     'keydown',
-    offered((event) => preferences.getState().singleKeys && (view(context, event) || action(context, event))),
+    offered((event) => preferences.getState().singleKeys && (view(context, event) || intervene(context, event))),
     { signal },
   );
   root.addEventListener('focusout', () => carrier.putDown(false), { signal });
@@ -93,7 +93,12 @@ function inspect(context: StageContext, from: Selection, signal: AbortSignal): v
 }
 
 /** Keys that draw: F2 writes a name or a cost, L begins a link, M picks a node up. */
-function draw(context: StageContext, carrier: Carrier, { key, shiftKey }: KeyboardEvent, focus: Selection): boolean {
+function draw(
+  context: StageContext,
+  carrier: KeyboardMover,
+  { key, shiftKey }: KeyboardEvent,
+  focus: Selection,
+): boolean {
   const letter = preferences.getState().singleKeys ? key.toLowerCase() : null;
   // After its cost was written a link has the keyboard: the next one begins where it ended.
   const from =
@@ -151,8 +156,11 @@ function zoomTo(context: StageContext): void {
 }
 
 /** Keys that change the run: what has the focus is meant, otherwise what is selected. */
-function action(context: StageContext, event: KeyboardEvent): boolean {
-  const act = actByKey(actsOn(context.focus() ?? context.session.store.getState().selection, context.frame()), event);
-  if (act) context.act(act.action, act.cuts);
-  return act !== undefined;
+function intervene(context: StageContext, event: KeyboardEvent): boolean {
+  const action = actionByKey(
+    actionsOn(context.focus() ?? context.session.store.getState().selection, context.frame()),
+    event,
+  );
+  if (action) context.act(action.intervention, action.cuts);
+  return action !== undefined;
 }

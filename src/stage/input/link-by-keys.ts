@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { StageContext } from './context.ts';
-import { isControl, under } from './hit-test.ts';
+import { isControl, hitTest } from './hit-test.ts';
 import { readingOrder } from './focus-order.ts';
 
 /** A link without a drag: from this node to the one that is pressed next, or has the keyboard when Enter is. */
@@ -39,7 +39,7 @@ export function beginLink(context: StageContext, from: NodeId): void {
       if (isControl(event.target)) return;
       mine(event);
       const frame = root.getBoundingClientRect();
-      const thing = under(
+      const thing = hitTest(
         context,
         document.elementFromPoint(event.clientX, event.clientY),
         { x: event.clientX - frame.left, y: event.clientY - frame.top },

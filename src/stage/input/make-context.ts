@@ -68,11 +68,11 @@ export function contextOf({
     frame: () => player.frame(),
     tool: () => store.getState().tool,
     carryNode(node, home) {
-      picture.lift(node, arrangement.scene);
+      picture.raise(node, arrangement.scene);
       showAt(node, home);
     },
     moveNode(node, home) {
-      picture.lift(null, arrangement.scene);
+      picture.raise(null, arrangement.scene);
       showAt(node, home);
       sheet.put(node.spec.id, home);
     },

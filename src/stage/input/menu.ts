@@ -1,7 +1,7 @@
 import type { Selection } from '../../run/state/types.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
-import { actsOn, actsOnLink, actsOnNode, type Act } from '../../run/actions/actions.ts';
-import { offersAt } from '../../run/settings/offered-changes.ts';
+import { actionsOn, actionsOnLink, actionsOnNode, type OfferedAction } from '../../run/actions/actions.ts';
+import { offeredChangesAt } from '../../run/settings/offered-changes.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
 import { messageName } from '../../base/protocols/appearance.ts';
 import { translate } from '../../base/i18n/text.ts';
@@ -22,7 +22,7 @@ type Verb = MenuItem & { readonly cuts?: readonly LinkId[] };
 /** The menu of something, opened at a place of the stage (px). */
 export function menuOf(context: StageContext, target: Selection | null, at: Point): StageMenu | null {
   const { fixed } = context.session.store.getState().info;
-  const verbs = verbsOf(context, target, at).filter(({ hand }) => !(fixed && hand));
+  const verbs = verbsOf(context, target, at).filter(({ isIntervention }) => !(fixed && isIntervention));
   if (verbs.length === 0) return null;
   return {
     title: titleOf(context, target),
@@ -41,8 +41,21 @@ function verbsOf(context: StageContext, target: Selection | null, at: Point): re
       return packetVerbs(context, target.id);
     default:
       return [
-        { id: 'add', name: translate('stage.menu.add-node'), icon: 'plus', hand: true, act: () => context.addNode(at) },
-        { id: 'fit', name: translate('stage.menu.fit'), icon: 'fit', shortcut: '0', separated: true, act: context.fit },
+        {
+          id: 'add',
+          name: translate('stage.menu.add-node'),
+          icon: 'plus',
+          isIntervention: true,
+          onSelect: () => context.addNode(at),
+        },
+        {
+          id: 'fit',
+          name: translate('stage.menu.fit'),
+          icon: 'fit',
+          shortcut: '0',
+          separated: true,
+          onSelect: context.fit,
+        },
       ];
   }
 }
@@ -71,7 +84,7 @@ function inspect(context: StageContext, target: Selection): Verb {
     icon: 'eye',
     shortcut: '↵',
     separated: true,
-    act: () => context.session.select(target),
+    onSelect: () => context.session.select(target),
   };
 }
 
@@ -82,8 +95,8 @@ function writing(context: StageContext, target: Selection): Verb {
     name: translate(target.kind === 'node' ? 'stage.menu.rename' : 'stage.menu.cost'),
     icon: 'pen',
     shortcut: 'F2',
-    hand: true,
-    act: () => context.write(target),
+    isIntervention: true,
+    onSelect: () => context.write(target),
   };
 }
 
@@ -94,36 +107,38 @@ function joining(context: StageContext, node: string): Verb {
     name: translate('stage.menu.join'),
     icon: 'link',
     shortcut: 'L',
-    hand: true,
-    act: () => context.join(node),
+    isIntervention: true,
+    onSelect: () => context.join(node),
   };
 }
 
 /** An act as an item of the menu. */
-function verbOf(context: StageContext, { id, icon, shortcut, action, cuts }: Act): Verb {
+function verbOf(context: StageContext, { id, icon, shortcut, intervention, cuts }: OfferedAction): Verb {
   return {
     id,
     name: translate(`act.${id}`),
     icon,
     ...(shortcut !== undefined && { shortcut }),
-    hand: true,
+    isIntervention: true,
     ...(cuts && { cuts }),
-    act: () => context.act(action, cuts),
+    onSelect: () => context.act(intervention, cuts),
   };
 }
 
 function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
   const at = context.appearance.nodeAt(node);
-  const offers = offersAt(context.session.store.getState().info.scenario, node).map(({ id, name, action }): Verb => ({
-    id,
-    name,
-    icon: 'right',
-    hand: true,
-    act: () => context.act(action),
-  }));
+  const offers = offeredChangesAt(context.session.store.getState().info.scenario, node).map(
+    ({ id, name, action }): Verb => ({
+      id,
+      name,
+      icon: 'right',
+      isIntervention: true,
+      onSelect: () => context.act(action),
+    }),
+  );
   return [
     ...offers,
-    ...(at ? actsOnNode(at, context.frame()) : []).map((act) => verbOf(context, act)),
+    ...(at ? actionsOnNode(at, context.frame()) : []).map((action) => verbOf(context, action)),
     writing(context, { kind: 'node', id: node }),
     joining(context, node),
     inspect(context, { kind: 'node', id: node }),
@@ -138,7 +153,7 @@ function linkVerbs(context: StageContext, id: string, at: Point): readonly Verb[
   // The end that is nearer can no longer send; the other one still can.
   const from = mark.spec.ends[fraction <= 0.5 ? 0 : 1];
   return [
-    ...actsOnLink(link, { position: cutPosition(fraction), from }).map((act) => verbOf(context, act)),
+    ...actionsOnLink(link, { position: cutPosition(fraction), from }).map((action) => verbOf(context, action)),
     writing(context, { kind: 'link', id }),
     inspect(context, { kind: 'link', id }),
   ];
@@ -146,7 +161,7 @@ function linkVerbs(context: StageContext, id: string, at: Point): readonly Verb[
 
 function packetVerbs(context: StageContext, id: string): readonly Verb[] {
   const target = { kind: 'packet', id } as const;
-  return [...actsOn(target, context.frame()).map((act) => verbOf(context, act)), inspect(context, target)];
+  return [...actionsOn(target, context.frame()).map((action) => verbOf(context, action)), inspect(context, target)];
 }
 
 /** Where a menu opens that nobody pointed at: at the middle of what it is about. */

@@ -16,7 +16,7 @@ const arrows: ReadonlyMap<string, Point> = new Map([
 ]);
 
 /** Moves a node by the arrow keys. */
-export type Carrier = {
+export type KeyboardMover = {
   /** @returns whether there is such a node. */
   pickUp(id: NodeId): boolean;
   /** @returns whether a node is carried, and the key has moved it or put it down. */
@@ -25,7 +25,7 @@ export type Carrier = {
   putDown(back: boolean): void;
 };
 
-export function carrierOf(context: StageContext): Carrier {
+export function createKeyboardMover(context: StageContext): KeyboardMover {
   let carried: { readonly id: NodeId; readonly home: Point } | null = null;
   const explain = ({ box }: NodeMark): void =>
     context.over.tip({ x: box.x, y: box.y + box.halfHeight }, translate('stage.carry'));

@@ -7,7 +7,7 @@ import { renaming } from '../editor/rename.ts';
 import './name-field.css';
 
 /** Where something is written, as it stands. `there`: when that is on the sheet; who writes does not wait for it. */
-export type Coming = { readonly at: Point; readonly value: string; readonly there: Promise<void> };
+export type FieldTarget = { readonly at: Point; readonly value: string; readonly there: Promise<void> };
 
 /** Longer names fit nowhere. */
 const NAME_LENGTH_MAX = 60;
@@ -16,12 +16,12 @@ const NAME_LENGTH_MAX = 60;
 const AFTER_TAP = 400;
 
 /**
- * Opens it in the place of what it changes. Enter and a click elsewhere take what was typed, Esc leaves it as it was.
+ * Opens it in the place of what it changes. Enter and a click elsewhere take what was typed, Esc leaves it was.
  */
 export function openField(
   context: StageContext,
   target: Selection,
-  coming: Coming | null = writtenAt(context, target),
+  coming: FieldTarget | null = writtenAt(context, target),
 ): void {
   if (!coming) return;
   const { at, value, there } = coming;
@@ -91,7 +91,7 @@ function focusWhenDrawn({ session, scene, focusOn }: StageContext, target: Selec
   give();
 }
 
-function writtenAt({ scene, appearance }: StageContext, { kind, id }: Selection): Coming | null {
+function writtenAt({ scene, appearance }: StageContext, { kind, id }: Selection): FieldTarget | null {
   const there = Promise.resolve();
   const node = kind === 'node' ? scene().node(id) : undefined;
   if (node) return { at: node.box, value: node.spec.label, there };

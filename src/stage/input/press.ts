@@ -1,8 +1,8 @@
 /** A pointer from going down to coming up: a click, a drag, a long press, or the second of two. */
-import { begin } from './begin-gesture.ts';
+import { beginGesture } from './begin-gesture.ts';
 import type { Gesture, StageContext } from './context.ts';
 import { distance, type Point } from '../layout/geometry.ts';
-import { isControl, isFinger, placeOf, selectionOf, under, type Under } from './hit-test.ts';
+import { isControl, isFinger, placeOf, selectionOf, hitTest, type Hit } from './hit-test.ts';
 
 /** Moved less than this, a press was a click (px). */
 const CLICK_SLOP = 4;
@@ -26,7 +26,7 @@ export class Press {
   /** The last tap of a finger. */
   #tapped: { readonly at: Point; readonly time: number } | null = null;
   /** What the last two presses were on. */
-  #pressed: readonly [Under, Under] = [null, null];
+  #pressed: readonly [Hit, Hit] = [null, null];
   /** When a finger was put down last. */
   #touched = -Infinity;
 
@@ -50,9 +50,9 @@ export class Press {
     if (this.#gesture && event.pointerId !== this.#gesture.pointer) this.cancel();
     if (event.button !== 0 || !event.isPrimary || isControl(event.target)) return;
     const at = placeOf(context, event);
-    const thing = under(context, event.target, at, finger);
+    const thing = hitTest(context, event.target, at, finger);
     this.#pressed = [this.#pressed[1], thing];
-    const does = begin(context, thing, at, { shift: event.shiftKey, finger });
+    const does = beginGesture(context, thing, at, { shift: event.shiftKey, finger });
     // What is pressed keeps the pointer even when it runs ahead of the drawing; an empty sheet leaves it to the camera.
     const holds = thing !== null || context.tool() !== 'select' || event.shiftKey;
     this.#gesture = { pointer: event.pointerId, start: at, does, holds, moved: false };
@@ -105,7 +105,7 @@ export class Press {
     this.#gesture = null;
   }
 
-  #long(thing: Under, at: Point): void {
+  #long(thing: Hit, at: Point): void {
     if (!this.#gesture || this.#gesture.moved) return;
     this.cancel();
     navigator.vibrate?.(10);

@@ -7,7 +7,7 @@ import { cutPosition, strokeAction } from '../scene/cuts.ts';
 import { crossing, nearestOn, rimPoint, type Point } from '../layout/geometry.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import { sidesOfStroke } from '../scene/stroke.ts';
-import { nodeAt, selectionOf, type Under } from './hit-test.ts';
+import { nodeAt, selectionOf, type Hit } from './hit-test.ts';
 
 export { grabPacket } from './grab-packet.ts';
 
@@ -45,7 +45,7 @@ export function drawWire(context: StageContext, from: NodeId): Gesture {
 }
 
 /** The scissors: a press on a link cuts it or heals its crack, a stroke across links cuts them all in one step. */
-export function drawPen(context: StageContext, thing: Under, at: Point, finger: boolean): Gesture {
+export function drawPen(context: StageContext, thing: Hit, at: Point, finger: boolean): Gesture {
   const { over } = context;
   const stroke: Point[] = [at];
   const crossed = new Map<LinkId, number>();
@@ -121,7 +121,7 @@ function isWhollyCut(context: StageContext, link: LinkId): boolean {
   return state !== undefined && cutOf(state)?.oneWay === null;
 }
 
-function snip(context: StageContext, thing: Under, at: Point): void {
+function snip(context: StageContext, thing: Hit, at: Point): void {
   if (thing?.kind === 'crack') {
     context.heal(thing.key);
     return;

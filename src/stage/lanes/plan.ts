@@ -3,10 +3,10 @@ import type { NodeKind } from '../../../workers/core/model/presentation/appearan
 import type { Detail } from '../layout/detail.ts';
 import type { Point, Size } from '../layout/geometry.ts';
 import { placeFrames, type FrameSize } from './frames.ts';
-import type { Laid } from '../scene/lane-view.ts';
+import type { LaneLayout } from '../scene/lane-view.ts';
 
 /** Where nodes stand in columns on a stage of a certain size, and how much room each of them has there. */
-export type LanePlan = Pick<Laid, 'positions' | 'words'> & {
+export type LanePlan = Pick<LaneLayout, 'positions' | 'words'> & {
   /** In which column each node stands, counted from the left. */
   readonly places: ReadonlyMap<NodeId, number>;
   /**

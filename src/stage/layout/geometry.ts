@@ -1,5 +1,5 @@
 /** A text's place beside its node: where its baseline begins or ends, counted from the node's middle. */
-export type Beside = { readonly dx: number; readonly dy: number; readonly anchor: 'start' | 'middle' | 'end' };
+export type LabelOffset = { readonly dx: number; readonly dy: number; readonly anchor: 'start' | 'middle' | 'end' };
 
 /** Width and height of the stage (px). */
 export type Size = { readonly width: number; readonly height: number };

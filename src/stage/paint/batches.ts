@@ -4,8 +4,8 @@ import type { Point } from '../layout/geometry.ts';
 import { outline } from './glyphs.ts';
 
 /** What is drawn alike is drawn at once: canvases are fast with few, long paths. */
-export type Batch = {
-  readonly look: MessageGlyph;
+export type PacketBatch = {
+  readonly glyph: MessageGlyph;
   readonly marks: MessageMarks;
   readonly redundant: boolean;
   readonly copy: boolean;
@@ -14,15 +14,15 @@ export type Batch = {
 
 /** Messages with the same key are drawn alike. */
 export function keyOf(
-  look: MessageGlyph,
+  glyph: MessageGlyph,
   { small, refused, entries = 0, attempt = 1 }: MessageMarks,
   redundant: boolean,
   copy: boolean,
 ): string {
   return [
-    look.shape,
-    look.hue,
-    look.hollow === true,
+    glyph.shape,
+    glyph.hue,
+    glyph.hollow === true,
     small === true,
     refused === true,
     Math.min(3, entries),
@@ -41,18 +41,18 @@ const SMALL = 0.62;
 
 export function drawBatch(
   context: CanvasRenderingContext2D,
-  { look, marks, redundant, copy, spots }: Batch,
+  { glyph, marks, redundant, copy, spots }: PacketBatch,
   colours: Colours,
   full: number,
 ): void {
-  const hue = colours.hues[look.hue];
-  const hollow = look.hollow === true || redundant;
+  const hue = colours.hues[glyph.hue];
+  const hollow = glyph.hollow === true || redundant;
   const radius = (hollow ? full * 0.84 : full) * (marks.small ? SMALL : 1);
-  if (copy) drawEchoes(context, look, spots, colours, radius);
-  if (look.shape !== 'triangle') drawComets(context, spots, hue, radius);
+  if (copy) drawEchoes(context, glyph, spots, colours, radius);
+  if (glyph.shape !== 'triangle') drawComets(context, spots, hue, radius);
   drawTravelled(context, spots, hue);
   context.beginPath();
-  for (const { x, y, angle } of spots) outline(context, look.shape, x, y, radius, angle);
+  for (const { x, y, angle } of spots) outline(context, glyph.shape, x, y, radius, angle);
   if (hollow) {
     context.fillStyle = colours.sheet;
     context.fill();
@@ -69,7 +69,7 @@ export function drawBatch(
     context.fillStyle = hue;
     context.fill();
     if (marks.refused) strike(context, spots, radius);
-    if (marks.entries) drawEntries(context, spots, Math.min(3, marks.entries), colours.on[look.hue], radius);
+    if (marks.entries) drawEntries(context, spots, Math.min(3, marks.entries), colours.on[glyph.hue], radius);
   }
   if (marks.attempt !== undefined && marks.attempt > 1) {
     drawAttempt(context, spots, marks.attempt, hue, colours.sheet, radius);
@@ -79,7 +79,7 @@ export function drawBatch(
 /** Bars for what a message carries: one, two, or three for any more. */
 function drawEntries(
   context: CanvasRenderingContext2D,
-  spots: Batch['spots'],
+  spots: PacketBatch['spots'],
   entries: number,
   colour: string,
   radius: number,
@@ -101,18 +101,18 @@ function drawEntries(
 /** A copy of another packet has its outline behind it. */
 function drawEchoes(
   context: CanvasRenderingContext2D,
-  look: MessageGlyph,
-  spots: Batch['spots'],
+  glyph: MessageGlyph,
+  spots: PacketBatch['spots'],
   colours: Colours,
   radius: number,
 ): void {
   context.beginPath();
   for (const { x, y, angle } of spots) {
-    outline(context, look.shape, x - radius * 0.6, y - radius * 0.6, radius * 0.9, angle);
+    outline(context, glyph.shape, x - radius * 0.6, y - radius * 0.6, radius * 0.9, angle);
   }
   context.fillStyle = colours.sheet;
   context.fill();
-  context.strokeStyle = colours.hues[look.hue];
+  context.strokeStyle = colours.hues[glyph.hue];
   context.lineWidth = 1.5;
   context.stroke();
 }
@@ -120,7 +120,7 @@ function drawEchoes(
 /** The number of the attempt, in a circle at the upper right. */
 function drawAttempt(
   context: CanvasRenderingContext2D,
-  spots: Batch['spots'],
+  spots: PacketBatch['spots'],
   attempt: number,
   hue: string,
   sheet: string,
@@ -143,7 +143,7 @@ function drawAttempt(
 }
 
 /** Told apart from what is useful: a bar across, as for what is refused. */
-function strike(context: CanvasRenderingContext2D, spots: Batch['spots'], radius: number): void {
+function strike(context: CanvasRenderingContext2D, spots: PacketBatch['spots'], radius: number): void {
   const leg = radius * 0.95;
   context.beginPath();
   for (const { x, y } of spots) {
@@ -153,7 +153,7 @@ function strike(context: CanvasRenderingContext2D, spots: Batch['spots'], radius
   context.stroke();
 }
 
-function drawComets(context: CanvasRenderingContext2D, spots: Batch['spots'], hue: string, radius: number): void {
+function drawComets(context: CanvasRenderingContext2D, spots: PacketBatch['spots'], hue: string, radius: number): void {
   context.globalAlpha = COMET_ALPHA;
   context.fillStyle = hue;
   context.beginPath();
@@ -170,7 +170,7 @@ function drawComets(context: CanvasRenderingContext2D, spots: Batch['spots'], hu
 }
 
 /** Where nothing may move, a thin line tells where a packet comes from. */
-function drawTravelled(context: CanvasRenderingContext2D, spots: Batch['spots'], hue: string): void {
+function drawTravelled(context: CanvasRenderingContext2D, spots: PacketBatch['spots'], hue: string): void {
   context.strokeStyle = hue;
   context.lineWidth = 1;
   context.beginPath();

@@ -1,7 +1,7 @@
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { MessageGlyph } from '../../../workers/core/model/presentation/appearance.ts';
 import type { Version } from '../../../workers/core/model/presentation/view.ts';
-import { viewOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { weakCache } from '../../base/util/weak-cache.ts';
 
 const carriedBy = weakCache<readonly Version[]>();
@@ -9,7 +9,7 @@ const carriedBy = weakCache<readonly Version[]>();
 /** The versions that a message carries; kept with the message, which never changes. */
 export function carriedOf(process: string, message: Json): readonly Version[] {
   if (typeof message !== 'object' || message === null) return [];
-  return carriedBy(message, () => viewOf(process)?.versionsIn?.(message) ?? []);
+  return carriedBy(message, () => appearanceOf(process)?.versionsIn?.(message) ?? []);
 }
 
 /** Corners of the shapes about (0, 0), pointing to the right, for a radius of 1. The round ones are not here. */

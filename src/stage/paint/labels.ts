@@ -1,4 +1,12 @@
-import { lengthInside, overlap, pointAt, type Box, type Curve, type Point, type Beside } from '../layout/geometry.ts';
+import {
+  lengthInside,
+  overlap,
+  pointAt,
+  type Box,
+  type Curve,
+  type Point,
+  type LabelOffset,
+} from '../layout/geometry.ts';
 
 /** What a text should keep clear of. */
 export type Obstacles = {
@@ -25,14 +33,14 @@ function badness(box: Box, { boxes, segments, width, height }: Obstacles): numbe
   return bad + outside * 8;
 }
 
-type Candidate = Beside & { readonly box: Box };
+type Candidate = LabelOffset & { readonly box: Box };
 
 /** Right first, then above, below, left, and the corners. */
 function candidatesBeside(node: Box, textWidth: number): readonly Candidate[] {
   const right = node.halfWidth + 9;
   const up = -node.halfHeight - 9;
   const down = node.halfHeight + LINE;
-  const at = (dx: number, dy: number, anchor: Beside['anchor']): Candidate => {
+  const at = (dx: number, dy: number, anchor: LabelOffset['anchor']): Candidate => {
     const shift = anchor === 'middle' ? 0 : anchor === 'start' ? textWidth / 2 : -textWidth / 2;
     return {
       dx,
@@ -66,7 +74,7 @@ export type BlockSize = {
 
 /** On the side that looks away from the others first, then on the other one, above and below. */
 function candidatesOfBlock(node: Box, { width, halfHeight, lower, outward }: BlockSize): readonly Candidate[] {
-  const at = (dx: number, dy: number, anchor: Beside['anchor']): Candidate => {
+  const at = (dx: number, dy: number, anchor: LabelOffset['anchor']): Candidate => {
     const shift = anchor === 'middle' ? 0 : anchor === 'start' ? width / 2 : -width / 2;
     return {
       dx,
@@ -95,7 +103,7 @@ function candidatesOfBlock(node: Box, { width, halfHeight, lower, outward }: Blo
 export function placeBeside(
   texts: readonly { readonly node: Box; readonly width: number; readonly block?: BlockSize | null }[],
   obstacles: Obstacles,
-): readonly (Beside & { readonly box: Box })[] {
+): readonly (LabelOffset & { readonly box: Box })[] {
   const boxes = [...obstacles.boxes];
   return texts.map(({ node, width, block }) => {
     const candidates = block ? candidatesOfBlock(node, block) : candidatesBeside(node, width);

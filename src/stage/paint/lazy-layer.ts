@@ -6,7 +6,7 @@ import type { Scene } from '../scene/scene.ts';
 export type DrawnLayer = { draw(scene: Scene, frame: Frame): void };
 
 /** A layer in which only some protocols have something: loaded with the first node that has. */
-export class LateLayer {
+export class LazyLayer {
   /** Whether any node has had something in it. */
   wanted = false;
   private nodes: Frame['nodes'] = [];

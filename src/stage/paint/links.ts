@@ -12,7 +12,7 @@ import {
   type Point,
 } from '../layout/geometry.ts';
 import { brackets } from './nodes.ts';
-import { Portions } from './portions.ts';
+import { MarkGroups } from './mark-groups.ts';
 import type { LinkMark, Scene } from '../scene/scene.ts';
 import type { LinkAppearance } from '../scene/link-appearance.ts';
 
@@ -27,7 +27,7 @@ export type LinkText = {
 };
 
 type Written = {
-  readonly look: LinkAppearance;
+  readonly appearance: LinkAppearance;
   readonly curve: Curve;
   readonly scale: number;
   readonly inSheet: number | null;
@@ -50,7 +50,7 @@ export type LinkLayer = {
     touched: ReadonlySet<string> | null,
     deadline: number,
   ): void;
-  readonly marks: Portions<LinkMark>;
+  readonly marks: MarkGroups<LinkMark>;
   drawTexts(texts: readonly LinkText[]): void;
   element(index: number): SVGGElement | undefined;
 };
@@ -66,7 +66,7 @@ const CRACK_LINE = 'M0-24l2 13-6 13 6 13-1 11';
 export function mountLinks(svg: SVGSVGElement): LinkLayer {
   const links = select(svg).append('g');
   const texts = select(svg).append('g').attr('aria-hidden', 'true');
-  const marks = new Portions<LinkMark>(links.node()!, ({ spec }) =>
+  const marks = new MarkGroups<LinkMark>(links.node()!, ({ spec }) =>
     select(document.createElementNS(svg.namespaceURI, 'g') as SVGGElement)
       .attr('role', 'button')
       .attr('tabindex', -1)
@@ -84,12 +84,12 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
     draw(scene, appearanceOf, sheet, touched, deadline) {
       const scale = crackScale(scene);
       marks.draw(scene, touched, deadline, (element, link) => {
-        const look = appearanceOf(link);
+        const appearance = appearanceOf(link);
         const before = written.get(element);
         const inSheet = sheet.get(link.spec.id) ?? null;
         const until = link.line?.until ?? 1;
         if (
-          before?.look === look &&
+          before?.appearance === appearance &&
           before.curve === link.curve &&
           before.scale === scale &&
           before.inSheet === inSheet &&
@@ -97,20 +97,20 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
         ) {
           return;
         }
-        if (look.className !== before?.look.className) element.setAttribute('class', look.className);
-        if (look.name !== before?.look.name) element.setAttribute('aria-label', look.name);
+        if (appearance.className !== before?.appearance.className) element.setAttribute('class', appearance.className);
+        if (appearance.name !== before?.appearance.name) element.setAttribute('aria-label', appearance.name);
         // Once open, a crack is open: it does not open again when it is dragged. Nor does one move among hundreds of
         // links, all of which the browser would have to put together anew for it.
-        const opens = look.opening && before?.look !== look && scene.detail !== 'dot';
+        const opens = appearance.opening && before?.appearance !== appearance && scene.detail !== 'dot';
         drawBody(
           element,
           link.curve,
           until,
-          inSheet === null ? look : { ...look, cut: inSheet },
+          inSheet === null ? appearance : { ...appearance, cut: inSheet },
           scale,
           inSheet !== null ? null : opens ? 'opening' : 'open',
         );
-        written.set(element, { look, curve: link.curve, scale, inSheet, until });
+        written.set(element, { appearance, curve: link.curve, scale, inSheet, until });
       });
     },
     drawTexts(list) {
@@ -146,11 +146,11 @@ function drawBody(
   element: SVGGElement,
   curve: Curve,
   until: number,
-  look: LinkAppearance,
+  appearance: LinkAppearance,
   scale: number,
   crack: 'opening' | 'open' | null,
 ): void {
-  if (look.cut === null && !look.selected && !look.focused) {
+  if (appearance.cut === null && !appearance.selected && !appearance.focused) {
     drawWhole(element, curve, until);
     return;
   }
@@ -159,10 +159,10 @@ function drawBody(
   const group = select(element);
   group.selectChildren().remove();
   group.append('path').attr('class', 'hit').attr('d', whole);
-  const cut = look.cut === null ? null : { at: look.cut, gap: gapOf(curve, look.cut, 19 * scale) };
-  const gap = look.oneWay === null ? (cut?.gap ?? null) : null;
+  const cut = appearance.cut === null ? null : { at: appearance.cut, gap: gapOf(curve, appearance.cut, 19 * scale) };
+  const gap = appearance.oneWay === null ? (cut?.gap ?? null) : null;
   const left = gap ? pathOf(piece(curve, 0, gap.start)) + pathOf(piece(curve, gap.end, 1)) : seen;
-  if (look.selected) {
+  if (appearance.selected) {
     group.append('path').attr('class', 'selring').attr('d', left);
     group.append('path').attr('class', 'selgap').attr('d', left);
   }
@@ -173,12 +173,12 @@ function drawBody(
   if (cut) {
     const angle = upright(angleAt(curve, cut.at));
     const place = pointAt(curve, cut.at);
-    if (look.oneWay === null && crack) drawCrack(element, place, angle, scale, crack === 'opening');
-    else if (look.oneWay !== null) {
-      drawOneWay(element, place, angleAt(curve, cut.at) + (look.oneWay === 1 ? Math.PI : 0), scale);
+    if (appearance.oneWay === null && crack) drawCrack(element, place, angle, scale, crack === 'opening');
+    else if (appearance.oneWay !== null) {
+      drawOneWay(element, place, angleAt(curve, cut.at) + (appearance.oneWay === 1 ? Math.PI : 0), scale);
     }
   }
-  if (look.focused) {
+  if (appearance.focused) {
     const middle = pointAt(curve, 0.5);
     group
       .append('path')

@@ -4,13 +4,13 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
 import { textWidth, type Box } from '../layout/geometry.ts';
-import { Portions } from './portions.ts';
+import { MarkGroups } from './mark-groups.ts';
 import { drawBlock, moveRing, type Block, type Moving } from '../scene/roles.ts';
 import { RIM, type NodeMark, type Scene } from '../scene/scene.ts';
 import type { NodeAppearance } from '../scene/node-appearance.ts';
 
 type Written = {
-  readonly look: NodeAppearance;
+  readonly appearance: NodeAppearance;
   readonly box: Box;
   readonly detail: Detail;
   readonly body: string;
@@ -34,13 +34,13 @@ export type NodeLayer = {
     touched: ReadonlySet<string> | null,
     until: number,
   ): void;
-  readonly marks: Portions<NodeMark>;
+  readonly marks: MarkGroups<NodeMark>;
   element(index: number): SVGGElement | undefined;
 };
 
 /** @param above lies over the nodes: where only some of them have words, these stand there */
 export function mountNodes(svg: SVGSVGElement, above: SVGSVGElement): NodeLayer {
-  const marks = new Portions<NodeMark>(select(svg).append('g').node()!, ({ spec }) =>
+  const marks = new MarkGroups<NodeMark>(select(svg).append('g').node()!, ({ spec }) =>
     select(document.createElementNS(svg.namespaceURI, 'g') as SVGGElement)
       .attr('role', 'button')
       .attr('tabindex', -1)
@@ -65,18 +65,18 @@ export function mountNodes(svg: SVGSVGElement, above: SVGSVGElement): NodeLayer 
             return beside ? [{ node, beside }] : [];
           });
       marks.draw(scene, touched, until, (element, node) => {
-        const look = appearanceOf(node);
+        const appearance = appearanceOf(node);
         const before = written.get(element);
-        const same = before?.look === look && before.box === node.box && before.detail === scene.detail;
-        const now = same ? before : write(element, node, scene.detail, look, before);
+        const same = before?.appearance === appearance && before.box === node.box && before.detail === scene.detail;
+        const now = same ? before : write(element, node, scene.detail, appearance, before);
         if (!same) written.set(element, now);
-        if (look.ring && now.moving) {
+        if (appearance.ring && now.moving) {
           moveRing(
             now.moving,
-            look.ring,
+            appearance.ring,
             ringRadius(node),
-            look.beside?.block?.says ?? '',
-            look.clock ? ownTime(look.clock, time) : time,
+            appearance.beside?.block?.says ?? '',
+            appearance.clock ? ownTime(appearance.clock, time) : time,
           );
         }
       });
@@ -106,27 +106,27 @@ function write(
   element: SVGGElement,
   node: NodeMark,
   detail: Detail,
-  look: NodeAppearance,
+  appearance: NodeAppearance,
   before: Written | undefined,
 ): Written {
   const { box } = node;
-  if (look.className !== before?.look.className) element.setAttribute('class', look.className);
-  if (look.name !== before?.look.name) element.setAttribute('aria-label', look.name);
-  const { beside } = look;
+  if (appearance.className !== before?.appearance.className) element.setAttribute('class', appearance.className);
+  if (appearance.name !== before?.appearance.name) element.setAttribute('aria-label', appearance.name);
+  const { beside } = appearance;
   const besideKey = beside
     ? `${beside.text}|${beside.value}|${beside.place.dx},${beside.place.dy}|${blockKey(beside.block)}`
     : '';
-  const body = `${node.spec.label}|${detail}|${node.outline}|${box.halfWidth}|${box.halfHeight}|${look.selected}|${look.focused}|${look.badge}|${look.role}|${look.ring !== null}|${besideKey}`;
+  const body = `${node.spec.label}|${detail}|${node.outline}|${box.halfWidth}|${box.halfHeight}|${appearance.selected}|${appearance.focused}|${appearance.badge}|${appearance.role}|${appearance.ring !== null}|${besideKey}`;
   const same = body === before?.body;
-  if (!same) drawBody(element, node, detail, look);
+  if (!same) drawBody(element, node, detail, appearance);
   if (!same || before.box !== box) put(element, box);
-  if (same) return { look, box, detail, body, moving: before.moving };
-  const moving = look.ring && {
+  if (same) return { appearance, box, detail, body, moving: before.moving };
+  const moving = appearance.ring && {
     arc: element.querySelector<SVGPathElement>('.timer'),
     says: element.querySelector<SVGTextElement>('.says'),
     written: '',
   };
-  return { look, box, detail, body, moving };
+  return { appearance, box, detail, body, moving };
 }
 
 /**
@@ -153,7 +153,7 @@ function ringRadius({ disc }: NodeMark): number {
   return disc + (disc > 24 ? 6 : 4.5);
 }
 
-function drawBody(element: SVGGElement, node: NodeMark, detail: Detail, look: NodeAppearance): void {
+function drawBody(element: SVGGElement, node: NodeMark, detail: Detail, appearance: NodeAppearance): void {
   const { halfWidth, halfHeight } = node.box;
   const { disc } = node;
   const group = select(element);
@@ -184,17 +184,19 @@ function drawBody(element: SVGGElement, node: NodeMark, detail: Detail, look: No
     }
   };
   if (detail !== 'dot') outlined('rim', RIM / 2, 10);
-  if (look.selected) outlined('selr', roomy ? 1 : detail === 'full' ? 5 : 4, detail === 'full' ? 12 : 8);
-  if (look.focused) {
+  if (appearance.selected) outlined('selr', roomy ? 1 : detail === 'full' ? 5 : 4, detail === 'full' ? 12 : 8);
+  if (appearance.focused) {
     group
       .append('path')
       .attr('class', 'brackets')
       .attr('d', brackets(halfWidth + 9, halfHeight + 9));
   }
-  if (roomy) drawAround(element, look, ringRadius(node));
+  if (roomy) drawAround(element, appearance, ringRadius(node));
   outlined(node.round ? 'disc' : 'box', node.round ? disc - halfWidth : 0, detail === 'full' ? 8 : 5);
-  if (node.inside) drawInside(element, node, look.badge);
-  if (look.beside && labelsAll(detail)) drawWords(element, detail === 'full' ? 'city halo' : 'lbl halo', look.beside);
+  if (node.inside) drawInside(element, node, appearance.badge);
+  if (appearance.beside && labelsAll(detail)) {
+    drawWords(element, detail === 'full' ? 'city halo' : 'lbl halo', appearance.beside);
+  }
 }
 
 function diamond(radius: number): string {

@@ -5,7 +5,7 @@ import { glyphOf, marksOf } from '../../base/protocols/appearance.ts';
 import { isHeld, isWaiting, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
-import { drawBar, drawBatch, keyOf, type Batch } from './batches.ts';
+import { drawBar, drawBatch, keyOf, type PacketBatch } from './batches.ts';
 import type { Colours } from './colours.ts';
 import type { Density } from './density.ts';
 import { GLYPHS_MAX } from '../layout/detail.ts';
@@ -191,14 +191,14 @@ function drawGlyphs(
   const radius = scene.glyphRadius;
   const { time } = frame.playhead;
   const places: PacketPlace[] = [];
-  const batches = new Map<string, Batch>();
+  const batches = new Map<string, PacketBatch>();
   const waitingAt = new Map<string, number>();
   const heldAt: Point[] = [];
   for (const flight of frame.flights) {
     const link = scene.link(flight.flight.link);
     if (!link) continue;
     const { from, to } = flight.flight;
-    const look = glyphOf(flight.message, flight.process);
+    const glyph = glyphOf(flight.message, flight.process);
     const marks = marksOf(flight.message, flight.process);
     const copy = isCopy(flight.packet);
     const redundant = isRedundant(carriedOf(flight.process, flight.message), viewOf(to, flight.process));
@@ -221,12 +221,12 @@ function drawGlyphs(
     const tail = placeOfHop(link, from, come.tail, radius);
     const length = waiting || held?.packet === flight.packet ? 0 : distance({ x, y }, tail);
     if (length > BAR_MIN) {
-      drawBar(context, wayOf(link, from, come.tail, come.head, radius, { x, y }), colours.hues[look.hue], radius);
+      drawBar(context, wayOf(link, from, come.tail, come.head, radius, { x, y }), colours.hues[glyph.hue], radius);
     }
-    const key = keyOf(look, marks, redundant, copy);
+    const key = keyOf(glyph, marks, redundant, copy);
     let batch = batches.get(key);
     if (!batch) {
-      batch = { look, marks, redundant, copy, spots: [] };
+      batch = { glyph, marks, redundant, copy, spots: [] };
       batches.set(key, batch);
     }
     const comet = waiting || still ? 0 : Math.min(radius * 3.5, distance({ x, y }, start));
@@ -310,7 +310,7 @@ function drawTorn(
     const link = scene.link(packet.link);
     if (!link || packet.age > TORN_FOR) continue;
     const { x, y } = placeOfHop(link, packet.from, packet.position, radius);
-    const look = glyphOf(packet.message, packet.process);
+    const glyph = glyphOf(packet.message, packet.process);
     const gone = packet.age / TORN_FOR;
     for (const half of halves) {
       context.save();
@@ -323,11 +323,11 @@ function drawTorn(
       );
       context.clip();
       context.beginPath();
-      outline(context, look.shape, 0, 0, radius, 0);
-      context.fillStyle = colours.hues[look.hue];
-      context.strokeStyle = colours.hues[look.hue];
+      outline(context, glyph.shape, 0, 0, radius, 0);
+      context.fillStyle = colours.hues[glyph.hue];
+      context.strokeStyle = colours.hues[glyph.hue];
       context.lineWidth = 1.75;
-      if (look.hollow) context.stroke();
+      if (glyph.hollow) context.stroke();
       else context.fill();
       context.restore();
     }

@@ -5,7 +5,7 @@ import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Detail } from '../layout/detail.ts';
 import type { Appearance } from './appearance.ts';
 import { roleOf, roleText, type Block } from './roles.ts';
-import { saysOf } from './node-status.ts';
+import { statusOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
 import type { SearchView } from './search-view.ts';
 
@@ -71,7 +71,7 @@ export class AccessibleNames {
       at?.processes.some(({ view }) => view.ticket !== undefined);
     const value =
       at?.up && node.outline !== 'box' && !hasQueues && !isTold
-        ? saysOf(at, this.appearance.names) || (this.appearance.badgeOf(id) ?? '')
+        ? statusOf(at, this.appearance.names) || (this.appearance.badgeOf(id) ?? '')
         : '';
     return text || value ? { text, value, block: null } : null;
   }
@@ -83,7 +83,7 @@ export class AccessibleNames {
     if (!role) return null;
     const text = capital(roleText(role.name));
     if (detail === 'full') return { text, value: '', block: this.blockOf(at) };
-    return role.look.look === 'open' ? null : { text, value: '', block: null };
+    return role.appearance.look === 'open' ? null : { text, value: '', block: null };
   }
 
   /** The same object until something in it changes. */
@@ -94,7 +94,10 @@ export class AccessibleNames {
     const last = this.blocks.get(id);
     if (last?.at === at && last.key === key) return last.block;
     const strip = at.processes.findLast(({ view }) => view.strip !== undefined)?.view.strip ?? null;
-    const block: Block = { strip, says: weak ? translate('stage.node.powerless') : saysOf(at, this.appearance.names) };
+    const block: Block = {
+      strip,
+      says: weak ? translate('stage.node.powerless') : statusOf(at, this.appearance.names),
+    };
     this.blocks.set(id, { at, key, block });
     return block;
   }

@@ -39,7 +39,7 @@ export function describer(
   let watches = false;
   return (seen, lanes) => {
     chooses ||= lanes?.chooses ?? false;
-    appearanceAround ||= lanes?.appearanceAround ?? false;
+    appearanceAround ||= lanes?.hasCandidates ?? false;
     watches ||= lanes?.watches ?? false;
     const description: StageDescription = {
       ...seen,

@@ -7,7 +7,7 @@ import type { Box, Point } from '../layout/geometry.ts';
 export type LaneRole = 'pick' | 'cand' | 'out';
 
 /** Where nodes stand on a stage, and how they and their links are drawn there. */
-export type Laid = {
+export type LaneLayout = {
   /** In px of that stage. */
   readonly positions: ReadonlyMap<NodeId, Point>;
   /** Where words beside the drawing stand (px): their left edge, the first lane, the middle of all lanes. */
@@ -15,17 +15,17 @@ export type Laid = {
   readonly lanes: Lanes;
 };
 
-/** What happens on the lanes of one stage. */
+/** The lanes of one stage, as the scene needs them; `lanes/` implements the type. */
 export type LaneView = {
-  /** Takes up a picture: where the lines end, and what the balancers have chosen. */
+  /** Reads a frame: where the queues end, and what the balancers have chosen. */
   update(frame: Frame, scene: Scene): void;
-  /** Draws the lines and the servers' work, as they were taken up, on a stage of this width (px). */
+  /** Draws the queues and the servers' work of the last `update`, on a stage of this width (px). */
   draw(width: number): void;
-  /** What is drawn besides nodes and links, and words keep clear of. */
+  /** The areas that labels have to avoid, besides nodes and links. */
   covered(scene: Scene): readonly Box[];
   roleOf(link: LinkMark): LaneRole | null;
   /** A balancer looked at servers that it did not take. */
-  readonly appearanceAround: boolean;
+  readonly hasCandidates: boolean;
   readonly chooses: boolean;
   readonly waits: boolean;
   readonly watches: boolean;

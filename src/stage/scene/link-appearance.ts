@@ -48,7 +48,7 @@ export class LinkAppearances {
   private readonly appearance: Appearance;
   private readonly known = new Map<
     LinkId,
-    { readonly key: string; readonly look: LinkAppearance; readonly link: LinkMark; readonly facts: LinkFacts }
+    { readonly key: string; readonly appearance: LinkAppearance; readonly link: LinkMark; readonly facts: LinkFacts }
   >();
 
   constructor(appearance: Appearance) {
@@ -59,15 +59,15 @@ export class LinkAppearances {
     const { id } = link.spec;
     const last = this.known.get(id);
     const facts = this.factsOf(link);
-    if (last?.link === link && sameFacts(last.facts, facts)) return last.look;
+    if (last?.link === link && sameFacts(last.facts, facts)) return last.appearance;
     const { state, lane, search, ...flags } = facts;
     const cut = state ? cutOf(state) : null;
     const costs = state?.directions.map((direction) => direction.cost) ?? [];
     const lossy = state?.directions.some((direction) => direction.loss > 0) ?? false;
     const key = JSON.stringify([endsOf(link), cut, costs, lossy, lane, search, flags]);
-    const look: LinkAppearance =
+    const appearance: LinkAppearance =
       last?.key === key
-        ? last.look
+        ? last.appearance
         : {
             className: classes('ln', lane ?? '', search, {
               tree: facts.tree,
@@ -87,8 +87,8 @@ export class LinkAppearances {
             focused: facts.focused,
             opening: cut !== null && opening(id),
           };
-    this.known.set(id, { key, look, link, facts });
-    return look;
+    this.known.set(id, { key, appearance, link, facts });
+    return appearance;
   }
 
   private factsOf(link: LinkMark): LinkFacts {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Appearance } from './appearance.ts';
-import { News } from './version-spread.ts';
+import { VersionSpread } from './version-spread.ts';
 import { NodeAppearances } from './node-appearance.ts';
 import { Scene } from './scene.ts';
 import { frameOf, node, nodeKnowing } from '../testing/network.ts';
@@ -15,7 +15,7 @@ function searchAt(distance: number): SearchView {
     draw() {},
     sizeOf: () => null,
     classOfNode: () => 'searched queued now',
-    said: () => `distance ${distance}`,
+    description: () => `distance ${distance}`,
     tag: () => '',
     distance: () => String(distance),
     sumOf: () => null,
@@ -26,7 +26,7 @@ function searchAt(distance: number): SearchView {
 test('a node is named by its new distance, also after a jump between two steps at which it looks the same', () => {
   const [mark] = new Scene([node('w')], [], new Map()).nodes;
   const appearance = new Appearance();
-  const nodeAppearances = new NodeAppearances(appearance, new News());
+  const nodeAppearances = new NodeAppearances(appearance, new VersionSpread());
   const nameAt = (distance: number): string => {
     appearance.update(frameOf([nodeKnowing('w', [])], []), { ...appearance.attention, search: searchAt(distance) });
     return nodeAppearances.of(mark!, null, undefined).name;

@@ -6,12 +6,12 @@ import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import { classes } from './classes.ts';
 import { termNameOf, termOf } from '../../base/protocols/appearance.ts';
 import type { Appearance } from './appearance.ts';
-import type { News } from './version-spread.ts';
+import type { VersionSpread } from './version-spread.ts';
 import { roleOf, roleText, type Block } from './roles.ts';
-import { saysOf } from './node-status.ts';
+import { statusOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
 import type { NodeWords } from './accessible-names.ts';
-import type { Beside } from '../layout/geometry.ts';
+import type { LabelOffset } from '../layout/geometry.ts';
 import type { Clock } from '../../../workers/core/model/clock.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
@@ -29,7 +29,7 @@ export type NodeAppearance = {
     readonly text: string;
     readonly value: string;
     readonly block: Block | null;
-    readonly place: Beside;
+    readonly place: LabelOffset;
   } | null;
   readonly role: RoleAppearance['look'] | null;
   /** A timer that runs out around it, and the clock by which it runs where that is not virtual time. */
@@ -42,7 +42,7 @@ type NodeInputs = {
   readonly at: NodeAt | undefined;
   readonly fresh: boolean;
   readonly node: NodeMark;
-  readonly place: Beside | undefined;
+  readonly place: LabelOffset | undefined;
   readonly text: string | undefined;
   readonly value: string | undefined;
   readonly block: Block | null;
@@ -72,7 +72,7 @@ type NodeFacts = {
   readonly fresh: boolean;
   readonly culprit: boolean;
   readonly role: string;
-  readonly look: RoleAppearance | null;
+  readonly roleAppearance: RoleAppearance | null;
   readonly term: string | null;
   readonly says: string;
   readonly line: string;
@@ -93,23 +93,23 @@ function sameInputs(a: NodeInputs, b: NodeInputs): boolean {
 /** Finds how nodes look, besides their places. What has not changed is the same object as before. */
 export class NodeAppearances {
   private readonly appearance: Appearance;
-  private readonly news: News;
+  private readonly news: VersionSpread;
   private readonly known = new Map<
     NodeId,
-    { readonly key: string; readonly look: NodeAppearance; readonly seen: NodeInputs }
+    { readonly key: string; readonly appearance: NodeAppearance; readonly seen: NodeInputs }
   >();
 
-  constructor(appearance: Appearance, news: News) {
+  constructor(appearance: Appearance, news: VersionSpread) {
     this.appearance = appearance;
     this.news = news;
   }
 
-  of(node: NodeMark, words: NodeWords | null, place: Beside | undefined): NodeAppearance {
+  of(node: NodeMark, words: NodeWords | null, place: LabelOffset | undefined): NodeAppearance {
     const { id } = node.spec;
     const seen = this.inputsOf(node, words, place);
     const { at } = seen;
     const last = this.known.get(id);
-    if (last && sameInputs(last.seen, seen)) return last.look;
+    if (last && sameInputs(last.seen, seen)) return last.appearance;
     const facts = this.factsOf(node, seen);
     const beside = words && place ? { ...words, place } : null;
     const ring = at ? ringOf(at) : null;
@@ -123,9 +123,9 @@ export class NodeAppearances {
       this.appearance.distanceTo(id),
       currentLanguage(),
     ]);
-    const look: NodeAppearance =
+    const appearance: NodeAppearance =
       last?.key === key
-        ? last.look
+        ? last.appearance
         : {
             className: classOf(facts),
             name: this.nameOf(node, facts),
@@ -133,15 +133,15 @@ export class NodeAppearances {
             focused: facts.focused,
             badge: facts.badge,
             beside,
-            role: facts.look?.look ?? null,
+            role: facts.roleAppearance?.look ?? null,
             ring,
             clock,
           };
-    this.known.set(id, { key, look, seen });
-    return look;
+    this.known.set(id, { key, appearance, seen });
+    return appearance;
   }
 
-  private inputsOf(node: NodeMark, words: NodeWords | null, place: Beside | undefined): NodeInputs {
+  private inputsOf(node: NodeMark, words: NodeWords | null, place: LabelOffset | undefined): NodeInputs {
     const { id } = node.spec;
     const at = this.appearance.nodeAt(id);
     const out = this.appearance.attention.lanes?.outText(id) ?? '';
@@ -181,12 +181,12 @@ export class NodeAppearances {
       changed,
       fresh,
       search: this.appearance.search?.classOfNode(id) ?? '',
-      searched: this.appearance.search?.said(id) ?? '',
+      searched: this.appearance.search?.description(id) ?? '',
       down: at?.up === false,
       role: role?.name ?? '',
-      look: role?.look ?? null,
+      roleAppearance: role?.appearance ?? null,
       term: at ? termOfNode(at) : null,
-      says: at ? saysOf(at, this.appearance.names) : '',
+      says: at ? statusOf(at, this.appearance.names) : '',
       line: at?.up ? lineText(at) : '',
       out,
       badge: node.outline === 'disc' ? (this.appearance.badgeOf(id) ?? '') : '',
@@ -235,8 +235,18 @@ export function classOfOutline(outline: NodeKind['outline']): string {
           : 'node';
 }
 
-function classOf({ outline, look, search, fresh, culprit, down, lit, changed, selected }: NodeFacts): string {
-  return classes('mark', classOfOutline(outline), look ? `role-${look.look} k-${look.hue}` : '', search, {
+function classOf({
+  outline,
+  roleAppearance: role,
+  search,
+  fresh,
+  culprit,
+  down,
+  lit,
+  changed,
+  selected,
+}: NodeFacts): string {
+  return classes('mark', classOfOutline(outline), role ? `role-${role.look} k-${role.hue}` : '', search, {
     fresh,
     culprit,
     crashed: down,

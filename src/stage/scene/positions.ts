@@ -1,7 +1,7 @@
 import type { GeographicPosition, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Session } from '../../run/state/types.ts';
 import type { Point } from '../layout/geometry.ts';
-import type { Laid } from './lane-view.ts';
+import type { LaneLayout } from './lane-view.ts';
 
 /** Where the nodes of one run are drawn. Positions belong to the page: they never change a run. */
 export type Sheet = {
@@ -9,7 +9,7 @@ export type Sheet = {
   /** The places that its map was made for; null where it has none. */
   places: readonly GeographicPosition[] | null;
   /** The lanes that were laid out for a stage; they follow its size as long as nobody has moved anything. */
-  lanes: Laid | null;
+  lanes: LaneLayout | null;
   moved: boolean;
   /** Puts nodes that have been laid out back to where a person had put them. */
   restore(): void;

@@ -6,11 +6,11 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Ring, Strip, View } from '../../../workers/core/model/presentation/view.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
-import { viewOf } from '../../base/protocols/appearance.ts';
-import { textWidth, type Beside } from '../layout/geometry.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
+import { textWidth, type LabelOffset } from '../layout/geometry.ts';
 
 /** What a node plays, and how that is drawn. */
-export type Role = { readonly name: string; readonly look: RoleAppearance };
+export type NodeRole = { readonly name: string; readonly appearance: RoleAppearance };
 
 /** What stands beside a node that has a role, below the role's name. */
 export type Block = { readonly strip: Strip | null; readonly says: string };
@@ -24,12 +24,12 @@ function isOutside(node: NodeId, { voters, votersOld = [] }: View): boolean {
 }
 
 /** The role of the highest process that has one. */
-export function roleOf(at: NodeAt | undefined): Role | null {
+export function roleOf(at: NodeAt | undefined): NodeRole | null {
   const found = at?.up ? at.processes.findLast(({ view }) => view.role !== undefined) : undefined;
   const name = found?.view.role;
   if (!at || !found || name === undefined) return null;
-  const look = viewOf(found.process)?.roles?.[name] ?? plainAppearance;
-  return { name: look.look === 'open' && isOutside(at.spec.id, found.view) ? 'non-member' : name, look };
+  const appearance = appearanceOf(found.process)?.roles?.[name] ?? plainAppearance;
+  return { name: appearance.look === 'open' && isOutside(at.spec.id, found.view) ? 'non-member' : name, appearance };
 }
 
 /** A role's name, in the words of its protocol. */
@@ -62,7 +62,7 @@ export function drawBlock(
   element: SVGGElement,
   role: string,
   { strip, says }: Block,
-  { dx, dy, anchor }: Beside,
+  { dx, dy, anchor }: LabelOffset,
 ): void {
   const group = select(element).append('g').attr('class', 'roleblock').attr('transform', `translate(${dx} ${dy})`);
   // A press on the words is one on the node.
@@ -84,7 +84,11 @@ export function drawBlock(
 }
 
 /** The newest entries by their terms, what is folded before them, and a line below what is committed. */
-function drawStrip(element: SVGGElement | null, { length, committed, terms }: Strip, anchor: Beside['anchor']): void {
+function drawStrip(
+  element: SVGGElement | null,
+  { length, committed, terms }: Strip,
+  anchor: LabelOffset['anchor'],
+): void {
   if (!element || length === 0) return;
   const shown = terms.slice(-CELLS);
   const first = length - shown.length + 1;

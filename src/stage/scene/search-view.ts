@@ -5,9 +5,9 @@ import type { Size } from '../layout/geometry.ts';
 
 /** A search as it is drawn on one stage. */
 export type SearchView = {
-  /** What is drawn: another object with every step. */
+  /** The search's state: a new object with every step. */
   readonly search: Search;
-  /** Takes the room that there is. */
+  /** Fits the nodes' boxes to the room on the stage. */
   resize(nodes: readonly NodeMark[], scale: number, stage: Size): void;
   /** Draws what stands in the nodes, and the link that is being tried. */
   draw(scene: Scene): void;
@@ -17,7 +17,7 @@ export type SearchView = {
   sizeOf(node: NodeMark): MarkSize | null;
   /** How certain a node's distance is: as class names, in words, and in a few of them beside the node. */
   classOfNode(node: NodeId): string;
-  said(node: NodeId): string;
+  description(node: NodeId): string;
   tag(node: NodeId): string;
   distance(node: NodeId): string;
   /** What the way that was just given up came to: `old path 0 + 5 = 5`; null for other links. */

@@ -1,25 +1,25 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isRedundant, KNOWN_MAX, News } from './version-spread.ts';
+import { isRedundant, KNOWN_MAX, VersionSpread } from './version-spread.ts';
 import { nodeKnowing } from '../testing/network.ts';
 
 describe('news', () => {
   test('is the newest version of an item that others lack; who has it wears it', () => {
-    const news = new News();
+    const news = new VersionSpread();
     news.update([nodeKnowing('a', [['lsa', 2]]), nodeKnowing('b', [['lsa', 1]]), nodeKnowing('c', [])]);
     expect(['a', 'b', 'c'].map((id) => news.isFresh(id))).toEqual([true, false, false]);
     expect(news.agreement()).toEqual({ agree: 1, of: 3 });
   });
 
   test('is none once every node that is up has it', () => {
-    const news = new News();
+    const news = new VersionSpread();
     news.update([nodeKnowing('a', [['lsa', 2]]), nodeKnowing('b', [['lsa', 1]], false)]);
     expect(news.isFresh('a')).toBe(false);
     expect(news.agreement()).toEqual({ agree: 1, of: 1 });
   });
 
   test('where nobody has anything yet, nobody agrees', () => {
-    const news = new News();
+    const news = new VersionSpread();
     news.update([nodeKnowing('a', []), nodeKnowing('b', [])]);
     expect(news.agreement()).toBeNull();
     news.update([nodeKnowing('a', [['lsa', 1]]), nodeKnowing('b', [])]);
@@ -28,7 +28,7 @@ describe('news', () => {
 
   test('a full list says nothing about what is not on it', () => {
     const full = Array.from({ length: KNOWN_MAX }, (_, at) => [`item${at}`, 1] as const);
-    const news = new News();
+    const news = new VersionSpread();
     news.update([nodeKnowing('a', full), nodeKnowing('b', [...full.slice(1), ['other', 1]])]);
     expect(news.isFresh('a') || news.isFresh('b')).toBe(false);
   });
@@ -44,7 +44,7 @@ describe('news', () => {
         })),
       };
     };
-    const news = new News();
+    const news = new VersionSpread();
     news.update([more('a', 'x'), more('b', 'y')]);
     expect(news.isFresh('a') || news.isFresh('b')).toBe(false);
     expect(news.agreement()).toEqual({ agree: 2, of: 2 });
@@ -59,10 +59,10 @@ describe('news', () => {
     );
     fc.assert(
       fc.property(fc.array(picture, { minLength: 1, maxLength: 6 }), (pictures) => {
-        const kept = new News();
+        const kept = new VersionSpread();
         for (const nodes of pictures) {
           kept.update(nodes);
-          const scratch = new News();
+          const scratch = new VersionSpread();
           scratch.update(nodes);
           expect(kept.agreement()).toEqual(scratch.agreement());
           expect(nodes.map(({ spec }) => kept.isFresh(spec.id))).toEqual(

@@ -22,7 +22,7 @@ type Told = { readonly knows: readonly Version[]; readonly telling: boolean };
  * It is kept up by what changed between two pictures, because 754 routers × 64 versions are too many to read each
  * frame.
  */
-export class News {
+export class VersionSpread {
   private readonly spreads = new Map<string, Spread>();
   private readonly seen = new Map<NodeId, NodeAt>();
   private nodes: readonly NodeAt[] = [];

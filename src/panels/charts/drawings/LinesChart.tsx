@@ -4,10 +4,10 @@ import type { ChartLine, ChartUnit } from '../../../../workers/core/model/presen
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { formatAmount, formatTick } from '../amounts.ts';
-import { lineName, ofKind, withLetter, type Group, type RunChart } from '../groups.ts';
+import { lineName, ofKind, withLetter, type ChartGroup, type RunChart } from '../groups.ts';
 import { drawnLines, highest, within, type DrawnLine } from './lines.ts';
 import { apart, periodScale, timeScale, valueScale, type Scale } from '../scales.ts';
-import { LABEL_HEIGHT, TICK_GAP, widthOf, type Size } from '../paper.ts';
+import { LABEL_HEIGHT, TICK_GAP, labelWidth, type ChartSize } from '../dimensions.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 
 /** The time at the end of the axis reaches so far beyond it (px). */
@@ -16,8 +16,8 @@ const HALF_A_TICK = 24;
 const EXPLAINED_WIDTH = 560;
 
 type Props = {
-  readonly group: Group;
-  readonly size: Size;
+  readonly group: ChartGroup;
+  readonly size: ChartSize;
   /** The node that somebody looks at. */
   readonly looked: NodeId | null;
 };
@@ -31,7 +31,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
   const nameOf = ({ letter, line }: DrawnLine): string =>
     withLetter(letter, lineName(line, runs.find((run) => run.letter === letter)!.names, text));
   // Room for the longest name there is, so that the axis stays where it is when another line becomes the highest.
-  const names = Math.max(...whole.map((each) => widthOf(nameOf(each))), 0);
+  const names = Math.max(...whole.map((each) => labelWidth(nameOf(each))), 0);
   const most = Math.max(0, ...whole.map(({ line }) => highest(line)));
   // The top tick may be longer than the highest value: 100% above 97%.
   const ticks = Math.max(
@@ -43,7 +43,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
         false,
         [1, 0],
       ).domain()[1] ?? 0,
-    ].map((value) => widthOf(formatAmount(value, unit))),
+    ].map((value) => labelWidth(formatAmount(value, unit))),
   );
   const [left, right] = [
     unit === 'time' ? 54 : Math.max(30, 12 + ticks),
@@ -132,7 +132,7 @@ function Marks({ run: { chart, names }, name, x, y, labelled }: MarksProps): Rea
   );
   return marks.map(({ time, value, refused, text: { key, args } }) => {
     const label = text(runtimeKey(key), args, names);
-    const fits = labelled && widthOf(label) < (refused ? right + HALF_A_TICK - x(time) : x(time) - left);
+    const fits = labelled && labelWidth(label) < (refused ? right + HALF_A_TICK - x(time) : x(time) - left);
     return (
       <g key={`${time} ${value} ${key}`} transform={`translate(${x(time)} ${y(value)})`}>
         {refused ? <path className="cross" d="M-3.5-3.5l7 7m0-7l-7 7" /> : <circle className="db" r={3} />}

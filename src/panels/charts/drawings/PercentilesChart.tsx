@@ -2,8 +2,8 @@ import { curveMonotoneX, line as path } from 'd3-shape';
 import type { ReactNode } from 'react';
 import { formatDuration } from '../../../base/i18n/format.ts';
 import { formatAmount } from '../amounts.ts';
-import { ofKind, withLetter, type Group, type Letter } from '../groups.ts';
-import { LABEL_HEIGHT, type Size } from '../paper.ts';
+import { ofKind, withLetter, type ChartGroup, type Letter } from '../groups.ts';
+import { LABEL_HEIGHT, type ChartSize } from '../dimensions.ts';
 import { apart, decades, logScale, percentScale } from '../scales.ts';
 
 /** The percentiles that are named on the axis, and marked. */
@@ -20,7 +20,7 @@ const ROOMY = 240;
 const USUAL: readonly number[] = [10e6, 1e9];
 
 /** How long so many per cent took at most, on a logarithmic scale: A in squares, B, or the only run, in discs. */
-export function PercentilesChart({ group, size }: { readonly group: Group; readonly size: Size }): ReactNode {
+export function PercentilesChart({ group, size }: { readonly group: ChartGroup; readonly size: ChartSize }): ReactNode {
   const runs = ofKind(group, 'percentiles');
   const unit = runs[0]?.chart.unit ?? 'time';
   const values = runs.flatMap(({ chart }) => chart.points.map(({ value }) => value)).filter((value) => value > 0);

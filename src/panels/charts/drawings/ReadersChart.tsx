@@ -2,8 +2,8 @@ import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { formatCount } from '../../../base/i18n/format.ts';
 import { useText } from '../../../base/i18n/text.ts';
-import { ofKind, withLetter, type ChartOf, type Group, type Letter } from '../groups.ts';
-import { widthOf, type Size } from '../paper.ts';
+import { ofKind, withLetter, type ChartOf, type ChartGroup, type Letter } from '../groups.ts';
+import { labelWidth, type ChartSize } from '../dimensions.ts';
 
 /** A log with the names of its readers below it, and one that is so low that only their marks have room (px). */
 const ROW_MAX = 46;
@@ -18,7 +18,7 @@ type Row = {
 };
 
 /** Each log as a bar, what the last reader has still to read outlined, and a mark where each reader goes on. */
-export function ReadersChart({ group, size }: { readonly group: Group; readonly size: Size }): ReactNode {
+export function ReadersChart({ group, size }: { readonly group: ChartGroup; readonly size: ChartSize }): ReactNode {
   const text = useText();
   const rows = ofKind(group, 'readers').flatMap(({ letter, chart }) =>
     chart.logs.map((log): Row => ({ letter, chart, log })),
@@ -33,7 +33,7 @@ export function ReadersChart({ group, size }: { readonly group: Group; readonly 
   const last = Math.max(first + 1, ...shown.map(({ log }) => log.end));
   const x = scaleLinear(
     [first, last],
-    [Math.max(0, ...shown.map((row) => widthOf(nameOf(row)))) + 18, size.width - widthOf(formatCount(last)) - 10],
+    [Math.max(0, ...shown.map((row) => labelWidth(nameOf(row)))) + 18, size.width - labelWidth(formatCount(last)) - 10],
   );
   return (
     <svg

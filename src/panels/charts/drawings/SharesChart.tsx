@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../../base/i18n/text.ts';
 import { formatAmount } from '../amounts.ts';
-import { ofKind, withLetter, type Group, type RunChart } from '../groups.ts';
-import { widthOf, type Size } from '../paper.ts';
+import { ofKind, withLetter, type ChartGroup, type RunChart } from '../groups.ts';
+import { labelWidth, type ChartSize } from '../dimensions.ts';
 import { valueScale, type Scale } from '../scales.ts';
 
 /** A row is never lower than a line of letters; with a line for each of two runs it is at least so high (px). */
@@ -15,7 +15,7 @@ const ASIDE = 48;
  * Which part each node got, beside what it could carry: A's bars are outlines, B's, or those of the only run, are
  * filled.
  */
-export function SharesChart({ group, size }: { readonly group: Group; readonly size: Size }): ReactNode {
+export function SharesChart({ group, size }: { readonly group: ChartGroup; readonly size: ChartSize }): ReactNode {
   const text = useText();
   const runs = ofKind(group, 'shares');
   const nodes = nodesOf(runs);
@@ -26,7 +26,7 @@ export function SharesChart({ group, size }: { readonly group: Group; readonly s
   const bars = runs.flatMap(({ chart }) => chart.bars);
   const row = Math.max(LINE, Math.min(42.5, (size.height - 10) / Math.max(1, shown.length + Math.sign(hidden))));
   const isTight = runs.length > 1 && row < TWO_LINES;
-  const left = Math.max(26, ...nodes.map((node) => widthOf(nameOf(runs, node)) + 8)) + 4;
+  const left = Math.max(26, ...nodes.map((node) => labelWidth(nameOf(runs, node)) + 8)) + 4;
   const x = valueScale(Math.max(0, ...bars.flatMap(({ part, capacity = 0 }) => [part, capacity])), 'part', [
     left,
     size.width - (isTight ? 116 : 62),

@@ -1,7 +1,7 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import type { Session } from '../../../run/state/types.ts';
 import { formatNow, formatTick } from '../amounts.ts';
-import { TICK_GAP } from '../paper.ts';
+import { TICK_GAP } from '../dimensions.ts';
 import type { Scale } from '../scales.ts';
 
 /** Half the width of the label of the playhead, and of a tick (px). */

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Lane, Timed } from '../../../../workers/core/model/presentation/chart.ts';
 import { formatAmount, formatTick } from '../amounts.ts';
-import { widthOf } from '../paper.ts';
+import { labelWidth } from '../dimensions.ts';
 import { roundUp, valueScale, type Scale } from '../scales.ts';
 import { formatBandwidth } from '../../../base/i18n/format.ts';
 import { useText } from '../../../base/i18n/text.ts';
@@ -168,7 +168,7 @@ function Spans({ lane: { spans }, x }: { readonly lane: Of<'spans'>; readonly x:
     return (
       <g key={`${from} ${look}`} className={`trackspan ${look}`}>
         <rect x={start} y={4} width={Math.max(1.5, end - start)} height={heights.spans - 8} rx={2} />
-        {end - start > widthOf(says) + 12 ? (
+        {end - start > labelWidth(says) + 12 ? (
           <text x={start + 7} y={heights.spans / 2 + 4}>
             {says}
           </text>

@@ -2,11 +2,11 @@ import { scaleLinear } from 'd3-scale';
 import { useEffect, useRef, useState, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Track } from '../../../../workers/core/model/presentation/chart.ts';
-import { aheadBy } from '../ahead.ts';
+import { windowEndMeasures } from '../window-end-measures.ts';
 import { useMeasures } from '../../../run/state/measures.ts';
 import { Past } from '../drawings/Past.tsx';
 import type { Scale } from '../scales.ts';
-import { useStretch, type Stretch } from '../stretch.ts';
+import { useTimeWindow, type TimeWindow } from '../time-window.ts';
 import { TimeAxis } from '../drawings/TimeAxis.tsx';
 import { usePolicyName } from '../../controls/usePolicyName.ts';
 import { NamesContext } from '../../../base/i18n/names.ts';
@@ -34,14 +34,14 @@ const NARROW = 500;
 const [ROOMY, GAP] = [860, 24];
 const ZOOM = 2;
 
-const useAhead = aheadBy(lengthOf);
+const useAhead = windowEndMeasures(lengthOf);
 
 /** What happened when in each run, on one axis of time, and where the time of its packets went. */
 export function Tracks({ session }: { readonly session: Session }): ReactNode {
   const runs = useRuns(session);
   // The length may have been chosen elsewhere.
   useStore(drawerWindow(session), ({ lengths }) => lengths.time);
-  const stretch = useStretch(session, lengthOf);
+  const stretch = useTimeWindow(session, lengthOf);
   useEffect(() => {
     const shown = drawerWindow(session);
     shown.setState({ shown: { kind: 'time', span: { start: stretch.from, end: stretch.until } } });
@@ -62,7 +62,7 @@ function RunTracks({
   stretch,
 }: {
   readonly run: RunOnPage;
-  readonly stretch: Stretch;
+  readonly stretch: TimeWindow;
 }): ReactNode {
   const text = useText();
   const policy = usePolicyName(session);

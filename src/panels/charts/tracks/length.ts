@@ -3,7 +3,7 @@
  * seconds at the speed of the scenario.
  */
 import type { Nanoseconds } from '../../../../workers/core/model/time.ts';
-import { roundLength } from '../stretch.ts';
+import { roundLength } from '../time-window.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { drawerWindow } from '../../timeline/drawer-window.ts';
 

@@ -5,7 +5,7 @@ import { NamesContext } from '../../../base/i18n/names.ts';
 import { useText, type Translate } from '../../../base/i18n/text.ts';
 import { HashRing } from './HashRing.tsx';
 import { HashTable } from './HashTable.tsx';
-import { hasMoved, shadeOf, type WorldView } from './KeyMark.tsx';
+import { hasMoved, shadeOf, type ServerShading } from './KeyMark.tsx';
 import './hash.css';
 
 type HashPanelProps = { readonly panel: Extract<Panel, { kind: 'hash-ring' | 'hash-table' }> };
@@ -27,14 +27,18 @@ function DrawnPanel({ panel }: HashPanelProps): ReactNode {
   const { keys } = panel;
   const servers = serversOf(panel);
   const lit = pointed ?? held;
-  const look: WorldView = { shade: (node) => `shade-${servers.indexOf(node) % SHADES}`, lit };
+  const shading: ServerShading = { shade: (node) => `shade-${servers.indexOf(node) % SHADES}`, lit };
   const point = (node: NodeId | null): void => {
     setPointed(node);
     names.light?.(node);
   };
   return (
     <>
-      {panel.kind === 'hash-ring' ? <HashRing panel={panel} look={look} /> : <HashTable panel={panel} look={look} />}
+      {panel.kind === 'hash-ring' ? (
+        <HashRing panel={panel} shading={shading} />
+      ) : (
+        <HashTable panel={panel} shading={shading} />
+      )}
       {keys.some(({ was }) => was !== undefined) ? (
         <p className="hashkey">
           <i className="moved" />
@@ -54,7 +58,7 @@ function DrawnPanel({ panel }: HashPanelProps): ReactNode {
               onPointerEnter={() => point(node)}
               onPointerLeave={() => point(null)}
             >
-              <i className={shadeOf(look, node)} />
+              <i className={shadeOf(shading, node)} />
               <b>{names.node(node)}</b>
               <KeyCount keys={keys} node={node} />
             </button>

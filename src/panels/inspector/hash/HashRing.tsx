@@ -3,7 +3,7 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { Panel, PlacedKey } from '../../../../workers/core/model/presentation/panel.ts';
 import { NamesContext } from '../../../base/i18n/names.ts';
 import { useText } from '../../../base/i18n/text.ts';
-import { KeyMark, shadeOf, type WorldView } from './KeyMark.tsx';
+import { KeyMark, shadeOf, type ServerShading } from './KeyMark.tsx';
 
 type RingPanel = Extract<Panel, { kind: 'hash-ring' }>;
 
@@ -21,7 +21,13 @@ const APART = 0.013;
 const NAMED_MAX = 24;
 
 /** A hash ring: whose each arc is, and the keys at their hashes; the next point clockwise is a key's server. */
-export function HashRing({ panel, look }: { readonly panel: RingPanel; readonly look: WorldView }): ReactNode {
+export function HashRing({
+  panel,
+  shading,
+}: {
+  readonly panel: RingPanel;
+  readonly shading: ServerShading;
+}): ReactNode {
   const text = useText();
   const names = useContext(NamesContext);
   const { points, keys } = panel;
@@ -31,14 +37,14 @@ export function HashRing({ panel, look }: { readonly panel: RingPanel; readonly 
       <svg className="hashring" viewBox={`${-HALF} ${-HALF} ${2 * HALF} ${2 * HALF}`} aria-hidden="true">
         <circle className="rail" r={RING} />
         {servers.map((node) => (
-          <path key={node} className={`arc ${shadeOf(look, node)}`} d={arcsOf(points, node)} />
+          <path key={node} className={`arc ${shadeOf(shading, node)}`} d={arcsOf(points, node)} />
         ))}
         {points.length > NAMED_MAX
           ? null
           : points.map(({ at, node }) => <NamedPoint key={at} at={at} name={names.node(node)} />)}
         {levelsOf(keys).map(({ key, level }) => {
           const [x, y] = placeAt(key.at, KEYS + level * ROW);
-          return <KeyMark key={key.key} placed={key} look={look} x={x} y={y} radius={3} />;
+          return <KeyMark key={key.key} placed={key} shading={shading} x={x} y={y} radius={3} />;
         })}
         <path className="top" d={`M0 ${-RING - 10}V${-RING + 10}`} />
       </svg>

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { Panel, PlacedKey } from '../../../../workers/core/model/presentation/panel.ts';
 import { NamesContext } from '../../../base/i18n/names.ts';
 import { useText } from '../../../base/i18n/text.ts';
-import { KeyMark, shadeOf, type WorldView } from './KeyMark.tsx';
+import { KeyMark, shadeOf, type ServerShading } from './KeyMark.tsx';
 
 type TablePanel = Extract<Panel, { kind: 'hash-table' }>;
 
@@ -17,22 +17,28 @@ const NAMED_MAX = 12;
 const COLUMNS = 32;
 
 /** A lookup table: whose each cell is, which cells are another's than before, and the keys in them. */
-export function HashTable({ panel, look }: { readonly panel: TablePanel; readonly look: WorldView }): ReactNode {
+export function HashTable({
+  panel,
+  shading,
+}: {
+  readonly panel: TablePanel;
+  readonly shading: ServerShading;
+}): ReactNode {
   const text = useText();
   return (
     <figure aria-label={text('hash.cells', { size: panel.size, keys: panel.keys.length })}>
       {panel.owners.length <= NAMED_MAX ? (
-        <FewCells panel={panel} look={look} />
+        <FewCells panel={panel} shading={shading} />
       ) : (
-        <ManyCells panel={panel} look={look} />
+        <ManyCells panel={panel} shading={shading} />
       )}
     </figure>
   );
 }
 
-type CellsProps = { readonly panel: TablePanel; readonly look: WorldView };
+type CellsProps = { readonly panel: TablePanel; readonly shading: ServerShading };
 
-function ManyCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps): ReactNode {
+function ManyCells({ panel: { owners, ownersBefore, keys }, shading }: CellsProps): ReactNode {
   const side = WIDTH / COLUMNS;
   const place = (cell: number): readonly [x: number, y: number] => [
     (cell % COLUMNS) * side,
@@ -49,19 +55,19 @@ function ManyCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps):
   return (
     <svg className="hashtable" viewBox={`0 0 ${WIDTH} ${Math.ceil(owners.length / COLUMNS) * side}`} aria-hidden="true">
       {paths.map(({ node, d }) => (
-        <path key={node} className={`cell ${shadeOf(look, node)}`} d={d} />
+        <path key={node} className={`cell ${shadeOf(shading, node)}`} d={d} />
       ))}
       <path className="changed" d={changed} />
       {keys.map((key) => {
         const [x, y] = place(cellOf(key, owners.length));
-        return <KeyMark key={key.key} placed={key} look={look} x={x + side / 2} y={y + side / 2} radius={2.4} />;
+        return <KeyMark key={key.key} placed={key} shading={shading} x={x + side / 2} y={y + side / 2} radius={2.4} />;
       })}
     </svg>
   );
 }
 
 /** A line of cells for now, and one for before; keys hang below theirs. */
-function FewCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps): ReactNode {
+function FewCells({ panel: { owners, ownersBefore, keys }, shading }: CellsProps): ReactNode {
   const text = useText();
   const lines = [
     ...(ownersBefore === null ? [] : [{ name: 'hash.column.was' as const, cells: ownersBefore }]),
@@ -82,7 +88,7 @@ function FewCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps): 
               x={(cell * WIDTH) / cells.length}
               y={line * 34}
               width={WIDTH / cells.length - 2}
-              look={look}
+              shading={shading}
             />
           ))}
         </g>
@@ -92,7 +98,7 @@ function FewCells({ panel: { owners, ownersBefore, keys }, look }: CellsProps): 
           <KeyMark
             key={key.key}
             placed={key}
-            look={look}
+            shading={shading}
             x={(cell * WIDTH) / owners.length + 8 + (at % 4) * 10}
             y={top + 4 + Math.floor(at / 4) * 10}
             radius={3}
@@ -108,17 +114,17 @@ function NamedCell({
   x,
   y,
   width,
-  look,
+  shading,
 }: {
   readonly node: NodeId;
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  readonly look: WorldView;
+  readonly shading: ServerShading;
 }): ReactNode {
   const names = useContext(NamesContext);
   return (
-    <g className={shadeOf(look, node)}>
+    <g className={shadeOf(shading, node)}>
       <rect className="cell" x={x} y={y} width={width} height={28} rx={3} />
       <text x={x + width / 2} y={y + 18.5}>
         {names.node(node)}

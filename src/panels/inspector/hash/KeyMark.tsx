@@ -3,9 +3,9 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { PlacedKey } from '../../../../workers/core/model/presentation/panel.ts';
 
 /** How a server is told apart: by lightness among six (`hash.css`), and alone while it is pointed at. */
-export type WorldView = { readonly shade: (node: NodeId) => string; readonly lit: NodeId | null };
+export type ServerShading = { readonly shade: (node: NodeId) => string; readonly lit: NodeId | null };
 
-export function shadeOf({ shade, lit }: WorldView, node: NodeId): string {
+export function shadeOf({ shade, lit }: ServerShading, node: NodeId): string {
   return lit === null || lit === node ? shade(node) : 'shade-none';
 }
 
@@ -16,14 +16,14 @@ export function hasMoved({ node, was }: PlacedKey): boolean {
 
 type Props = {
   readonly placed: PlacedKey;
-  readonly look: WorldView;
+  readonly shading: ServerShading;
   readonly x: number;
   readonly y: number;
   readonly radius: number;
 };
 
 /** A key at its place: filled where it has moved. */
-export function KeyMark({ placed, look: { lit }, x, y, radius }: Props): ReactNode {
+export function KeyMark({ placed, shading: { lit }, x, y, radius }: Props): ReactNode {
   const { key, node, was } = placed;
   const moved = hasMoved(placed);
   const dim = lit !== null && lit !== node && lit !== was;

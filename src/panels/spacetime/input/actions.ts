@@ -2,7 +2,7 @@
 import type { Intervention } from '../../../../workers/core/model/intervention.ts';
 import type { Session } from '../../../run/state/types.ts';
 import type { AxisKind } from '../../timeline/axis.ts';
-import type { Place } from './gestures.ts';
+import type { DiagramPoint } from './gestures.ts';
 import type { Arrow } from '../model/piece.ts';
 import { toPlace, toValue, type Plan } from '../model/plan.ts';
 
@@ -12,7 +12,7 @@ const BELOW = 14;
 const SPRING = 3;
 
 /** What letting go here would do: later is delayed, below the lifelines is dropped; null: nothing. */
-export function actionAt(arrow: Arrow, place: Place, plan: Plan, kind: AxisKind): Intervention | null {
+export function actionAt(arrow: Arrow, place: DiagramPoint, plan: Plan, kind: AxisKind): Intervention | null {
   if (place.across > plan.across.end + BELOW) return { kind: 'drop', packet: arrow.packet };
   if (kind !== 'time' || place.along < toPlace(plan, arrow.endedAt) + SPRING) return null;
   return { kind: 'delay', packet: arrow.packet, by: Math.round(toValue(plan, place.along)) - arrow.endedAt };

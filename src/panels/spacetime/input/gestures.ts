@@ -4,7 +4,7 @@
  */
 import type { Arrow } from '../model/piece.ts';
 
-export type Place = { readonly along: number; readonly across: number };
+export type DiagramPoint = { readonly along: number; readonly across: number };
 
 /** What a pointer can take hold of. */
 export type Grip =
@@ -14,18 +14,18 @@ export type Grip =
 
 export type GestureTarget = {
   /** A place of the window (px) as a place of the diagram. */
-  placeOf(event: { readonly clientX: number; readonly clientY: number }): Place;
-  gripAt(place: Place, touch: boolean): Grip;
-  hover(place: Place | null): void;
-  click(place: Place, touch: boolean): void;
+  placeOf(event: { readonly clientX: number; readonly clientY: number }): DiagramPoint;
+  gripAt(place: DiagramPoint, touch: boolean): Grip;
+  hover(place: DiagramPoint | null): void;
+  click(place: DiagramPoint, touch: boolean): void;
   /** Moves the paper by so much (px). */
   pan(along: number, across: number): void;
   /** Zooms by a factor (below 1: closer) around a place along the axis. */
   zoom(factor: number, along: number): void;
   scrub(along: number): void;
   /** An arrow's head is at this place; null: it was let go where it cannot be. */
-  pull(arrow: Arrow, place: Place): void;
-  letGo(arrow: Arrow, place: Place | null): void;
+  pull(arrow: Arrow, place: DiagramPoint): void;
+  letGo(arrow: Arrow, place: DiagramPoint | null): void;
 };
 
 /** Nearer than this (px) a press is a click. */
@@ -76,8 +76,8 @@ export function mountGestures(element: HTMLElement, target: GestureTarget): () =
 /** The pointers that are down, and what the first of them has taken hold of. */
 class Hand {
   readonly #target: GestureTarget;
-  readonly #fingers = new Map<number, Place>();
-  #held: { readonly pointer: number; readonly from: Place; readonly grip: Grip; moved: boolean } | null = null;
+  readonly #fingers = new Map<number, DiagramPoint>();
+  #held: { readonly pointer: number; readonly from: DiagramPoint; readonly grip: Grip; moved: boolean } | null = null;
 
   constructor(target: GestureTarget) {
     this.#target = target;
@@ -142,6 +142,6 @@ class Hand {
   }
 }
 
-function spread(a: Place, b: Place): number {
+function spread(a: DiagramPoint, b: DiagramPoint): number {
   return Math.max(8, Math.hypot(a.along - b.along, a.across - b.across));
 }

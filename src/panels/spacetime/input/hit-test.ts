@@ -1,10 +1,10 @@
 /** What lies under a pointer: pure. */
-import { lastIndexWhere } from '../../../run/frames/binary-search.ts';
 import type { AxisKind } from '../../timeline/axis.ts';
 import { clipped, lineOf } from '../model/arrows.ts';
-import type { Arrow, Piece } from '../model/piece.ts';
+import type { Arrow, DiagramPiece } from '../model/piece.ts';
 import { toPlace, toValue, type Plan } from '../model/plan.ts';
-import type { Crack } from '../model/story.ts';
+import type { Crack } from '../model/cluster-history.ts';
+import { lastIndexWhere } from '../../../../workers/core/util/binary-search.ts';
 
 export type EventHit = {
   readonly event: number;
@@ -15,7 +15,7 @@ export type EventHit = {
 
 /** The event nearest to a place, within `reach` px of it; of several at one place the last. */
 export function eventAt(
-  pieces: readonly Piece[],
+  pieces: readonly DiagramPiece[],
   kind: AxisKind,
   plan: Plan,
   along: number,
@@ -46,13 +46,18 @@ export function eventAt(
   return best;
 }
 
-function laneOfEvent(piece: Piece, at: number, plan: Plan): number | null {
+function laneOfEvent(piece: DiagramPiece, at: number, plan: Plan): number | null {
   const node = piece.nodes[at];
   return node === null || node === undefined ? null : (plan.laneOf.get(node) ?? null);
 }
 
 /** Where an event lies, if its piece is there and its node has a lifeline. */
-export function placeOfEvent(pieces: readonly Piece[], kind: AxisKind, plan: Plan, event: number): EventHit | null {
+export function placeOfEvent(
+  pieces: readonly DiagramPiece[],
+  kind: AxisKind,
+  plan: Plan,
+  event: number,
+): EventHit | null {
   const piece = pieces.find(({ first, count }) => event >= first && event < first + count);
   if (!piece) return null;
   const lane = laneOfEvent(piece, event - piece.first, plan);

@@ -1,7 +1,7 @@
 /** Keys while the focus is in the diagram. Those of time, cause and effect belong to the page. */
 import { preferences } from '../../../base/preferences/preferences.ts';
 
-export type KeyActs = {
+export type KeyHandlers = {
   /** To the next lifeline. */
   walk(direction: 1 | -1): void;
   /** To the next event of the lifeline that has the focus. @returns whether one has it. */
@@ -15,9 +15,9 @@ export type KeyActs = {
 const ZOOM_STEP = 1.5;
 
 /** @returns removes the listener: a browser may hold on to the element, and would hold the run with it. */
-export function mountKeys(root: HTMLElement, acts: KeyActs): () => void {
+export function mountKeys(root: HTMLElement, handlers: KeyHandlers): () => void {
   const listen = (event: KeyboardEvent): void => {
-    if (event.metaKey || event.ctrlKey || event.altKey || !press(event, acts)) return;
+    if (event.metaKey || event.ctrlKey || event.altKey || !press(event, handlers)) return;
     event.preventDefault();
     event.stopPropagation();
   };
@@ -26,25 +26,25 @@ export function mountKeys(root: HTMLElement, acts: KeyActs): () => void {
 }
 
 /** @returns whether it is one of these keys. */
-function press({ key, shiftKey }: KeyboardEvent, acts: KeyActs): boolean {
+function press({ key, shiftKey }: KeyboardEvent, handlers: KeyHandlers): boolean {
   switch (key) {
     case 'ArrowDown':
     case 'ArrowUp':
-      acts.walk(key === 'ArrowDown' ? 1 : -1);
+      handlers.walk(key === 'ArrowDown' ? 1 : -1);
       return true;
     case 'ArrowLeft':
     case 'ArrowRight':
-      return shiftKey && acts.step(key === 'ArrowRight' ? 1 : -1);
+      return shiftKey && handlers.step(key === 'ArrowRight' ? 1 : -1);
     case 'Escape':
-      return acts.release();
+      return handlers.release();
     default:
-      return preferences.getState().singleKeys && look(key, shiftKey, acts);
+      return preferences.getState().singleKeys && moveView(key, shiftKey, handlers);
   }
 }
 
-function look(key: string, shiftKey: boolean, acts: KeyActs): boolean {
-  if (key === '0') acts.zoom(null);
-  else if (key.toLowerCase() === 'z') acts.zoom(shiftKey ? ZOOM_STEP : 1 / ZOOM_STEP);
+function moveView(key: string, shiftKey: boolean, handlers: KeyHandlers): boolean {
+  if (key === '0') handlers.zoom(null);
+  else if (key.toLowerCase() === 'z') handlers.zoom(shiftKey ? ZOOM_STEP : 1 / ZOOM_STEP);
   else return false;
   return true;
 }

@@ -5,8 +5,8 @@
 import type { Frame, Session } from '../../../run/state/types.ts';
 import { moved, valueOf } from '../../timeline/axis.ts';
 import { actionAt, doToPacket } from './actions.ts';
-import type { GestureTarget, Place } from './gestures.ts';
-import { litByArrow, litByEvent, type Lit } from '../model/highlight.ts';
+import type { GestureTarget, DiagramPoint } from './gestures.ts';
+import { highlightOfArrow, highlightOfEvent, type Highlight } from '../model/highlight.ts';
 import type { Arrow } from '../model/piece.ts';
 import { toValue, turned } from '../model/plan.ts';
 import { cursorAt, gripAt, pointedAt, type Pointed } from './pointing.ts';
@@ -26,12 +26,12 @@ interface Diagram {
 }
 
 export class Pointer implements GestureTarget {
-  pulled: { readonly arrow: Arrow; readonly place: Place } | null = null;
+  pulled: { readonly arrow: Arrow; readonly place: DiagramPoint } | null = null;
   readonly #diagram: Diagram;
-  readonly #lit = remembered<Lit | null>();
+  readonly #lit = remembered<Highlight | null>();
   readonly #under = remembered<Pointed | null>();
   /** Where it is, and what lies there: something else as soon as the paper moves. */
-  #place: Place | null = null;
+  #place: DiagramPoint | null = null;
   #pointed: Pointed | null = null;
 
   constructor(diagram: Diagram) {
@@ -62,16 +62,16 @@ export class Pointer implements GestureTarget {
   }
 
   /** What is pulled or pointed at is lit, otherwise the event under the playhead while one can look at it. */
-  litIn(view: View, { playhead }: Frame): Lit | null {
-    if (this.pulled) return litByArrow(this.pulled.arrow);
+  litIn(view: View, { playhead }: Frame): Highlight | null {
+    if (this.pulled) return highlightOfArrow(this.pulled.arrow);
     const pointed = this.#pointed;
     const { hover, playing, index } = this.#diagram.session.store.getState();
     return this.#lit([view.arrows, pointed, hover, pointed || playing ? -1 : playhead.event], () => {
       if (pointed) {
         return 'event' in pointed
-          ? litByEvent(view, pointed.event, true)
+          ? highlightOfEvent(view, pointed.event, true)
           : view.arrows.includes(pointed.arrow)
-            ? litByArrow(pointed.arrow)
+            ? highlightOfArrow(pointed.arrow)
             : null;
       }
       // What is pointed at on the stage is on its way here.
@@ -81,26 +81,26 @@ export class Pointer implements GestureTarget {
               ({ packet, sent, ended }) => packet === hover.id && sent <= playhead.event && ended > playhead.event,
             )
           : undefined;
-      if (flying) return { ...litByArrow(flying), dims: false };
+      if (flying) return { ...highlightOfArrow(flying), dims: false };
       // What breaks a check stands out from all that is unrelated to it.
       const wrong = index?.violations.some(({ event }) => event === playhead.event) === true;
-      return playing || playhead.event < 0 ? null : litByEvent(view, playhead.event, wrong);
+      return playing || playhead.event < 0 ? null : highlightOfEvent(view, playhead.event, wrong);
     });
   }
 
-  placeOf({ clientX, clientY }: Pick<MouseEvent, 'clientX' | 'clientY'>): Place {
+  placeOf({ clientX, clientY }: Pick<MouseEvent, 'clientX' | 'clientY'>): DiagramPoint {
     const { root, vertical } = this.#diagram;
     const box = root.getBoundingClientRect();
     const [along, across] = turned(vertical, clientX - box.left, clientY - box.top);
     return { along, across };
   }
 
-  gripAt(place: Place, touch: boolean): ReturnType<typeof gripAt> {
+  gripAt(place: DiagramPoint, touch: boolean): ReturnType<typeof gripAt> {
     const { view, session } = this.#diagram;
     return view ? gripAt(view, place, touch, valueOf(view.kind, session.player.playhead)) : { kind: 'paper' };
   }
 
-  hover(place: Place | null): void {
+  hover(place: DiagramPoint | null): void {
     if (this.pulled) return;
     this.#place = place;
     this.#diagram.redraw();
@@ -109,7 +109,7 @@ export class Pointer implements GestureTarget {
       place && view ? cursorAt(view, place, this.#pointed !== null, valueOf(view.kind, session.player.playhead)) : '';
   }
 
-  click(place: Place, touch: boolean): void {
+  click(place: DiagramPoint, touch: boolean): void {
     const { view, session } = this.#diagram;
     const { player } = session;
     const found = view && pointedAt(view, place, touch);
@@ -150,14 +150,14 @@ export class Pointer implements GestureTarget {
     else session.player.seekEvent(value);
   }
 
-  pull(arrow: Arrow, place: Place): void {
+  pull(arrow: Arrow, place: DiagramPoint): void {
     const { view, tips } = this.#diagram;
     this.pulled = { arrow, place };
     if (view) tips.pull(arrow, place, actionAt(arrow, place, view.plan, view.kind));
     this.#diagram.redraw();
   }
 
-  letGo(arrow: Arrow, place: Place | null): void {
+  letGo(arrow: Arrow, place: DiagramPoint | null): void {
     const { view, tips, session } = this.#diagram;
     const action = place && view && actionAt(arrow, place, view.plan, view.kind);
     this.pulled = null;

@@ -1,6 +1,6 @@
 /** What a pointer means at a place of the diagram: pure, given what is in view. */
 import { ARROWS_MAX } from '../model/arrows.ts';
-import type { Grip, Place } from './gestures.ts';
+import type { Grip, DiagramPoint } from './gestures.ts';
 import { arrowAt, eventAt } from './hit-test.ts';
 import type { Arrow } from '../model/piece.ts';
 import { toPlace } from '../model/plan.ts';
@@ -13,11 +13,11 @@ const REACH = { event: 10, eventTouch: 22, arrow: 5, arrowTouch: 14, head: 7, pl
 const FOOT = 14;
 
 /** An event or an arrow, and where it was met. */
-export type Pointed = ({ readonly event: number; readonly lane: number } | { readonly arrow: Arrow }) & Place;
+export type Pointed = ({ readonly event: number; readonly lane: number } | { readonly arrow: Arrow }) & DiagramPoint;
 
 export function pointedAt(
   { chain, kind, plan, story, arrows }: View,
-  { along, across }: Place,
+  { along, across }: DiagramPoint,
   touch: boolean,
 ): Pointed | null {
   if (along < plan.along.start - 4) return null;
@@ -34,7 +34,7 @@ export function pointedAt(
  * What a press takes hold of. With a finger arrows are not pulled: there are too many under it, and there is the
  * packet’s menu.
  */
-export function gripAt({ plan, kind, arrows, story }: View, place: Place, touch: boolean, now: number): Grip {
+export function gripAt({ plan, kind, arrows, story }: View, place: DiagramPoint, touch: boolean, now: number): Grip {
   const head =
     touch || arrows.length > ARROWS_MAX
       ? null
@@ -45,7 +45,7 @@ export function gripAt({ plan, kind, arrows, story }: View, place: Place, touch:
   return onPlayhead || onAxis ? { kind: 'time' } : { kind: 'paper' };
 }
 
-export function cursorAt(view: View, place: Place, found: boolean, now: number): string {
+export function cursorAt(view: View, place: DiagramPoint, found: boolean, now: number): string {
   const grip = gripAt(view, place, false, now);
   if (grip.kind === 'arrow') return 'grab';
   if (found) return 'pointer';

@@ -7,7 +7,7 @@ import { sessionNames } from '../../../run/state/session-names.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import { eventAt as eventOf } from '../../../run/frames/frame.ts';
 import type { Session } from '../../../run/state/types.ts';
-import type { Place } from './gestures.ts';
+import type { DiagramPoint } from './gestures.ts';
 import type { Arrow } from '../model/piece.ts';
 import { toPlace, turned, type Plan } from '../model/plan.ts';
 import type { Pointed } from './pointing.ts';
@@ -16,7 +16,7 @@ import type { View } from '../model/view.ts';
 export type Tips = {
   point(at: Pointed | null): void;
   /** What letting an arrow's head go here would do. */
-  pull(arrow: Arrow, place: Place, action: Intervention | null): void;
+  pull(arrow: Arrow, place: DiagramPoint, action: Intervention | null): void;
   /** Covers what is not there yet. */
   draw(view: View): void;
 };
@@ -37,7 +37,7 @@ export function mountTips(root: HTMLElement, session: Session): Tips {
   root.append(tip, ...waits);
   let plan: Plan | null = null;
 
-  const show = (text: string, place: Place): void => {
+  const show = (text: string, place: DiagramPoint): void => {
     tip.textContent = text;
     tip.hidden = text === '' || plan === null;
     if (tip.hidden || !plan) return;

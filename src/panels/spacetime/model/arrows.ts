@@ -1,9 +1,9 @@
 /** Arrows in view, and the lines that they are drawn as: pure. */
 import type { AxisKind, Span } from '../../timeline/axis.ts';
-import { lastIndexWhere } from '../../../run/frames/binary-search.ts';
-import type { Arrow, Piece } from './piece.ts';
+import type { Arrow, DiagramPiece } from './piece.ts';
 import { gapPlace, toPlace, type Plan } from './plan.ts';
-import type { Crack } from './story.ts';
+import type { Crack } from './cluster-history.ts';
+import { lastIndexWhere } from '../../../../workers/core/util/binary-search.ts';
 
 /** More arrows than this cannot be told apart: lifelines show how busy their nodes are instead. */
 export const ARROWS_MAX = 2_500;
@@ -17,7 +17,7 @@ export function endOf(arrow: Arrow, kind: AxisKind): number {
 }
 
 /** All arrows of which some part lies in a stretch of the axis, in the order of their ends. */
-export function arrowsInView(pieces: readonly Piece[], kind: AxisKind, span: Span): readonly Arrow[] {
+export function arrowsInView(pieces: readonly DiagramPiece[], kind: AxisKind, span: Span): readonly Arrow[] {
   const found: Arrow[] = [];
   for (const piece of pieces) {
     const { arrows } = piece;

@@ -1,16 +1,16 @@
 /** From an event to the one that caused it, and to those that it caused. */
 import type { BranchId } from '../../../../workers/service/contract.ts';
 import type { Session } from '../../../run/state/types.ts';
-import type { Piece } from './piece.ts';
+import type { DiagramPiece } from './piece.ts';
 import { piecesOf } from './pieces.ts';
 
 /** An effect that lies further ahead than so many pieces is not looked for: a timer can be set for years. */
 const LOOK_AHEAD = 32;
 
-const indexes = new WeakMap<Piece, ReadonlyMap<number, readonly number[]>>();
+const indexes = new WeakMap<DiagramPiece, ReadonlyMap<number, readonly number[]>>();
 
 /** The events of a piece by what caused them. */
-function effectsIn(piece: Piece): ReadonlyMap<number, readonly number[]> {
+function effectsIn(piece: DiagramPiece): ReadonlyMap<number, readonly number[]> {
   const before = indexes.get(piece);
   if (before) return before;
   const index = new Map<number, number[]>();
@@ -25,14 +25,14 @@ function effectsIn(piece: Piece): ReadonlyMap<number, readonly number[]> {
 }
 
 /** The event that caused this one, if its piece is among these; null where nothing did. */
-export function causeIn(pieces: readonly Piece[], event: number): number | null {
+export function causeIn(pieces: readonly DiagramPiece[], event: number): number | null {
   const piece = pieces.find(({ first, count }) => event >= first && event < first + count);
   const cause = piece?.causes[event - piece.first] ?? -1;
   return cause < 0 ? null : cause;
 }
 
 /** The events among these pieces that this one caused, in their order. */
-export function effectsAmong(pieces: readonly Piece[], event: number): readonly number[] {
+export function effectsAmong(pieces: readonly DiagramPiece[], event: number): readonly number[] {
   return pieces.flatMap((piece) => effectsIn(piece).get(event) ?? []);
 }
 

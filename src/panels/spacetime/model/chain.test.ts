@@ -3,7 +3,7 @@ import type { BranchInfo } from '../../../../workers/service/contract.ts';
 import { drawsFrom, makeTape, chunkOf } from '../../../run/testing/tapes.ts';
 import type { AxisKind, Span } from '../../timeline/axis.ts';
 import { chainOf, stretchOfChain } from './chain.ts';
-import { pieceOf, type Piece } from './piece.ts';
+import { pieceOf, type DiagramPiece } from './piece.ts';
 import { ownerOf } from './pieces.ts';
 
 const LENGTH = 40;
@@ -15,8 +15,8 @@ function loadAll(
   window: Span,
   kind: AxisKind,
   anchor: number,
-): { readonly asked: readonly number[]; readonly pieces: readonly Piece[] } {
-  const there = new Map<number, Piece>();
+): { readonly asked: readonly number[]; readonly pieces: readonly DiagramPiece[] } {
+  const there = new Map<number, DiagramPiece>();
   const asked: number[] = [];
   for (;;) {
     const chain = chainOf(window, kind, anchor, (number) => there.get(number), Infinity);

@@ -1,20 +1,20 @@
 /** Which pieces of the tape a window needs, and which of them is to be asked for next: pure. */
 import type { AxisKind, Span } from '../../timeline/axis.ts';
-import type { Piece } from './piece.ts';
+import type { DiagramPiece } from './piece.ts';
 
 /** No more are shown at once: about a quarter of a million events. */
 export const PIECES_MAX = 256;
 
 /** A run of pieces without a gap, and the one to ask for next: null where all that the window needs is there. */
 export type Chain = {
-  readonly pieces: readonly Piece[];
+  readonly pieces: readonly DiagramPiece[];
   readonly wanted: number | null;
   /** The window needs more pieces than are shown. */
   readonly crowded: boolean;
 };
 
 /** Where a piece lies on the axis. After the last event of all nothing happens any more: that is known, too. */
-function stretchOf(piece: Piece, kind: AxisKind): Span {
+function stretchOf(piece: DiagramPiece, kind: AxisKind): Span {
   const end = kind === 'time' ? piece.until : piece.first + piece.count;
   return { start: kind === 'time' ? piece.from : piece.first, end: piece.ended ? Infinity : end };
 }
@@ -27,7 +27,7 @@ export function chainOf(
   window: Span,
   kind: AxisKind,
   anchor: number,
-  at: (number: number) => Piece | undefined,
+  at: (number: number) => DiagramPiece | undefined,
   end: number,
 ): Chain {
   const missing = (wanted: number): Chain => ({ pieces: [], wanted, crowded: false });
@@ -49,8 +49,8 @@ export function chainOf(
 function outwards(
   window: Span,
   kind: AxisKind,
-  middle: Piece,
-  at: (number: number) => Piece | undefined,
+  middle: DiagramPiece,
+  at: (number: number) => DiagramPiece | undefined,
   end: number,
 ): Chain {
   const pieces = [middle];
@@ -60,12 +60,12 @@ function outwards(
   while ((ahead || behind) && pieces.length < PIECES_MAX) {
     const [first, last] = [pieces[0]!, pieces[pieces.length - 1]!];
     ahead &&= stretchOf(last, kind).end < window.end && last.number + 1 < end;
-    const next: Piece | undefined = ahead ? at(last.number + 1) : undefined;
+    const next: DiagramPiece | undefined = ahead ? at(last.number + 1) : undefined;
     if (next) pieces.push(next);
     else if (ahead) wanted ??= last.number + 1;
     ahead = next !== undefined;
     behind &&= stretchOf(first, kind).start > window.start && first.number > 0;
-    const before: Piece | undefined = behind ? at(first.number - 1) : undefined;
+    const before: DiagramPiece | undefined = behind ? at(first.number - 1) : undefined;
     if (before) pieces.unshift(before);
     else if (behind) wanted ??= first.number - 1;
     behind = before !== undefined;

@@ -4,10 +4,14 @@ import type { Arrow } from './piece.ts';
 import type { View } from './view.ts';
 
 /** What somebody looks at: an event with what caused it and what it caused. */
-export type Lit = { readonly events: readonly number[]; readonly arrows: readonly Arrow[]; readonly dims: boolean };
+export type Highlight = {
+  readonly events: readonly number[];
+  readonly arrows: readonly Arrow[];
+  readonly dims: boolean;
+};
 
 /** An event, the event and the packet that caused it, and the events and packets that it caused. */
-export function litByEvent({ chain, arrows }: View, event: number, dims: boolean): Lit {
+export function highlightOfEvent({ chain, arrows }: View, event: number, dims: boolean): Highlight {
   const cause = causeIn(chain.pieces, event);
   return {
     events: [...(cause === null ? [] : [cause]), event, ...effectsAmong(chain.pieces, event)],
@@ -17,6 +21,6 @@ export function litByEvent({ chain, arrows }: View, event: number, dims: boolean
 }
 
 /** A packet on one hop, with the events at its ends. */
-export function litByArrow(arrow: Arrow): Lit {
+export function highlightOfArrow(arrow: Arrow): Highlight {
   return { events: arrow.ended === Infinity ? [arrow.sent] : [arrow.sent, arrow.ended], arrows: [arrow], dims: true };
 }

@@ -1,7 +1,7 @@
 /** Kinds of messages as the diagram draws them. */
 import type { Json } from '../../../../workers/core/util/json.ts';
 import type { MessageGlyph } from '../../../../workers/core/model/presentation/appearance.ts';
-import { glyphOf, marksOf, messageName, seenOf } from '../../../base/protocols/appearance.ts';
+import { glyphOf, marksOf, messageName, visibleMessageOf } from '../../../base/protocols/appearance.ts';
 
 export type LineStyle = 'solid' | 'dashed' | 'dotted' | 'dash-dot' | 'reply';
 
@@ -27,7 +27,14 @@ export function kindOf(message: Json, process: string): ArrowKind {
   const before = known.get(key);
   if (before) return before;
   const glyph = glyphOf(message, process);
-  const kind: ArrowKind = { process, layer: seenOf(message, process).process, name, glyph, line: lineOf(glyph), small };
+  const kind: ArrowKind = {
+    process,
+    layer: visibleMessageOf(message, process).process,
+    name,
+    glyph,
+    line: lineOf(glyph),
+    small,
+  };
   known.set(key, kind);
   return kind;
 }

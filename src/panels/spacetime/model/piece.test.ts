@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { drawsFrom, makeTape, chunkOf } from '../../../run/testing/tapes.ts';
 import { arrowsInView, endOf, startOf } from './arrows.ts';
 import { causeIn, effectsAmong } from './causes.ts';
-import { pieceOf, type Arrow, type Piece } from './piece.ts';
+import { pieceOf, type Arrow, type DiagramPiece } from './piece.ts';
 
 const tape = makeTape(6, 600, drawsFrom(11));
-const piecesOf = (length: number): Piece[] =>
+const piecesOf = (length: number): DiagramPiece[] =>
   Array.from({ length: Math.ceil(tape.events.length / length) }, (_, number) =>
     pieceOf(chunkOf(tape, number * length, length), length),
   );

@@ -14,7 +14,7 @@ import {
 } from '../../../../workers/core/model/packet.ts';
 import type { Nanoseconds } from '../../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../../workers/core/model/topology.ts';
-import { leads, termOf, type Shown } from '../../../base/protocols/appearance.ts';
+import { leads, termOf, type ProcessView } from '../../../base/protocols/appearance.ts';
 import { joins } from '../../../run/frames/connection.ts';
 import { kindOf, type ArrowKind } from './kinds.ts';
 
@@ -81,7 +81,7 @@ export type Stop = {
   readonly reason: DropReason;
 };
 
-export type Piece = {
+export type DiagramPiece = {
   /** Chunks are numbered from 0; this one holds the events from `first` on. */
   readonly number: number;
   readonly first: number;
@@ -108,7 +108,7 @@ export type Piece = {
   readonly actions: readonly Action[];
 };
 
-function lifeOf(up: boolean, processes: readonly Shown[]): Life {
+function lifeOf(up: boolean, processes: readonly ProcessView[]): Life {
   const role = processes.findLast(({ view }) => view.role !== undefined);
   const term = processes.findLast((each) => termOf(each) !== undefined);
   return {
@@ -130,7 +130,7 @@ class LifeRecorder {
   readonly lifeChanges: LifeChange[] = [];
   readonly links = new Map<LinkId, { readonly ends: readonly [NodeId, NodeId]; readonly joins: boolean }>();
   readonly linkChanges: LinkChange[] = [];
-  private readonly now = new Map<NodeId, { up: boolean; processes: readonly Shown[]; life: Life }>();
+  private readonly now = new Map<NodeId, { up: boolean; processes: readonly ProcessView[]; life: Life }>();
   private readonly ends = new Map<LinkId, readonly [NodeId, NodeId]>();
 
   constructor({ opening }: EventChunk) {
@@ -184,7 +184,7 @@ class LifeRecorder {
     }
   }
 
-  private live({ event, time }: TapeEvent, node: NodeId, up: boolean, processes: readonly Shown[]): void {
+  private live({ event, time }: TapeEvent, node: NodeId, up: boolean, processes: readonly ProcessView[]): void {
     const before = this.now.get(node)?.life;
     const life = lifeOf(up, processes);
     const same = before !== undefined && sameLife(before, life);
@@ -291,7 +291,7 @@ function hop(
 }
 
 /** @param length Events of a whole chunk: a shorter one is the last. */
-export function pieceOf(chunk: EventChunk, length: number): Piece {
+export function pieceOf(chunk: EventChunk, length: number): DiagramPiece {
   const { opening, events } = chunk;
   const first = opening.event + 1;
   const lives = new LifeRecorder(chunk);

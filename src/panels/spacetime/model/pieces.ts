@@ -6,7 +6,7 @@ import type { Session } from '../../../run/state/types.ts';
 import type { AxisKind, Span } from '../../timeline/axis.ts';
 import { chainOf, PIECES_MAX, type Chain } from './chain.ts';
 import type { ArrowKind } from './kinds.ts';
-import { pieceOf, type Piece } from './piece.ts';
+import { pieceOf, type DiagramPiece } from './piece.ts';
 
 /** Pieces that are kept: a window full of them, and some of where one has just been. */
 const KEPT_MAX = PIECES_MAX + 64;
@@ -37,7 +37,7 @@ class Pieces {
   private readonly session: Session;
   private readonly listeners = new Set<() => void>();
   /** In the order in which they came. */
-  private readonly pieces = new Map<string, Piece>();
+  private readonly pieces = new Map<string, DiagramPiece>();
   /** For each branch, the first number that is known not to exist. */
   private readonly ends = new Map<BranchId, number>();
   /** The worker reads one chunk for this at a time. */
@@ -80,7 +80,7 @@ class Pieces {
   }
 
   /** A piece if it is there: what the player has a chunk of is. */
-  at(branch: BranchId, number: number): Piece | undefined {
+  at(branch: BranchId, number: number): DiagramPiece | undefined {
     const key = this.key(branch, number);
     const chunk = this.session.player.chunk();
     const { chunkLength } = this.session;
@@ -90,7 +90,7 @@ class Pieces {
   }
 
   /** A piece, from the worker if need be; null beyond the end. */
-  async load(branch: BranchId, number: number): Promise<Piece | null> {
+  async load(branch: BranchId, number: number): Promise<DiagramPiece | null> {
     const reading = this.reading.then(
       () => this.read(branch, number),
       () => this.read(branch, number),
@@ -99,7 +99,7 @@ class Pieces {
     return reading;
   }
 
-  private async read(branch: BranchId, number: number): Promise<Piece | null> {
+  private async read(branch: BranchId, number: number): Promise<DiagramPiece | null> {
     const there = this.at(branch, number);
     if (there) return there;
     const chunk = await this.session.readChunk(branch, number);
@@ -112,7 +112,7 @@ class Pieces {
     return `${ownerOf(this.session.store.getState().branches, branch, (number + 1) * this.session.chunkLength)} ${number}`;
   }
 
-  private keep(key: string, piece: Piece): Piece {
+  private keep(key: string, piece: DiagramPiece): DiagramPiece {
     this.pieces.set(key, piece);
     const met = new Set(this.kinds.getState());
     for (const { kind } of piece.arrows) met.add(kind);

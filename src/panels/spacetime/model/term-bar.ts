@@ -1,7 +1,7 @@
 /** The bar of terms: how its height is shared, and where there is room to write who leads. Pure. */
 import type { Plan } from './plan.ts';
 import { toPlace } from './plan.ts';
-import type { Reign, TermSpan } from './story.ts';
+import type { Reign, TermSpan } from './cluster-history.ts';
 
 /** A term's part of the bar: the newest on top (px across). */
 export type TermBand = { readonly term: number; readonly top: number; readonly bottom: number };

@@ -15,9 +15,9 @@ import { orderLanes, type LaneOrder } from './lanes.ts';
 import type { Arrow } from './piece.ts';
 import { piecesOf } from './pieces.ts';
 import { planOf, type Plan } from './plan.ts';
-import { storyOf, type ClusterHistory } from './story.ts';
+import { clusterHistoryOf, type ClusterHistory } from './cluster-history.ts';
 
-export type Shape = {
+export type DiagramLayout = {
   readonly vertical: boolean;
   readonly width: number;
   readonly height: number;
@@ -124,7 +124,7 @@ export class Viewer {
     }));
   }
 
-  at(frame: Frame, shape: Shape): View | null {
+  at(frame: Frame, shape: DiagramLayout): View | null {
     const chunk = this.session.player.chunk();
     if (!chunk) return null;
     const { kind, session } = this;
@@ -133,7 +133,7 @@ export class Viewer {
     const chain = piecesOf(session).chain(chunk.branch, span, kind, this.anchor(span, frame));
     const branch = findBranch(session.store.getState().branches, chunk.branch);
     const order = this.orderOf(frame, chunk, branch);
-    const story = this.story([kind, order, ...chain.pieces], () => storyOf(chain.pieces, kind, order.nodes));
+    const story = this.story([kind, order, ...chain.pieces], () => clusterHistoryOf(chain.pieces, kind, order.nodes));
     const terms = story.terms.length > 0;
     const { vertical, width, height, gutter } = shape;
     const plan = this.plan([vertical, width, height, gutter, span, order, terms, this.scroll], () =>

@@ -5,7 +5,7 @@ import type { SpacetimeColours } from './colours.ts';
 import type { ArrowKind, LineStyle } from '../model/kinds.ts';
 import type { Pen } from './pen.ts';
 import type { Arrow } from '../model/piece.ts';
-import type { Crack } from '../model/story.ts';
+import type { Crack } from '../model/cluster-history.ts';
 
 const dashes: { readonly [line in LineStyle]: readonly number[] } = {
   solid: [],

@@ -4,7 +4,7 @@ import type { SpacetimeColours } from './colours.ts';
 import { crackShape, type Corner } from './crack-shape.ts';
 import { turn, type Pen } from './pen.ts';
 import { gapPlace, toPlace } from '../model/plan.ts';
-import type { Crack } from '../model/story.ts';
+import type { Crack } from '../model/cluster-history.ts';
 import { ticksOf } from '../model/ticks.ts';
 
 /** Ticks come no closer (px). */

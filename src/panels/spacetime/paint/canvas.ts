@@ -9,9 +9,9 @@ import type { SpacetimeColours } from './colours.ts';
 import { ARROWS_MAX } from '../model/arrows.ts';
 import { paintSteps } from '../causal-chain.ts';
 import { densityOf, paintDensity } from './density.ts';
-import type { Place } from '../input/gestures.ts';
+import type { DiagramPoint } from '../input/gestures.ts';
 import { placeOfEvent } from '../input/hit-test.ts';
-import type { Lit } from '../model/highlight.ts';
+import type { Highlight } from '../model/highlight.ts';
 import { paintGround } from './background.ts';
 import { paintArrows, paintCrosses } from './arrows.ts';
 import { paintCircle, paintLives, paintRoles, paintTerms } from './lifelines.ts';
@@ -40,11 +40,11 @@ export type DiagramFrame = {
   /** Protocols whose messages are not drawn. */
   readonly hidden: readonly string[];
   readonly selected: PacketId | null;
-  readonly lit: Lit | null;
+  readonly lit: Highlight | null;
   /** The answer to "Why?", the effect first; empty where nobody asks. */
   readonly steps: readonly Reason[];
   /** An arrow whose head is pulled to a place; `action`: letting it go there does something. */
-  readonly pulled: { readonly arrow: Arrow; readonly place: Place; readonly action: unknown } | null;
+  readonly pulled: { readonly arrow: Arrow; readonly place: DiagramPoint; readonly action: unknown } | null;
 };
 
 export class DiagramPainter {
@@ -135,7 +135,7 @@ export class DiagramPainter {
     context.restore();
   }
 
-  private paintLit(pen: Pen, { view, colours }: DiagramFrame, { arrows, events }: Lit, alpha: number): void {
+  private paintLit(pen: Pen, { view, colours }: DiagramFrame, { arrows, events }: Highlight, alpha: number): void {
     turn(pen);
     const { context, plan } = pen;
     this.clipToLanes(pen);

@@ -1,11 +1,11 @@
 /** Lifelines by role, the terms above them, and what marks them. */
 import { hasText, translate } from '../../../base/i18n/text.ts';
-import { viewOf } from '../../../base/protocols/appearance.ts';
+import { appearanceOf } from '../../../base/protocols/appearance.ts';
 import type { SpacetimeColours } from './colours.ts';
 import { fitted, write, type Pen } from './pen.ts';
 import type { Life } from '../model/piece.ts';
 import { toPlace } from '../model/plan.ts';
-import type { RoleStart, ClusterHistory } from '../model/story.ts';
+import type { RoleStart, ClusterHistory } from '../model/cluster-history.ts';
 import { bandsOf, reignLabels } from '../model/term-bar.ts';
 
 type Stroke = { readonly colour: string; readonly width: number; readonly dash: readonly number[] };
@@ -13,9 +13,9 @@ type Stroke = { readonly colour: string; readonly width: number; readonly dash: 
 /** How a lifeline is drawn: a role wears the hue of what it says. */
 function strokeOf({ up, role, process }: Life, colours: SpacetimeColours): Stroke {
   if (!up) return { colour: colours.lineStrong, width: 1.25, dash: [1, 5] };
-  const look = role === null || process === null ? undefined : viewOf(process)?.roles?.[role];
-  if (!look || look.look === 'open') return { colour: colours.ink3, width: 1.25, dash: [] };
-  return { colour: colours[look.hue], width: 4.5, dash: look.look === 'dashed' ? [5, 3] : [] };
+  const appearance = role === null || process === null ? undefined : appearanceOf(process)?.roles?.[role];
+  if (!appearance || appearance.look === 'open') return { colour: colours.ink3, width: 1.25, dash: [] };
+  return { colour: colours[appearance.hue], width: 4.5, dash: appearance.look === 'dashed' ? [5, 3] : [] };
 }
 
 export function paintLives({ context, plan }: Pen, { lives }: ClusterHistory, colours: SpacetimeColours): void {
@@ -55,8 +55,8 @@ export function paintRoles(pen: Pen, roles: readonly RoleStart[], colours: Space
     const lane = plan.laneOf.get(node);
     const place = toPlace(plan, at);
     if (lane === undefined || place < plan.along.start - 100 || place > plan.edge) continue;
-    const look = life.process === null ? undefined : viewOf(life.process)?.roles?.[life.role ?? ''];
-    if (!look || look.look === 'open') continue;
+    const appearance = life.process === null ? undefined : appearanceOf(life.process)?.roles?.[life.role ?? ''];
+    if (!appearance || appearance.look === 'open') continue;
     paintCircle(pen, place, plan.places[lane]!, 3.5, colours);
     const key = `role.${life.role ?? ''}`;
     if (plan.vertical || !hasText(key) || place - (named.get(lane) ?? -Infinity) < NAMES_APART) continue;

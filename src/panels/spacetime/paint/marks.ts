@@ -3,13 +3,13 @@ import type { Violation } from '../../../../workers/core/model/invariant.ts';
 import type { AxisKind } from '../../timeline/axis.ts';
 import { lineOf } from '../model/arrows.ts';
 import type { SpacetimeColours } from './colours.ts';
-import type { Place } from '../input/gestures.ts';
+import type { DiagramPoint } from '../input/gestures.ts';
 import { placeOfEvent } from '../input/hit-test.ts';
 import { TICKS_APART } from './background.ts';
 import { turn, write, type Pen } from './pen.ts';
-import type { Arrow, Action, Piece } from '../model/piece.ts';
+import type { Arrow, Action, DiagramPiece } from '../model/piece.ts';
 import { gapPlace, toPlace, type Plan } from '../model/plan.ts';
-import type { ClusterHistory } from '../model/story.ts';
+import type { ClusterHistory } from '../model/cluster-history.ts';
 import { ticksOf, writtenAt } from '../model/ticks.ts';
 import type { View } from '../model/view.ts';
 
@@ -60,7 +60,7 @@ function targetOf(action: Action, along: number, plan: Plan, cracks: ClusterHist
 export function paintViolations(
   { context, plan }: Pen,
   violations: readonly Violation[],
-  pieces: readonly Piece[],
+  pieces: readonly DiagramPiece[],
   kind: AxisKind,
   colours: SpacetimeColours,
 ): void {
@@ -87,7 +87,7 @@ export function paintViolations(
 export function paintPulled(
   { context, plan }: Pen,
   arrow: Arrow,
-  place: Place,
+  place: DiagramPoint,
   { kind, story }: View,
   does: boolean,
   colours: SpacetimeColours,

@@ -13,12 +13,12 @@ export function GossipKey(): ReactNode {
         </svg>
         {text('hearsay.key.from')}
       </span>
-      {(['doubted', 'gone'] as const).map((look) => (
-        <span key={look}>
+      {(['doubted', 'gone'] as const).map((status) => (
+        <span key={status}>
           <svg className="ig hearsay" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
-            <circle className={look} r="5.5" pathLength="100" strokeDasharray="65 35" transform="rotate(-90)" />
+            <circle className={status} r="5.5" pathLength="100" strokeDasharray="65 35" transform="rotate(-90)" />
           </svg>
-          {text(`hearsay.key.${look}`)}
+          {text(`hearsay.key.${status}`)}
         </span>
       ))}
     </>

@@ -19,7 +19,7 @@ const CORNER = 7;
 type Told = { readonly node: NodeId; readonly path: string };
 type Ring = {
   readonly key: string;
-  readonly look: 'doubted' | 'gone';
+  readonly status: 'doubted' | 'gone';
   readonly x: number;
   readonly y: number;
   readonly radius: number;
@@ -29,9 +29,9 @@ type Ring = {
 type Holder = { readonly node: NodeId; readonly hearsay: GossipState };
 
 /** How many parts of a hundred of the others say this of a node. */
-export function partsOf(holders: readonly Holder[], look: 'doubted' | 'gone'): ReadonlyMap<NodeId, number> {
+export function partsOf(holders: readonly Holder[], status: 'doubted' | 'gone'): ReadonlyMap<NodeId, number> {
   const counts = new Map<NodeId, number>();
-  for (const { hearsay } of holders) for (const node of hearsay[look]) counts.set(node, (counts.get(node) ?? 0) + 1);
+  for (const { hearsay } of holders) for (const node of hearsay[status]) counts.set(node, (counts.get(node) ?? 0) + 1);
   const of = (node: NodeId): number => holders.length - (holders.some((holder) => holder.node === node) ? 1 : 0);
   return new Map([...counts].map(([node, count]) => [node, (100 * count) / Math.max(1, of(node))]));
 }
@@ -50,8 +50,8 @@ function arrowOf(scene: Scene, from: NodeId, to: NodeId): string | null {
 }
 
 function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
-  return (['doubted', 'gone'] as const).flatMap((look) =>
-    [...partsOf(holders, look)].flatMap(([node, part]) => {
+  return (['doubted', 'gone'] as const).flatMap((status) =>
+    [...partsOf(holders, status)].flatMap(([node, part]) => {
       const mark = scene.node(node);
       if (!mark) return [];
       const { x, y, halfWidth, halfHeight } = mark.box;
@@ -59,7 +59,7 @@ function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
       const place = mark.round
         ? { x, y, radius: halfWidth + GAP }
         : { x: x + halfWidth, y: y - halfHeight, radius: CORNER };
-      return [{ key: `${look} ${node}`, look, ...place, part }];
+      return [{ key: `${status} ${node}`, status, ...place, part }];
     }),
   );
 }
@@ -94,7 +94,7 @@ export function mountGossip(svg: SVGSVGElement): DrawnLayer {
         .selectAll<SVGCircleElement, Ring>('circle')
         .data(around, ({ key }) => key)
         .join('circle')
-        .attr('class', ({ look }) => look)
+        .attr('class', ({ status }) => status)
         .attr('pathLength', 100)
         .attr('stroke-dasharray', ({ part }) => `${part} ${100 - part}`)
         .attr('transform', ({ x, y }) => `translate(${x} ${y}) rotate(-90)`)

@@ -5,7 +5,7 @@ import { useText } from '../../../base/i18n/text.ts';
 import { useFrame } from '../../../run/state/useFrame.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { searchIn } from '../../scene/node-status.ts';
-import { lengthText } from './said.ts';
+import { lengthText } from './format.ts';
 import './search.css';
 
 const standings = ['settled', 'queued', 'unfound'] as const;

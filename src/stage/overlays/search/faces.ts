@@ -2,7 +2,7 @@ import { select, type Selection } from 'd3-selection';
 import type { Search, SearchedNode } from '../../../../workers/core/model/presentation/view.ts';
 import { textWidth } from '../../layout/geometry.ts';
 import type { NodeMark, Scene } from '../../scene/scene.ts';
-import { lengthText } from './said.ts';
+import { lengthText } from './format.ts';
 import type { FaceSize } from './sizes.ts';
 
 type Face = {

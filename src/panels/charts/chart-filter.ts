@@ -1,0 +1,13 @@
+/** On a phone there is room for one chart at a time: some have a tab of their own, all others share the last one. */
+import type { RunInfo } from '../../../workers/service/contract.ts';
+
+/** Which charts are wanted: all, one by its id, or those without a tab of their own. */
+export type ChartFilter =
+  | { readonly kind: 'all' }
+  | { readonly kind: 'one'; readonly id: string }
+  | { readonly kind: 'others' };
+
+export function passesFilter(id: string, shown: ChartFilter, { chartTabs = [] }: Pick<RunInfo, 'chartTabs'>): boolean {
+  if (shown.kind === 'one') return id === shown.id;
+  return shown.kind === 'all' || !chartTabs.some(({ chart }) => chart === id);
+}

@@ -1,0 +1,35 @@
+/**
+ * Which stretch of time is on the page. It is the same for the same playhead, whichever way one got there, and moves in
+ * quarters.
+ */
+import { useCallback, useSyncExternalStore } from 'react';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { Session } from '../../run/state/types.ts';
+import { roundUp } from './scales.ts';
+
+export type TimeWindow = { readonly from: Nanoseconds; readonly until: Nanoseconds };
+
+/** The current length of a run's time window. */
+export type WindowLength = (session: Session) => Nanoseconds;
+
+const ENDS = [1, 1.2, 1.6, 2, 2.4, 3.2, 4, 6, 8, 10];
+
+/** The first round length that is not less. */
+export function roundLength(length: Nanoseconds): Nanoseconds {
+  return roundUp(Math.max(1, length), ENDS);
+}
+
+export function timeWindowAt(now: Nanoseconds, length: Nanoseconds): TimeWindow {
+  const quarter = length / 4;
+  // Half of it lies behind the playhead at least, once there is so much, and a quarter ahead.
+  const from = Math.max(0, Math.floor(now / quarter) - 2) * quarter;
+  return { from, until: from + length };
+}
+
+/** The visible time window. The window changes seldom, while the playhead moves all the time. */
+export function useTimeWindow(session: Session, lengthOf: WindowLength): TimeWindow {
+  const follow = useCallback((changed: () => void) => session.player.onFrame(changed), [session]);
+  const length = lengthOf(session);
+  const from = useSyncExternalStore(follow, () => timeWindowAt(session.player.playhead.time, length).from);
+  return { from, until: from + length };
+}

@@ -1,0 +1,86 @@
+/** Which two runs are opened side by side, with which values. */
+import type { Answer, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
+import type { JsonObject } from '../../../workers/core/util/json.ts';
+import type { Runs, Scenario } from '../../../workers/core/model/scenario.ts';
+import { createPair, createPairFrom, type Pair } from '../../run/session/pair.ts';
+import type { OpenSession } from '../../run/session/session.ts';
+import type { Source } from '../../run/state/source.ts';
+import { setByHand } from '../settings/live-changes.ts';
+import type { Session } from '../../run/state/types.ts';
+import { comparedParameters, appliesToOneRun, valuesOf } from '../../run/settings/compared.ts';
+
+/** Opens a second run beside a session, with other values of its parameters, or with something else on its network. */
+export function openSecondRun(session: OpenSession, set: JsonObject, runs?: Runs): Promise<Answer<Pair>> {
+  return createPair(session, { set, ...(runs && { runs }) }, { appliesToOneRun });
+}
+
+/** Opens the run that was recorded with the one of a session. */
+export function openRecordedSecondRun(session: OpenSession, source: Source): Promise<Answer<Pair>> {
+  return createPairFrom(session, source, { appliesToOneRun });
+}
+
+/** Opens the same run as it went in another branch, at the same time. */
+export async function openBranchAsSecondRun(session: OpenSession, branch: BranchId): Promise<Answer<Pair>> {
+  const { simulator, player, store } = session;
+  const { run } = store.getState().info;
+  const { time } = player.playhead;
+  const event = await simulator.locate(run, branch, time);
+  const recording = await session.waitFor('digest', () => simulator.export(run, branch, event, { time }));
+  // There both stand on one time axis.
+  store.setState({ drawer: 'charts' });
+  return openRecordedSecondRun(session, { kind: 'recording', recording, own: true });
+}
+
+/**
+ * The request that runs a scenario again with other settings. Both runs of a pair start again; a single run stays
+ * single.
+ */
+export function rerunRequest(pair: Pair | null, run: Session, request: OpenRequest): OpenRequest {
+  const { scenario } = run.store.getState().info;
+  if (!pair) {
+    const { beside: _, ...opening } = scenario.opening;
+    return { ...request, scenario: { ...scenario, bugs: [], opening } };
+  }
+  const [first, second] = pair.runs;
+  const runs = [first, second].map((each) => each.store.getState().info.scenario);
+  return rerunRequestOfPair(
+    [runs[0] ?? scenario, runs[1] ?? scenario],
+    run === first ? 0 : 1,
+    request,
+    setByHand(run === first ? second : first),
+  );
+}
+
+/**
+ * The same for the scenarios of two runs, of which one is asked to run anew: what is compared changes in that run
+ * alone, all else in both.
+ * @param byHand what was set in the other run while it played: of that it keeps what is compared
+ */
+export function rerunRequestOfPair(
+  [first, second]: readonly [Scenario, Scenario],
+  asked: 0 | 1,
+  request: OpenRequest,
+  byHand: JsonObject,
+): OpenRequest {
+  const compared = new Set(comparedParameters(first));
+  const only = (values: JsonObject, which: boolean): JsonObject =>
+    Object.fromEntries(Object.entries(values).filter(([name]) => compared.has(name) === which));
+  const set = request.set ?? {};
+  const common = only(set, false);
+  const own = [valuesOf(first), valuesOf(second)].map((values, at) => ({
+    ...only(values, true),
+    ...only(at === asked ? set : byHand, true),
+  }));
+  const [ofFirst = {}, ofSecond = {}] = own;
+  const beside = Object.fromEntries(
+    Object.entries(ofSecond).filter(([name, value]) => JSON.stringify(ofFirst[name]) !== JSON.stringify(value)),
+  );
+  const changed = Object.fromEntries(
+    Object.entries(ofFirst).filter(([name, value]) => JSON.stringify(valuesOf(first)[name]) !== JSON.stringify(value)),
+  );
+  return {
+    ...request,
+    scenario: { ...first, bugs: [], opening: { ...first.opening, beside } },
+    set: { ...common, ...changed },
+  };
+}

@@ -1,0 +1,32 @@
+import { useEffect, type ReactNode, type RefObject } from 'react';
+import { useStore } from 'zustand';
+import type { Session } from '../../run/state/types.ts';
+import { useAnswer } from './reasons.ts';
+
+/**
+ * Marks on the network the links that the messages of a causal chain took, and the link on which a message was lost.
+ */
+export function StagePath({
+  session,
+  stage,
+}: {
+  readonly session: Session;
+  readonly stage: RefObject<HTMLElement | null>;
+}): ReactNode {
+  const course = useAnswer(
+    session,
+    useStore(session.store, ({ asked }) => asked ?? null),
+  )?.course;
+  useEffect(() => {
+    const links = [...(stage.current?.querySelectorAll<SVGGElement>('g.ln') ?? [])];
+    for (const element of links) {
+      const link = element.dataset['link'] ?? '';
+      const way = course?.links.includes(link) ? 'taken' : course?.lost.includes(link) ? 'lost' : null;
+      if (way) element.dataset['way'] = way;
+    }
+    return () => {
+      for (const element of links) delete element.dataset['way'];
+    };
+  }, [course, stage]);
+  return null;
+}

@@ -1,0 +1,153 @@
+/** The entry of the lanes' chunk, which is loaded with the first node whose kind has a column. */
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
+import type { Frame, LinkAt, NodeAt } from '../../run/state/types.ts';
+import type { RequestQueue } from '../../../workers/core/model/presentation/view.ts';
+import type { Box, Curve, Size } from '../layout/geometry.ts';
+import type { Kinds } from '../scene/kinds.ts';
+import type { LinkMark, NodeMark, Scene } from '../scene/scene.ts';
+import { labelsIn, statusOf } from '../scene/node-status.ts';
+import { cutOf } from '../../run/frames/connection.ts';
+import { coveredByBand, mountBand } from './band.ts';
+import { choicesOf, laneRole, outText, type Choices } from './choices.ts';
+import { lanesOf } from './lanes.ts';
+import { lineOf, mountLines } from './lines.ts';
+import { planLanes } from './plan.ts';
+import { mountQueues } from './queues.ts';
+import { planRows, rowsOf } from './rows.ts';
+import { slotsOf, type Slots } from './slots.ts';
+import type { LaneLayout, LaneView } from '../scene/lane-view.ts';
+
+export { rowsIn } from './frames.ts';
+
+/**
+ * In rows where tickets are drawn and there is room, otherwise in columns.
+ * @param queues how many each node has
+ * @returns null where nodes have no places of their own
+ */
+export function layOutLanes(
+  { processes }: Scenario,
+  kinds: Kinds,
+  links: readonly LinkSpec[],
+  size: Size,
+  queues: ReadonlyMap<NodeId, number>,
+): LaneLayout | null {
+  const rows = processes.some(({ protocol, config }) => appearanceOf(protocol)?.drawsTickets?.(config))
+    ? planRows(kinds, size)
+    : null;
+  if (rows) return { ...rows, lanes: rowsOf(rows) };
+  const columns = planLanes(kinds, links, size, null, queues);
+  return columns && { ...columns, lanes: lanesOf(columns) };
+}
+
+/** Answers pass so far above those who wait (px). */
+const ABOVE = 3;
+
+export function mountLanes(svg: SVGSVGElement): LaneView {
+  const lines = mountLines(svg);
+  const queues = mountQueues(svg);
+  const drawBand = mountBand(svg);
+  let watches = false;
+  let seen: { readonly frame: Frame; readonly scene: Scene } | null = null;
+  let nodes: readonly NodeAt[] = [];
+  let choices: Choices = choicesOf([]);
+  let waiting: WaitingLines = new Map();
+  return {
+    update(frame, scene) {
+      seen = { frame, scene };
+      if (nodes !== frame.nodes) choices = choicesOf(frame.nodes);
+      nodes = frame.nodes;
+      const names = labelsIn((id) => frame.nodes.find(({ spec }) => spec.id === id));
+      waiting = putLines(scene, frame, (at) => outText(choices, at.spec.id) || statusOf(at, names), waiting);
+    },
+    draw(width) {
+      if (!seen) return;
+      lines.draw(seen.scene, seen.frame, waiting);
+      queues.draw(seen.scene, seen.frame, width);
+      watches = drawBand(seen.scene, seen.frame);
+    },
+    covered: coveredByBand,
+    get hasBand() {
+      return seen?.scene.lanes?.band !== undefined;
+    },
+    get watches() {
+      return watches;
+    },
+    roleOf: ({ spec }) => laneRole(choices, spec.ends),
+    get waits() {
+      return waiting.size > 0;
+    },
+    get chooses() {
+      return choices.balancers > 0;
+    },
+    get hasCandidates() {
+      return [...choices.roles.values()].some((lanes) => [...lanes.values()].includes('cand'));
+    },
+    outText: (node) => outText(choices, node),
+  };
+}
+
+/**
+ * Ends each lane before those who wait there.
+ * @param status a server's status in words
+ * @param before where they waited in the last picture: what has not changed is the same object
+ * @returns where they wait
+ */
+export function putLines(
+  scene: Scene,
+  { nodes, links }: Pick<Frame, 'nodes' | 'links'>,
+  status: (server: NodeAt) => string,
+  before: WaitingLines = new Map(),
+): WaitingLines {
+  const lines = new Map(
+    nodes.flatMap((at): [NodeId, Waiting][] => {
+      const mark = scene.node(at.spec.id);
+      return mark?.outline === 'box' ? [[at.spec.id, waitingAt(mark, at, status(at), before.get(at.spec.id))]] : [];
+    }),
+  );
+  const states = new Map(links.map((link) => [link.spec.id, link]));
+  for (const link of scene.links) {
+    link.line = lineOn(link, lines.get(link.ends[1].spec.id)?.slots, states.get(link.spec.id), scene.glyphRadius);
+  }
+  return lines;
+}
+
+/** Those who wait at a server, and what their place depends on. */
+type Waiting = {
+  readonly line: RequestQueue | null;
+  readonly said: string;
+  readonly box: Box;
+  readonly lane: Curve | undefined;
+  readonly slots: Slots;
+};
+export type WaitingLines = ReadonlyMap<NodeId, Waiting>;
+
+function waitingAt(mark: NodeMark, at: NodeAt, said: string, before: Waiting | undefined): Waiting {
+  const line = at.up ? lineOf(at) : null;
+  const { box } = mark;
+  const lane = mark.links[0]?.curve;
+  if (before && before.line === line && before.said === said && before.box === box && before.lane === lane) {
+    return before;
+  }
+  return { line, said, box, lane, slots: slotsOf(mark, line?.waiting.length ?? 0, line?.length ?? 0, said) };
+}
+
+/** Where a lane ends before those who wait; one that is cut is seen as a whole. */
+function lineOn(
+  { curve, ends: [, server] }: LinkMark,
+  own: Slots | undefined,
+  at: LinkAt | undefined,
+  radius: number,
+): LinkMark['line'] {
+  const { bend, to } = curve;
+  if (!own || !bend) return null;
+  const run = to.x - bend.at.x;
+  const left = Math.min(1, Math.max(0, (own.tail - bend.at.x) / (run || 1)));
+  const cut = at && cutOf(at.state) !== null;
+  return {
+    at: server.spec.id,
+    until: cut ? 1 : bend.share + (1 - bend.share) * left,
+    above: Math.min(own.height / 2 + radius + ABOVE, server.box.halfHeight + ABOVE),
+  };
+}

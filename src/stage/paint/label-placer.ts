@@ -1,0 +1,232 @@
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { labelsAll } from '../layout/detail.ts';
+import {
+  chords,
+  lengthOf,
+  overlap,
+  pointAt,
+  textWidth,
+  type Box,
+  type Point,
+  type LabelOffset,
+} from '../layout/geometry.ts';
+import { placeBeside, placeOn, type Obstacles } from './labels.ts';
+import { crackScale, type LinkText } from './links.ts';
+import { costText } from '../scene/link-appearance.ts';
+import type { Appearance } from '../scene/appearance.ts';
+import { BLOCK_HALF_HEIGHT, BLOCK_LOWER, BLOCK_WIDTH, type Block } from '../scene/roles.ts';
+import { cutOf } from '../../run/frames/connection.ts';
+import type { LinkMark, NodeMark, Scene } from '../scene/scene.ts';
+import { AccessibleNames, type NodeWords } from '../scene/accessible-names.ts';
+
+/** Letters of costs (px). */
+const COST_SIZE = 11;
+/** Beyond this many links there is no room for their costs. */
+const PRICED_MAX = 60;
+/** So few have room for them even on a phone. */
+const PRICED_ALWAYS = 10;
+
+/** All words on the sheet, and where they stand. */
+export type Labels = {
+  readonly words: ReadonlyMap<NodeId, NodeWords>;
+  readonly places: ReadonlyMap<NodeId, LabelOffset>;
+  readonly costs: readonly LinkText[];
+  /** What is taken: nodes, texts, cracks. */
+  readonly obstacles: Obstacles;
+};
+
+/**
+ * Writes the words anew when they, or what they stand beside, have changed. They keep clear of what is `taken`, and of
+ * where the sheet is `cracked`.
+ */
+export function labelPlacer(
+  appearance: Appearance,
+): (
+  scene: Scene,
+  version: number,
+  size: { readonly width: number; readonly height: number },
+  taken: readonly Box[],
+  cracked: readonly Box[],
+) => Labels {
+  let key = '';
+  let lettering: Labels | null = null;
+  const spoken = new AccessibleNames(appearance);
+  return (scene, version, size, taken, cracked) => {
+    const words = new Map<NodeId, NodeWords>();
+    for (const node of labelsAll(scene.detail)
+      ? scene.nodes
+      : appearance.lookedAt.flatMap((id) => scene.node(id) ?? [])) {
+      const said = spoken.of(node, scene.detail);
+      if (said) words.set(node.spec.id, said);
+    }
+    const roomy =
+      scene.detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
+    const priced = roomy && scene.links.length <= PRICED_MAX ? pricesOf(scene, appearance) : [];
+    const nextKey = `${version}|${appearance.selectedNode ?? ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${widthOf(block)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
+    if (lettering && nextKey === key) return { ...lettering, words };
+    key = nextKey;
+    lettering = write(scene, appearance, words, priced, { ...size, taken: [...taken, ...cracked] });
+    return lettering;
+  };
+}
+
+/**
+ * A block has the same room whatever it says, so that it stays where it is; only words that are too long for that may
+ * move it.
+ */
+function widthOf({ says }: Block): number {
+  return Math.max(BLOCK_WIDTH, textWidth(says, 12));
+}
+
+type Price = { readonly link: LinkMark; readonly text: string; readonly strong: boolean };
+
+/** What links cost and lose; where each hop costs one, that goes without saying. */
+function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
+  const states = scene.links.flatMap((link) => {
+    const state = appearance.linkAt(link.spec.id)?.state;
+    return state ? [{ link, state }] : [];
+  });
+  const allAlike = states.every(({ state }) => state.directions.every((direction) => direction.cost === 1));
+  return states.flatMap(({ link, state }) => {
+    // A cut link costs nothing, and what is being tried has its cost in the sum.
+    if (cutOf(state)?.oneWay === null || appearance.search?.classOfLink(link.spec.id) === 'trying') return [];
+    const loss = Math.max(...state.directions.map((direction) => direction.loss));
+    const parts = [
+      appearance.search?.sumOf(link.spec, state.directions) ??
+        (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))),
+      loss > 0 ? `${Math.round(loss * 100)}%` : '',
+    ];
+    const text = parts.filter((part) => part !== '').join(', ');
+    return text ? [{ link, text, strong: appearance.isOnWay(link.spec.id) }] : [];
+  });
+}
+
+function cracksKey(scene: Scene, appearance: Appearance): string {
+  return !labelsAll(scene.detail) || scene.links.length > 400
+    ? ''
+    : scene.links.map(({ spec }) => appearance.linkAt(spec.id)?.state.cut.join() ?? '').join(';');
+}
+
+function write(
+  scene: Scene,
+  appearance: Appearance,
+  words: ReadonlyMap<NodeId, NodeWords>,
+  priced: readonly Price[],
+  room: { readonly width: number; readonly height: number; readonly taken: readonly Box[] },
+): Labels {
+  if (!labelsAll(scene.detail)) return writeFew(scene, words, room);
+  const segments = scene.links.flatMap(segmentsOf);
+  const boxes = [
+    ...scene.nodes.map((node) => padded(node.box, 3)),
+    ...scene.nodes.flatMap((node) => placesOf(node, appearance)),
+    ...cracks(scene, appearance),
+    ...room.taken,
+  ];
+  const spoken = scene.nodes.flatMap((node) => {
+    const said = words.get(node.spec.id);
+    return said ? [{ node, said }] : [];
+  });
+  const beside = placeBeside(
+    // The ring of the selected node needs room as well.
+    spoken.map(({ node, said }) => ({
+      node: appearance.selectedNode === node.spec.id ? padded(node.box, 5) : node.box,
+      width: textWidth(`${said.text} `, 12) + textWidth(said.value, 12, true),
+      block: said.block
+        ? {
+            width: widthOf(said.block),
+            halfHeight: BLOCK_HALF_HEIGHT,
+            lower: BLOCK_LOWER,
+            outward: outward(node, scene),
+          }
+        : null,
+    })),
+    { boxes, segments, ...room },
+  );
+  const taken = [...boxes, ...beside.map((place) => place.box)];
+  const size = scene.faces?.costSize ?? COST_SIZE;
+  const costs = placeOn(
+    priced.map(({ link, text }) => ({ curve: link.curve, length: lengthOf(link.curve), width: textWidth(text, size) })),
+    // A cost stands on its own link: only nodes and other words are in its way.
+    { boxes: taken, segments: [], ...room },
+  );
+  return {
+    words,
+    places: new Map(spoken.flatMap(({ node }, at) => (beside[at] ? [[node.spec.id, beside[at]]] : []))),
+    costs: priced.flatMap((price, at) =>
+      costs[at] && isClear(costs[at], scene) ? [{ ...price, size, place: costs[at] }] : [],
+    ),
+    obstacles: { boxes: [...taken, ...costs], segments, ...room },
+  };
+}
+
+/** A cost of which a node would cover more than this part is left out: the link's name and the inspector have it. */
+const COVERED_MAX = 0.35;
+
+function isClear(text: Box, { nodes }: Scene): boolean {
+  return nodes.every(
+    ({ box, round, disc }) =>
+      overlap(text, round ? { ...box, halfWidth: disc, halfHeight: disc } : box) <=
+      COVERED_MAX * 4 * text.halfWidth * text.halfHeight,
+  );
+}
+
+/** Who has messages in places at its right keeps them clear of its label (px). */
+const PLACES = { halfWidth: 60, halfHeight: 20 };
+
+function placesOf({ spec, box, outline }: NodeMark, appearance: Appearance): readonly Box[] {
+  const has =
+    outline !== 'frame' && appearance.nodeAt(spec.id)?.processes.some(({ view }) => view.queues !== undefined);
+  return has ? [{ ...PLACES, x: box.x + box.halfWidth + 12 + PLACES.halfWidth, y: box.y }] : [];
+}
+
+/** The side of a node that looks away from the others. */
+function outward(node: NodeMark, { nodes }: Scene): 'left' | 'right' {
+  const middle = nodes.reduce((sum, { box }) => sum + box.x, 0) / nodes.length;
+  return node.box.x < middle ? 'left' : 'right';
+}
+
+/** Only nodes that somebody looks at have words: above them, over whatever is there. */
+function writeFew(
+  scene: Scene,
+  words: ReadonlyMap<NodeId, NodeWords>,
+  room: { readonly width: number; readonly height: number; readonly taken: readonly Box[] },
+): Labels {
+  const places = new Map<NodeId, LabelOffset>();
+  for (const id of words.keys()) {
+    const box = scene.node(id)?.box;
+    if (box) {
+      places.set(
+        id,
+        box.y < 40
+          ? { dx: 0, dy: box.halfHeight + 16, anchor: 'middle' }
+          : { dx: 0, dy: -box.halfHeight - 8, anchor: 'middle' },
+      );
+    }
+  }
+  return {
+    words,
+    places,
+    costs: [],
+    obstacles: { boxes: [...room.taken], segments: [], width: room.width, height: room.height },
+  };
+}
+
+function segmentsOf({ curve }: LinkMark): (readonly [Point, Point])[] {
+  const points = chords(curve);
+  return points.slice(1).map((point, at) => [points[at] ?? point, point] as const);
+}
+
+function padded(box: Box, by: number): Box {
+  return { ...box, halfWidth: box.halfWidth + by, halfHeight: box.halfHeight + by };
+}
+
+function cracks(scene: Scene, appearance: Appearance): Box[] {
+  const scale = crackScale(scene);
+  return scene.links.flatMap((link) => {
+    const state = appearance.linkAt(link.spec.id)?.state;
+    const cut = state ? cutOf(state) : null;
+    if (!cut) return [];
+    const place = pointAt(link.curve, cut.at);
+    return [{ ...place, halfWidth: 22 * scale, halfHeight: 34 * scale }];
+  });
+}

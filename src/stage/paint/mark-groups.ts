@@ -1,0 +1,113 @@
+import { select } from 'd3-selection';
+import type { Scene } from '../scene/scene.ts';
+import { identity, type Transform } from '../layout/transform.ts';
+
+/** Marks in a group: drawing them anew takes a few ms. */
+const SIZE = 250;
+
+type MarkGroup<Mark> = {
+  readonly element: SVGGElement;
+  elements: SVGGElement[];
+  marks: readonly Mark[];
+  /** Where the camera stood when they were drawn. */
+  camera: Transform;
+};
+
+/**
+ * The marks of a layer, in groups that are redrawn one at a time after the camera has moved. Until its turn comes, a
+ * group is moved as a whole, so every mark is always in the right place.
+ */
+export class MarkGroups<Mark extends { readonly spec: { readonly id: string } }> {
+  private readonly layer: SVGGElement;
+  private readonly create: (mark: Mark) => SVGGElement;
+  private readonly list: MarkGroup<Mark>[] = [];
+  private readonly places = new Map<string, number>();
+  private camera = identity;
+  private drawMark: (element: SVGGElement, mark: Mark) => void = () => {};
+
+  constructor(layer: SVGGElement, create: (mark: Mark) => SVGGElement) {
+    this.layer = layer;
+    this.create = create;
+  }
+
+  /** Makes elements for these marks, and keeps those that are there. */
+  join(marks: readonly Mark[], { camera }: Scene): void {
+    const count = Math.max(1, Math.ceil(marks.length / SIZE));
+    while (this.list.length < count) {
+      this.list.push({ element: select(this.layer).append('g').node()!, elements: [], marks: [], camera });
+    }
+    for (const { element } of this.list.splice(count)) element.remove();
+    this.list.forEach((group, at) => {
+      const own = marks.slice(at * SIZE, (at + 1) * SIZE);
+      if (own.length === group.marks.length && own.every((mark, index) => mark === group.marks[index])) return;
+      group.marks = own;
+      own.forEach(({ spec }, index) => this.places.set(spec.id, at * SIZE + index));
+      group.elements = select(group.element)
+        .selectChildren<SVGGElement, Mark>()
+        .data(own, (mark) => mark.spec.id)
+        .join((enter) => enter.append(this.create))
+        .nodes();
+    });
+  }
+
+  /**
+   * Draws each mark; those that the camera has moved until the time is up, and at least one group of them.
+   * @param touched the only marks that can look otherwise than before, by their ids; null: all of them
+   * @param until on the clock of `performance.now`
+   */
+  draw(
+    { camera }: Scene,
+    touched: ReadonlySet<string> | null,
+    until: number,
+    draw: (element: SVGGElement, mark: Mark) => void,
+  ): void {
+    this.camera = camera;
+    this.drawMark = draw;
+    if (touched) for (const id of touched) this.drawOne(id);
+    else for (const group of this.list) if (group.camera === camera) this.drawGroup(group);
+    this.catchUp(until);
+    for (const group of this.list) {
+      if (group.camera !== camera) group.element.setAttribute('transform', fromTo(group.camera, camera));
+    }
+  }
+
+  /** Redraws more of the waiting groups, with the function of the last `draw`. */
+  catchUp(until: number): void {
+    for (const group of this.list) {
+      if (group.camera === this.camera) continue;
+      this.drawGroup(group);
+      group.element.removeAttribute('transform');
+      group.camera = this.camera;
+      if (performance.now() > until) return;
+    }
+  }
+
+  /** Whether some marks wait to be drawn anew. */
+  get late(): boolean {
+    return this.list.some(({ camera }) => camera !== this.camera);
+  }
+
+  private drawOne(id: string): void {
+    const at = this.places.get(id) ?? -1;
+    const group = this.list[Math.floor(at / SIZE)];
+    const [element, mark] = [this.element(at), group?.marks[at % SIZE]];
+    if (element && mark && group?.camera === this.camera) this.drawMark(element, mark);
+  }
+
+  private drawGroup({ elements, marks }: MarkGroup<Mark>): void {
+    elements.forEach((element, at) => {
+      const mark = marks[at];
+      if (mark) this.drawMark(element, mark);
+    });
+  }
+
+  element(index: number): SVGGElement | undefined {
+    return this.list[Math.floor(index / SIZE)]?.elements[index % SIZE];
+  }
+}
+
+/** Moves what one camera has placed to where another one sees it. */
+function fromTo(from: Transform, to: Transform): string {
+  const scale = to.k / from.k;
+  return `translate(${to.x - scale * from.x} ${to.y - scale * from.y}) scale(${scale})`;
+}
