@@ -73,7 +73,7 @@ describe('folders', () => {
   });
 
   test('form no cycle with their siblings, at any depth', () => {
-    expect(importsInCycles(crossings.filter(({ from }) => from.startsWith('src/')))).toEqual([]);
+    expect(importsInCycles(crossings)).toEqual([]);
   });
 
   test('hold at most 25 source files each', () => {
