@@ -1,17 +1,14 @@
 import { isObject, type Json } from '../../core/util/json.ts';
 
-/** What a person has asked of a program, as a command would say it: `seek 40`. */
+/** A user's request, written like a command: `seek 40`. */
 export function requestText(request: Json): string {
-  const parts = isObject(request)
-    ? [
-        request['kind'],
-        ...Object.keys(request)
-          .sort()
-          .flatMap((name) => (name === 'kind' ? [] : [request[name]])),
-      ]
-    : [request];
-  return parts
-    .map((part) => (typeof part === 'string' ? part : JSON.stringify(part)))
-    .join(' ')
-    .trimEnd();
+  const words = partsOf(request).map((part) => (typeof part === 'string' ? part : JSON.stringify(part)));
+  return words.join(' ').trimEnd();
+}
+
+/** The request's kind, then its other values in the order of their names. */
+function partsOf(request: Json): readonly (Json | undefined)[] {
+  if (!isObject(request)) return [request];
+  const names = Object.keys(request).sort();
+  return [request['kind'], ...names.filter((name) => name !== 'kind').map((name) => request[name])];
 }

@@ -19,11 +19,8 @@ export const multiPrimary: Protocol<Config, State, Message, Timer, never> = {
       : startClient(self, disk as ClientDisk | undefined),
   receive(self, state, from, message) {
     if (state.role === 'server') return receiveAtServer(self, state, from, message);
-    return message.kind === 'Found'
-      ? change(self, state, from, message)
-      : message.kind === 'Saved'
-        ? saved(self, state, from, message)
-        : state;
+    if (message.kind === 'Found') return change(self, state, from, message);
+    return message.kind === 'Saved' ? saved(self, state, from, message) : state;
   },
   expire(self, state, timer) {
     if (state.role === 'server') return compare(self, state);

@@ -163,22 +163,13 @@ export function reconcile(
 
 function mergedHere(self: Process, own: Cart, other: Cart): Cart {
   const { resolution } = self.config;
-  // The rules that are turned off here: the order in which versions come does not matter, and what was removed stays
-  // removed.
+  // These bugs break two rules: merging is commutative, and a removed item stays removed.
   if (self.bug('last-to-arrive-wins')) return { clock: joined(own.clock, other.clock), versions: other.versions };
   if (self.bug('removals-forgotten')) {
-    return {
-      clock: joined(own.clock, other.clock),
-      versions: resolved(
-        [
-          ...own.versions.filter(
-            (version) => !other.versions.some(({ node, count }) => node === version.node && count === version.count),
-          ),
-          ...other.versions,
-        ],
-        resolution,
-      ),
-    };
+    const onlyOwn = own.versions.filter(
+      (version) => !other.versions.some(({ node, count }) => node === version.node && count === version.count),
+    );
+    return { clock: joined(own.clock, other.clock), versions: resolved([...onlyOwn, ...other.versions], resolution) };
   }
   return merged(own, other, resolution);
 }

@@ -43,20 +43,14 @@ export const replication: Protocol<Config, State, Message, Timer, Request> = {
   receive(self, state, from, message) {
     if (state.role === 'client') return receiveAtClient(self, state, from, message);
     if (state.role !== 'monitor') return receiveAtServer(self, state, from, message);
-    return message.kind === 'Alive'
-      ? answered(state, from, message)
-      : message.kind === 'Stopped'
-        ? hasStopped(self, state, from, message)
-        : state;
+    if (message.kind === 'Alive') return answered(state, from, message);
+    return message.kind === 'Stopped' ? hasStopped(self, state, from, message) : state;
   },
   expire(self, state, timer) {
     if (state.role === 'monitor') return check(self, state);
     if (state.role === 'client') return timer === 'write' ? writeNext(self, state) : giveUp(self, state);
-    return timer === 'apply'
-      ? apply(self, state)
-      : timer === 'fallback'
-        ? fallBack(self, state)
-        : keepAlive(self, state);
+    if (timer === 'apply') return apply(self, state);
+    return timer === 'fallback' ? fallBack(self, state) : keepAlive(self, state);
   },
   request(self, state) {
     return state.role === 'replica' || state.role === 'diverged'

@@ -116,7 +116,7 @@ function boundsOf(
   return { least: Math.min(most, Math.max(scaleMin, Math.min(current, highest))), most };
 }
 
-/** Those whose time to start is over get requests from now on. */
+/** Servers that have finished booting get requests from now on. */
 export function readied(self: Process, state: BalancerState): BalancerState {
   const { scale } = state;
   const late = scale.starting.filter((at) => at > self.now);
@@ -127,11 +127,11 @@ export function readied(self: Process, state: BalancerState): BalancerState {
   const next = late.reduce((earliest, at) => Math.min(earliest, at), Infinity);
   if (next === Infinity) self.clearTimer('boot');
   else self.setTimer('boot', next - self.now);
-  const servers =
-    ready === scale.ready
-      ? state.servers
-      : state.servers.map((known, index) =>
-          index >= scale.ready && index < ready ? { ...known, since: self.now } : known,
-        );
+  let { servers } = state;
+  if (ready > scale.ready) {
+    servers = servers.map((known, index) =>
+      index >= scale.ready && index < ready ? { ...known, since: self.now } : known,
+    );
+  }
   return { ...state, servers, scale: { ...scale, ready, starting: late } };
 }

@@ -1,17 +1,18 @@
-/** A balancer: lets a request in, chooses a server by its policy, sends it there, and again where that failed. */
+/** A balancer's handlers, and how a forwarded request ends: with a response, a timeout or a retry. */
 import type { Self } from '../../../core/model/protocol.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
-import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { emptyTable, tableFirst, tableGet, tableRemove, tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { lookedAt, observed } from '../policies/peak-ewma.ts';
+import { observed } from '../policies/peak-ewma.ts';
 import { policyOf } from '../policies/policies.ts';
 import { readied, reconfigureScale, startScale, syncScale } from './autoscale.ts';
-import { availability, candidatesOf, reopened, weightOf } from './available.ts';
-import { chosenFrom, policyIn } from './choosing.ts';
+import { availability, reopened, weightOf } from './available.ts';
+import { policyIn } from './choosing.ts';
 import { keyOf } from './client.ts';
+import { admitted, admitWaiting, armTimeout, dispatch, reply } from './forwarding.ts';
 import { checkAll, checkAnswered, knowsNothing, planChecks } from './health.ts';
 import { judged, planSweep, sweep } from './outliers.ts';
-import { keyAssignmentAfter, reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
+import { reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
 import type { PendingRetry, BalancerState, Config, Message, State, Status, Timer, ForwardedRequest } from './state.ts';
 
 type Process = Self<Config, Message, Timer>;
@@ -45,27 +46,19 @@ export function startBalancer(self: Process, config: Config): State {
   };
 }
 
-/** Its settings have changed: what depends on time is planned anew; all else is looked up with the next request. */
+/** After a change of settings, timers are set anew. Everything else is read with the next request. */
 export function reconfigureBalancer(self: Process, state: BalancerState): BalancerState {
   planChecks(self, state.checkedAt);
   planSweep(self, state.sweptAt, state.servers);
   if (self.config.attemptTimeout === 0) self.clearTimer('timeout');
-  watch(self, state);
+  armTimeout(self, state);
   const scale = reconfigureScale(self, state.scale);
   const servers = state.servers.map((known, index) => ({ ...known, weight: weightOf(self.config, index) }));
   const policy = policyIn(self);
   const memory = policy === state.policy ? state.memory : policyOf(policy).initial(servers.length);
-  return admitWaiting(
-    self,
-    reopened(self, state, {
-      ...state,
-      policy,
-      memory,
-      scale,
-      servers,
-      placing: reconfigureKeyAssignment(self, state.placing),
-    }),
-  );
+  const placing = reconfigureKeyAssignment(self, state.placing);
+  const reconfigured = { ...state, policy, memory, scale, servers, placing };
+  return admitWaiting(self, reopened(self, state, reconfigured));
 }
 
 export function receiveAtBalancer(self: Process, state: BalancerState, from: NodeId, message: Message): BalancerState {
@@ -114,148 +107,6 @@ export function expireAtBalancer(self: Process, state: BalancerState, timer: Tim
   }
 }
 
-/** A bucket of tokens, filled at the rate limit: no token, no entry. */
-function admitted(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
-  const { rateLimit, rateBurst } = self.config;
-  if (rateLimit === 0) return dispatch(self, state, asked);
-  const level = Math.min(rateBurst, state.bucket.level + ((self.now - state.bucket.at) * rateLimit) / SECOND);
-  const after = { ...state, bucket: { level: level >= 1 ? level - 1 : level, at: self.now } };
-  if (level >= 1) return dispatch(self, after, asked);
-  self.note('balance.limit', { node: self.id, client: asked.client, request: asked.request, limit: rateLimit });
-  return reply(self, after, asked, 429, '', 0);
-}
-
-/** How many requests may be under way at once. */
-function roomOf({ config: { connectionsMax } }: Process): number {
-  return connectionsMax === 0 ? Infinity : connectionsMax;
-}
-
-/** Sends it on, unless so many requests are under way that it has to wait, or is refused. */
-function dispatch(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
-  const { pendingMax } = self.config;
-  if (state.underway.size < roomOf(self)) return sendOn(self, state, asked);
-  const { client, request } = asked;
-  const waiting = state.waiting.size;
-  if (waiting >= pendingMax) {
-    self.note('balance.overflow', { node: self.id, client, request, underway: state.underway.size, waiting });
-    return reply(self, state, asked, 503, '', 0);
-  }
-  self.note('balance.wait', { node: self.id, client, request, underway: state.underway.size, waiting: waiting + 1 });
-  const streams = state.streams + 1;
-  return { ...state, streams, waiting: tableSet(state.waiting, keyOf(streams), asked) };
-}
-
-/** There is room again: the first of those who wait are sent on. */
-function admitWaiting(self: Process, state: BalancerState): BalancerState {
-  const room = roomOf(self);
-  let after = state;
-  while (after.waiting.size > 0 && after.underway.size < room) {
-    const { key, value } = tableFirst(after.waiting)!;
-    after = sendOn(self, { ...after, waiting: tableRemove(after.waiting, key) }, value);
-  }
-  return after;
-}
-
-/** So many of those drawn and not taken are told of. */
-const AMONG_MAX = 8;
-
-/** Chooses a server and sends the request there. */
-function sendOn(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
-  const { config } = self;
-  const { client, request, attempt, key, demand, bytes, answer } = asked;
-  const candidates = candidatesOf(self, state);
-  const choice = chosenFrom(self, state, asked, candidates);
-  if (!choice) {
-    self.note('balance.nobody', {
-      node: self.id,
-      client,
-      request,
-      out: state.servers.length - candidates.length,
-      servers: state.servers.length,
-      threshold: config.panicThreshold,
-    });
-    return reply(self, { ...state, chosen: { to: null, among: [] } }, asked, 503, '', 0);
-  }
-  const { server, why } = choice;
-  const target = config.servers[server]!;
-  if (state.panic) self.note('balance.panic', { node: self.id, threshold: config.panicThreshold });
-  self.note('balance.pick', {
-    node: self.id,
-    client,
-    request,
-    attempt,
-    key,
-    server,
-    target,
-    policy: config.policy,
-    how: choice.held ? 'sticky' : state.policy,
-    arithmetic: [...why.steps.slice(0, -1), `${why.steps.at(-1)!} → ${target}`, ...(why.after ? [why.after] : [])],
-    ...(choice.held && { form: 'sticky' }),
-  });
-  const stream = state.streams + 1;
-  self.send(target, { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer });
-  const servers =
-    state.policy === 'peak-ewma' ? withAppearance(self, state.servers, choice.drawn ?? []) : state.servers;
-  const known = servers[server]!;
-  const underway: ForwardedRequest = {
-    client,
-    request,
-    attempt,
-    key,
-    demand,
-    bytes,
-    answer,
-    server,
-    at: self.now,
-    stream,
-    asked: asked.asked,
-  };
-  // Not one literal that spreads and sets: each field set so costs half a microsecond, and this runs for every request.
-  const after: BalancerState = Object.assign(
-    { ...state },
-    {
-      memory: choice.state,
-      streams: stream,
-      servers: servers.with(
-        server,
-        Object.assign({ ...known }, { active: known.active + 1, picked: known.picked + 1 }),
-      ),
-      underway: tableSet(state.underway, keyOf(stream), underway),
-      retrying: state.retrying + (attempt > 1 ? 1 : 0),
-      held: config.sticky ? tableSet(state.held, key, server) : state.held,
-      placing: keyAssignmentAfter(state.placing, state.policy, candidates),
-      isEased: config.slowStart > 0 && candidates.some(({ index, weight }) => weight !== state.servers[index]!.weight),
-      chosen: {
-        to: target,
-        among: (choice.drawn ?? [])
-          .filter((drawn) => drawn !== server)
-          .slice(0, AMONG_MAX)
-          .map((drawn) => config.servers[drawn]!),
-      },
-    },
-  );
-  watch(self, after);
-  return after;
-}
-
-/** A look at a latency ages it, and the next sample is compared with what is left. */
-function withAppearance(
-  { now, config }: Process,
-  servers: BalancerState['servers'],
-  drawn: readonly number[],
-): BalancerState['servers'] {
-  return drawn.reduce((after, index) => after.with(index, lookedAt(after[index]!, now, config.decay)), servers);
-}
-
-/** One timer for all: the oldest has the earliest deadline. */
-function watch(self: Process, { underway }: BalancerState): void {
-  const { attemptTimeout } = self.config;
-  if (attemptTimeout === 0) return;
-  const oldest = tableFirst(underway)?.value;
-  if (oldest) self.setTimer('timeout', Math.max(0, oldest.at + attemptTimeout - self.now));
-  else self.clearTimer('timeout');
-}
-
 function overdue(self: Process, state: BalancerState): BalancerState {
   let after = state;
   for (;;) {
@@ -272,11 +123,11 @@ function overdue(self: Process, state: BalancerState): BalancerState {
     });
     after = failedAt(self, judged(self, settled(self, after, oldest), oldest.server, true), oldest, 504, 0);
   }
-  watch(self, after);
+  armTimeout(self, after);
   return after;
 }
 
-/** Connections to those that are taken for down are closed: what was under way there has failed. */
+/** Closes the connections to servers that have just been marked down: their requests fail. */
 function closed(self: Process, before: BalancerState, after: BalancerState): BalancerState {
   const { closeOnDown, ejectAfter } = self.config;
   const gone = closeOnDown
@@ -297,12 +148,12 @@ function closed(self: Process, before: BalancerState, after: BalancerState): Bal
     });
     return failedAt(self, judged(self, settled(self, state, asked), server, true), asked, 502, 0);
   }, after);
-  watch(self, rest);
+  armTimeout(self, rest);
   return rest;
 }
 
 /**
- * Without this request among those under way. Whatever became of it, the time that it took is a sample (Finagle).
+ * Removes a forwarded request. Its duration is a latency sample whatever its outcome (Finagle).
  * @param known what is known of its server now
  */
 function settled(
@@ -312,17 +163,13 @@ function settled(
   known = state.servers[server]!,
 ): BalancerState {
   const { latency, latencyAt } = observed(known, now - at, now, config.decay);
-  return Object.assign(
-    { ...state },
-    {
-      servers: state.servers.with(
-        server,
-        Object.assign({ ...known }, { active: known.active - 1, latency, latencyAt }),
-      ),
-      underway: tableRemove(state.underway, keyOf(stream)),
-      retrying: state.retrying - (attempt > 1 ? 1 : 0),
-    },
-  );
+  const lessBusy = Object.assign({ ...known }, { active: known.active - 1, latency, latencyAt });
+  const changes = {
+    servers: state.servers.with(server, lessBusy),
+    underway: tableRemove(state.underway, keyOf(stream)),
+    retrying: state.retrying - (attempt > 1 ? 1 : 0),
+  };
+  return Object.assign({ ...state }, changes);
 }
 
 function answered(
@@ -331,7 +178,7 @@ function answered(
   { stream, status, queue, server, client, request }: Extract<Message, { kind: 'Response' }>,
 ): BalancerState {
   const underway = tableGet(state.underway, keyOf(stream));
-  // After a restart its numbers begin again: an answer from before is not meant for whoever has that number now.
+  // Stream numbers begin again after a restart, so an old response may carry the number of a new request.
   if (!underway || underway.client !== client || underway.request !== request) {
     self.note('balance.late', { node: self.id, client, request });
     return state;
@@ -351,12 +198,12 @@ function answered(
   }
   const isError = status >= 500 && !self.bug('errors-ignored');
   const after = judged(self, settled(self, state, underway, known), underway.server, isError);
-  watch(self, after);
+  armTimeout(self, after);
   if (status === 200) return reply(self, after, underway, status, server, queue);
   return failedAt(self, after, underway, status, queue);
 }
 
-/** It failed at this server: sent again, if it may be, or reported to the client. */
+/** An attempt has failed: the request is retried if attempts and budget allow, or else the client is told. */
 function failedAt(
   self: Process,
   state: BalancerState,
@@ -413,43 +260,4 @@ function sendAgain(self: Process, state: BalancerState): BalancerState {
   const waiting: BalancerState = { ...state, again: state.again.filter((again) => again.due > self.now) };
   planRetry(self, waiting);
   return due.reduce((current, again) => dispatch(self, current, again), waiting);
-}
-
-function reply(
-  self: Process,
-  state: BalancerState,
-  {
-    client,
-    request,
-    attempt,
-    asked,
-    answer,
-  }: Pick<PendingRetry, 'client' | 'request' | 'attempt' | 'asked' | 'answer'>,
-  status: Status,
-  server: NodeId,
-  queue: number,
-): BalancerState {
-  const bytes = status === 200 ? answer : 0;
-  self.note('balance.reply', {
-    node: self.id,
-    client,
-    request,
-    status,
-    attempt,
-    target: server,
-    ...(status !== 200 && { form: 'failed' }),
-  });
-  self.send(client, {
-    kind: 'Response',
-    client,
-    request,
-    attempt,
-    leg: 4,
-    stream: asked,
-    status,
-    server,
-    queue,
-    bytes,
-  });
-  return state;
 }

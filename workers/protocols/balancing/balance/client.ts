@@ -207,16 +207,14 @@ export function receiveAtClient(self: Process, state: ClientState, message: Mess
 
 function ended(self: Process, state: ClientState, request: number, isDone: boolean): ClientState {
   const isClosed = self.config.loop === 'closed';
+  const changes = {
+    since: isClosed ? self.now : state.since,
+    pending: tableRemove(state.pending, keyOf(request)),
+    done: state.done + (isDone ? 1 : 0),
+    failed: state.failed + (isDone ? 0 : 1),
+  };
   // Not one literal that spreads and sets: each field set so costs half a microsecond, and this runs for every request.
-  const after = Object.assign(
-    { ...state },
-    {
-      since: isClosed ? self.now : state.since,
-      pending: tableRemove(state.pending, keyOf(request)),
-      done: state.done + (isDone ? 1 : 0),
-      failed: state.failed + (isDone ? 0 : 1),
-    },
-  );
+  const after = Object.assign({ ...state }, changes);
   write(self, { begun: after.begun, ended: after.begun - after.pending.size });
   if (isClosed) planNext(self, after);
   return after;

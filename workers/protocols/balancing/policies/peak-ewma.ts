@@ -42,9 +42,12 @@ function pairOf(
   return [candidates[first]!, candidates[second < first ? second : second + 1]!];
 }
 
+function waitText(server: Candidate): string {
+  return `${decimal(server.latency / MILLISECOND)} · (${server.active} + 1) = ${milliseconds(waitOf(server))} ms`;
+}
+
 /**
- * Least response time: of two different ones drawn at random the one that promises the shorter one; the one drawn last
- * among equals.
+ * Least response time: of two distinct random servers, the one with the shorter expected wait; the second on a tie.
  */
 export const peakEwma: Policy<null> = {
   id: 'peak-ewma',
@@ -57,15 +60,7 @@ export const peakEwma: Policy<null> = {
     return {
       server: least.index,
       state,
-      why: {
-        steps: [
-          ...tellEach(
-            drawn,
-            (one) => `${decimal(one.latency / MILLISECOND)} · (${one.active} + 1) = ${milliseconds(waitOf(one))} ms`,
-          ),
-          `min = ${milliseconds(waitOf(least))} ms`,
-        ],
-      },
+      why: { steps: [...tellEach(drawn, waitText), `min = ${milliseconds(waitOf(least))} ms`] },
       drawn: drawn.map(({ index }) => index),
     };
   },

@@ -85,6 +85,10 @@ function firstFrom(places: readonly number[], place: number): number {
   return first === places.length ? 0 : first;
 }
 
+function comparison(active: number, bound: number): string {
+  return `${active} ${active < bound ? '<' : '≥'} ${bound}`;
+}
+
 /**
  * How many requests each may have under way, so that nobody has more than `loadBound` times its share: together that
  * many times all requests, this one included, dealt out by weight, and one in any case (HAProxy,
@@ -131,12 +135,7 @@ export const ringHash: Policy<Ring> = {
     for (let passed = 0; passed < ring.owners.length && isFull(ring.owners[at]!); passed++) {
       at = (at + 1) % ring.owners.length;
     }
-    const each = bounds
-      ? tellEach(
-          candidates,
-          ({ active, index }) => `${active} ${active < boundAt(index) ? '<' : '≥'} ${boundAt(index)}`,
-        )
-      : [];
+    const each = bounds ? tellEach(candidates, ({ active, index }) => comparison(active, boundAt(index))) : [];
     return {
       server: ring.owners[at]!,
       state: ring,

@@ -33,23 +33,21 @@ export const smoothWrr: Policy<{ readonly current: readonly number[] }> = {
   initial: (servers) => ({ current: Array.from({ length: servers }, () => 0) }),
   pick({ current }, candidates) {
     const { chosen, peak, total, after } = smoothStep(current, candidates, ({ weight }) => weight);
+    const sums = tellEach(candidates, ({ index, weight }) => sumText(current[index]!, weight));
     return {
       server: chosen.index,
       state: { current: after },
       why: {
-        steps: [
-          ...tellEach(
-            candidates,
-            ({ index, weight }) =>
-              `${signed(current[index]!)} + ${decimal(weight)} = ${signed(current[index]! + weight)}`,
-          ),
-          `max = ${signed(peak)}`,
-        ],
+        steps: [...sums, `max = ${signed(peak)}`],
         after: `${chosen.server}: ${signed(peak)} − ${decimal(total)} = ${signed(peak - total)}`,
       },
     };
   },
 };
+
+function sumText(current: number, weight: number): string {
+  return `${signed(current)} + ${decimal(weight)} = ${signed(current + weight)}`;
+}
 
 /** With the minus sign of mathematics, as the formula has it. */
 function signed(value: number): string {

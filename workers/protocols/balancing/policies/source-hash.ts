@@ -44,6 +44,11 @@ type Table = { readonly members: Members; readonly table: readonly number[] };
 /** So many entries of a server are told of. */
 const TOLD_MAX = 12;
 
+function entriesText(server: string, entries: readonly number[]): string {
+  const more = entries.length > TOLD_MAX ? ' …' : '';
+  return `${server}: ${entries.slice(0, TOLD_MAX).join(' ')}${more}`;
+}
+
 /**
  * Hash of the key modulo the number of servers that can be chosen, each counted as its weight says: one less, and
  * nearly every key moves.
@@ -59,17 +64,13 @@ export const sourceHash: Policy<Table> = {
     const { table } = after;
     const place = remainderOf(xxhash64(key), table.length);
     const server = table[place]!;
-    // Where an entry is not its server's place among all, it is told which ones that server has.
+    // Unless the table index is the server's own index, the explanation lists the server's table entries.
     const own: number[] = [];
     for (let at = table.indexOf(server); at >= 0 && own.length <= TOLD_MAX; at = table.indexOf(server, at + 1)) {
       own.push(at);
     }
-    const each =
-      own.length === 1 && place === server
-        ? []
-        : [
-            `${candidates.find(({ index }) => index === server)!.server}: ${own.slice(0, TOLD_MAX).join(' ')}${own.length > TOLD_MAX ? ' …' : ''}`,
-          ];
+    const isObvious = own.length === 1 && place === server;
+    const each = isObvious ? [] : [entriesText(candidates.find(({ index }) => index === server)!.server, own)];
     return { server, state: after, why: { steps: [`h(${key}) mod ${table.length} = ${place}`, ...each] } };
   },
 };

@@ -3,22 +3,21 @@
  * counts.
  */
 import type { MessageBytes } from '../../../core/model/bytes.ts';
-import type { Json, JsonObject } from '../../../core/util/json.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { bytesOf, lengthOf } from '../../../wire/kinds/utf8.ts';
+import { alikeByTopic, assignment, hexOf, numbersByTopic, recordsOf, subscription, topics } from './compound-fields.ts';
 import { CORRELATIONS } from './connections.ts';
-import { valueBytesOf } from './records.ts';
 import { CLIENT, hostOf } from './size.ts';
-import type { Batch, Entry } from './log.ts';
 import type { ResponseBody, RequestBody, ErrorName, Message } from './messages.ts';
 import type { Config, State } from './state.ts';
 
-type Ask = RequestBody['kind'];
+type Api = RequestBody['kind'];
+type Of<Kind extends Message['kind']> = Extract<RequestBody | ResponseBody, { kind: Kind }>;
 
 /** The number of each API, and the version that is spoken. */
-const apis: { readonly [kind in Ask]: readonly [key: number, version: number] } = {
+const apis: { readonly [kind in Api]: readonly [key: number, version: number] } = {
   Produce: [0, 7],
   Fetch: [1, 11],
   ListOffsets: [2, 3],
@@ -64,138 +63,23 @@ const errors: { readonly [name in ErrorName]: number } = {
 const NULL = '[ Null ]';
 const PORT = 9092;
 
-/** With blanks up to so many bytes. */
-const padded = (text: string, bytes: number): string => text + ' '.repeat(Math.max(0, bytes - lengthOf(text)));
 const textOrNull = (text: string): string => (text === '' ? NULL : text);
-const numberOf = (partition: string): number => Number(partition.slice(partition.lastIndexOf('-') + 1));
 
-/** Partitions under the names of their topics. */
-function byTopic<Item>(
-  items: readonly Item[],
-  nameOf: (item: Item) => string,
-): readonly (readonly [topic: string, items: readonly Item[]])[] {
-  const topicOf = (item: Item): string => nameOf(item).slice(0, nameOf(item).lastIndexOf('-'));
-  return [...new Set(items.map(topicOf))].map((topic) => [topic, items.filter((item) => topicOf(item) === topic)]);
-}
+type MemberOfGroup = { readonly group: string; readonly generation: number; readonly member: string };
 
-function topics<Item extends { readonly partition: string }>(
-  items: readonly Item[],
-  body: (item: Item) => JsonObject,
-): readonly JsonObject[] {
-  return byTopic(items, ({ partition }) => partition).map(([topic_name, of]) => ({
-    topic_name,
-    Partition: of.map((item) => ({ partition_id: numberOf(item.partition), ...body(item) })),
-  }));
-}
-
-function numbersByTopic(partitions: readonly string[]): readonly JsonObject[] {
-  return byTopic(partitions, (name) => name).map(([topic_name, of]) => ({
-    topic_name,
-    partition_id: of.map(numberOf),
-  }));
-}
-
-// ── Records ──
-
-const hexOf = (value: number, bytes: number): string => value.toString(16).padStart(2 * bytes, '0');
-const markers = { abort: 0, commit: 1 } as const;
-
-/** The number of the message, with blanks up to its length. What Kafka itself writes down is its content as text. */
-function valueOf({ number, data }: Entry, length: number): Json {
-  const text = number === undefined ? JSON.stringify(data ?? '') : String(number);
-  return padded(lengthOf(text) > length ? text.replace(/[^ -~]/g, '?').slice(0, length) : text, length);
-}
-
-function recordOf(entry: Entry, { base, at, control }: Batch): JsonObject {
-  const head = { record_attributes: 0, message_timestamp: Math.floor(at / MILLISECOND), offset: base + entry.delta };
-  // A marker says in its key how the transaction ended, and in its value the epoch of the coordinator.
-  if (control) {
-    return { ...head, message_key: { hex: hexOf(markers[control], 4) }, message_value: { hex: hexOf(0, 6) } };
-  }
-  const { key, value } = valueBytesOf(entry);
-  return { ...head, message_key: padded(entry.key, key), message_value: valueOf(entry, value) };
-}
-
-function batchOf(batch: Batch): JsonObject {
-  const time = Math.floor(batch.at / MILLISECOND);
-  return {
-    offset: batch.base,
-    leader_epoch: batch.epoch,
-    message_magic: 2,
-    batch_codec: 0,
-    batch_timestamp_type: 0,
-    batch_transactional: batch.transactional ? 1 : 0,
-    batch_control_batch: batch.control ? 1 : 0,
-    batch_last_offset_delta: batch.span - 1,
-    batch_first_timestamp: time,
-    batch_last_timestamp: time,
-    producer_id: batch.producer,
-    producer_epoch: batch.producerEpoch,
-    batch_base_sequence: batch.sequence,
-    batch_size: batch.entries.length,
-    Record: batch.entries.map((entry) => recordOf(entry, batch)),
-  };
-}
-
-const recordsOf = (batches: readonly Batch[]): JsonObject =>
-  batches.length === 0 ? {} : { 'Message Set': { 'Record Batch': batches.map(batchOf) } };
-
-// ── Members of a group ──
-
-const hexOfText = (text: string): string =>
-  hexOf(lengthOf(text), 2) + Array.from(bytesOf(text), (byte) => hexOf(byte, 1)).join('');
-
-/** What a member wants to read, and behind it what it has. */
-function subscription(topic: string, owned: readonly string[]): JsonObject {
-  const had = byTopic(owned, (name) => name);
-  const rest =
-    hexOf(had.length, 4) +
-    had
-      .map(([name, of]) => hexOfText(name) + hexOf(of.length, 4) + of.map((each) => hexOf(numberOf(each), 4)).join(''))
-      .join('');
-  return { version: 1, topics: [topic], user_data: '', rest: { hex: rest } };
-}
-
-function assignment(partitions: readonly string[]): JsonObject {
-  return {
-    version: 0,
-    assigned_partitions: byTopic(partitions, (name) => name).map(([topic, of]) => ({
-      topic,
-      partitions: of.map(numberOf),
-    })),
-    user_data: '',
-  };
-}
-
-function member({
-  group,
-  generation,
-  member: id,
-}: {
-  readonly group: string;
-  readonly generation: number;
-  readonly member: string;
-}): JsonObject {
+function member({ group, generation, member: id }: MemberOfGroup): JsonObject {
   return { consumer_group: group, generation_id: generation, member_id: id };
 }
 
-function producer({
-  transactional,
-  producer: id,
-  epoch,
-}: {
-  readonly transactional: string;
-  readonly producer: number;
-  readonly epoch: number;
-}): JsonObject {
+type TransactionalProducer = { readonly transactional: string; readonly producer: number; readonly epoch: number };
+
+function producer({ transactional, producer: id, epoch }: TransactionalProducer): JsonObject {
   return { transactional_id: transactional, producer_id: id, producer_epoch: epoch };
 }
 
-// ── Messages ──
-
 const milliseconds = (time: number): number => Math.min(2_147_483_647, Math.floor(time / MILLISECOND));
 
-function asked(message: RequestBody, config: Config, bytes: number): JsonObject {
+function requestFields(message: RequestBody, config: Config, bytes: number): JsonObject {
   switch (message.kind) {
     case 'Produce':
       return {
@@ -204,54 +88,20 @@ function asked(message: RequestBody, config: Config, bytes: number): JsonObject 
         timeout: config['request.timeout.ms'],
         Topic: topics(message.batches, ({ batch }) => recordsOf([batch])),
       };
-    case 'Fetch': {
-      const each = config['max.partition.fetch.bytes'];
-      const Topic = topics(message.partitions, ({ epoch, offset }) => ({
-        leader_epoch: epoch,
-        offset,
-        log_start_offset: -1,
-        max_bytes: each,
-      }));
-      return {
-        replica_id: message.replica === null ? -1 : brokerNumber(message.replica, config),
-        max_wait_time: milliseconds(message.wait),
-        min_bytes: message.minBytes,
-        max_bytes: message.maxBytes,
-        isolation_level: message.committed ? 1 : 0,
-        fetch_session_id: 0,
-        fetch_session_epoch: -1,
-        Topic,
-        rack: '',
-      };
-    }
+    case 'Fetch':
+      return fetchRequest(message, config);
     case 'ListOffsets':
       return {
         replica_id: -1,
         isolation_level: 0,
-        Topic: topics(
-          message.partitions.map((partition) => ({ partition })),
-          () => ({ offset_time: message.at === 'latest' ? -1 : -2 }),
-        ),
+        Topic: alikeByTopic(message.partitions, { offset_time: message.at === 'latest' ? -1 : -2 }),
       };
     case 'Metadata':
       return { Topic: message.topics.map((topic) => ({ topic_name: topic })), allow_auto_topic_creation: true };
     case 'FindCoordinator':
       return { coordinator_key: message.key, coordinator_type: message.of === 'group' ? 0 : 1 };
-    case 'JoinGroup': {
-      const protocol = {
-        protocol_name: message.strategy,
-        'protocol_metadata (own decoder)': subscription(message.topic, message.owned),
-      };
-      return {
-        consumer_group: message.group,
-        session_timeout: milliseconds(message.session),
-        rebalance_timeout: milliseconds(message.patience),
-        member_id: message.member,
-        consumer_group_instance: NULL,
-        protocol_type: 'consumer',
-        'Group Protocols': { 'Group Protocol': [protocol] },
-      };
-    }
+    case 'JoinGroup':
+      return joinGroupRequest(message);
     case 'SyncGroup':
       return {
         ...member(message),
@@ -304,6 +154,43 @@ function asked(message: RequestBody, config: Config, bytes: number): JsonObject 
   }
 }
 
+function fetchRequest(message: Of<'Fetch'>, config: Config): JsonObject {
+  const each = config['max.partition.fetch.bytes'];
+  const Topic = topics(message.partitions, ({ epoch, offset }) => ({
+    leader_epoch: epoch,
+    offset,
+    log_start_offset: -1,
+    max_bytes: each,
+  }));
+  return {
+    replica_id: message.replica === null ? -1 : brokerNumber(message.replica, config),
+    max_wait_time: milliseconds(message.wait),
+    min_bytes: message.minBytes,
+    max_bytes: message.maxBytes,
+    isolation_level: message.committed ? 1 : 0,
+    fetch_session_id: 0,
+    fetch_session_epoch: -1,
+    Topic,
+    rack: '',
+  };
+}
+
+function joinGroupRequest(message: Of<'JoinGroup'>): JsonObject {
+  const protocol = {
+    protocol_name: message.strategy,
+    'protocol_metadata (own decoder)': subscription(message.topic, message.owned),
+  };
+  return {
+    consumer_group: message.group,
+    session_timeout: milliseconds(message.session),
+    rebalance_timeout: milliseconds(message.patience),
+    member_id: message.member,
+    consumer_group_instance: NULL,
+    protocol_type: 'consumer',
+    'Group Protocols': { 'Group Protocol': [protocol] },
+  };
+}
+
 function brokerNumber(node: NodeId, { brokers }: Config): number {
   return brokers.indexOf(node) + 1;
 }
@@ -343,7 +230,7 @@ function metadata(
   };
 }
 
-function answered(message: ResponseBody, config: Config, state: State): JsonObject {
+function responseFields(message: ResponseBody, config: Config, state: State): JsonObject {
   const error = 'error' in message ? errors[message.error] : 0;
   const head = { throttle_time: 0, error };
   switch (message.kind) {
@@ -359,49 +246,17 @@ function answered(message: ResponseBody, config: Config, state: State): JsonObje
         })),
         throttle_time: 0,
       };
-    case 'FetchResponse': {
-      const Topic = topics(
-        message.partitions,
-        ({ error: why, highWatermark, lastStable, start, aborted, batches }) => ({
-          error: errors[why],
-          offset: highWatermark,
-          last_stable_offset: lastStable,
-          log_start_offset: start,
-          Transaction: aborted.map(({ producer: id, first }) => ({ producer_id: id, first_offset: first })),
-          replica_id: -1,
-          ...recordsOf(batches),
-        }),
-      );
-      return { ...head, fetch_session_id: 0, Topic };
-    }
+    case 'FetchResponse':
+      return fetchResponse(message, head);
     case 'ListOffsetsResponse':
       return {
         throttle_time: 0,
         Topic: topics(message.offsets, ({ error: why, offset }) => ({ error: errors[why], offset_time: -1, offset })),
       };
-    case 'FindCoordinatorResponse': {
-      const number = message.node === null ? -1 : brokerNumber(message.node, config);
-      return {
-        ...head,
-        error_message: NULL,
-        Coordinator: { node_id: number, host: number < 0 ? '' : hostOf(number), port: number < 0 ? -1 : PORT },
-      };
-    }
-    case 'JoinGroupResponse': {
-      const Member = message.members.map(({ id, owned }) => ({
-        member_id: id,
-        consumer_group_instance: NULL,
-        'member_metadata (own decoder)': subscription(message.topic, owned),
-      }));
-      return {
-        ...head,
-        generation_id: message.generation,
-        protocol_name: message.strategy,
-        group_leader_id: message.leader,
-        member_id: message.member,
-        Members: { Member },
-      };
-    }
+    case 'FindCoordinatorResponse':
+      return findCoordinatorResponse(message, head, config);
+    case 'JoinGroupResponse':
+      return joinGroupResponse(message, head);
     case 'SyncGroupResponse':
       return { ...head, 'member_assignment (own decoder)': assignment(message.partitions) };
     case 'OffsetFetchResponse':
@@ -413,39 +268,53 @@ function answered(message: ResponseBody, config: Config, state: State): JsonObje
     case 'InitProducerIdResponse':
       return { ...head, producer_id: message.producer, producer_epoch: message.epoch };
     case 'OffsetCommitResponse':
-      return {
-        throttle_time: 0,
-        Topic: topics(
-          message.partitions.map((partition) => ({ partition })),
-          () => ({ error }),
-        ),
-      };
+      return { throttle_time: 0, Topic: alikeByTopic(message.partitions, { error }) };
     case 'AddPartitionsToTxnResponse':
     case 'TxnOffsetCommitResponse':
-      return {
-        throttle_time: 0,
-        Topics: {
-          Topic: topics(
-            message.partitions.map((partition) => ({ partition })),
-            () => ({ error }),
-          ),
-        },
-      };
+      return { throttle_time: 0, Topics: { Topic: alikeByTopic(message.partitions, { error }) } };
     case 'WriteTxnMarkersResponse':
-      return {
-        Marker: [
-          {
-            producer_id: message.producer,
-            Topic: topics(
-              message.partitions.map((partition) => ({ partition })),
-              () => ({ error }),
-            ),
-          },
-        ],
-      };
+      return { Marker: [{ producer_id: message.producer, Topic: alikeByTopic(message.partitions, { error }) }] };
     default:
       return head;
   }
+}
+
+function fetchResponse(message: Of<'FetchResponse'>, head: JsonObject): JsonObject {
+  const Topic = topics(message.partitions, ({ error: why, highWatermark, lastStable, start, aborted, batches }) => ({
+    error: errors[why],
+    offset: highWatermark,
+    last_stable_offset: lastStable,
+    log_start_offset: start,
+    Transaction: aborted.map(({ producer: id, first }) => ({ producer_id: id, first_offset: first })),
+    replica_id: -1,
+    ...recordsOf(batches),
+  }));
+  return { ...head, fetch_session_id: 0, Topic };
+}
+
+function findCoordinatorResponse(message: Of<'FindCoordinatorResponse'>, head: JsonObject, config: Config): JsonObject {
+  const number = message.node === null ? -1 : brokerNumber(message.node, config);
+  return {
+    ...head,
+    error_message: NULL,
+    Coordinator: { node_id: number, host: number < 0 ? '' : hostOf(number), port: number < 0 ? -1 : PORT },
+  };
+}
+
+function joinGroupResponse(message: Of<'JoinGroupResponse'>, head: JsonObject): JsonObject {
+  const Member = message.members.map(({ id, owned }) => ({
+    member_id: id,
+    consumer_group_instance: NULL,
+    'member_metadata (own decoder)': subscription(message.topic, owned),
+  }));
+  return {
+    ...head,
+    generation_id: message.generation,
+    protocol_name: message.strategy,
+    group_leader_id: message.leader,
+    member_id: message.member,
+    Members: { Member },
+  };
 }
 
 function isAnswer(message: Message): message is ResponseBody & Message {
@@ -459,8 +328,8 @@ export const kafkaBytes: MessageBytes<Message, State, Config> = {
   fields(message, { config, state, bytes }) {
     const correlation_id = message.id % CORRELATIONS;
     if (isAnswer(message)) {
-      const [api_key, version] = apis[message.kind.slice(0, -'Response'.length) as Ask];
-      return { correlation_id, api_key, version, ...answered(message, config, state) };
+      const [api_key, version] = apis[message.kind.slice(0, -'Response'.length) as Api];
+      return { correlation_id, api_key, version, ...responseFields(message, config, state) };
     }
     const [api_key, api_version] = apis[message.kind];
     return {
@@ -468,7 +337,7 @@ export const kafkaBytes: MessageBytes<Message, State, Config> = {
       api_version,
       correlation_id,
       client_id: CLIENT,
-      ...asked(message, config, bytes - 12 - 2 - CLIENT.length),
+      ...requestFields(message, config, bytes - 12 - 2 - CLIENT.length),
     };
   },
 };

@@ -6,8 +6,8 @@ import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { listIn } from '../../shared/folds/notes.ts';
+import { offsetKey } from './broker/offsets.ts';
 import { brokerAt } from './checks.ts';
-import { offsetKey } from './broker/coordinator.ts';
 import { isInternal } from './metadata.ts';
 import type { Partition } from './state.ts';
 

@@ -93,16 +93,14 @@ export function append(log: Log, batch: Batch, segmentBytes: number): Log {
   const segment = fits
     ? { base: active.base, bytes: active.bytes + batch.bytes, newest: batch.at }
     : { base: batch.base, bytes: batch.bytes, newest: batch.at };
+  const isSameEpoch = batch.epoch === log.epochs.at(-1)?.epoch;
   return {
     start: log.start,
     end: endOf(batch),
     bytes: log.bytes + batch.bytes,
     chunks,
     segments: fits ? [...log.segments.slice(0, -1), segment] : [...log.segments, segment],
-    epochs:
-      batch.epoch === log.epochs.at(-1)?.epoch
-        ? log.epochs
-        : [...log.epochs, { epoch: batch.epoch, start: batch.base }],
+    epochs: isSameEpoch ? log.epochs : [...log.epochs, { epoch: batch.epoch, start: batch.base }],
     cleaned: log.cleaned,
     ...(log.deletedMarkers && { deletedMarkers: log.deletedMarkers }),
   };

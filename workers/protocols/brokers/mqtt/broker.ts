@@ -162,15 +162,9 @@ function unsubscribe(
   say(self, wayOf(session), { kind: 'UNSUBACK', id });
   const key = joinNames([gone?.group ?? '', gone?.filter ?? '']);
   const turn = tableGet(state.turns, key)?.filter((client) => client !== session.client);
-  return {
-    ...withSession(state, { ...session, subscriptions }),
-    turns:
-      turn === undefined
-        ? state.turns
-        : turn.length > 0
-          ? tableSet(state.turns, key, turn)
-          : tableRemove(state.turns, key),
-  };
+  let { turns } = state;
+  if (turn !== undefined) turns = turn.length > 0 ? tableSet(turns, key, turn) : tableRemove(turns, key);
+  return { ...withSession(state, { ...session, subscriptions }), turns };
 }
 
 /** TCP says that a connection has ended. */

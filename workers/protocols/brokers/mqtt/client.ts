@@ -57,16 +57,11 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
 /** Writes what is to survive a crash. */
 export function remember(self: Process, before: ClientState, after: ClientState): ClientState {
   const { published, made, sending, receiving, waiting } = after;
+  const hasPublished = published !== before.published;
+  const hasSessionChanged = sending !== before.sending || receiving !== before.receiving || waiting !== before.waiting;
   if (self.config.store === 'disk') {
-    if (
-      sending !== before.sending ||
-      receiving !== before.receiving ||
-      waiting !== before.waiting ||
-      published !== before.published
-    ) {
-      self.persist({ published, made, sending, receiving, waiting });
-    }
-  } else if (published !== before.published) self.persist({ published, made });
+    if (hasPublished || hasSessionChanged) self.persist({ published, made, sending, receiving, waiting });
+  } else if (hasPublished) self.persist({ published, made });
   return after;
 }
 
@@ -140,14 +135,9 @@ function connected(
   });
   const state: ClientState = { ...before, phase: 'connected', room: receiveMaximum, sentAt: self.monotonic };
   if (present) {
-    return sendWaiting(
-      self,
-      way,
-      untold.reduce((after, { filter, qos }) => subscribe(self, after, filter, qos), {
-        ...state,
-        sending: repeat(self, way, sending),
-      }),
-    );
+    const resumed: ClientState = { ...state, sending: repeat(self, way, sending) };
+    const subscribed = untold.reduce((after, { filter, qos }) => subscribe(self, after, filter, qos), resumed);
+    return sendWaiting(self, way, subscribed);
   }
   // Its session is gone. What the broker has not confirmed is published anew, as messages of the new session.
   let fresh = nothingSent;

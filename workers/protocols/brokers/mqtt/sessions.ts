@@ -20,10 +20,32 @@ function expiryOf({ version, clean, expiry }: Extract<Message, { kind: 'CONNECT'
   return clean ? 0 : null;
 }
 
-/** Fewer messages are under way to a client than either side allows. */
+/** How many messages may be in flight to a client: the lower of both sides' limits. */
 function roomFor({ config }: Process, { version, receiveMaximum }: Extract<Message, { kind: 'CONNECT' }>): number {
   const own = config.max_inflight_messages || 65_535;
   return version === 5 ? Math.min(own, receiveMaximum) : own;
+}
+
+function newSession(
+  node: NodeId,
+  { client, connection, version, keepalive, will }: Extract<Message, { kind: 'CONNECT' }>,
+): Session {
+  return {
+    client,
+    node,
+    connection,
+    version,
+    expiry: 0,
+    keepalive,
+    heardAt: 0,
+    room: 0,
+    subscriptions: [],
+    sending: nothingSent,
+    queue: emptyTable(),
+    queued: 0,
+    receiving: emptyTable(),
+    will,
+  };
 }
 
 /** A client has a new connection. Its session goes on, or a new one begins (MQTT-3.1.2-4 to 3.1.2-6, 3.1.4-2). */
@@ -42,24 +64,7 @@ export function connect(
   const present = old !== undefined && isKept(old);
   const fresh = present || !old ? before : endSession(self, before, client);
   for (const timer of ['will', 'expiry']) self.clearTimer(`${timer}:${client}`);
-  const base: Session = present
-    ? old
-    : {
-        client,
-        node,
-        connection,
-        version,
-        expiry: 0,
-        keepalive,
-        heardAt: 0,
-        room: 0,
-        subscriptions: [],
-        sending: nothingSent,
-        queue: emptyTable(),
-        queued: 0,
-        receiving: emptyTable(),
-        will,
-      };
+  const base = present ? old : newSession(node, message);
   const session: Session = {
     ...base,
     node,

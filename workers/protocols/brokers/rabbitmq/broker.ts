@@ -104,7 +104,7 @@ export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId,
   const after = known?.heard
     ? state
     : { ...state, channels: tableSet(state.channels, key, known ? { ...known, heard: true, missed: 0 } : fresh) };
-  return written(self, state, watchHeads(self, hear(self, after, key, message)));
+  return finishEvent(self, state, hear(self, after, key, message));
 }
 
 function hear(self: Process, state: BrokerState, key: string, message: Message): BrokerState {
@@ -272,9 +272,7 @@ function answer(
 export function heardOfRaft(self: Process, state: BrokerState, told: LogNotification): BrokerState {
   switch (told.kind) {
     case 'apply':
-      return isTold(told.data)
-        ? written(self, state, watchHeads(self, follow(self, state, told.data as Logged)))
-        : state;
+      return isTold(told.data) ? finishEvent(self, state, follow(self, state, told.data as Logged)) : state;
     case 'readable':
       return say(self, state.leads ? state : takeOver(self, state), told.ref, { kind: 'Handshake', step: 1 });
     case 'refused':
@@ -292,63 +290,44 @@ export function heardOfRaft(self: Process, state: BrokerState, told: LogNotifica
 /** A lower `max-length` holds at once. A new `message-ttl` holds for messages that come from now on. */
 export function followPolicy(self: Process, state: BrokerState): BrokerState {
   const own = tableKeys(state.queues).filter((name) => state.leads || !isCopied(self, state, name));
-  return written(
-    self,
-    state,
-    watchHeads(
-      self,
-      own.reduce((after, name) => trim(self, after, name), state),
-    ),
-  );
+  const trimmed = own.reduce((after, name) => trim(self, after, name), state);
+  return finishEvent(self, state, trimmed);
 }
 
 export function connectionEnded(self: Process, state: BrokerState, peer: NodeId, connection: number): BrokerState {
-  return written(self, state, watchHeads(self, endChannel(self, state, keyOf(peer, connection))));
+  return finishEvent(self, state, endChannel(self, state, keyOf(peer, connection)));
 }
 
 export function expireAtBroker(self: Process, state: BrokerState, timer: string): BrokerState {
   if (timer.startsWith(UNUSED)) {
-    return written(self, state, watchHeads(self, deleteIfUnused(self, state, timer.slice(UNUSED.length))));
+    return finishEvent(self, state, deleteIfUnused(self, state, timer.slice(UNUSED.length)));
   }
   switch (timer) {
-    case 'expire':
-      return written(
-        self,
-        state,
-        watchHeads(
-          self,
-          tableKeys(state.queues).reduce<BrokerState>((after, queue) => deliver(self, after, queue), {
-            ...state,
-            expiry: null,
-          }),
-        ),
-      );
+    case 'expire': {
+      const unarmed: BrokerState = { ...state, expiry: null };
+      const delivered = tableKeys(state.queues).reduce((after, queue) => deliver(self, after, queue), unarmed);
+      return finishEvent(self, state, delivered);
+    }
     case 'sync':
       return confirmSynced(self, state);
     case 'overdue':
       watchDeliveries(self);
-      return written(
-        self,
-        state,
-        watchHeads(
-          self,
-          tableKeys(state.channels).reduce((after, key) => closeIfOverdue(self, after, key), state),
-        ),
-      );
+      return finishEvent(self, state, forEachChannel(self, state, closeIfOverdue));
     case 'beat':
       self.setTimer('beat', self.config.heartbeat / 2, true);
-      return tableKeys(state.channels).reduce((after, key) => beat(self, after, key), state);
+      return forEachChannel(self, state, beat);
     default:
       self.setTimer('look', self.config.heartbeat, true);
-      return written(
-        self,
-        state,
-        watchHeads(
-          self,
-          tableKeys(state.channels).reduce((after, key) => listen(self, after, key), state),
-        ),
-      );
+      return finishEvent(self, state, forEachChannel(self, state, listen));
   }
+}
+
+function forEachChannel(
+  self: Process,
+  state: BrokerState,
+  step: (self: Process, state: BrokerState, key: string) => BrokerState,
+): BrokerState {
+  return tableKeys(state.channels).reduce((after, key) => step(self, after, key), state);
 }
 
 /** The disk has flushed: what was written before is safe, and its producers are told. */
@@ -362,6 +341,11 @@ function confirmSynced(self: Process, state: BrokerState): BrokerState {
     },
     { ...state, unsynced: [] },
   );
+}
+
+/** Ends an event that may have changed queues: sets the timer for the next expiry, and writes to disk. */
+function finishEvent(self: Process, before: BrokerState, after: BrokerState): BrokerState {
+  return written(self, before, watchHeads(self, after));
 }
 
 /** Writes what has changed, and has it flushed where somebody waits for that. */

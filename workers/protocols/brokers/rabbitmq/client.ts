@@ -144,37 +144,12 @@ export function pulseAtClient(self: Process, state: ClientState, timer: string):
   return lostLink(self, state, false);
 }
 
-/** What a person has a program do. */
+/** Executes a user's request at a client. */
 export function askClient(self: Process, state: ClientState, request: Request): ClientState {
   if (!isOpen(state)) return state;
   switch (request.kind) {
-    case 'publish': {
-      const { exchange = '', key, mandatory = false, persistent = false, priority, expiration, headers } = request;
-      const number = state.number + 1;
-      const content = {
-        origin: self.id,
-        number,
-        bytes: self.config.messageBytes,
-        exchange,
-        key,
-        persistent,
-        ...(priority !== undefined && { priority }),
-        ...(expiration !== undefined && { expiration }),
-        ...(headers !== undefined && { headers: headers as { readonly [name: string]: Json } }),
-      };
-      self.note('broker.publish', {
-        node: self.id,
-        number,
-        to: state.link.broker,
-        bytes: content.bytes,
-        sure: self.config.confirms,
-      });
-      return sendWaiting(self, {
-        ...state,
-        number,
-        unsent: [...state.unsent, { content, mandatory, at: self.now, again: false }],
-      });
-    }
+    case 'publish':
+      return publishOnRequest(self, state, request);
     case 'declare':
       return say(self, state, {
         kind: 'Declare',
@@ -205,6 +180,38 @@ export function askClient(self: Process, state: ClientState, request: Request): 
       self.tell('tcp', { kind: 'abort', peer: state.link.broker, connection: state.link.connection });
       return lostLink(self, state, false);
   }
+}
+
+function publishOnRequest(
+  self: Process,
+  state: ClientState,
+  request: Extract<Request, { kind: 'publish' }>,
+): ClientState {
+  const { exchange = '', key, mandatory = false, persistent = false, priority, expiration, headers } = request;
+  const number = state.number + 1;
+  const content = {
+    origin: self.id,
+    number,
+    bytes: self.config.messageBytes,
+    exchange,
+    key,
+    persistent,
+    ...(priority !== undefined && { priority }),
+    ...(expiration !== undefined && { expiration }),
+    ...(headers !== undefined && { headers: headers as { readonly [name: string]: Json } }),
+  };
+  self.note('broker.publish', {
+    node: self.id,
+    number,
+    to: state.link.broker,
+    bytes: content.bytes,
+    sure: self.config.confirms,
+  });
+  return sendWaiting(self, {
+    ...state,
+    number,
+    unsent: [...state.unsent, { content, mandatory, at: self.now, again: false }],
+  });
 }
 
 function without(

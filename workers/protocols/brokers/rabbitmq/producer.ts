@@ -62,15 +62,8 @@ export function sendWaiting(self: Process, state: ClientState): ClientState {
     const published = after.published + 1;
     const { content, mandatory, again } = publication;
     if (again) self.note('broker.repeat', { node: self.id, number: content.number, to: state.link.broker });
-    after = say(
-      self,
-      {
-        ...after,
-        published,
-        unconfirmed: confirms ? tableSet(after.unconfirmed, tagKey(published), publication) : after.unconfirmed,
-      },
-      { kind: 'Publish', mandatory, confirms, ...content },
-    );
+    const unconfirmed = confirms ? tableSet(after.unconfirmed, tagKey(published), publication) : after.unconfirmed;
+    after = say(self, { ...after, published, unconfirmed }, { kind: 'Publish', mandatory, confirms, ...content });
   }
   return after;
 }

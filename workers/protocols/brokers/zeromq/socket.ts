@@ -224,12 +224,9 @@ export function answer(self: Process, state: State, { from, connection, origin, 
   if (pipe && !isFull(self, pipe)) {
     return withPipe(state, write(self, pipe, { kind: 'Answer', origin, number, bytes, key }, ''));
   }
-  const isTold = state.socket === 'ROUTER' && self.config.ROUTER_MANDATORY;
-  self.note('zeromq.unanswered', {
-    node: self.id,
-    peer: from,
-    number,
-    ...(isTold ? { form: 'mandatory', error: pipe ? 'EAGAIN' : 'EHOSTUNREACH' } : { form: pipe ? 'full' : null }),
-  });
+  if (state.socket === 'ROUTER' && self.config.ROUTER_MANDATORY) {
+    const error = pipe ? 'EAGAIN' : 'EHOSTUNREACH';
+    self.note('zeromq.unanswered', { node: self.id, peer: from, number, form: 'mandatory', error });
+  } else self.note('zeromq.unanswered', { node: self.id, peer: from, number, form: pipe ? 'full' : null });
   return state;
 }

@@ -105,21 +105,18 @@ function isRegistration({ operation }: Pending): boolean {
 function register(self: Process, state: ClientState): ClientState {
   const sequence = state.sequence + 1;
   self.note('client.register', { node: self.id, client: self.id, server: state.server });
-  return send(
-    self,
-    { ...state, sequence },
-    {
-      request: 0,
-      sequence,
-      operation: null,
-      server: state.server,
-      attempt: 1,
-      invokedAt: self.monotonic,
-      deadline: 0,
-      hinted: false,
-      byHand: false,
-    },
-  );
+  const registration: Pending = {
+    request: 0,
+    sequence,
+    operation: null,
+    server: state.server,
+    attempt: 1,
+    invokedAt: self.monotonic,
+    deadline: 0,
+    hinted: false,
+    byHand: false,
+  };
+  return send(self, { ...state, sequence }, registration);
 }
 
 function begin(self: Process, state: ClientState, operation: Operation, byHand: boolean): ClientState {
@@ -310,12 +307,9 @@ function answered(self: Process, state: ClientState, from: NodeId, pending: Pend
   if (operation === null) return state;
   if (answer.status === 'SESSION_EXPIRED') {
     const without = { ...after, clientId: null };
-    return register(
-      self,
-      pending.attempt === 1
-        ? end(self, without, pending, operation, 'fail', null, 'expired')
-        : end(self, without, pending, operation, 'info', null),
-    );
+    // After a retry the outcome is unknown: an earlier attempt may have been applied.
+    if (pending.attempt !== 1) return register(self, end(self, without, pending, operation, 'info', null));
+    return register(self, end(self, without, pending, operation, 'fail', null, 'expired'));
   }
   const result: Result = answer.kind === 'ClientQueryReply' ? { ok: true, value: answer.value } : answer.result;
   return end(self, after, pending, operation, result.ok ? 'ok' : 'fail', result.value);
@@ -377,13 +371,10 @@ function end(
     took: hundredths(took),
   };
   self.note(endNotes[outcome], form ? { ...args, form } : args);
-  // A compare-and-set that failed has told what it found.
-  const known =
-    outcome === 'info' || (outcome === 'fail' && op !== 'cas')
-      ? state.known
-      : state.known.map((before, at) => (self.config.keys[at] === key ? value : before));
+  // Even a failed compare-and-set reports the value that it found.
+  const hasLearnt = outcome === 'ok' || (outcome === 'fail' && op === 'cas');
   const ended = clientDraft(state);
-  ended.known = known;
+  if (hasLearnt) ended.known = state.known.map((before, at) => (self.config.keys[at] === key ? value : before));
   ended.past = appended(state.past.slice(1 - PAST_MAX), {
     request,
     operation,

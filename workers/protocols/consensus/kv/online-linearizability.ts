@@ -91,23 +91,8 @@ function take(live: Live, said: HistoryEvent, event: number, args: NoteArgs): Li
     ? live.keys.map((other) => (other.key === said.key ? history : other))
     : [...live.keys, history];
   if (history.closed !== 'violation') return { position, keys, broken: live.broken };
-  const { client, request, op, key, value, text } = args;
-  return {
-    position,
-    keys,
-    broken: {
-      event,
-      args: {
-        client: client ?? null,
-        request: request ?? null,
-        op: op ?? null,
-        key: key ?? null,
-        value: value ?? null,
-        text: text ?? null,
-        values: possible,
-      },
-    },
-  };
+  const { client = null, request = null, op = null, key = null, value = null, text = null } = args;
+  return { position, keys, broken: { event, args: { client, request, op, key, value, text, values: possible } } };
 }
 
 /** The key's history with one event more. */
@@ -137,13 +122,9 @@ function changed(history: KeyHistory, said: HistoryEvent, position: number): Key
     return withOperations(history, operations.toSpliced(place, 1));
   }
   const open = operations[place]!;
-  return withOperations(
-    history,
-    operations.with(
-      place,
-      said.type === 'info' ? ended(open, 'info') : ended(open, 'ok', position, op === 'get' ? value : open.value),
-    ),
-  );
+  const result = op === 'get' ? value : open.value;
+  const closed = said.type === 'info' ? ended(open, 'info') : ended(open, 'ok', position, result);
+  return withOperations(history, operations.with(place, closed));
 }
 
 /** Written out, so that all operations have one shape. */

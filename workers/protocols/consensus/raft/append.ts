@@ -41,21 +41,16 @@ export function receiveAppendEntries(self: Process, state: State, from: NodeId, 
   }
   const verified = prevLogIndex + entries.length;
   const after = learnCommit(self, take(self, following, from, message), from, message.leaderCommit, verified);
-  return send(
-    self,
-    after,
-    from,
-    {
-      kind: 'AppendEntriesReply',
-      term: after.currentTerm,
-      success: true,
-      matchIndex: verified,
-      conflictTerm: 0,
-      conflictIndex: 0,
-      round,
-    },
-    entries.length === 0,
-  );
+  const reply: Message = {
+    kind: 'AppendEntriesReply',
+    term: after.currentTerm,
+    success: true,
+    matchIndex: verified,
+    conflictTerm: 0,
+    conflictIndex: 0,
+    round,
+  };
+  return send(self, after, from, reply, entries.length === 0);
 }
 
 /**
@@ -119,8 +114,18 @@ function refuse(
   });
 }
 
-/** As many of the deleted entries are named. */
+/** How many of the deleted entries a note names. */
 const DELETED_TOLD = 16;
+
+/** How many of the entries that follow `prevLogIndex` are in the log already. */
+function countKnown(log: State['log'], prevLogIndex: number, entries: AppendEntries['entries']): number {
+  for (let at = 0; at < entries.length; at++) {
+    const index = prevLogIndex + 1 + at;
+    // Entries that a snapshot has replaced cannot be compared, but they are committed, so they match the leader's.
+    if (index > log.snapshotIndex && termAt(log, index) !== entries[at]!.term) return at;
+  }
+  return entries.length;
+}
 
 /**
  * If an existing entry conflicts with a new one, delete it and all that follow it; append any new entries not already
@@ -132,14 +137,7 @@ function take(
   leader: NodeId,
   { prevLogIndex, prevLogTerm, entries }: AppendEntries,
 ): Draft {
-  let at = 0;
-  // Committed entries are what the leader has, and those that a snapshot replaced cannot be compared any more.
-  while (
-    at < entries.length &&
-    (prevLogIndex + 1 + at <= state.log.snapshotIndex || termAt(state.log, prevLogIndex + 1 + at) === entries[at]!.term)
-  ) {
-    at++;
-  }
+  const at = countKnown(state.log, prevLogIndex, entries);
   const lastKept = prevLogIndex + at;
   const isDone = at === entries.length && !self.bug('truncate-on-stale-append');
   if (isDone || (at === entries.length && state.log.lastIndex <= lastKept)) {

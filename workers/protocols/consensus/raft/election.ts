@@ -56,19 +56,16 @@ function askForPreVotes(self: Process, state: State, cause: Cause): State {
 export function campaign(self: Process, state: State, cause: Cause): State {
   resetElectionTimer(self);
   const term = state.currentTerm + 1;
-  const after = withVote(
-    changed(state, {
-      role: 'candidate',
-      currentTerm: term,
-      votedFor: self.id,
-      leaderId: null,
-      leaderHeardAt: null,
-      votes: [],
-      syncing: unsynced(self, state),
-    }),
-    self.id,
-    true,
-  );
+  const candidate = changed(state, {
+    role: 'candidate',
+    currentTerm: term,
+    votedFor: self.id,
+    leaderId: null,
+    leaderHeardAt: null,
+    votes: [],
+    syncing: unsynced(self, state),
+  });
+  const after = withVote(candidate, self.id, true);
   self.note('raft.election', { node: self.id, term, was: state.currentTerm, ...formOf(cause) });
   return count(self, requestVotes(self, after, term, false, cause === 'transfer'));
 }

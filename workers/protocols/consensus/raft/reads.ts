@@ -61,14 +61,8 @@ export function serveReads(self: Process, state: State): State {
   const waiting = state.reads.filter(({ round }) => round === NO_ROUND);
   if (waiting.length > 0 && hasCommittedOwn(state)) {
     const reads = state.reads.filter(({ round }) => round !== NO_ROUND);
-    return serveReads(
-      self,
-      ask(
-        self,
-        changed(state, { reads }),
-        waiting.map(({ ref }) => ref),
-      ),
-    );
+    const refs = waiting.map(({ ref }) => ref);
+    return serveReads(self, ask(self, changed(state, { reads }), refs));
   }
   const ready = state.reads.filter((pending) => isReady(self, state, pending));
   if (ready.length === 0) return state;

@@ -33,14 +33,8 @@ export function becomeLeader(self: Process, state: State): State {
   });
   const log = self.config.noOp ? append(leading.log, [{ term: leading.currentTerm, kind: 'no-op' }]) : leading.log;
   self.setTimer('heartbeat', self.config.heartbeatInterval, true);
-  return advanceCommit(
-    self,
-    beginRound(
-      self,
-      changed(leading, { log, syncing: log === state.log ? state.syncing : unsynced(self, state) }),
-      'election',
-    ),
-  );
+  const syncing = log === state.log ? state.syncing : unsynced(self, state);
+  return advanceCommit(self, beginRound(self, changed(leading, { log, syncing }), 'election'));
 }
 
 /** Repeats what has not been acknowledged, or says that the leader is there. */
@@ -150,23 +144,26 @@ function putMessage(
   const prevLogTerm = termAt(log, prevLogIndex);
   if (prevLogTerm === undefined) return putSnapshot(self, state, follower, messages, background);
   const before = messages.at(-1)?.message;
-  const message: AppendEntries =
-    before?.kind === 'AppendEntries' && before.prevLogIndex === prevLogIndex
-      ? before
-      : {
-          kind: 'AppendEntries',
-          term: state.currentTerm,
-          leaderId: self.id,
-          prevLogIndex,
-          prevLogTerm,
-          entries: slice(log, follower.nextIndex, self.config.entriesMax),
-          leaderCommit: state.commitIndex,
-          round: state.round,
-        };
+  // Followers that are equally far share one message.
+  const isSame = before?.kind === 'AppendEntries' && before.prevLogIndex === prevLogIndex;
+  const message = isSame ? before : appendEntriesAfter(self, state, prevLogIndex, prevLogTerm);
   messages.push({ to: follower.server, message, background: background || message.entries.length === 0 });
   return follower.probing || message.entries.length === 0
     ? follower
     : withNextIndex(follower, follower.nextIndex + message.entries.length);
+}
+
+function appendEntriesAfter(self: Process, state: State, prevLogIndex: number, prevLogTerm: number): AppendEntries {
+  return {
+    kind: 'AppendEntries',
+    term: state.currentTerm,
+    leaderId: self.id,
+    prevLogIndex,
+    prevLogTerm,
+    entries: slice(state.log, prevLogIndex + 1, self.config.entriesMax),
+    leaderCommit: state.commitIndex,
+    round: state.round,
+  };
 }
 
 /** Written out as `draftOf` is: this is done for every entry and follower. */

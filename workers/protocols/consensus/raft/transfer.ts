@@ -9,12 +9,8 @@ import { changed, type State } from './state.ts';
 /** The leader takes no more proposals until the target leads, or an election timeout has passed. */
 export function transferLeadership(self: Process, state: State, to: NodeId): State {
   const matchIndex = matchIndexOf(state, to);
-  if (
-    state.role !== 'leader' ||
-    state.transferTo !== null ||
-    matchIndex === undefined ||
-    !isVoter(state.configuration, to)
-  ) {
+  const isFree = state.role === 'leader' && state.transferTo === null;
+  if (!isFree || matchIndex === undefined || !isVoter(state.configuration, to)) {
     const form = state.role !== 'leader' ? {} : { form: state.transferTo === null ? 'target' : 'busy' };
     self.note('raft.transfer-refused', { node: self.id, to, term: state.currentTerm, ...form });
     return state;

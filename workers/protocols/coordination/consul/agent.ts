@@ -86,15 +86,9 @@ export function receiveAtAgent(self: Process, before: AgentState, message: Messa
   self.clearTimer('timeout');
   const state = { ...before, asking: null };
   if (isMode(asking)) {
-    return ask(
-      self,
-      found(self, state, {
-        mode: asking,
-        status: message.status,
-        nodes: message.status === 'OK' ? message.nodes : [],
-        index: message.index,
-      }),
-    );
+    const { status, index } = message;
+    const nodes = status === 'OK' ? message.nodes : [];
+    return ask(self, found(self, state, { mode: asking, status, nodes, index }));
   }
   if (message.status === 'NO_LEADER') {
     // Nothing can be written without a leader: another try a little later.

@@ -154,14 +154,19 @@ function heldBack(self: Process, before: ServerState, ended: readonly string[]):
     .reduce((all, key) => tableSet(all, key, until), before.delays);
 }
 
+function sessionsEndedBy(store: ServerState['store'], command: Command): readonly string[] {
+  if (command.kind === 'end-session') return [command.session];
+  return command.kind === 'member' && command.standing !== 'alive' ? sessionsOf(store, command.node) : [];
+}
+
+function healthOf(command: Extract<Command, { kind: 'member' | 'register' }>): string {
+  if (command.kind === 'member') return command.standing;
+  return command.passing ? 'passing' : 'critical';
+}
+
 function applied(self: Process, before: ServerState, index: number, command: Command): ServerState {
   const { store, ok } = apply(before.store, command);
-  const ended =
-    command.kind === 'end-session'
-      ? [command.session]
-      : command.kind === 'member' && command.standing !== 'alive'
-        ? sessionsOf(before.store, command.node)
-        : [];
+  const ended = sessionsEndedBy(before.store, command);
   let state: ServerState = {
     ...before,
     store,
@@ -178,7 +183,7 @@ function applied(self: Process, before: ServerState, index: number, command: Com
       member: command.node,
       index,
       nodes: usable(store),
-      form: command.kind === 'register' ? (command.passing ? 'passing' : 'critical') : command.standing,
+      form: healthOf(command),
     });
   }
   for (const session of ended) {

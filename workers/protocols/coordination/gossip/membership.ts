@@ -41,6 +41,9 @@ function refute(self: Process, state: State, accused: number, from: NodeId): Sta
   });
 }
 
+/** The form of the note `gossip.alive`, by the member's previous standing. */
+const aliveAfter = { alive: 'again', suspect: 'refuted', dead: 'back', left: 'back' } as const;
+
 function hearAlive(self: Process, state: State, rumour: Extract<Rumour, { kind: 'alive' }>, from: NodeId): State {
   const { node, incarnation } = rumour;
   const known = tableGet(state.members, node);
@@ -49,20 +52,9 @@ function hearAlive(self: Process, state: State, rumour: Extract<Rumour, { kind: 
       ? refute(self, state, incarnation, from)
       : state;
   }
-  if (
-    known &&
-    incarnation <= known.incarnation &&
-    !(self.bug('gossip-believes-older-news') && incarnation < known.incarnation)
-  ) {
-    return state;
-  }
-  const form = !known
-    ? 'new'
-    : known.standing === 'suspect'
-      ? 'refuted'
-      : known.standing === 'alive'
-        ? 'again'
-        : 'back';
+  if (known?.incarnation === incarnation) return state;
+  if (known && incarnation < known.incarnation && !self.bug('gossip-believes-older-news')) return state;
+  const form = known ? aliveAfter[known.standing] : 'new';
   self.note('gossip.alive', { node: self.id, member: node, from, incarnation, was: known?.incarnation ?? 0, form });
   const order = known ? state.order : state.order.toSpliced(self.random(state.order.length + 1), 0, node);
   const suspicions = tableRemove(state.suspicions, node);

@@ -247,13 +247,10 @@ function packetFields(message: Packet, number: number): JsonObject {
     }
     case 'SYNC':
       return head(0, { sessionId: hexOf(message.session), cxid: message.cxid });
-    case 'PING':
-      return head(
-        message.zxid,
-        message.touched === null
-          ? {}
-          : { sessions: message.touched.map((session) => ({ sessionId: hexOf(session), timeOut: 0 })) },
-      );
+    case 'PING': {
+      const sessions = message.touched?.map((session) => ({ sessionId: hexOf(session), timeOut: 0 }));
+      return head(message.zxid, sessions ? { sessions } : {});
+    }
     case 'REVALIDATE':
       return head(-1, {
         sessionId: hexOf(message.session),

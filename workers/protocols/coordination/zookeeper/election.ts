@@ -102,18 +102,16 @@ function takeVote(self: Process, state: ServerState, from: NodeId, { vote, round
   return tellAll(self, { ...state, vote, round });
 }
 
-/** Somebody else looks for a leader, too. */
+/** Weighs the vote of another server that is looking for a leader. */
 function weigh(self: Process, before: ServerState, from: NodeId, notification: Notification): ServerState {
   const { vote, round } = notification;
-  // Who is behind learns of the newer round.
+  // A server that is behind is told of the newer round.
   if (round < before.round) return tell(self, before, from);
   const isLater = round > before.round;
   const state = isLater ? { ...before, round, vote: ownVote(self, before), heard: emptyTable<Notification>() } : before;
-  const after = isBetter(self, vote, state.vote)
-    ? takeVote(self, state, from, notification)
-    : isLater
-      ? tellAll(self, state)
-      : state;
+  let after = state;
+  if (isBetter(self, vote, state.vote)) after = takeVote(self, state, from, notification);
+  else if (isLater) after = tellAll(self, state);
   return settle(self, { ...after, heard: tableSet(after.heard, from, notification) });
 }
 

@@ -199,14 +199,12 @@ export function propose(
       say(self, learner, { kind: 'PROPOSAL', transaction });
     }
   });
-  return commit(
-    self,
-    withLeadership(state, {
-      last: zxid,
-      ahead: applied(ahead, transaction),
-      acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by: [self.id] }),
-    }),
-  );
+  const proposed = withLeadership(state, {
+    last: zxid,
+    ahead: applied(ahead, transaction),
+    acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by: [self.id] }),
+  });
+  return commit(self, proposed);
 }
 
 /** Commits in order what a majority has written. */
@@ -275,12 +273,8 @@ function acknowledge(self: Process, state: ServerState, learner: Learner, zxid: 
   }
   const known = tableGet(acknowledged, logKey(zxid));
   if (!known || !learner.votes || known.by.includes(learner.node)) return state;
-  return commit(
-    self,
-    withLeadership(state, {
-      acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by: [...known.by, learner.node] }),
-    }),
-  );
+  const by = [...known.by, learner.node];
+  return commit(self, withLeadership(state, { acknowledged: tableSet(acknowledged, logKey(zxid), { zxid, by }) }));
 }
 
 /** A learner has a newer history than its leader: it must not be lost. */

@@ -145,10 +145,8 @@ function read(
   { type, path, watch: isWatched }: Extract<Operation, { type: 'exists' | 'getData' | 'getChildren' }>,
 ): Result {
   const node = tableGet(state.database.nodes, path);
-  const after =
-    isWatched && (node || type === 'exists')
-      ? watch(state, type === 'getChildren' ? 'child' : 'data', path, connected)
-      : state;
+  const kind = type === 'getChildren' ? 'child' : 'data';
+  const after = isWatched && (node || type === 'exists') ? watch(state, kind, path, connected) : state;
   if (!node) return [after, { error: 'NONODE' }];
   if (type === 'getChildren') return [after, { children: node.children }];
   return [after, type === 'exists' ? { stat: statOf(node) } : { data: node.data, stat: statOf(node) }];
@@ -170,17 +168,14 @@ function watchAgain(
     }
   };
   const nodeAt = (path: string) => tableGet(before.database.nodes, path);
-  for (const path of data) {
-    again('data', path, !nodeAt(path) ? 'NodeDeleted' : nodeAt(path)!.mzxid > relativeZxid ? 'NodeDataChanged' : null);
-  }
+  const missedEvent = (path: string, zxid: 'mzxid' | 'pzxid', change: EventType): EventType | null => {
+    const node = nodeAt(path);
+    if (!node) return 'NodeDeleted';
+    return node[zxid] > relativeZxid ? change : null;
+  };
+  for (const path of data) again('data', path, missedEvent(path, 'mzxid', 'NodeDataChanged'));
   for (const path of exist) again('data', path, nodeAt(path) ? 'NodeCreated' : null);
-  for (const path of child) {
-    again(
-      'child',
-      path,
-      !nodeAt(path) ? 'NodeDeleted' : nodeAt(path)!.pzxid > relativeZxid ? 'NodeChildrenChanged' : null,
-    );
-  }
+  for (const path of child) again('child', path, missedEvent(path, 'pzxid', 'NodeChildrenChanged'));
   return state;
 }
 

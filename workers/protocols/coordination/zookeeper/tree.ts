@@ -167,19 +167,16 @@ function prepareWrite(database: Database, write: Write): Change {
   return node.children.length > 0 ? failed('NOTEMPTY') : { type: 'delete', path };
 }
 
-/** All of them or none: what came before the one that fails is taken back, what comes after it is not tried. */
+/** A `multi` is atomic: the writes before a failing one are rolled back, and those after it are not tried. */
 function prepareAll(database: Database, writes: readonly Write[], circumstances: Circumstances): Change {
   const changes: Change[] = [];
   let after = database;
   for (const write of writes) {
     const change = prepareWrite(after, write);
     if (change.type === 'error') {
-      return {
-        ...change,
-        errors: writes.map((_write, at) =>
-          at < changes.length ? 'OK' : at === changes.length ? change.error : 'RUNTIMEINCONSISTENCY',
-        ),
-      };
+      const earlier = changes.map(() => 'OK' as const);
+      const later = writes.slice(changes.length + 1).map(() => 'RUNTIMEINCONSISTENCY' as const);
+      return { ...change, errors: [...earlier, change.error, ...later] };
     }
     changes.push(change);
     after = changed(after, change, circumstances, false);

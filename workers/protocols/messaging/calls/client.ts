@@ -39,13 +39,18 @@ export function end(self: Process, state: ClientState, number: number, status: S
     call: number,
     status,
     took: millisecondsOf(self.monotonic - (pending?.askedAt ?? 0)),
-    ...(status !== 'OK' && { form: gaveUp ? 'failed' : status === 'UNAVAILABLE' ? 'refused' : 'error' }),
+    ...(status !== 'OK' && { form: failureForm(status, gaveUp) }),
   });
   return {
     ...state,
     pending: state.pending.filter((each) => each !== pending),
     ended: { ...state.ended, [status]: state.ended[status] + 1 },
   };
+}
+
+function failureForm(status: Status, gaveUp: boolean): string {
+  if (gaveUp) return 'failed';
+  return status === 'UNAVAILABLE' ? 'refused' : 'error';
 }
 
 /** The client waits no longer: it resets the stream, which tells the service. */

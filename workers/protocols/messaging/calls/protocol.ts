@@ -29,11 +29,8 @@ export const calls: Protocol<Config, State, Message, Timer, never> = {
   },
   receive(self, state, from, message) {
     if (state.role === 'client') {
-      return message.kind === 'Reply'
-        ? end(self, state, message.call, message.status)
-        : message.kind === 'Refuse'
-          ? end(self, state, message.call, 'UNAVAILABLE')
-          : state;
+      if (message.kind === 'Reply') return end(self, state, message.call, message.status);
+      return message.kind === 'Refuse' ? end(self, state, message.call, 'UNAVAILABLE') : state;
     }
     switch (message.kind) {
       case 'Call':

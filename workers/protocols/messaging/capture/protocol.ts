@@ -43,13 +43,9 @@ function noteSent(
 }
 
 function partOf({ brokers, publishers, consumers }: Config, node: NodeId): State['part'] {
-  return brokers.includes(node)
-    ? 'broker'
-    : publishers.includes(node)
-      ? 'publisher'
-      : consumers.includes(node)
-        ? 'consumer'
-        : 'host';
+  if (brokers.includes(node)) return 'broker';
+  if (publishers.includes(node)) return 'publisher';
+  return consumers.includes(node) ? 'consumer' : 'host';
 }
 
 /** What a capture has seen, told again: each packet leaves its sender when it did, and nobody decides anything. */

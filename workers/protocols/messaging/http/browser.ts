@@ -206,19 +206,12 @@ export function take(self: Process, state: BrowserState, path: string): BrowserS
 /** The server goes away: what it will not answer is asked for elsewhere. */
 export function leave(self: Process, state: BrowserState, last: number): BrowserState {
   const { server, spare } = self.config;
-  const refused =
-    spare === ''
-      ? []
-      : state.files.filter(
-          (file) =>
-            file.server === server && file.doneAt === null && (file.stream > last || self.bug('all-asked-again')),
-        );
-  self.note('http.told-away', {
-    node: self.id,
-    last,
-    again: refused.length,
-    ...(last === LARGEST ? { form: 'notice' } : refused.length === 0 ? { form: 'none' } : {}),
-  });
+  const isUnanswered = (file: File) =>
+    file.server === server && file.doneAt === null && (file.stream > last || self.bug('all-asked-again'));
+  const refused = spare === '' ? [] : state.files.filter(isUnanswered);
+  const args = { node: self.id, last, again: refused.length };
+  if (last === LARGEST) self.note('http.told-away', { ...args, form: 'notice' });
+  else self.note('http.told-away', refused.length === 0 ? { ...args, form: 'none' } : args);
   const after: BrowserState = { ...state, leaves: true, files: state.files.filter((file) => !refused.includes(file)) };
   return refused.reduce((before, { path }) => get(self, before, path, 0), after);
 }

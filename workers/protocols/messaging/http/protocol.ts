@@ -28,21 +28,18 @@ export const http: Protocol<Config, State, Message, Timer, never> = {
   told(self, state, layer, data) {
     if (layer === 'config') return state;
     if (layer === 'dns') return state.role === 'browser' ? lookedUp(self, state, data as Found) : state;
-    const news = data as ConnectionEnded;
-    return state.role === 'browser' ? reconnect(self, state, news) : dropAnswers(self, state, news);
+    const ended = data as ConnectionEnded;
+    return state.role === 'browser' ? reconnect(self, state, ended) : dropAnswers(self, state, ended);
   },
   expire(self, state, timer) {
     const [what, path = ''] = timer.split(':');
     if (state.role === 'browser') {
-      return what === 'find' ? find(self, state) : what === 'take' ? take(self, state, path) : state;
+      if (what === 'find') return find(self, state);
+      return what === 'take' ? take(self, state, path) : state;
     }
-    return what === 'write'
-      ? write(self, state)
-      : what === 'make'
-        ? make(self, state, path)
-        : what === 'away'
-          ? goAway(self, state)
-          : state;
+    if (what === 'write') return write(self, state);
+    if (what === 'make') return make(self, state, path);
+    return what === 'away' ? goAway(self, state) : state;
   },
 };
 

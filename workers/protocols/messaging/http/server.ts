@@ -57,17 +57,9 @@ export function receiveAtServer(self: Process, before: ServerState, request: Req
     window: state.windows?.stream ?? null,
   };
   if (answer.made) noteStop(self, state, answer);
-  return goOn(
-    self,
-    {
-      ...state,
-      orders,
-      requests: state.requests + 1,
-      newest: Math.max(state.newest, stream),
-      answers: [...state.answers, answer],
-    },
-    0,
-  );
+  const newest = Math.max(state.newest, stream);
+  const answers = [...state.answers, answer];
+  return goOn(self, { ...state, orders, requests: state.requests + 1, newest, answers }, 0);
 }
 
 /** A connection is no more: nobody waits for the answers on it, and what was agreed on it is forgotten. */

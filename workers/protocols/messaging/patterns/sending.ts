@@ -96,13 +96,9 @@ export function issue(self: Process, state: State, topic: string, re: MessageId 
   };
   if (re === null) self.note('patterns.send', args);
   else self.note('patterns.reply', { ...args, re: labelOf(re), origin: re.origin });
-  return spread(
-    self,
-    isExpected ? changed(after, { open: after.open + 1, waitsSince: waits ? self.now : null }) : after,
-    data,
-    to,
-    { from: null, name: messageIdOf(data), attempt: 1 },
-  );
+  const waitsSince = waits ? self.now : null;
+  const sent = isExpected ? changed(after, { open: after.open + 1, waitsSince }) : after;
+  return spread(self, sent, data, to, { from: null, name: messageIdOf(data), attempt: 1 });
 }
 
 /** Puts somebody's message in its place: it goes to all as the next one of this node's own stream. */
@@ -129,12 +125,7 @@ function named(
 ): { readonly data: Data; readonly after: State } {
   const { id, config } = self;
   const number = (tableGet(state.numbers, topic) ?? 0) + 1;
-  const clock =
-    config.order === 'causal'
-      ? config.senders.map((sender) =>
-          sender === id ? number : (tableGet(state.delivered, streamKey(sender, topic)) ?? 0),
-        )
-      : null;
+  const clock = config.order === 'causal' ? vectorClock(self, state, topic, number) : null;
   const data: Data = {
     kind: 'Message',
     origin: id,
@@ -156,6 +147,13 @@ function named(
       delivered: tableSet(state.delivered, streamKey(id, topic), number),
     }),
   };
+}
+
+/** For each sender, how many of its messages on the topic this node has delivered; for this node, `number`. */
+function vectorClock({ id, config }: Process, { delivered }: State, topic: string, number: number): readonly number[] {
+  return config.senders.map((sender) =>
+    sender === id ? number : (tableGet(delivered, streamKey(sender, topic)) ?? 0),
+  );
 }
 
 type Asked = { readonly from: NodeId | null; readonly name: MessageId; readonly attempt: number };

@@ -82,34 +82,35 @@ export function pump(self: Process, before: Connection): Connection {
 const isIn = (ranges: readonly Range[], number: number): boolean =>
   ranges.some(([from, to]) => number >= from && number < to);
 
+/** The estimate of the round-trip time after one more sample (section 5.3). */
+function withSample({ smoothed, variation }: Connection, sample: number): Pick<Connection, 'smoothed' | 'variation'> {
+  if (smoothed === null) return { smoothed: sample, variation: Math.floor(sample / 2) };
+  return {
+    smoothed: Math.floor((7 * smoothed + sample) / 8),
+    variation: Math.floor((3 * variation + Math.abs(smoothed - sample)) / 4),
+  };
+}
+
 export function acknowledge(self: Process, before: Connection, ranges: readonly Range[]): Connection {
   const arrived = before.flight.filter(({ number }) => isIn(ranges, number));
   const last = arrived.at(-1);
   if (!last) return before;
   const took = self.monotonic - last.at;
   const isNewest = last.number > before.largest;
-  const { smoothed, variation } = before;
-  const timing = !isNewest
-    ? {}
-    : smoothed === null
-      ? { smoothed: took, variation: Math.floor(took / 2) }
-      : {
-          smoothed: Math.floor((7 * smoothed + took) / 8),
-          variation: Math.floor((3 * variation + Math.abs(smoothed - took)) / 4),
-        };
+  const timing = isNewest ? withSample(before, took) : {};
   const bytes = arrived.reduce((sum, { frame }) => sum + lengthOf(frame), 0);
   const isSlowStart = before.threshold === null || before.window < before.threshold;
   // What was lost and is mended does not widen the window (section 7.3.2).
   const isMending = last.at <= before.until;
   const { shrinks } = before;
-  const grown = isMending ? 0 : isSlowStart ? bytes : Math.floor((FRAME_MAX * bytes) / before.window);
+  const increase = isSlowStart ? bytes : Math.floor((FRAME_MAX * bytes) / before.window);
   const after: Connection = {
     ...before,
     ...timing,
     shrinks: isMending && shrinks ? { ...shrinks, arrived: shrinks.arrived + bytes } : null,
     tries: 0,
     largest: Math.max(before.largest, last.number),
-    window: before.window + grown,
+    window: isMending ? before.window : before.window + increase,
     flight: before.flight.filter((sent) => !arrived.includes(sent)),
   };
   const judged = findLost(self, after);

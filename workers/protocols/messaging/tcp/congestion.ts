@@ -85,7 +85,7 @@ export function beginRecovery({ sending, congestion }: Draft): void {
   congestion.until = sending.next;
 }
 
-/** Proportional rate reduction (RFC 6937): so many may be on their way after this acknowledgement. */
+/** Proportional rate reduction (RFC 6937): sets the window after an acknowledgement during recovery. */
 export function reduce(draft: Draft, delivered: number, isForward: boolean): void {
   const { congestion } = draft;
   if (delivered <= 0) return;
@@ -93,11 +93,10 @@ export function reduce(draft: Draft, delivered: number, isForward: boolean): voi
   const threshold = congestion.threshold ?? congestion.window;
   congestion.delivered += delivered;
   const room = threshold - flying;
-  const due =
-    room < 0
-      ? Math.ceil((threshold * congestion.delivered) / congestion.before) - congestion.sent
-      : Math.min(room, Math.max(congestion.delivered - congestion.sent, delivered) + (isForward ? 1 : 0));
-  // The first one is sent at once, whatever the sum says.
+  const proportional = Math.ceil((threshold * congestion.delivered) / congestion.before) - congestion.sent;
+  const slowStartBound = Math.max(congestion.delivered - congestion.sent, delivered) + (isForward ? 1 : 0);
+  const due = room < 0 ? proportional : Math.min(room, slowStartBound);
+  // The first retransmission is sent at once, whatever the formula says.
   congestion.window = flying + Math.max(due, congestion.sent === 0 ? 1 : 0);
 }
 

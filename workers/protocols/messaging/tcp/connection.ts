@@ -1,179 +1,47 @@
 /** One end of a connection: how each segment and each call of its program changes it (RFC 9293, 3.10). */
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
-import { halve, initialWindowOf } from './congestion.ts';
-import { draftOf } from './draft.ts';
+import { halve } from './congestion.ts';
+import { agree, established } from './handshake.ts';
 import { answersEarlier, countedFrom, initialOf, isOfPeer } from './initial.ts';
 import { judge, type Verdict } from './loss.ts';
-import { noteArrival, noteSent, noteVerdict, noteWindow } from './notes.ts';
+import { noteArrival, noteSent, noteVerdict } from './notes.ts';
 import { isOpening, wait } from './timers.ts';
-import { accept, emptyReceiving, firstOffer, isAcknowledgedAtOnce, readableUntil, type Arrival } from './receiving.ts';
+import { accept, isAcknowledgedAtOnce, readableUntil, type Arrival } from './receiving.ts';
 import { emit, emitAcknowledgement, isAllAcknowledged, isQuiet, transmit } from './sending.ts';
-import type { Connection, Draft, ConnectionEffects, Phase, Range, Segment } from './state.ts';
+import type { ConnectionEffects, Draft, Phase, Range, Segment } from './state.ts';
 
 /** How long the end that closed first still answers (Linux: 60 s). */
 const TIME_WAIT = 60 * SECOND;
 
-/** Bytes of TCP's timestamps, which a SYN's sender does not yet know that it will use. */
-const TIMESTAMPS = 12;
-
-/** A connection of which nothing was sent yet. */
-function fresh(
-  { config, initial }: ConnectionEffects,
-  peer: NodeId,
-  port: number,
-  peerPort: number,
-  phase: Phase,
-): Connection {
-  const { segmentBytes, receiveBuffer, sack } = config;
-  return {
-    peer,
-    port,
-    peerPort,
-    phase,
-    initial: [initial, 0],
-    sack,
-    sending: {
-      una: 0,
-      next: 0,
-      written: 1,
-      ended: false,
-      edge: 0,
-      roomMost: 0,
-      flight: [],
-      flying: 0,
-      lost: 0,
-      count: 0,
-      segmentBytes,
-      small: 0,
-      pieces: [],
-      waitsFor: null,
-      at: 0,
-      tries: 0,
-      quiet: true,
-      below: null,
-    },
-    congestion: {
-      phase: 'open',
-      window: initialWindowOf(config),
-      threshold: null,
-      credit: 0,
-      duplicates: 0,
-      until: 0,
-      before: 0,
-      delivered: 0,
-      sent: 0,
-      limited: false,
-      most: 0,
-      judged: 0,
-    },
-    timing: { smoothed: null, variation: 0, least: 0, newest: null, probed: null },
-    receiving: {
-      ...emptyReceiving,
-      offer: firstOffer(phase === 'syn-sent' ? segmentBytes + TIMESTAMPS : segmentBytes, receiveBuffer),
-    },
-  };
-}
-
-function sendSyn(draft: Draft, effects: ConnectionEffects): void {
-  const { sending } = draft;
-  emit(draft, effects, 0, 1);
-  sending.next = 1;
-  sending.flight = [{ seq: 0, end: 1, at: effects.now, number: 0, times: 1, fate: 'flying' }];
-  sending.flying = 1;
-  wait(draft, effects, 'nothing');
-}
-
-/**
- * Asks for a connection.
- * @param isBackground whether it is for nothing but background messages
- */
-export function connect(
-  effects: ConnectionEffects,
-  peer: NodeId,
-  port: number,
-  peerPort: number,
-  isBackground: boolean,
-): Draft {
-  const draft = draftOf(fresh(effects, peer, port, peerPort, 'syn-sent'));
-  draft.receiving.quiet = isBackground;
-  effects.note('tcp.connect', { node: effects.node, peer });
-  noteWindow(draft, effects);
-  sendSyn(draft, effects);
-  return draft;
-}
-
-/** Answers somebody who asks for one. */
-export function answer(effects: ConnectionEffects, peer: NodeId, { ports: [peerPort, port], ...syn }: Segment): Draft {
-  const draft = draftOf(fresh(effects, peer, port, peerPort, 'syn-received'));
-  agree(draft, syn);
-  effects.note('tcp.accept', { node: effects.node, peer, room: syn.window });
-  sendSyn(draft, effects);
-  return draft;
-}
-
-/** Takes from the other side's SYN what it can do. */
-function agree(draft: Draft, { options, window, ...syn }: Pick<Segment, 'options' | 'window' | 'initial'>): void {
-  const { sending, receiving } = draft;
-  draft.initial = [draft.initial[0], initialOf(syn)[0]];
-  receiving.next = 1;
-  if (options) {
-    draft.sack &&= options.sack;
-    sending.segmentBytes = Math.min(sending.segmentBytes, options.segmentBytes);
-  }
-  sending.edge = 1 + window;
-  sending.roomMost = window;
-}
-
 /** Answers a segment that belongs to no connection (RFC 9293, 3.5.2). */
 export function refuse(effects: ConnectionEffects, segment: Segment): void {
-  const {
-    ports: [peerPort, port],
-    seq,
-    length,
-    ack,
-    flags,
-  } = segment;
+  const { seq, length, ack, flags } = segment;
+  const [peerPort, port] = segment.ports;
   if (flags.includes('RST')) return;
   const ports = [port, peerPort] as const;
   const [other, own] = initialOf(segment);
-  if (ack !== undefined) {
-    effects.emit(
-      countedFrom([own, other], { kind: 'Segment', flags: 'RST', ports, seq: ack, length: 0, window: 0 }),
-      true,
-    );
-  } else {
-    effects.emit(
-      countedFrom([own, other], {
-        kind: 'Segment',
-        flags: 'RST,ACK',
-        ports,
-        seq: 0,
-        ack: seq + length + (flags.includes('SYN') ? 1 : 0),
-        length: 0,
-        window: 0,
-      }),
-      false,
-    );
-  }
+  const end = seq + length + (flags.includes('SYN') ? 1 : 0);
+  const reset: Segment =
+    ack === undefined
+      ? { kind: 'Segment', flags: 'RST,ACK', ports, seq: 0, ack: end, length: 0, window: 0 }
+      : { kind: 'Segment', flags: 'RST', ports, seq: ack, length: 0, window: 0 };
+  effects.emit(countedFrom([own, other], reset), ack !== undefined);
 }
 
-/** Ends the connection at once, and says so. */
+/** Ends the connection at once, with a reset. */
 export function abort(draft: Draft, effects: ConnectionEffects): void {
   const { port, peerPort, sending, receiving, phase, initial } = draft;
   if (phase !== 'syn-sent' && phase !== 'time-wait') {
-    effects.emit(
-      countedFrom(initial, {
-        kind: 'Segment',
-        flags: 'RST,ACK',
-        ports: [port, peerPort],
-        seq: sending.next,
-        ack: receiving.next,
-        length: 0,
-        window: receiving.edge - receiving.next,
-      }),
-      false,
-    );
+    const reset: Segment = {
+      kind: 'Segment',
+      flags: 'RST,ACK',
+      ports: [port, peerPort],
+      seq: sending.next,
+      ack: receiving.next,
+      length: 0,
+      window: receiving.edge - receiving.next,
+    };
+    effects.emit(countedFrom(initial, reset), false);
   }
   draft.phase = 'closed';
 }
@@ -210,7 +78,7 @@ export function arrive(draft: Draft, effects: ConnectionEffects, segment: Segmen
     if (segment.seq === draft.receiving.next || segment.ack === draft.sending.next) broken(draft, effects, 'tcp.reset');
     return;
   }
-  // Whoever asks anew has forgotten this connection: the answer makes it say so (RFC 5961, 4).
+  // A peer that sends a new SYN has forgotten this connection: a challenge ACK makes it reset (RFC 5961, 4).
   if (flags === 'SYN') {
     return draft.phase === 'syn-received' ? emit(draft, effects, 0, 1) : emitAcknowledgement(draft, effects);
   }
@@ -226,13 +94,13 @@ function take(draft: Draft, effects: ConnectionEffects, segment: Segment): void 
   if (isOpening(draft) || draft.phase === 'closed') return;
   const isEmpty = length === 0 && !flags.includes('FIN');
   const arrival = isEmpty ? null : accept(draft, effects, segment);
-  // Its program reads before it acknowledges: so there is room again.
+  // The program reads before the acknowledgement is sent, which therefore offers the freed room.
   if (effects.reads) draft.receiving.read = readableUntil(draft);
   if (arrival) noteArrival(draft, effects, segment, arrival);
   const hasEnded = finish(draft, effects);
   const outcome = goOn(draft, effects, verdict);
   if (verdict) noteVerdict(draft, effects, segment, verdict, outcome);
-  // A number below what was acknowledged long ago asks whether anybody is there.
+  // An empty segment with an old sequence number is a probe, and must be answered.
   if (isEmpty && seq < receiving.next) return emitAcknowledgement(draft, effects);
   if (arrival) {
     acknowledge(draft, effects, arrival, hasEnded && length === 0, arrival === 'known' ? [seq, seq + length] : null);
@@ -275,25 +143,6 @@ function answered(draft: Draft, effects: ConnectionEffects, segment: Segment): v
   established(draft, effects, segment);
   emitAcknowledgement(draft, effects);
   send(draft, effects);
-}
-
-function established(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
-  const { sending, congestion } = draft;
-  // Where the first segment got lost more than once, the network is taken for full (RFC 5681, 3.1).
-  if (sending.tries > 1) congestion.window = 1;
-  judge(draft, effects, segment, 1, true);
-  sending.tries = 0;
-  draft.phase = sending.ended ? 'fin-wait-1' : 'established';
-  const { smoothed } = draft.timing;
-  const form = smoothed === null ? 'unmeasured' : null;
-  effects.note('tcp.open', {
-    node: effects.node,
-    peer: draft.peer,
-    roundTrip: (smoothed ?? 0) / MILLISECOND,
-    window: congestion.window,
-    room: segment.window,
-    form,
-  });
 }
 
 /** What a segment acknowledges. Null where it says nothing that counts. */
@@ -369,7 +218,7 @@ function moveOn(draft: Draft): boolean {
   const next = after[draft.phase];
   if (!next) return false;
   draft.phase = next;
-  // The program's own last words may carry the acknowledgement.
+  // The program's own FIN may carry the acknowledgement.
   if (next === 'close-wait') receiving.inTurn = true;
   return true;
 }
@@ -394,7 +243,7 @@ function acknowledge(
   effects.arm('acknowledge', effects.config.delayedAck, isQuiet(draft));
 }
 
-/** Nothing came along that could have carried the acknowledgement. */
+/** The delayed-ACK timer has expired: no segment was sent that could carry the acknowledgement. */
 export function acknowledgeLate(draft: Draft, effects: ConnectionEffects): void {
   draft.receiving.inTurn = false;
   effects.note('tcp.acknowledge-late', {

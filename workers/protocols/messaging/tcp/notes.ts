@@ -94,13 +94,7 @@ export function noteVerdict(
   const [again] = outcome.again;
   const threshold = congestion.threshold ?? window;
   if (verdict.noticed && verdict.duplicates < DUPLICATES) {
-    effects.note('tcp.late-is-lost', {
-      node: effects.node,
-      peer,
-      seq: again?.seq ?? ack,
-      window: congestion.before,
-      threshold,
-    });
+    effects.note('tcp.late-is-lost', { node, peer, seq: again?.seq ?? ack, window: congestion.before, threshold });
   } else if (verdict.noticed) {
     effects.note('tcp.fast-retransmit', {
       node,
@@ -121,27 +115,33 @@ export function noteVerdict(
   } else if (verdict.isDuplicate) {
     effects.note('tcp.duplicate', { node, peer, ack, duplicates: verdict.duplicates, needed: DUPLICATES });
   } else if (verdict.isForward) {
-    const args = {
-      node,
-      peer,
-      ack,
-      until: Math.min(ack, sending.written) - 1,
-      was: verdict.window,
-      window,
-      threshold: congestion.threshold,
-    };
-    if (args.until === 0) effects.note('tcp.acknowledged', Object.assign(args, { form: 'fin' }));
-    else if (!isSlowStart(congestion)) effects.note('tcp.acknowledged-steadily', args);
-    else if (window > verdict.window) effects.note('tcp.acknowledged', args);
-    else {
-      effects.note(
-        'tcp.acknowledged',
-        Object.assign(
-          args,
-          outcome.held === 'window' ? { form: 'room', room: sending.edge - sending.una } : { form: 'unused' },
-        ),
-      );
-    }
+    noteProgress(draft, effects, ack, verdict, outcome);
   }
   if (outcome.fresh > 0) noteSent(draft, effects, verdict.next, outcome);
+}
+
+/** An acknowledgement of new data, and what it did to the congestion window. */
+function noteProgress(
+  { sending, congestion, peer }: Draft,
+  effects: ConnectionEffects,
+  ack: number,
+  verdict: Verdict,
+  outcome: Outcome,
+): void {
+  const { node } = effects;
+  const window = windowOf(congestion);
+  const args = {
+    node,
+    peer,
+    ack,
+    until: Math.min(ack, sending.written) - 1,
+    was: verdict.window,
+    window,
+    threshold: congestion.threshold,
+  };
+  if (args.until === 0) return effects.note('tcp.acknowledged', Object.assign(args, { form: 'fin' }));
+  if (!isSlowStart(congestion)) return effects.note('tcp.acknowledged-steadily', args);
+  if (window > verdict.window) return effects.note('tcp.acknowledged', args);
+  const limit = outcome.held === 'window' ? { form: 'room', room: sending.edge - sending.una } : { form: 'unused' };
+  effects.note('tcp.acknowledged', Object.assign(args, limit));
 }

@@ -4,12 +4,13 @@ import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } 
 import type { NodeId } from '../../../core/model/topology.ts';
 import { IP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { windowOf } from './congestion.ts';
-import { abort, acknowledgeLate, answer, arrive, close, connect, refuse, send } from './connection.ts';
+import { abort, acknowledgeLate, arrive, close, refuse, send } from './connection.ts';
 import { draftOf, withConnections } from './draft.ts';
+import { answer, connect } from './handshake.ts';
 import { SEQUENCES } from './initial.ts';
 import { connectionKey, LISTENING_PORT } from './connection-key.ts';
 import { hangUp, hear, socketKey, notifyPrograms } from './sockets.ts';
-import { losePatience } from './timers.ts';
+import { isOpening, losePatience } from './timers.ts';
 import { ProcessEffects, type Process } from './effects.ts';
 import { noteWindow } from './notes.ts';
 import { roomIn, takeReadable } from './receiving.ts';
@@ -46,15 +47,10 @@ function consume(self: Process, state: State, draft: Draft, effects: ProcessEffe
     if (!draft.sending.ended) after = hear(self, after, peer, socketKey(peer, parcel), key);
     self.deliver(parcel);
   }
-  // Who was told that there is no room learns that there is some again.
+  // A peer that was last offered less than one segment gets a window update.
   const room = roomIn(draft, buffer);
-  if (
-    before < draft.sending.segmentBytes &&
-    room >= 2 * before &&
-    room > before &&
-    draft.phase !== 'syn-sent' &&
-    draft.phase !== 'syn-received'
-  ) {
+  const hasReopened = before < draft.sending.segmentBytes && room >= 2 * before && room > before;
+  if (hasReopened && !isOpening(draft)) {
     emitAcknowledgement(draft, effects);
   }
   if (hasSaidAll(draft) && isProgrammed(self.config)) {
@@ -132,22 +128,16 @@ function obey(self: Process, state: State, program: string, call: SocketCall): S
   const socket = socketKey(call.peer, call);
   if (call.kind === 'open') return speakTo(self, known, call.peer, false, socket);
   const key = tableGet(known.speaking, socket);
+  if (key === undefined) return known;
   if (call.kind === 'take' || call.kind === 'room') {
-    if (key === undefined) return known;
     return change(self, known, key, ({ sending, receiving }) => {
       if (call.kind === 'room') sending.below = call.below;
       else receiving.appetite = call.messages;
     });
   }
-  // It knows that this connection ends, and is not told.
-  return key === undefined
-    ? known
-    : change(
-        self,
-        { ...known, speaking: tableRemove(known.speaking, socket) },
-        key,
-        call.kind === 'close' ? close : abort,
-      );
+  // The program has ended the connection itself, so its socket is removed first and gets no event.
+  const released = { ...known, speaking: tableRemove(known.speaking, socket) };
+  return change(self, released, key, call.kind === 'close' ? close : abort);
 }
 
 /** Whether a program holds its connections itself, and this one is no more. */

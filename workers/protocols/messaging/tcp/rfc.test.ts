@@ -1,7 +1,8 @@
 // One test a sentence of an RFC, on two ends that are joined by hand.
 import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { close, connect, send } from './connection.ts';
+import { close, send } from './connection.ts';
+import { connect } from './handshake.ts';
 import { write } from './sending.ts';
 import { tcpDefaults } from './settings.ts';
 import type { Config, Draft, Timing } from './state.ts';

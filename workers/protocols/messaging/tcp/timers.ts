@@ -109,7 +109,8 @@ function sendAgain(draft: Draft, effects: ConnectionEffects): void {
     next: next / MILLISECOND,
     tries: sending.tries,
   };
-  effects.note(isOpening(draft) ? 'tcp.connect-again' : isData ? 'tcp.timeout' : 'tcp.close-again', {
+  const afterHandshake = isData ? 'tcp.timeout' : 'tcp.close-again';
+  effects.note(isOpening(draft) ? 'tcp.connect-again' : afterHandshake, {
     ...args,
     window: before,
     threshold: congestion.threshold,

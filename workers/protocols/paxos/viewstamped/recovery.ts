@@ -56,13 +56,8 @@ export function onRecoveryResponse(
   message: Extract<Message, { kind: 'RecoveryResponse' }>,
 ): State {
   const known = state.responses.find((response) => response.from === from);
-  if (
-    state.role !== 'recovering' ||
-    message.nonce !== incarnationOf(state.lives, self.id) ||
-    (known && known.message.view > message.view)
-  ) {
-    return state;
-  }
+  if (state.role !== 'recovering' || message.nonce !== incarnationOf(state.lives, self.id)) return state;
+  if (known && known.message.view > message.view) return state;
   const responses = ofTheLiving(
     [...state.responses.filter((response) => response !== known), { from, message }],
     state.lives,

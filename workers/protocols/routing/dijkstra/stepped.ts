@@ -8,7 +8,7 @@ import {
   tableSet,
   type Table,
 } from '../../../core/util/table.ts';
-import { otherEnd, type NodeId } from '../../../core/model/topology.ts';
+import { otherEnd, type LinkSpec, type NodeId } from '../../../core/model/topology.ts';
 import { addCosts, costScale } from '../shortest-path/cost-unit.ts';
 import type { TriedLink } from '../../../core/model/presentation/view.ts';
 import type { Config, Edge, Label, Predecessor, State, Timer } from './state.ts';
@@ -100,19 +100,14 @@ function settle(self: Process, state: State, node: NodeId): State {
 
 /** Links out of a node that carry, in the order of the map. */
 function edgesFrom(self: Process, node: NodeId, scale: number): Edge[] {
-  return self
-    .map()
-    .links.filter(
-      (link) =>
-        link.ends[0] !== link.ends[1] &&
-        (link.ends[0] === node || link.ends[1] === node) &&
-        self.isLinkUsable(link.id, node),
-    )
-    .map((link) => ({
-      link: link.id,
-      to: otherEnd(link, node),
-      cost: addCosts(0, link.directions[link.ends[0] === node ? 0 : 1].cost, scale),
-    }));
+  const leavesNode = ({ id, ends: [a, b] }: LinkSpec) =>
+    a !== b && (a === node || b === node) && self.isLinkUsable(id, node);
+  const links = self.map().links.filter(leavesNode);
+  return links.map((link) => ({
+    link: link.id,
+    to: otherEnd(link, node),
+    cost: addCosts(0, link.directions[link.ends[0] === node ? 0 : 1].cost, scale),
+  }));
 }
 
 /** d(v) = min over settled u of d(u) + w(u, v): one more u is compared with the least so far. */
@@ -139,15 +134,10 @@ function relax(self: Process, state: State): State {
     },
   });
   const predecessor: Predecessor = { node: via, link };
-  if (
-    label.distance === null ||
-    distance < label.distance ||
-    (self.bug('keep-latest-path') && label.settled === null)
-  ) {
-    self.note(
-      label.distance === null ? 'dijkstra.find' : distance < label.distance ? 'dijkstra.improve' : 'dijkstra.replace',
-      args,
-    );
+  const isShorter = label.distance === null || distance < label.distance;
+  if (isShorter || (self.bug('keep-latest-path') && label.settled === null)) {
+    if (label.distance === null) self.note('dijkstra.find', args);
+    else self.note(isShorter ? 'dijkstra.improve' : 'dijkstra.replace', args);
     return {
       ...after('taken', label.predecessors),
       labels: tableSet(state.labels, to, { ...label, distance, predecessors: [predecessor] }),

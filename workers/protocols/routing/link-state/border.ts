@@ -72,8 +72,8 @@ function tellOfOthers(self: Process, part: State, parts: readonly State[]): Stat
   return originateOthers(new AreaProcess(self, part.area!, () => undefined), { ...part, summaries });
 }
 
-/** Where a link lies: −1 where both ends have no area in common. */
-function partOf(state: State, link: LinkId | null): number {
+/** The index of a link's area in `areaStatesOf`; −1 if the link's ends have no area in common. */
+function areaIndexOfLink(state: State, link: LinkId | null): number {
   return areaStatesOf(state).findIndex(
     ({ neighbours, segments }) =>
       neighbours.some((one) => one.link === link) || segments?.some((one) => one.link === link),
@@ -92,20 +92,21 @@ export function startIn(self: Process): State {
 }
 
 export function receiveIn(self: Process, state: State, from: NodeId, message: Message, link: LinkId | null): State {
-  const index = state.passive ? 0 : partOf(state, link);
+  const index = state.passive ? 0 : areaIndexOfLink(state, link);
   return index < 0 ? state : within(self, state, index, (process, part) => receive(process, part, from, message, link));
 }
 
 export function expireIn(self: Process, state: State, timer: Timer): State {
   const { timer: name, area } = areaOfTimer(timer);
-  const at = name.indexOf(':');
   const index =
-    area === null
-      ? at < 0
-        ? 0
-        : partOf(state, name.slice(at + 1))
-      : areaStatesOf(state).findIndex((part) => part.area === area);
+    area === null ? areaIndexOfTimer(state, name) : areaStatesOf(state).findIndex((part) => part.area === area);
   return index < 0 ? state : within(self, state, index, (process, part) => expire(process, part, name));
+}
+
+/** A timer that names no area belongs to the area of its link, or to the first area if it names no link either. */
+function areaIndexOfTimer(state: State, timer: string): number {
+  const colon = timer.indexOf(':');
+  return colon < 0 ? 0 : areaIndexOfLink(state, timer.slice(colon + 1));
 }
 
 function inEach(self: Process, state: State, handle: (process: Process, part: State) => State): State {

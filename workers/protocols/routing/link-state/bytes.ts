@@ -184,10 +184,8 @@ export const linkStateBytes: MessageBytes<Message, State, Config> = {
     const isAlone = areaStatesOf(state)
       .flatMap(({ neighbours }) => neighbours)
       .some(({ node, shared }) => shared && node === to);
-    return {
-      group: group ? groups[group] : isAlone ? null : groups.AllSPFRouters,
-      ...(by !== undefined && { from: by }),
-    };
+    const usual = isAlone ? null : groups.AllSPFRouters;
+    return { group: group ? groups[group] : usual, ...(by !== undefined && { from: by }) };
   },
   fields(message, packet) {
     const [msg, body] = bodyOf(message, packet);

@@ -96,12 +96,9 @@ export function floodWidth(state: State, except: LinkId | null): number {
 /** Sends these LSAs to one neighbour. */
 export function pushTo(self: Process, state: State, neighbour: Neighbour, batches: readonly Batch[]): State {
   if (batches.length === 0) return withNeighbour(state, neighbour);
-  return withNeighbour(
-    state,
-    self.config.floodPacing > 0 && !neighbour.shared
-      ? gather(self, neighbour, batches)
-      : send(self, neighbour, leaving(self, batches)),
-  );
+  const isPaced = self.config.floodPacing > 0 && !neighbour.shared;
+  const after = isPaced ? gather(self, neighbour, batches) : send(self, neighbour, leaving(self, batches));
+  return withNeighbour(state, after);
 }
 
 function gather(self: Process, neighbour: Neighbour, batches: readonly Batch[]): Neighbour {

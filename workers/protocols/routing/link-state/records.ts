@@ -4,6 +4,8 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { headerOf, olderBy } from './lsa.ts';
 import type { Batch, Copy, Database, DatabaseChunk, Header } from './state.ts';
 
+// The two searches run for every flooded LSA, so they are written out like those of `table.ts`.
+
 /** Position of the first copy from `from` on whose origin is not below `origin`. */
 function lowerBound(copies: readonly Copy[], origin: NodeId, from = 0): number {
   let low = from;

@@ -46,18 +46,22 @@ function toTell(neighbour: Neighbour, to: NodeId): Neighbour {
   return neighbour.waiting.includes(to) ? neighbour : { ...neighbour, waiting: [...neighbour.waiting, to] };
 }
 
+function sameLinks(before: readonly NextHop[] | undefined, now: readonly NextHop[]): boolean {
+  return (before?.length ?? 0) === now.length && now.every(({ link }, at) => before?.[at]?.link === link);
+}
+
+function reasonFor(best: Candidate, second: Candidate | undefined): 'only' | 'preferred' | 'shorter' | 'equal' {
+  if (!second) return 'only';
+  if (best.preference > second.preference) return 'preferred';
+  return best.choice.cost < second.choice.cost ? 'shorter' : 'equal';
+}
+
 /** Says which way was taken, and why it is better than the next one. */
 function noteChoice(self: Process, to: NodeId, was: Choice | undefined, [best, second]: readonly Candidate[]): void {
   const args = { node: self.id, to, was: was ? joinNames(was.path) : null };
   if (!best) return self.note('path-vector.lost', args);
   const { path, cost } = best.choice;
-  const form = !second
-    ? 'only'
-    : best.preference > second.preference
-      ? 'preferred'
-      : best.choice.cost < second.choice.cost
-        ? 'shorter'
-        : 'equal';
+  const form = reasonFor(best, second);
   const other = second ? joinNames(second.choice.path) : null;
   self.note(`path-vector.choose-${form}`, {
     ...args,
@@ -82,13 +86,7 @@ export function decide(self: Process, state: State, destinations: readonly NodeI
       self.config.equalPaths && best ? candidates.filter((other) => isAsGood(best, other)) : candidates.slice(0, 1);
     const next = equal.map(({ choice, neighbour }): NextHop => ({ link: choice.link!, node: neighbour }));
     const before = tableGet(after.routes, to);
-    if (
-      sameWay(was, best?.choice) &&
-      (before?.next.length ?? 0) === next.length &&
-      next.every(({ link }, at) => before?.next[at]?.link === link)
-    ) {
-      continue;
-    }
+    if (sameWay(was, best?.choice) && sameLinks(before?.next, next)) continue;
     after = {
       ...after,
       choices: best ? tableSet(after.choices, to, best.choice) : tableRemove(after.choices, to),

@@ -6,17 +6,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
 import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
 import { clean } from './cleaning.ts';
-import {
-  commitOffsets,
-  dropSilent,
-  endWaiting,
-  fetchOffsets,
-  heartbeat,
-  join,
-  leave,
-  load,
-  sync,
-} from './coordinator.ts';
+import { dropSilent, endWaiting, heartbeat, join, leave, sync } from './coordinator.ts';
 import { answeredByRaft, beat, decide, hear, isMetadataRecord } from './controller.ts';
 import { answerFetches, giveRecords, heardOf } from './fetching.ts';
 import { listen, lostBy, turnAway } from '../connections.ts';
@@ -31,6 +21,7 @@ import {
   registrationOf,
   topicPartitions,
 } from '../metadata.ts';
+import { commitOffsets, fetchOffsets, load } from './offsets.ts';
 import { produce, progressed, settle } from './producing.ts';
 import { emptyReplica } from './replica.ts';
 import {
@@ -139,18 +130,7 @@ function serve(self: Process, state: BrokerState, from: NodeId, message: Message
   const { id } = message;
   switch (message.kind) {
     case 'Metadata':
-      self.send(
-        from,
-        {
-          kind: 'MetadataResponse',
-          id,
-          brokers: state.metadata.brokers.length,
-          leaders: leadersIn(self, state, message.topics),
-        },
-        undefined,
-        true,
-      );
-      return state;
+      return giveMetadata(self, state, from, id, message.topics);
     case 'Produce':
       return produce(self, state, from, message);
     case 'Fetch':
@@ -170,6 +150,7 @@ function serve(self: Process, state: BrokerState, from: NodeId, message: Message
     case 'LeaveGroup':
       return leave(self, state, from, id, message);
     case 'OffsetCommit':
+    case 'TxnOffsetCommit':
       return commitOffsets(self, state, from, id, message);
     case 'OffsetFetch':
       return fetchOffsets(self, state, from, id, message);
@@ -179,8 +160,6 @@ function serve(self: Process, state: BrokerState, from: NodeId, message: Message
         : initTransactions(self, state, from, id, message);
     case 'AddPartitionsToTxn':
       return addPartitions(self, state, from, id, message);
-    case 'TxnOffsetCommit':
-      return commitOffsets(self, state, from, id, message);
     case 'EndTxn':
       return endTransaction(self, state, from, id, message);
     case 'WriteTxnMarkers':
@@ -192,21 +171,26 @@ function serve(self: Process, state: BrokerState, from: NodeId, message: Message
   }
 }
 
+function giveMetadata(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  topics: readonly string[],
+): BrokerState {
+  const brokers = state.metadata.brokers.length;
+  const leaders = leadersIn(self, state, topics);
+  self.send(from, { kind: 'MetadataResponse', id, brokers, leaders }, undefined, true);
+  return state;
+}
+
 function leadersIn({ config }: Process, { metadata }: BrokerState, topics: readonly string[]): readonly LeaderOf[] {
   const asked = topics.flatMap((topic) => topicPartitions(config, topic));
   return asked.flatMap((partition) => {
     const known = tableGet(metadata.partitions, partition);
-    return known
-      ? [
-          {
-            partition,
-            leader: known.leader,
-            epoch: known.epoch,
-            replicas: known.replicas.length,
-            inSync: known.isr.length,
-          },
-        ]
-      : [];
+    if (!known) return [];
+    const { leader, epoch, replicas, isr } = known;
+    return [{ partition, leader, epoch, replicas: replicas.length, inSync: isr.length }];
   });
 }
 
@@ -220,21 +204,9 @@ function fetchHere(
   const { replica, partitions } = request;
   if (replica === null) return giveRecords(self, state, from, id, request);
   const heard = partitions.reduce((before, asked) => heardOf(before, replica, asked, self.monotonic), state);
-  return giveRecords(
-    self,
-    watch(
-      self,
-      progressed(
-        self,
-        heard,
-        partitions.map(({ partition }) => partition),
-      ),
-      false,
-    ),
-    from,
-    id,
-    request,
-  );
+  const names = partitions.map(({ partition }) => partition);
+  const advanced = watch(self, progressed(self, heard, names), false);
+  return giveRecords(self, advanced, from, id, request);
 }
 
 function listOffsets(

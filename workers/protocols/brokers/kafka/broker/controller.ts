@@ -83,14 +83,11 @@ function speak(self: Process, state: BrokerState): BrokerState {
 export function hear(self: Process, state: BrokerState, from: NodeId, asked: RequestBody): BrokerState {
   if (!isActive(state)) return state;
   switch (asked.kind) {
-    case 'BrokerRegistration':
-      return propose(
-        self,
-        heard(self, state, from),
-        registrationOf(state.metadata, from)?.incarnation === asked.incarnation
-          ? []
-          : [{ kind: 'register', node: from, incarnation: asked.incarnation }],
-      );
+    case 'BrokerRegistration': {
+      const { incarnation } = asked;
+      const isKnown = registrationOf(state.metadata, from)?.incarnation === incarnation;
+      return propose(self, heard(self, state, from), isKnown ? [] : [{ kind: 'register', node: from, incarnation }]);
+    }
     case 'BrokerHeartbeat': {
       const known = registrationOf(state.metadata, from);
       if (known?.incarnation !== asked.incarnation) return state;
@@ -142,14 +139,8 @@ function dropSilent(self: Process, state: BrokerState): BrokerState {
 /** Proposes what has to change in the partitions, once nothing else is under way. */
 export function decide(self: Process, state: BrokerState): BrokerState {
   if (!isActive(state) || state.proposed > 0) return state;
-  return propose(
-    self,
-    state,
-    changes(state.metadata, {
-      unclean: self.config['unclean.leader.election.enable'],
-      anybody: self.bug('leader-out-of-sync'),
-    }),
-  );
+  const eligible = { unclean: self.config['unclean.leader.election.enable'], anybody: self.bug('leader-out-of-sync') };
+  return propose(self, state, changes(state.metadata, eligible));
 }
 
 export function isMetadataRecord(data: Json): data is MetadataRecord {

@@ -1,17 +1,16 @@
 /**
  * The coordinator of a consumer group: the broker that leads the partition of `__consumer_offsets` into which the group
- * falls. It keeps the list of members, and what they have committed (the classic group protocol: JoinGroup, SyncGroup,
+ * falls. It keeps the list of members, and `offsets.ts` their offsets (the classic group protocol: JoinGroup, SyncGroup,
  * Heartbeat).
  */
 import type { Json } from '../../../../core/util/json.ts';
-import { tableForEach, tableGet, tableSet } from '../../../../core/util/table.ts';
+import { tableGet, tableSet } from '../../../../core/util/table.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { allBatches, read, type Batch } from '../log.ts';
 import { coordinatorPartition, leads } from '../metadata.ts';
 import { appendTo, wrote } from './producing.ts';
 import { ownBatch } from '../records.ts';
-import type { RequestBody, ErrorName, OffsetOf } from '../messages.ts';
+import type { ErrorName, Message, RequestBody } from '../messages.ts';
 import type { BrokerState, Group, Joined, Process } from '../state.ts';
 
 const noGroup: Group = {
@@ -35,7 +34,7 @@ function withGroup(state: BrokerState, name: string, group: Group): BrokerState 
 }
 
 /** Whether this broker may speak for the group. */
-function coordinates(self: Process, state: BrokerState, group: string): boolean {
+export function coordinates(self: Process, state: BrokerState, group: string): boolean {
   return leads(state, coordinatorPartition('group', group, self.config));
 }
 
@@ -83,25 +82,26 @@ export function join(self: Process, state: BrokerState, from: NodeId, id: number
   const members = known ? group.members.map((each) => (each === known ? joined : each)) : [...group.members, joined];
   const next = { ...group, members, expected: group.expected.filter((each) => each !== member) };
   watchSessions(self, name, next);
-  return completeJoin(
-    self,
-    withGroup(
-      state,
-      name,
-      group.phase === 'PreparingRebalance' ? next : prepare(self, name, next, member, known ? 'again' : 'new'),
-    ),
-    name,
-  );
+  return rebalance(self, state, name, next, member, known ? 'again' : 'new');
+}
+
+type RebalanceCause = 'new' | 'again' | 'left' | 'silent';
+
+/** Stores a group whose members have changed, and begins a rebalance unless one is under way. */
+function rebalance(
+  self: Process,
+  state: BrokerState,
+  name: string,
+  group: Group,
+  member: string,
+  cause: RebalanceCause,
+): BrokerState {
+  const preparing = group.phase === 'PreparingRebalance' ? group : prepare(self, name, group, member, cause);
+  return completeJoin(self, withGroup(state, name, preparing), name);
 }
 
 /** All members have to join again. A new group waits a little, so that those who start together are counted once. */
-function prepare(
-  self: Process,
-  name: string,
-  group: Group,
-  because: string,
-  form: 'new' | 'again' | 'left' | 'silent',
-): Group {
+function prepare(self: Process, name: string, group: Group, because: string, form: RebalanceCause): Group {
   const isNew = group.phase === 'Empty';
   const wait = isNew
     ? self.config['group.initial.rebalance.delay.ms'] * MILLISECOND
@@ -114,45 +114,30 @@ function prepare(
 /** Once all have joined, or the time is over, the next generation begins. Its leader learns who is in it. */
 function completeJoin(self: Process, state: BrokerState, name: string): BrokerState {
   const group = groupOf(state, name);
+  if (group.phase !== 'PreparingRebalance') return state;
   const isOver = self.monotonic >= group.until;
-  if (
-    group.phase !== 'PreparingRebalance' ||
-    (!isOver && (group.gathers || group.members.some(({ joining }) => joining === null)))
-  ) {
-    return state;
-  }
+  if (!isOver && (group.gathers || group.members.some(({ joining }) => joining === null))) return state;
   self.clearTimer(`rebalance:${name}`);
   const members = group.members.filter(({ joining }) => joining !== null);
   const [first] = members;
-  if (!first) {
-    return withGroup(state, name, {
-      ...group,
-      phase: 'Empty',
-      generation: group.generation + 1,
-      members: [],
-      leader: '',
-    });
-  }
-  const leader = members.some(({ id }) => id === group.leader) ? group.leader : first.id;
   const generation = group.generation + 1;
+  if (!first) return withGroup(state, name, { ...group, phase: 'Empty', generation, members: [], leader: '' });
+  const leader = members.some(({ id }) => id === group.leader) ? group.leader : first.id;
+  const { topic, 'partition.assignment.strategy': strategy } = self.config;
   for (const { node, joining, id } of members) {
     const told = id === leader ? members.map(({ id: each, owned }) => ({ id: each, owned })) : [];
-    self.send(
-      node,
-      {
-        kind: 'JoinGroupResponse',
-        id: joining!,
-        error: 'NONE',
-        generation,
-        member: id,
-        leader,
-        topic: self.config.topic,
-        strategy: self.config['partition.assignment.strategy'],
-        members: told,
-      },
-      undefined,
-      true,
-    );
+    const response: Message = {
+      kind: 'JoinGroupResponse',
+      id: joining!,
+      error: 'NONE',
+      generation,
+      member: id,
+      leader,
+      topic,
+      strategy,
+      members: told,
+    };
+    self.send(node, response, undefined, true);
   }
   self.note('kafka.generation', { node: self.id, group: name, generation, members: members.length });
   return withGroup(state, name, {
@@ -166,8 +151,8 @@ function completeJoin(self: Process, state: BrokerState, name: string): BrokerSt
 
 // ── What a member of this generation asks ──
 
-/** Why the coordinator does not listen to a member. */
-function refusal(
+/** The error with which a member's request is refused, or `NONE`. */
+export function refusal(
   self: Process,
   state: BrokerState,
   { group: name, member, generation }: { readonly group: string; readonly member: string; readonly generation: number },
@@ -178,12 +163,15 @@ function refusal(
   return generation === group.generation ? 'NONE' : 'ILLEGAL_GENERATION';
 }
 
-/** The leader brings what it has shared out; everybody gets a part. */
+function orRebalancing(error: ErrorName, { phase }: Group): ErrorName {
+  return error === 'NONE' && phase === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : error;
+}
+
+/** SyncGroup: the group's leader brings the assignment, and each member gets its partitions. */
 export function sync(self: Process, state: BrokerState, from: NodeId, id: number, asked: Of<'SyncGroup'>): BrokerState {
   const { group: name, member, assignments } = asked;
   const group = groupOf(state, name);
-  const error = refusal(self, state, asked);
-  const refused = error === 'NONE' && group.phase === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : error;
+  const refused = orRebalancing(refusal(self, state, asked), group);
   if (refused !== 'NONE') {
     self.send(from, { kind: 'SyncGroupResponse', id, error: refused, partitions: [] }, undefined, true);
     return state;
@@ -193,17 +181,7 @@ export function sync(self: Process, state: BrokerState, from: NodeId, id: number
     members: group.members.map((each) => (each.id === member ? { ...each, syncing: id } : each)),
   };
   if (group.phase !== 'Stable' && member !== group.leader) return withGroup(state, name, waiting);
-  const shared =
-    group.phase === 'Stable'
-      ? waiting
-      : {
-          ...waiting,
-          phase: 'Stable' as const,
-          members: waiting.members.map((each) => ({
-            ...each,
-            partitions: assignments.find((one) => one.member === each.id)?.partitions ?? [],
-          })),
-        };
+  const shared = group.phase === 'Stable' ? waiting : assigned(waiting, assignments);
   for (const { node, syncing, partitions } of shared.members) {
     if (syncing !== null) {
       self.send(node, { kind: 'SyncGroupResponse', id: syncing, error: 'NONE', partitions }, undefined, true);
@@ -216,6 +194,14 @@ export function sync(self: Process, state: BrokerState, from: NodeId, id: number
   return group.phase === 'Stable' ? after : remember(self, after, name);
 }
 
+function assigned(group: Group, assignments: Of<'SyncGroup'>['assignments']): Group {
+  const members = group.members.map((each) => ({
+    ...each,
+    partitions: assignments.find(({ member }) => member === each.id)?.partitions ?? [],
+  }));
+  return { ...group, phase: 'Stable', members };
+}
+
 export function heartbeat(
   self: Process,
   state: BrokerState,
@@ -225,16 +211,7 @@ export function heartbeat(
 ): BrokerState {
   const group = groupOf(state, asked.group);
   const error = refusal(self, state, asked);
-  self.send(
-    from,
-    {
-      kind: 'HeartbeatResponse',
-      id,
-      error: error === 'NONE' && group.phase === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : error,
-    },
-    undefined,
-    true,
-  );
+  self.send(from, { kind: 'HeartbeatResponse', id, error: orRebalancing(error, group) }, undefined, true);
   if (error !== 'NONE') return state;
   return withGroup(state, asked.group, {
     ...group,
@@ -267,22 +244,14 @@ function without(
 ): BrokerState {
   const group = groupOf(state, name);
   const rest = { ...group, members: group.members.filter(({ id }) => !gone.includes(id)) };
-  return completeJoin(
-    self,
-    withGroup(state, name, group.phase === 'PreparingRebalance' ? rest : prepare(self, name, rest, gone[0]!, form)),
-    name,
-  );
+  return rebalance(self, state, name, rest, gone[0]!, form);
 }
 
 /** Wakes when the first session could be over. */
-function watchSessions(self: Process, name: string, { members }: Group): void {
-  if (members.length > 0) {
-    self.setTimer(
-      `session:${name}`,
-      Math.max(0, Math.min(...members.map(({ until }) => until)) - self.monotonic),
-      true,
-    );
-  }
+export function watchSessions(self: Process, name: string, { members }: Group): void {
+  if (members.length === 0) return;
+  const earliest = Math.min(...members.map(({ until }) => until));
+  self.setTimer(`session:${name}`, Math.max(0, earliest - self.monotonic), true);
 }
 
 /**
@@ -307,137 +276,11 @@ export function endWaiting(self: Process, state: BrokerState, name: string): Bro
   return coordinates(self, state, name) ? completeJoin(self, state, name) : state;
 }
 
-// ── What it writes down ──
-
-/** By this name a group's offset in a partition is kept. */
-export function offsetKey(group: string, partition: string): string {
-  return `${group} ${partition}`;
-}
-
-/**
- * A commit is a record like any other, and is answered when all in-sync replicas have it. One in a transaction counts
- * once that is committed.
- */
-export function commitOffsets(
-  self: Process,
-  state: BrokerState,
-  from: NodeId,
-  id: number,
-  asked: Of<'OffsetCommit'> | Of<'TxnOffsetCommit'>,
-): BrokerState {
-  const { group, offsets } = asked;
-  const about = offsets.map(({ partition }) => partition);
-  const kind = asked.kind === 'OffsetCommit' ? 'OffsetCommitResponse' : 'TxnOffsetCommitResponse';
-  const error = refusal(self, state, asked);
-  if (error !== 'NONE') {
-    self.send(from, { kind, id, error, partitions: about }, undefined, true);
-    return state;
-  }
-  const partition = coordinatorPartition('group', group, self.config);
-  const by =
-    asked.kind === 'OffsetCommit' ? {} : { producer: asked.producer, producerEpoch: asked.epoch, transactional: true };
-  const [after, result] = appendTo(
-    self,
-    state,
-    partition,
-    ownBatch(
-      self,
-      offsets.map((each) => ({ key: offsetKey(group, each.partition), data: each.offset })),
-      by,
-    ),
-    false,
-  );
-  const until = self.monotonic + self.config['request.timeout.ms'] * MILLISECOND;
-  const known =
-    asked.kind === 'OffsetCommit'
-      ? offsets.reduce(
-          (table, { partition: of, offset }) => tableSet(table, offsetKey(group, of), offset),
-          after.offsets,
-        )
-      : after.offsets;
-  return wrote(self, { ...after, offsets: known }, [partition], {
-    from,
-    id,
-    until,
-    results: [result],
-    instead: { kind, partitions: about },
-  });
-}
-
-/** A producer's transaction is committed: the offsets that it has written since then count now. */
-export function applyTransaction(state: BrokerState, partition: string, producer: number, first: number): BrokerState {
-  const log = tableGet(state.replicas, partition)!.log;
-  const written = read(log, first, log.end, Infinity).filter(
-    (batch) => batch.producer === producer && batch.transactional,
-  );
-  return { ...state, offsets: written.reduce(withOffsets, state.offsets) };
-}
-
-function withOffsets(offsets: BrokerState['offsets'], { entries }: Batch): BrokerState['offsets'] {
-  return entries.reduce(
-    (table, { key, data }) => (typeof data === 'number' ? tableSet(table, key, data) : table),
-    offsets,
-  );
-}
-
-export function fetchOffsets(
-  self: Process,
-  state: BrokerState,
-  from: NodeId,
-  id: number,
-  { group, partitions }: Of<'OffsetFetch'>,
-): BrokerState {
-  const error = coordinates(self, state, group) ? 'NONE' : 'NOT_COORDINATOR';
-  const offsets = partitions.map((partition): OffsetOf => ({
-    partition,
-    offset: tableGet(state.offsets, offsetKey(group, partition)) ?? -1,
-  }));
-  self.send(from, { kind: 'OffsetFetchResponse', id, error, offsets }, undefined, true);
-  return state;
-}
-
-/** So that the next coordinator knows the group as well. */
+/** Writes the group to `__consumer_offsets`, where the next coordinator finds it. */
 function remember(self: Process, state: BrokerState, name: string): BrokerState {
   const { generation, leader, members } = groupOf(state, name);
   const partition = coordinatorPartition('group', name, self.config);
   const data: Json = { generation, leader, members };
   const [after] = appendTo(self, state, partition, ownBatch(self, [{ key: name, data }]), false);
   return wrote(self, after, [partition], null);
-}
-
-/** A new coordinator reads what its predecessor has written. Members have a whole session to be heard of. */
-export function load(self: Process, state: BrokerState, partition: string): BrokerState {
-  const log = tableGet(state.replicas, partition)?.log;
-  if (!log) return state;
-  let { offsets, groups } = state;
-  const open = new Map<number, readonly Batch[]>();
-  for (const batch of allBatches(log)) {
-    if (batch.control) {
-      if (batch.control === 'commit') offsets = (open.get(batch.producer) ?? []).reduce(withOffsets, offsets);
-      open.delete(batch.producer);
-    } else if (batch.transactional) open.set(batch.producer, [...(open.get(batch.producer) ?? []), batch]);
-    else offsets = withOffsets(offsets, batch);
-    for (const { key, data } of batch.entries) {
-      if (typeof data === 'object') {
-        groups = tableSet(groups, key, restored(self, data as Pick<Group, 'generation' | 'leader' | 'members'>));
-      }
-    }
-  }
-  tableForEach(groups, (group, name) => watchSessions(self, name, group));
-  return { ...state, offsets, groups };
-}
-
-function restored(
-  self: Process,
-  { generation, leader, members }: Pick<Group, 'generation' | 'leader' | 'members'>,
-): Group {
-  return {
-    phase: 'Stable',
-    generation,
-    leader,
-    expected: [],
-    gathers: false,
-    until: 0,
-    members: members.map((each) => ({ ...each, until: self.monotonic + each.session, joining: null, syncing: null })),
-  };
 }

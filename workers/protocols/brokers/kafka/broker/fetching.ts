@@ -41,20 +41,15 @@ export function heardOf(
   return { ...state, replicas: tableSet(state.replicas, partition, { ...replica, followers }) };
 }
 
-/** With what the log held at its last request, it had caught up then. */
+/** A follower that now has all that the log held at its previous fetch was caught up at that time. */
 function seen(
   { node, endThen, askedAt, caughtUpAt }: Follower,
   offset: number,
   end: number,
   now: Nanoseconds,
 ): Follower {
-  return {
-    node,
-    end: offset,
-    askedAt: now,
-    endThen: end,
-    caughtUpAt: offset >= end ? now : offset >= endThen ? Math.max(caughtUpAt, askedAt) : caughtUpAt,
-  };
+  const caughtUpBefore = offset >= endThen ? Math.max(caughtUpAt, askedAt) : caughtUpAt;
+  return { node, end: offset, askedAt: now, endThen: end, caughtUpAt: offset >= end ? now : caughtUpBefore };
 }
 
 /** Answers all who wait and for whom there is enough now. */

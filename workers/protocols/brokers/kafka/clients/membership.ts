@@ -161,15 +161,12 @@ export function synced(
   return askForOffsets(self, after);
 }
 
-/** For partitions of which it does not know where to begin. */
+/** Fetches the committed offsets of the partitions that have no position yet. */
 function askForOffsets(self: Process, state: ClientState): ClientState {
   const { coordinator, reading } = state.consumes!;
   const partitions = reading.filter(({ next }) => next === null).map(({ partition }) => partition);
-  if (
-    coordinator === null ||
-    partitions.length === 0 ||
-    state.pending.some(({ request }) => request.kind === 'OffsetFetch')
-  ) {
+  const isAsking = state.pending.some(({ request }) => request.kind === 'OffsetFetch');
+  if (coordinator === null || partitions.length === 0 || isAsking) {
     return poll(self, fetchMore(self, state));
   }
   return ask(self, state, coordinator, { kind: 'OffsetFetch', group: self.config['group.id'], partitions });
@@ -214,18 +211,16 @@ export function refused(self: Process, state: ClientState, error: ErrorName): Cl
       });
       self.clearTimer('handled');
       const member = error === 'UNKNOWN_MEMBER_ID' ? '' : state.consumes!.member;
-      return goOn(
-        self,
-        withConsumer(state, {
-          member,
-          generation: -1,
-          reading: [],
-          fetched: [],
-          polled: [],
-          uncommitted: [],
-          phase: 'unjoined',
-        }),
-      );
+      const expelled = withConsumer(state, {
+        member,
+        generation: -1,
+        reading: [],
+        fetched: [],
+        polled: [],
+        uncommitted: [],
+        phase: 'unjoined',
+      });
+      return goOn(self, expelled);
     }
     default:
       retryJoining(self);
@@ -233,18 +228,15 @@ export function refused(self: Process, state: ClientState, error: ErrorName): Cl
   }
 }
 
-/** Says that it lives; and leaves by itself if its program has not called `poll` for too long. */
+/** Sends a heartbeat, or leaves the group if the program has not called `poll` for too long. */
 export function heartbeat(self: Process, state: ClientState): ClientState {
   const { phase, coordinator, generation, member, polled, polledAt } = state.consumes!;
   if (phase === 'left' || phase === 'unjoined') return state;
   beat(self);
   const group = self.config['group.id'];
-  if (
-    polled.length > 0 &&
-    self.monotonic - polledAt > self.config['max.poll.interval.ms'] * MILLISECOND &&
-    coordinator !== null &&
-    member !== ''
-  ) {
+  const pollIntervalMax = self.config['max.poll.interval.ms'] * MILLISECOND;
+  const isTooSlow = polled.length > 0 && self.monotonic - polledAt > pollIntervalMax;
+  if (isTooSlow && coordinator !== null && member !== '') {
     self.note('kafka.too-slow', {
       node: self.id,
       group,

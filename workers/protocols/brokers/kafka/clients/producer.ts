@@ -4,6 +4,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { keyed } from '../../delivery/notes.ts';
 import { gapAfter, keyAt } from '../../workload.ts';
+import type { Entry } from '../log.ts';
 import { anyBroker, ask, reachableLeader, RECONNECT, refresh, seekLeader } from './client.ts';
 import { partitionName } from '../metadata.ts';
 import { partitionOfKey } from './murmur2.ts';
@@ -116,21 +117,25 @@ export function enqueue(
   const entry = entryIn(fits ? open : undefined);
   const grown = fits
     ? { ...open, entries: [...open.entries, entry], bytes: open.bytes + entry.bytes }
-    : {
-        partition,
-        entries: [entry],
-        bytes: BATCH_HEAD + entry.bytes,
-        since: self.monotonic,
-        sequence: null,
-        attempts: 0,
-        flying: null,
-        after: self.monotonic,
-      };
+    : newBatch(partition, entry, self.monotonic);
   // The newest stands last, also among batches of other partitions: nobody looks at their order.
   return withProducer(state, {
     queue: [...produces.queue.filter((batch) => batch !== open || !fits), grown],
     sticky: sticky && { ...sticky, bytes: sticky.bytes + entry.bytes },
   });
+}
+
+function newBatch(partition: string, entry: Entry, now: Nanoseconds): Queued {
+  return {
+    partition,
+    entries: [entry],
+    bytes: BATCH_HEAD + entry.bytes,
+    since: now,
+    sequence: null,
+    attempts: 0,
+    flying: null,
+    after: now,
+  };
 }
 
 /**

@@ -19,6 +19,8 @@ const own: readonly RequestBody['kind'][] = [
   'EndTxn',
 ];
 
+const FOREGROUND = { foreground: true };
+
 function isAsking({ pending }: ClientState): boolean {
   return pending.some(
     ({ request }) => own.includes(request.kind) && !(request.kind === 'FindCoordinator' && request.of === 'group'),
@@ -39,50 +41,31 @@ export function transact(self: Process, state: ClientState): ClientState {
       : ask(self, state, node, { kind: 'FindCoordinator', key: transactional, of: 'transaction' });
   }
   if (producer === null) {
-    return ask(
-      self,
-      state,
-      coordinator,
-      { kind: 'InitProducerId', transactional, timeout: self.config['transaction.timeout.ms'] * MILLISECOND },
-      { foreground: true },
-    );
+    const timeout = self.config['transaction.timeout.ms'] * MILLISECOND;
+    return ask(self, state, coordinator, { kind: 'InitProducerId', transactional, timeout }, FOREGROUND);
   }
   const by = { transactional, producer, epoch };
   if (produces.ending === 'commit' || produces.ending === 'abort') {
-    return ask(
-      self,
-      state,
-      coordinator,
-      { kind: 'EndTxn', commit: produces.ending === 'commit', ...by },
-      { foreground: true },
-    );
+    return ask(self, state, coordinator, { kind: 'EndTxn', commit: produces.ending === 'commit', ...by }, FOREGROUND);
   }
   const isDone = consumes.polled.length === 0 && produces.queue.length === 0 && consumes.uncommitted.length > 0;
-  const wanted = [
-    ...new Set([
-      ...produces.queue.map(({ partition }) => partition),
-      ...(isDone ? [coordinatorPartition('group', group, self.config)] : []),
-    ]),
-  ];
-  const missing = wanted.filter((partition) => !produces.partitions.includes(partition));
+  const wanted = new Set(produces.queue.map(({ partition }) => partition));
+  if (isDone) wanted.add(coordinatorPartition('group', group, self.config));
+  const missing = [...wanted].filter((partition) => !produces.partitions.includes(partition));
   if (missing.length > 0) {
-    return ask(
-      self,
-      state,
-      coordinator,
-      { kind: 'AddPartitionsToTxn', partitions: missing, ...by },
-      { foreground: true },
-    );
+    return ask(self, state, coordinator, { kind: 'AddPartitionsToTxn', partitions: missing, ...by }, FOREGROUND);
   }
   if (!isDone || consumes.coordinator === null) return state;
   const { generation, member } = consumes;
-  return ask(
-    self,
-    withProducer(state, { ending: 'offsets' }),
-    consumes.coordinator,
-    { kind: 'TxnOffsetCommit', group, generation, member, offsets: offsetsDone(consumes), ...by },
-    { foreground: true },
-  );
+  const commit: RequestBody = {
+    kind: 'TxnOffsetCommit',
+    group,
+    generation,
+    member,
+    offsets: offsetsDone(consumes),
+    ...by,
+  };
+  return ask(self, withProducer(state, { ending: 'offsets' }), consumes.coordinator, commit, FOREGROUND);
 }
 
 /** Tries again after `retry.backoff.ms`. */
@@ -107,15 +90,17 @@ export function interrupted(self: Process, before: ClientState, lost: readonly P
     .reduce((after, { request }) => transacted(self, after, request, 'REQUEST_TIMED_OUT'), state);
 }
 
-/** What became of one of its requests. */
+const retriable: readonly ErrorName[] = [
+  'NOT_COORDINATOR',
+  'CONCURRENT_TRANSACTIONS',
+  'REQUEST_TIMED_OUT',
+  'NOT_LEADER_OR_FOLLOWER',
+];
+
+/** Handles the outcome of one of the transaction's requests. */
 export function transacted(self: Process, before: ClientState, request: RequestBody, error: ErrorName): ClientState {
   let state = before;
-  if (
-    error === 'NOT_COORDINATOR' ||
-    error === 'CONCURRENT_TRANSACTIONS' ||
-    error === 'REQUEST_TIMED_OUT' ||
-    error === 'NOT_LEADER_OR_FOLLOWER'
-  ) {
+  if (retriable.includes(error)) {
     state = later(self, state);
     if (request.kind === 'TxnOffsetCommit') {
       return withProducer(withConsumer(state, error === 'NOT_COORDINATOR' ? { coordinator: null } : {}), {

@@ -86,8 +86,8 @@ export function mayCampaign({ configuration, configurationIndex, commitIndex }: 
 }
 
 /**
- * What a leader keeps of the other members, and of those that it is catching up to be members: what it knew of them, or
- * nothing yet (paper, Figure 2, "Volatile state on leaders").
+ * The leader's progress record for each other member and each server that is catching up: the known one, or else a
+ * new one (paper, Figure 2, "Volatile state on leaders").
  */
 export function progressOf(
   self: Process,
@@ -95,18 +95,17 @@ export function progressOf(
   known: readonly Progress[],
 ): readonly Progress[] {
   const members = membersOf(configuration);
-  return (catchingUp === null ? members : [...new Set([...members, ...catchingUp.goal.voters])])
+  const servers = catchingUp === null ? members : [...new Set([...members, ...catchingUp.goal.voters])];
+  const initial = (server: NodeId): Progress => ({
+    server,
+    nextIndex: log.lastIndex + 1,
+    matchIndex: 0,
+    heardAt: self.monotonic,
+    round: 0,
+    snapshotOffset: null,
+    probing: true,
+  });
+  return servers
     .filter((server) => server !== self.id)
-    .map(
-      (server): Progress =>
-        known.find((progress) => progress.server === server) ?? {
-          server,
-          nextIndex: log.lastIndex + 1,
-          matchIndex: 0,
-          heardAt: self.monotonic,
-          round: 0,
-          snapshotOffset: null,
-          probing: true,
-        },
-    );
+    .map((server) => known.find((progress) => progress.server === server) ?? initial(server));
 }

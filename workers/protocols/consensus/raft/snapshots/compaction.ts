@@ -16,13 +16,8 @@ import { changed, type Message, type Snapshot, type State } from '../state.ts';
  */
 export function compactIfDue(self: Process, state: State): State {
   const { snapshotThreshold, stateMachine } = self.config;
-  if (
-    snapshotThreshold === 0 ||
-    state.lastApplied - state.log.snapshotIndex < snapshotThreshold ||
-    isSendingSnapshot(self, state)
-  ) {
-    return state;
-  }
+  const isDue = snapshotThreshold !== 0 && state.lastApplied - state.log.snapshotIndex >= snapshotThreshold;
+  if (!isDue || isSendingSnapshot(self, state)) return state;
   if (stateMachine === '') return takeSnapshot(self, state, state.lastApplied, null);
   notifyStateMachine(self, { kind: 'take-snapshot', index: state.lastApplied });
   return state;

@@ -11,7 +11,7 @@ type InstallSnapshot = Extract<Message, { kind: 'InstallSnapshot' }>;
 
 /** The numbers are those of Figure 13, "Receiver implementation". */
 export function receiveInstallSnapshot(self: Process, state: State, from: NodeId, message: InstallSnapshot): State {
-  const { lastIncludedIndex, offset, bytes, done } = message;
+  const { lastIncludedIndex, offset, bytes, round } = message;
   // 1. Reply immediately if term < currentTerm.
   if (message.term < state.currentTerm) {
     self.note('raft.snapshot-refused-term', {
@@ -22,7 +22,6 @@ export function receiveInstallSnapshot(self: Process, state: State, from: NodeId
     });
     return reply(self, state, from, { lastIncludedIndex, offset: 0, done: false, round: 0 });
   }
-  const { round } = message;
   const following = hearLeader(self, state, from, message.term);
   if (lastIncludedIndex <= state.commitIndex) {
     self.note('raft.snapshot-known', {
@@ -33,7 +32,17 @@ export function receiveInstallSnapshot(self: Process, state: State, from: NodeId
     });
     return reply(self, following, from, { lastIncludedIndex, offset: offset + bytes, done: true, round });
   }
-  const arriving = arrivingFrom(self, state, message.term);
+  return receiveChunk(self, following, from, message, arrivingFrom(self, state, message.term));
+}
+
+function receiveChunk(
+  self: Process,
+  following: State,
+  from: NodeId,
+  message: InstallSnapshot,
+  arriving: State['arriving'],
+): State {
+  const { lastIncludedIndex, offset, bytes, done, round } = message;
   if (arriving && arriving.lastIncludedIndex > lastIncludedIndex) {
     self.note('raft.snapshot-older', {
       node: self.id,
@@ -65,12 +74,8 @@ export function receiveInstallSnapshot(self: Process, state: State, from: NodeId
   // 4. Reply and wait for more data chunks if done is false.
   if (!done) {
     self.note('raft.snapshot-chunk', { node: self.id, leader: from, index: lastIncludedIndex, bytes, offset: there });
-    return reply(
-      self,
-      changed(following, { arriving: { term: message.term, lastIncludedIndex, offset: there } }),
-      from,
-      { lastIncludedIndex, offset: there, done, round },
-    );
+    const waiting = changed(following, { arriving: { term: message.term, lastIncludedIndex, offset: there } });
+    return reply(self, waiting, from, { lastIncludedIndex, offset: there, done, round });
   }
   return reply(self, install(self, following, from, message), from, { lastIncludedIndex, offset: there, done, round });
 }

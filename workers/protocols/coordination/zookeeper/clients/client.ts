@@ -8,7 +8,7 @@ import type { SocketCall } from '../../../shared/layers/socket.ts';
 import { NO_SESSION } from '../deliver.ts';
 import { newConnection, say, tellTcp } from '../ensemble.ts';
 import { secondsOf } from '../sessions.ts';
-import type { Answer, Asked, ClientState, Message, Operation, Process, Purpose } from '../state.ts';
+import type { Answer, Asked, ClientState, EventType, Message, Operation, Process, Purpose } from '../state.ts';
 
 /** A program that could not connect waits up to so long before it tries again. */
 const PAUSE = SECOND;
@@ -183,11 +183,11 @@ export function answered(before: ClientState, answer: Answer): readonly [ClientS
 
 /** A watch fires once. */
 export function fired(state: ClientState, { type, path }: Extract<Message, { kind: 'WatcherEvent' }>): ClientState {
-  const gone =
-    type === 'NodeChildrenChanged'
-      ? ['child']
-      : type === 'NodeDeleted'
-        ? ['data', 'exist', 'child']
-        : ['data', 'exist'];
+  const gone = watchesFiredBy(type);
   return { ...state, watches: gone.reduce((left, kind) => tableRemove(left, `${kind} ${path}`), state.watches) };
+}
+
+function watchesFiredBy(type: EventType): readonly string[] {
+  if (type === 'NodeChildrenChanged') return ['child'];
+  return type === 'NodeDeleted' ? ['data', 'exist', 'child'] : ['data', 'exist'];
 }

@@ -48,11 +48,8 @@ function elapse(self: Process, state: ClientState, timer: string): ClientState {
     case 'again':
       return again(self, state);
     default:
-      return self.config.recipe === 'number'
-        ? count(self, state)
-        : state.work.step === 'holds'
-          ? store(self, state)
-          : state;
+      if (self.config.recipe === 'number') return count(self, state);
+      return state.work.step === 'holds' ? store(self, state) : state;
   }
 }
 
@@ -67,26 +64,23 @@ function miss(state: ClientState, missed: Missed): ClientState {
   return { ...state, paused: { ...state.paused!, missed: [...state.paused!.missed, missed] } };
 }
 
-/** It goes on as if nothing had been: what has come is handled in its order. */
+/** The program continues, unaware of its pause, and handles the inputs that it has missed. */
 function resume(self: Process, before: ClientState): ClientState {
   const { since, missed } = before.paused!;
   self.note('zookeeper.resume', { node: self.id, time: Math.round((self.monotonic - since) / MILLISECOND) });
   const timers = missed.filter((each) => 'timer' in each);
   const rest = missed.filter((each) => !('timer' in each));
   // A program that wakes up does first what it was about to do.
-  return [
-    ...timers.filter(({ timer }) => timer === 'write'),
-    ...rest,
-    ...timers.filter(({ timer }) => timer !== 'write'),
-  ].reduce<ClientState>(
-    (state, each) =>
-      'timer' in each
-        ? elapse(self, state, each.timer)
-        : 'ended' in each
-          ? end(self, state, each.ended)
-          : take(self, state, each.from, each.message),
-    { ...before, paused: null },
-  );
+  const writes = timers.filter(({ timer }) => timer === 'write');
+  const otherTimers = timers.filter(({ timer }) => timer !== 'write');
+  const awake: ClientState = { ...before, paused: null };
+  return [...writes, ...rest, ...otherTimers].reduce((state, input) => catchUp(self, state, input), awake);
+}
+
+function catchUp(self: Process, state: ClientState, missed: Missed): ClientState {
+  if ('timer' in missed) return elapse(self, state, missed.timer);
+  if ('ended' in missed) return end(self, state, missed.ended);
+  return take(self, state, missed.from, missed.message);
 }
 
 export function receiveAtProgram(self: Process, state: ClientState, from: NodeId, message: Message): ClientState {

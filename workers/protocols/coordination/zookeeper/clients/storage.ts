@@ -19,13 +19,8 @@ export function receiveAtStorage(self: Process, state: StorageState, client: Nod
   const isOld = token < state.newest;
   const accepted = !isOld || !self.config.fencing || self.bug('lock-token-ignored');
   const newest = Math.max(state.newest, token);
-  self.note('zookeeper.store', {
-    node: self.id,
-    client,
-    token,
-    newest,
-    form: !accepted ? 'refused' : isOld ? 'old' : null,
-  });
+  const acceptedAs = isOld ? 'old' : null;
+  self.note('zookeeper.store', { node: self.id, client, token, newest, form: accepted ? acceptedAs : 'refused' });
   say(self, { node: client, connection }, { kind: 'Written', token, newest, accepted });
   return { ...state, newest, writes: [...state.writes.slice(1 - KEPT), { client, token, accepted }] };
 }

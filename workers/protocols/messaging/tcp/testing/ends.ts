@@ -1,7 +1,8 @@
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
-import { acknowledgeLate, answer, arrive } from '../connection.ts';
+import { acknowledgeLate, arrive } from '../connection.ts';
 import { draftOf } from '../draft.ts';
+import { answer } from '../handshake.ts';
 import { tcpDefaults } from '../settings.ts';
 import type { Config, Connection, Draft, ConnectionEffects, Segment, Timer } from '../state.ts';
 

@@ -90,15 +90,8 @@ function originOf(self: Process, about: NodeId): string {
 function restate(self: Process, state: State, about: NodeId, { type, links }: Statement, again: boolean): Copy | null {
   const origin = originOf(self, about);
   const record = recordOf(state.database, origin);
-  if (
-    record &&
-    record.copy.age < MAX_AGE &&
-    !again &&
-    self.monotonic - record.learnt < LS_REFRESH_TIME / 2 &&
-    sameLinks(record.copy.lsa.links, links)
-  ) {
-    return null;
-  }
+  const isFresh = record && record.copy.age < MAX_AGE && self.monotonic - record.learnt < LS_REFRESH_TIME / 2;
+  if (isFresh && !again && sameLinks(record.copy.lsa.links, links)) return null;
   const earliest = record && !again ? record.learnt + MIN_LS_INTERVAL : 0;
   if (earliest > self.monotonic) {
     self.setTimer('originate', earliest - self.monotonic);

@@ -39,14 +39,9 @@ export function withSummaries(state: State, lsas: readonly Lsa[], within: Routes
   if (state.isBorder && state.area !== 0) return within;
   const found = new Map<NodeId, Route>();
   for (const { other, links } of lsas) {
-    if (
-      other?.type !== 'summary' ||
-      other.by === state.id ||
-      other.about === state.id ||
-      tableGet(within, other.about)
-    ) {
-      continue;
-    }
+    if (other?.type !== 'summary' || other.by === state.id) continue;
+    // A route within the area always wins over a summary.
+    if (other.about === state.id || tableGet(within, other.about)) continue;
     const way = tableGet(within, other.by);
     if (!way) continue;
     const route: Route = { cost: way.cost + links[0]!.cost, next: way.next };

@@ -1,0 +1,203 @@
+/** A request's way through a balancer: rate limit, circuit breaker, choice of a server, and the reply. */
+import type { Self } from '../../../core/model/protocol.ts';
+import { tableFirst, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { lookedAt } from '../policies/peak-ewma.ts';
+import { candidatesOf } from './available.ts';
+import { chosenFrom } from './choosing.ts';
+import { keyOf } from './client.ts';
+import { keyAssignmentAfter } from './key-assignment.ts';
+import type { BalancerState, Config, ForwardedRequest, Message, PendingRetry, Status, Timer } from './state.ts';
+
+type Process = Self<Config, Message, Timer>;
+
+/** Rate limiting by a token bucket: a request without a token gets 429. */
+export function admitted(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
+  const { rateLimit, rateBurst } = self.config;
+  if (rateLimit === 0) return dispatch(self, state, asked);
+  const level = Math.min(rateBurst, state.bucket.level + ((self.now - state.bucket.at) * rateLimit) / SECOND);
+  const after = { ...state, bucket: { level: level >= 1 ? level - 1 : level, at: self.now } };
+  if (level >= 1) return dispatch(self, after, asked);
+  self.note('balance.limit', { node: self.id, client: asked.client, request: asked.request, limit: rateLimit });
+  return reply(self, after, asked, 429, '', 0);
+}
+
+/** How many requests may be under way at once. */
+function roomOf({ config: { connectionsMax } }: Process): number {
+  return connectionsMax === 0 ? Infinity : connectionsMax;
+}
+
+/** Forwards a request, unless the circuit breaker's limits make it wait or refuse it. */
+export function dispatch(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
+  const { pendingMax } = self.config;
+  if (state.underway.size < roomOf(self)) return sendOn(self, state, asked);
+  const { client, request } = asked;
+  const waiting = state.waiting.size;
+  if (waiting >= pendingMax) {
+    self.note('balance.overflow', { node: self.id, client, request, underway: state.underway.size, waiting });
+    return reply(self, state, asked, 503, '', 0);
+  }
+  self.note('balance.wait', { node: self.id, client, request, underway: state.underway.size, waiting: waiting + 1 });
+  const streams = state.streams + 1;
+  return { ...state, streams, waiting: tableSet(state.waiting, keyOf(streams), asked) };
+}
+
+/** Forwards waiting requests, oldest first, while there is room. */
+export function admitWaiting(self: Process, state: BalancerState): BalancerState {
+  const room = roomOf(self);
+  let after = state;
+  while (after.waiting.size > 0 && after.underway.size < room) {
+    const { key, value } = tableFirst(after.waiting)!;
+    after = sendOn(self, { ...after, waiting: tableRemove(after.waiting, key) }, value);
+  }
+  return after;
+}
+
+/** How many runners-up the state keeps for the page. */
+const AMONG_MAX = 8;
+
+/** Chooses a server and sends the request there. */
+function sendOn(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
+  const { config } = self;
+  const { client, request, attempt, key, demand, bytes, answer } = asked;
+  const candidates = candidatesOf(self, state);
+  const choice = chosenFrom(self, state, asked, candidates);
+  if (!choice) return refuseForNoServer(self, state, asked, candidates.length);
+  const { server, drawn = [] } = choice;
+  const target = config.servers[server]!;
+  notePick(self, state, asked, choice);
+  const stream = state.streams + 1;
+  self.send(target, { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer });
+  const servers = state.policy === 'peak-ewma' ? withDecayedLatencies(self, state.servers, drawn) : state.servers;
+  const known = servers[server]!;
+  const busier = Object.assign({ ...known }, { active: known.active + 1, picked: known.picked + 1 });
+  const underway: ForwardedRequest = {
+    client,
+    request,
+    attempt,
+    key,
+    demand,
+    bytes,
+    answer,
+    server,
+    at: self.now,
+    stream,
+    asked: asked.asked,
+  };
+  const changes = {
+    memory: choice.state,
+    streams: stream,
+    servers: servers.with(server, busier),
+    underway: tableSet(state.underway, keyOf(stream), underway),
+    retrying: state.retrying + (attempt > 1 ? 1 : 0),
+    held: config.sticky ? tableSet(state.held, key, server) : state.held,
+    placing: keyAssignmentAfter(state.placing, state.policy, candidates),
+    isEased: config.slowStart > 0 && candidates.some(({ index, weight }) => weight !== state.servers[index]!.weight),
+    chosen: { to: target, among: runnersUp(config, drawn, server) },
+  };
+  // Not one literal that spreads and sets: each field set so costs half a microsecond, and this runs for every request.
+  const after: BalancerState = Object.assign({ ...state }, changes);
+  armTimeout(self, after);
+  return after;
+}
+
+function refuseForNoServer(
+  self: Process,
+  state: BalancerState,
+  asked: PendingRetry,
+  candidates: number,
+): BalancerState {
+  self.note('balance.nobody', {
+    node: self.id,
+    client: asked.client,
+    request: asked.request,
+    out: state.servers.length - candidates,
+    servers: state.servers.length,
+    threshold: self.config.panicThreshold,
+  });
+  return reply(self, { ...state, chosen: { to: null, among: [] } }, asked, 503, '', 0);
+}
+
+function notePick(
+  self: Process,
+  state: BalancerState,
+  { client, request, attempt, key }: PendingRetry,
+  { server, why, held }: NonNullable<ReturnType<typeof chosenFrom>>,
+): void {
+  const { config } = self;
+  const target = config.servers[server]!;
+  if (state.panic) self.note('balance.panic', { node: self.id, threshold: config.panicThreshold });
+  self.note('balance.pick', {
+    node: self.id,
+    client,
+    request,
+    attempt,
+    key,
+    server,
+    target,
+    policy: config.policy,
+    how: held ? 'sticky' : state.policy,
+    arithmetic: [...why.steps.slice(0, -1), `${why.steps.at(-1)!} → ${target}`, ...(why.after ? [why.after] : [])],
+    ...(held && { form: 'sticky' }),
+  });
+}
+
+/** The servers that the policy drew and did not choose. */
+function runnersUp({ servers }: Config, drawn: readonly number[], chosen: number): readonly NodeId[] {
+  return drawn
+    .filter((index) => index !== chosen)
+    .slice(0, AMONG_MAX)
+    .map((index) => servers[index]!);
+}
+
+/** Peak EWMA decays a latency whenever it is read; the next sample is compared with the decayed value. */
+function withDecayedLatencies(
+  { now, config }: Process,
+  servers: BalancerState['servers'],
+  drawn: readonly number[],
+): BalancerState['servers'] {
+  return drawn.reduce((after, index) => after.with(index, lookedAt(after[index]!, now, config.decay)), servers);
+}
+
+/** One timer serves all forwarded requests, because the oldest has the earliest deadline. */
+export function armTimeout(self: Process, { underway }: BalancerState): void {
+  const { attemptTimeout } = self.config;
+  if (attemptTimeout === 0) return;
+  const oldest = tableFirst(underway)?.value;
+  if (oldest) self.setTimer('timeout', Math.max(0, oldest.at + attemptTimeout - self.now));
+  else self.clearTimer('timeout');
+}
+
+export function reply(
+  self: Process,
+  state: BalancerState,
+  { client, request, attempt, asked, answer }: PendingRetry | ForwardedRequest,
+  status: Status,
+  server: NodeId,
+  queue: number,
+): BalancerState {
+  const bytes = status === 200 ? answer : 0;
+  self.note('balance.reply', {
+    node: self.id,
+    client,
+    request,
+    status,
+    attempt,
+    target: server,
+    ...(status !== 200 && { form: 'failed' }),
+  });
+  self.send(client, {
+    kind: 'Response',
+    client,
+    request,
+    attempt,
+    leg: 4,
+    stream: asked,
+    status,
+    server,
+    queue,
+    bytes,
+  });
+  return state;
+}

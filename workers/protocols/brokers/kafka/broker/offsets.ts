@@ -1,0 +1,125 @@
+/** Committed offsets: the group coordinator writes them to `__consumer_offsets`, and its successor loads them. */
+import { tableForEach, tableGet, tableSet } from '../../../../core/util/table.ts';
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { allBatches, read, type Batch } from '../log.ts';
+import { coordinatorPartition } from '../metadata.ts';
+import { coordinates, refusal, watchSessions } from './coordinator.ts';
+import { appendTo, wrote } from './producing.ts';
+import { ownBatch } from '../records.ts';
+import type { OffsetOf, RequestBody } from '../messages.ts';
+import type { BrokerState, Group, Process } from '../state.ts';
+
+type Of<Kind extends RequestBody['kind']> = Extract<RequestBody, { kind: Kind }>;
+
+/** The key of a group's committed offset in a partition. */
+export function offsetKey(group: string, partition: string): string {
+  return `${group} ${partition}`;
+}
+
+/**
+ * A commit is a record like any other, and is answered when all in-sync replicas have it. One in a transaction counts
+ * once that is committed.
+ */
+export function commitOffsets(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  asked: Of<'OffsetCommit'> | Of<'TxnOffsetCommit'>,
+): BrokerState {
+  const { group, offsets } = asked;
+  const about = offsets.map(({ partition }) => partition);
+  const kind = asked.kind === 'OffsetCommit' ? 'OffsetCommitResponse' : 'TxnOffsetCommitResponse';
+  const error = refusal(self, state, asked);
+  if (error !== 'NONE') {
+    self.send(from, { kind, id, error, partitions: about }, undefined, true);
+    return state;
+  }
+  const partition = coordinatorPartition('group', group, self.config);
+  const by =
+    asked.kind === 'OffsetCommit' ? {} : { producer: asked.producer, producerEpoch: asked.epoch, transactional: true };
+  const records = offsets.map((each) => ({ key: offsetKey(group, each.partition), data: each.offset }));
+  const [after, result] = appendTo(self, state, partition, ownBatch(self, records, by), false);
+  const until = self.monotonic + self.config['request.timeout.ms'] * MILLISECOND;
+  const known =
+    asked.kind === 'OffsetCommit'
+      ? records.reduce((table, { key, data }) => tableSet(table, key, data), after.offsets)
+      : after.offsets;
+  return wrote(self, { ...after, offsets: known }, [partition], {
+    from,
+    id,
+    until,
+    results: [result],
+    instead: { kind, partitions: about },
+  });
+}
+
+/** A producer's transaction is committed: the offsets that it has written since then count now. */
+export function applyTransaction(state: BrokerState, partition: string, producer: number, first: number): BrokerState {
+  const log = tableGet(state.replicas, partition)!.log;
+  const written = read(log, first, log.end, Infinity).filter(
+    (batch) => batch.producer === producer && batch.transactional,
+  );
+  return { ...state, offsets: written.reduce(withOffsets, state.offsets) };
+}
+
+function withOffsets(offsets: BrokerState['offsets'], { entries }: Batch): BrokerState['offsets'] {
+  return entries.reduce(
+    (table, { key, data }) => (typeof data === 'number' ? tableSet(table, key, data) : table),
+    offsets,
+  );
+}
+
+export function fetchOffsets(
+  self: Process,
+  state: BrokerState,
+  from: NodeId,
+  id: number,
+  { group, partitions }: Of<'OffsetFetch'>,
+): BrokerState {
+  const error = coordinates(self, state, group) ? 'NONE' : 'NOT_COORDINATOR';
+  const offsets = partitions.map((partition): OffsetOf => ({
+    partition,
+    offset: tableGet(state.offsets, offsetKey(group, partition)) ?? -1,
+  }));
+  self.send(from, { kind: 'OffsetFetchResponse', id, error, offsets }, undefined, true);
+  return state;
+}
+
+/** A new coordinator reads what its predecessor has written. Members have a whole session to be heard of. */
+export function load(self: Process, state: BrokerState, partition: string): BrokerState {
+  const log = tableGet(state.replicas, partition)?.log;
+  if (!log) return state;
+  let { offsets, groups } = state;
+  const open = new Map<number, readonly Batch[]>();
+  for (const batch of allBatches(log)) {
+    if (batch.control) {
+      if (batch.control === 'commit') offsets = (open.get(batch.producer) ?? []).reduce(withOffsets, offsets);
+      open.delete(batch.producer);
+    } else if (batch.transactional) open.set(batch.producer, [...(open.get(batch.producer) ?? []), batch]);
+    else offsets = withOffsets(offsets, batch);
+    for (const { key, data } of batch.entries) {
+      if (typeof data === 'object') {
+        groups = tableSet(groups, key, restored(self, data as Pick<Group, 'generation' | 'leader' | 'members'>));
+      }
+    }
+  }
+  tableForEach(groups, (group, name) => watchSessions(self, name, group));
+  return { ...state, offsets, groups };
+}
+
+function restored(
+  self: Process,
+  { generation, leader, members }: Pick<Group, 'generation' | 'leader' | 'members'>,
+): Group {
+  return {
+    phase: 'Stable',
+    generation,
+    leader,
+    expected: [],
+    gathers: false,
+    until: 0,
+    members: members.map((each) => ({ ...each, until: self.monotonic + each.session, joining: null, syncing: null })),
+  };
+}
