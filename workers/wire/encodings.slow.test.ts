@@ -37,11 +37,11 @@ const { object } = fc.letrec<{ object: JsonObject; list: readonly unknown[]; val
 }));
 
 test.each(judges)('%s: the library reads what we write, and we read what it writes', (id, write, read) => {
-  const protocol: Codec = codecs.get(id)!;
+  const codec: Codec = codecs.get(id)!;
   const property = fc.property(object, (value) => {
-    const { bytes } = encode(protocol, value, 'client');
+    const { bytes } = encode(codec, value, 'client');
     expect(read(bytes)).toEqual(value);
-    expect(valuesOf(decode(protocol, write(value), 'client').fields)).toEqual(value);
+    expect(valuesOf(decode(codec, write(value), 'client').fields)).toEqual(value);
   });
   fc.assert(property, { seed: 8949, numRuns: 300 });
 });
@@ -52,9 +52,9 @@ test('an order in four encodings: how many bytes it takes, and where its quantit
     ...judges.map(([id]) => [id, codecs.get(id)!] as const),
     ['protobuf', protobufOf(methods['/shop.Orders/Get']!.server)],
   ];
-  const sizes = four.map(([id, protocol]) => {
-    const { bytes } = encode(protocol, order, 'client');
-    const place = placesOf(decode(protocol, bytes, 'client').fields).find(({ path }) => path[0] === 'qty');
+  const sizes = four.map(([id, codec]) => {
+    const { bytes } = encode(codec, order, 'client');
+    const place = placesOf(decode(codec, bytes, 'client').fields).find(({ path }) => path[0] === 'qty');
     return [id, bytes.length, place?.offset, place?.length];
   });
   expect(sizes).toEqual([

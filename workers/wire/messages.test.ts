@@ -11,21 +11,21 @@ import { WireError } from './wire-error.ts';
 
 const bytesOf = (message: string): Uint8Array => bytesOfHex(message.replace(/[<>\s]/g, '')) ?? new Uint8Array();
 const senderOf = (message: string): Sender => (message.startsWith('<') ? 'server' : 'client');
-const protocolOf = (id: string): Codec => codecs.get(id)!;
+const codecOf = (id: string): Codec => codecs.get(id)!;
 
 describe.each(stated)('%s: %s', (id, _, message, fields) => {
   const bytes = bytesOf(message);
   const sender = senderOf(message);
-  const values = (): JsonObject => valuesOf(decode(protocolOf(id), bytes, sender).fields);
+  const values = (): JsonObject => valuesOf(decode(codecOf(id), bytes, sender).fields);
 
   test('says what is known of it', () => expect(values()).toMatchObject(fields));
   test('its fields make the same bytes', () =>
-    expect(hexOf(encode(protocolOf(id), values(), sender).bytes)).toBe(hexOf(bytes)));
+    expect(hexOf(encode(codecOf(id), values(), sender).bytes)).toBe(hexOf(bytes)));
 
   // No field holds zeros between others, the end of an AMQP frame, spaces and ends of lines, and what opens and closes
   // an object that is the whole message.
   test('every byte that says something belongs to a field, and every field lies within the message', () => {
-    const places = placesOf(decode(protocolOf(id), bytes, sender).fields);
+    const places = placesOf(decode(codecOf(id), bytes, sender).fields);
     const covered = new Set(
       places.flatMap(({ offset, length }) => Array.from({ length }, (_nothing, index) => offset + index)),
     );
@@ -50,15 +50,15 @@ const inStreams = stated.filter(
 test.each(inStreams)('%s, %s: in a stream, it is read when it is whole, and what follows is left', (id, _, message) => {
   const bytes = bytesOf(message);
   const read = (stream: Uint8Array): number | null =>
-    decodeFirst(protocolOf(id), stream, senderOf(message))?.length ?? null;
+    decodeFirst(codecOf(id), stream, senderOf(message))?.length ?? null;
   expect(Array.from(bytes, (_byte, at) => read(bytes.subarray(0, at))).filter((length) => length !== null)).toEqual([]);
   expect(read(Uint8Array.from([...bytes, ...bytes]))).toBe(bytes.length);
 });
 
 /** The fields of any bytes, or null where a sentence says why there are none. */
-function fieldsOf(protocol: Codec, bytes: Uint8Array, sender: Sender): readonly Field[] | null {
+function fieldsOf(codec: Codec, bytes: Uint8Array, sender: Sender): readonly Field[] | null {
   try {
-    return decode(protocol, bytes, sender).fields;
+    return decode(codec, bytes, sender).fields;
   } catch (error) {
     // One sentence that names the place.
     if (!(error instanceof WireError) || !/^byte \d+[^\n]+$/.test(error.message)) throw error;
@@ -74,11 +74,11 @@ function twice(
   bytes: Uint8Array,
   sender: Sender,
 ): { readonly said: JsonObject | null; readonly again: JsonObject | null } {
-  const protocol = protocolOf(id);
-  const fields = fieldsOf(protocol, bytes, sender);
+  const codec = codecOf(id);
+  const fields = fieldsOf(codec, bytes, sender);
   if (fields === null) return { said: null, again: null };
   const said = valuesOf(fields);
-  const again = fieldsOf(protocol, encode(protocol, said, sender).bytes, sender) ?? [];
+  const again = fieldsOf(codec, encode(codec, said, sender).bytes, sender) ?? [];
   return fields.some(isWrong)
     ? { said: null, again: again.some(isWrong) ? valuesOf(again) : null }
     : { said, again: valuesOf(again) };
@@ -86,7 +86,7 @@ function twice(
 
 describe.each(Array.from(codecs.keys()))('%s', (id) => {
   const senders = fc.constantFrom<Sender[]>('client', 'server');
-  const known = stated.filter(([protocol]) => protocol === id).map(([, , message]) => message);
+  const known = stated.filter(([name]) => name === id).map(([, , message]) => message);
 
   test('random bytes are a message, which can be written again, or a sentence', () => {
     const property = fc.property(fc.uint8Array({ maxLength: 100 }), senders, (bytes, sender) => {
@@ -99,7 +99,7 @@ describe.each(Array.from(codecs.keys()))('%s', (id) => {
   // Much that is nested, much that is empty, and counts without an end.
   test.each([0x00, 0x0c, 0x5b, 0x81, 0x91, 0xa1, 0xc0, 0xff])('so is 0x%x, 20,000 times', (byte) => {
     const bytes = new Uint8Array(20_000).fill(byte);
-    expect(() => fieldsOf(protocolOf(id), bytes, 'client')).not.toThrow();
+    expect(() => fieldsOf(codecOf(id), bytes, 'client')).not.toThrow();
   });
 
   // Of some protocols no message is stated.

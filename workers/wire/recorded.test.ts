@@ -67,27 +67,27 @@ function comparable(said: JsonObject, recordedFields: JsonObject, isOpen: boolea
 const conversationsOf = (id: string): string[] => [
   ...new Set(recorded.filter(({ protocol }) => protocol === id).map(({ conversation }) => conversation)),
 ];
-const conversations = Array.from(codecs).flatMap(([id, protocol]) =>
-  conversationsOf(id).map((conversation) => ({ id, protocol, conversation })),
+const conversations = Array.from(codecs).flatMap(([id, codec]) =>
+  conversationsOf(id).map((conversation) => ({ id, codec, conversation })),
 );
 
 describe('recorded messages', () => {
   test.each(conversations)(
     '$id, $conversation: the recorded fields from the bytes, and the bytes from the fields',
-    ({ id, protocol, conversation }) => {
-      let read: Json = protocol.begin;
-      let written: Json = protocol.begin;
+    ({ id, codec, conversation }) => {
+      let read: Json = codec.begin;
+      let written: Json = codec.begin;
       for (const message of recorded.filter((one) => one.protocol === id && one.conversation === conversation)) {
         const { name, fields, hex } = message;
         const sender = senderOf(message);
-        const decoded = decode(protocol, bytesOfHex(hex) ?? new Uint8Array(), sender, heard(read, message));
+        const decoded = decode(codec, bytesOfHex(hex) ?? new Uint8Array(), sender, heard(read, message));
         read = decoded.conversation;
         const said = valuesOf(decoded.fields);
         const isOpen = !isSealed(decoded);
         const [found, expected] = comparable(said, fields, isOpen);
         expect({ name, ...found }).toEqual({ name, ...expected });
         const isWhole = isOpen && JSON.stringify(asShown(said)) === JSON.stringify(said);
-        const encoded = encode(protocol, isWhole ? fields : said, sender, written);
+        const encoded = encode(codec, isWhole ? fields : said, sender, written);
         written = encoded.conversation;
         expect([name, hexOf(encoded.bytes)]).toEqual([name, hex]);
       }

@@ -1,3 +1,13 @@
+/**
+ * BitTorrent (BEP 3): peers download the pieces of a file from each other, and upload to those that upload most to
+ * them.
+ *
+ * Reading order:
+ * 1. `state.ts`, `file.ts`: state and messages, pieces and their hashes.
+ * 2. `swarm.ts`: connections, and which pieces each peer has.
+ * 3. `pieces.ts`: requesting, serving and verifying pieces.
+ * 4. `choking.ts`: which peers are served.
+ */
 import { emptyTable, tableSet } from '../../../core/util/table.ts';
 import type { Protocol, Routes } from '../../../core/model/protocol.ts';
 import type { ConnectionEnded, SocketWritable } from '../../shared/layers/socket.ts';
@@ -8,7 +18,7 @@ import { sizeOf } from './size.ts';
 import type { Config, Disk, Link, Message, Process, Request, State, Timer } from './state.ts';
 import { connect, ended, greet, has, linkAt, tellTcp, updateInterest, withLink, withPiece } from './swarm.ts';
 
-/** A file that peers give each other in pieces; TCP below them carries what they say. */
+/** A file that peers give each other in pieces, over simulated TCP. */
 export const bittorrent: Protocol<Config, State, Message, Timer, Request> = {
   name: 'bittorrent',
   behaviour: 1,

@@ -1,3 +1,12 @@
+/**
+ * Primary-replica replication of a database. The primary ships its log to the replicas, and the mode decides when it
+ * confirms a write. A monitor promotes a replica when the primary stops answering.
+ *
+ * Reading order:
+ * 1. `state.ts`, `log.ts`: state, messages and the log.
+ * 2. `client.ts`, `primary.ts`, `replica.ts`: the way of a write.
+ * 3. `monitor.ts`: failover.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { jsonSize } from '../../shared/packets/json-size.ts';

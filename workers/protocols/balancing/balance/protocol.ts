@@ -1,3 +1,15 @@
+/**
+ * Load balancing with three roles. Clients send requests, a balancer forwards each to the server that its policy
+ * chooses, and servers queue the requests for a fixed number of workers.
+ *
+ * Reading order:
+ * 1. `state.ts`: state, messages and timers.
+ * 2. `client.ts`, `server.ts`: the two ends.
+ * 3. `balancer/`: `balancer.ts` and `forwarding.ts` follow a request through the balancer, with timeouts and retries;
+ *    `available.ts` and `choosing.ts` find the candidates and choose one; `health.ts`, `outliers.ts` and `autoscale.ts`
+ *    change the set of candidates.
+ * 4. `../policies/`: one file for each policy.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireAtBalancer, receiveAtBalancer, reconfigureBalancer, startBalancer } from './balancer.ts';

@@ -1,3 +1,16 @@
+/**
+ * Kafka: a topic is split into partitions, and each partition is a log that its leader appends to and its followers
+ * fetch. Producers write batches; the consumers of a group share the partitions and commit their offsets. The
+ * controller is the broker that leads Raft, which runs as a separate process.
+ *
+ * Reading order:
+ * 1. `messages.ts`, `state.ts`, `log.ts`: requests and responses, state, and the log of a partition.
+ * 2. `clients/producer.ts`, `broker/producing.ts`: a record's way into a partition.
+ * 3. `broker/fetching.ts`, `broker/replicating.ts`, `clients/consumer.ts`: its way out, to followers and consumers.
+ * 4. `clients/membership.ts`, `broker/coordinator.ts`, `broker/offsets.ts`: consumer groups.
+ * 5. `metadata.ts`, `broker/controller.ts`: who leads each partition.
+ * 6. `clients/transacting.ts`, `broker/transactions.ts`: transactions.
+ */
 import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';

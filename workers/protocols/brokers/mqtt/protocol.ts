@@ -1,3 +1,14 @@
+/**
+ * MQTT 3.1.1 and 5: clients publish to topics and subscribe with filters, and one broker routes the messages. The
+ * quality of service decides whether a message arrives at most, at least or exactly once; sessions outlive connections.
+ *
+ * Reading order:
+ * 1. `state.ts`: packets, sessions and state.
+ * 2. `flow.ts`: the exchanges of QoS 1 and 2, which both sides use.
+ * 3. `client.ts`, `publishing.ts`, `receiving.ts`: a client's connection and its two roles.
+ * 4. `broker.ts`, `sessions.ts`: what the broker does with each packet, and what it remembers.
+ * 5. `filters.ts`, `routing.ts`, `copies.ts`: who gets a message, and its delivery to each subscriber.
+ */
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
@@ -37,7 +48,7 @@ function requested(self: Process, state: ClientState, request: Request): ClientS
   }
 }
 
-/** Clients that publish and subscribe, and a broker; TCP below them carries what they say. */
+/** Clients that publish and subscribe, and a broker, over simulated TCP. */
 export const mqtt: Protocol<Config, State, Message, string, Request> = {
   name: 'mqtt',
   behaviour: 2,

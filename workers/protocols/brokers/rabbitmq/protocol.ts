@@ -1,3 +1,15 @@
+/**
+ * RabbitMQ (AMQP 0-9-1): producers publish to exchanges, exchanges route to queues, and queues deliver to consumers,
+ * which acknowledge each message.
+ *
+ * Reading order:
+ * 1. `state.ts`, `definitions.ts`: frames and state; exchanges, queues and bindings.
+ * 2. `client.ts`, `producer.ts`, `consumer.ts`: the programs.
+ * 3. `broker.ts`, `routing.ts`: the broker's handlers, and where a message goes.
+ * 4. `queue.ts`, `queueing.ts`: storing, delivering, expiring and dead-lettering.
+ * 5. `handshake.ts`, `channels.ts`: how connections begin and end.
+ * 6. The extensions, in any order: `policies.ts`, `queue-expiry.ts`, `quorum-queues.ts`.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { LogNotification } from '../../shared/layers/replicated-log.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
@@ -9,7 +21,7 @@ import { publishNext } from './producer.ts';
 import { sizeOf } from './size.ts';
 import type { Config, Message, Request, State, Timer } from './state.ts';
 
-/** Producers, brokers and consumers; TCP below them carries what they say. */
+/** Producers, brokers and consumers, over simulated TCP. */
 export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
   name: 'rabbitmq',
   behaviour: 3,

@@ -17,7 +17,7 @@ function begin(self: Process, closed: State): State {
   return (binds === 'producers' ? producers : consumers).reduce((state, peer) => connect(self, state, peer), before);
 }
 
-/** Programs with ZeroMQ's sockets; TCP below them carries what they say. */
+/** Programs with ZeroMQ's sockets, over simulated TCP. */
 export const zeromq: Protocol<Config, State, Message, Timer, Request> = {
   name: 'zeromq',
   behaviour: 2,

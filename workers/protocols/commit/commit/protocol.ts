@@ -1,3 +1,12 @@
+/**
+ * Atomic commitment in two or three phases: a coordinator collects the votes of the resource managers, and all commit
+ * only if all have voted yes.
+ *
+ * Reading order:
+ * 1. `state.ts`: state, messages and timers.
+ * 2. `coordinator.ts`, `manager.ts`: the two roles.
+ * 3. `outcome.ts`, `termination.ts`: how a manager waits for the decision, and what it does when none comes.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { begin, decide, giveUp, receiveAtCoordinator, startCoordinator } from './coordinator.ts';

@@ -1,3 +1,14 @@
+/**
+ * A key-value store on a replicated log: Raft, Multi-Paxos or Viewstamped Replication. Clients retry until they find
+ * the leader, and sessions keep a retried command from being applied twice.
+ *
+ * Reading order:
+ * 1. `state.ts`: state, messages and timers.
+ * 2. `store.ts`: the replicated state machine.
+ * 3. `server.ts`: from a client's request to a proposal, and from a committed entry to the reply.
+ * 4. `client.ts`: retries, and the history of operations.
+ * 5. `online-linearizability.ts`: how that history is checked while the run goes on.
+ */
 import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { LogNotification } from '../../shared/layers/replicated-log.ts';

@@ -1,3 +1,15 @@
+/**
+ * Raft keeps a log identical on several servers. They elect a leader for a term, the leader copies its entries to the
+ * others, and an entry is committed once a majority has it. Committed entries go to the state machine, which is another
+ * process on the same node. This file dispatches each input to its handler.
+ *
+ * Reading order:
+ * 1. `state.ts`, `log.ts`: state, messages and the log.
+ * 2. `follower.ts`, `election.ts`, `vote.ts`: leader election, from the timeout to the votes.
+ * 3. `replication.ts`, `append.ts`, `commit.ts`: log replication at the leader and at a follower, and the commit rule.
+ * 4. `persistence.ts`: what must be on disk before a message may leave.
+ * 5. The extensions, in any order: `reads.ts`, `transfer.ts`, `snapshots/`, `membership/`.
+ */
 import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';

@@ -1,3 +1,14 @@
+/**
+ * Group membership without a leader. Each member probes the others in turn, suspects one that does not answer, and
+ * declares it dead unless it refutes the suspicion in time. Changes spread as rumours.
+ *
+ * Reading order:
+ * 1. `state.ts`: state, messages and timers.
+ * 2. `probing.ts`: failure detection.
+ * 3. `membership.ts`, `suspicions.ts`: what a member concludes from a rumour.
+ * 4. `rumours.ts`, `exchange.ts`: dissemination, and the exchange of complete member lists.
+ * 5. `timing.ts`: the formulas for timeouts and retransmissions.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable, tableFrom, tableGet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';

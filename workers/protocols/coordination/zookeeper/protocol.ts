@@ -1,3 +1,14 @@
+/**
+ * ZooKeeper: servers elect a leader, which orders all writes to a tree of nodes by atomic broadcast (Zab). Each server
+ * answers reads from its own copy. Clients hold sessions, set watches, and build locks and elections from these parts.
+ *
+ * Reading order:
+ * 1. `state.ts`, `zxid.ts`, `tree.ts`: state and messages, transaction ids, and the data.
+ * 2. `server.ts`, `election.ts`: a server's handlers, and leader election.
+ * 3. `leader.ts`, `learner.ts`, `deliver.ts`: Zab at the leader and at its learners, and what a commit does.
+ * 4. `serving.ts`, `sessions.ts`: what a server does for its clients.
+ * 5. `clients/`: the client library, the recipes, and the storage that a lock protects.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
@@ -8,7 +19,7 @@ import { sizeOf } from './size.ts';
 import type { Config, Disk, Message, Request, State } from './state.ts';
 import { receiveAtStorage, startStorage } from './clients/storage.ts';
 
-/** An ensemble of servers, programs that use it, and what their lock protects; TCP below them carries what they say. */
+/** An ensemble of servers, programs that use it, and what their lock protects, over simulated TCP. */
 export const zookeeper: Protocol<Config, State, Message, string, Request> = {
   name: 'zookeeper',
   behaviour: 1,

@@ -1,3 +1,13 @@
+/**
+ * HTTP between a browser and a server: the browser loads a page and then the files that the page names. The version
+ * decides how many connections it uses, and how responses share them.
+ *
+ * Reading order:
+ * 1. `state.ts`, `paths.ts`: state and messages, and the resources.
+ * 2. `browser.ts`, `server.ts`: the two ends.
+ * 3. `windows.ts`: flow control of HTTP/2.
+ * 4. `post.ts`: a request with a body.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { find, leave, lookedUp, receiveAtBrowser, reconnect, startBrowser, take } from './browser.ts';
@@ -7,7 +17,7 @@ import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { sizeOf } from './size.ts';
 import type { BrowserState, Config, Message, Process, ServerState, State, Timer } from './state.ts';
 
-/** A browser and a server; TCP below them carries what they say. */
+/** A browser and a server, over simulated TCP. */
 export const http: Protocol<Config, State, Message, Timer, never> = {
   name: 'http',
   behaviour: 2,

@@ -1,3 +1,14 @@
+/**
+ * The basic patterns of messaging, chosen by settings: to one receiver, to subscribers or to all; synchronous or
+ * asynchronous; with or without acknowledgements and a promised order.
+ *
+ * Reading order:
+ * 1. `settings.ts`, `state.ts`: the choices, state and messages.
+ * 2. `sending.ts`, `next-hops.ts`: where a message begins, and where it goes next.
+ * 3. `retransmission.ts`: copies that wait for an acknowledgement.
+ * 4. `arriving.ts`, `receiving.ts`: duplicates and forwarding, then ordering and handling.
+ * 5. `spanning-tree.ts`: broadcast along a tree.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable } from '../../../core/util/table.ts';
 import { arrive, pruned } from './arriving.ts';

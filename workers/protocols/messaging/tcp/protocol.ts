@@ -1,3 +1,15 @@
+/**
+ * TCP: reliable, ordered streams of bytes with flow control and congestion control. One process holds all connections
+ * of a node. This file finds the connection for each input, and carries the messages of the protocols above.
+ *
+ * Reading order:
+ * 1. `state.ts`: segments, and the state of a connection. A handler changes a copy of it (`draft.ts`).
+ * 2. `handshake.ts`, `connection.ts`: the state machine of RFC 9293.
+ * 3. `sending.ts`, `receiving.ts`: the two directions.
+ * 4. `loss.ts`, `congestion.ts`: loss detection, and the congestion window.
+ * 5. `timing.ts`, `timers.ts`: round-trip times and timeouts.
+ * 6. `sockets.ts`: how the programs above name their connections.
+ */
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';

@@ -1,3 +1,12 @@
+/**
+ * Multi-Paxos: one instance of Paxos for each slot of a log. A leader runs phase 1 once for all slots, and then needs
+ * one round trip for each command.
+ *
+ * Reading order:
+ * 1. `state.ts`, `slots.ts`: state and messages, and the log with its gaps.
+ * 2. `leading.ts`, `proposing.ts`: phase 1 and phase 2 at the leader.
+ * 3. `following.ts`: the other servers.
+ */
 import { emptyTable } from '../../../core/util/table.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';

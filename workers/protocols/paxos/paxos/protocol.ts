@@ -1,3 +1,12 @@
+/**
+ * Single-decree Paxos. A proposer collects promises for its ballot from a majority of the acceptors, and then asks them
+ * to accept a value: the accepted one with the highest ballot that they reported, or else its own.
+ *
+ * Reading order:
+ * 1. `state.ts`, `roles.ts`: state and messages, roles and majorities.
+ * 2. `acceptor.ts`, `proposer.ts`: both phases, from each side.
+ * 3. `client.ts`: where values come from.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';

@@ -1,3 +1,13 @@
+/**
+ * Viewstamped Replication: the primary of a view orders the operations, and a view change replaces a failed primary.
+ * Nothing is written to disk, so a restarted replica recovers its state from the others.
+ *
+ * Reading order:
+ * 1. `state.ts`, `common.ts`: state and messages, and the changes to the log.
+ * 2. `normal.ts`: normal operation.
+ * 3. `view-change.ts`: the next primary.
+ * 4. `recovery.ts`, `crash-vectors.ts`, `transfer.ts`: replicas that have restarted or fallen behind.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable } from '../../../core/util/table.ts';
 import { viewstampedService } from '../../../wire/codecs/services/consensus-services.ts';

@@ -1,3 +1,16 @@
+/**
+ * Link-state routing: each router describes its links in an advertisement (LSA) and floods it. All routers of an area
+ * thus hold the same database, from which each computes its shortest paths.
+ *
+ * Reading order:
+ * 1. `state.ts`, `lsa.ts`: state, packets and advertisements.
+ * 2. `router.ts`: a router's handlers within one area.
+ * 3. `adjacency/`: from the first Hello to synchronised databases.
+ * 4. `origination/`: a router's own LSAs.
+ * 5. `update.ts`, `flood.ts`, `retransmission.ts`, `database.ts`: flooding, and the database.
+ * 6. `routes/`: when and how routes are computed.
+ * 7. `areas.ts`, `border.ts`: routers in several areas.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { IP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireIn, linksChangedIn, receiveIn, requestIn, startIn } from './border.ts';
