@@ -1,7 +1,4 @@
-/**
- * A file that peers give each other in pieces, after BitTorrent (BEP 3).
- * To read in this order: `swarm.ts` (connections), `pieces.ts` (what is asked for), `choking.ts` (who gets something).
- */
+/** A file that peers give each other in pieces, after BitTorrent (BEP 3). */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { NodeId } from '../../../core/model/topology.ts';

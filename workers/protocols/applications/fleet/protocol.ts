@@ -1,3 +1,8 @@
+/**
+ * Thousands of devices behind gateways, which send what they hear to a log in batches.
+ *
+ * Reading order: `state.ts`, `gateway.ts`, `log.ts`.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { fleetService } from '../../../wire/codecs/services/application-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';

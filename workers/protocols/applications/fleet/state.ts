@@ -1,7 +1,3 @@
-/**
- * Thousands of devices behind gateways, which send what they hear to a log in batches.
- * To read in this order: `gateway.ts`, `log.ts`.
- */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';

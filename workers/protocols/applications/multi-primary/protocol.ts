@@ -1,3 +1,8 @@
+/**
+ * A database with several primaries: each takes writes, and versions that know nothing of each other are reconciled.
+ *
+ * Reading order: `state.ts`, `versions.ts`, `server.ts`, `client.ts`.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { databaseService } from '../../../wire/codecs/services/application-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';

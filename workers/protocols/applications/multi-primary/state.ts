@@ -1,7 +1,3 @@
-/**
- * A database with several primaries: each takes writes, and versions that know nothing of each other are reconciled.
- * To read in this order: `versions.ts`, `server.ts`, `client.ts`.
- */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';

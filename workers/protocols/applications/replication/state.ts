@@ -1,7 +1,4 @@
-/**
- * A database and its replicas: one writes, the others follow its log.
- * To read in this order: `protocol.ts`, `primary.ts`, `replica.ts`, `monitor.ts`, `client.ts`.
- */
+/** A database and its replicas: one writes, the others follow its log. */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';

@@ -5,7 +5,7 @@ import { joinNames, splitNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableKeys, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
-import { isEjected } from './available.ts';
+import { isEjected } from './balancer/available.ts';
 import { conservation, littlesLaw } from './checks/flow.ts';
 import { maglevSteady, ringMonotone } from './checks/hash.ts';
 import { weightedCounts } from './checks/weighted.ts';

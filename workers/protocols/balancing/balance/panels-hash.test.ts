@@ -4,7 +4,7 @@ import type { Json } from '../../../core/util/json.ts';
 import { policyOf } from '../policies/policies.ts';
 import type { Candidate, PolicyId, PolicySettings } from '../policies/policy.ts';
 import { hashPanels } from './panels-hash.ts';
-import { keyAssignmentAfter } from './key-assignment.ts';
+import { keyAssignmentAfter } from './balancer/key-assignment.ts';
 import type { KeyAssignment } from './state.ts';
 
 const servers = Array.from({ length: 10 }, (_item, index) => `S${index + 1}`);

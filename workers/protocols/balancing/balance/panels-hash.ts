@@ -11,7 +11,7 @@ import type { Candidate, PolicyId, PolicySettings } from '../policies/policy.ts'
 import { policyOf } from '../policies/policies.ts';
 import { placeOf, RING_SIZE } from '../policies/ring-hash.ts';
 import { remainderOf, xxhash64 } from '../policies/xxhash64.ts';
-import { isHashing } from './key-assignment.ts';
+import { isHashing } from './balancer/key-assignment.ts';
 import type { BalancerState, KeyAssignment } from './state.ts';
 
 /** What the three policies remember, as far as it is drawn. */

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Candidate, PolicyId } from '../policies/policy.ts';
 import { policyOf } from '../policies/policies.ts';
-import { knowsNothing } from './health.ts';
+import { knowsNothing } from './balancer/health.ts';
 import { memoryFields } from './panels-memory.ts';
 
 const weights = [5, 1, 1];

@@ -12,7 +12,7 @@
  */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
-import { expireAtBalancer, receiveAtBalancer, reconfigureBalancer, startBalancer } from './balancer.ts';
+import { expireAtBalancer, receiveAtBalancer, reconfigureBalancer, startBalancer } from './balancer/balancer.ts';
 import { ask, expireAtClient, receiveAtClient, reconfigureClient, startClient } from './client.ts';
 import { expireAtServer, receiveAtServer, reconfigureServer, startServer } from './server.ts';
 import { sizeOf } from './size.ts';

@@ -9,7 +9,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { frozen } from '../../../dev/testing/frozen.ts';
 import { registry } from '../../registry.ts';
 import { balancingScenarios } from '../scenarios.ts';
-import { slowStartFactor } from './available.ts';
+import { slowStartFactor } from './balancer/available.ts';
 import type { BalancerState, Message } from './state.ts';
 import { metricsOf, notesOfRun, runSystem, systemOf, violationsOf } from './testing/system.ts';
 

@@ -1,8 +1,6 @@
 /**
  * Kafka: brokers that keep partitions of a log, and clients that write and read them. Names are those of the protocol
  * (kafka.apache.org/protocol) and of the design (kafka.apache.org/documentation, "Design").
- * To read in this order: `protocol.ts`, `broker.ts`, `producing.ts`, `fetching.ts`, `controller.ts`, `coordinator.ts`,
- * `client.ts`.
  */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';

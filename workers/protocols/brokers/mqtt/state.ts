@@ -1,7 +1,4 @@
-/**
- * MQTT 3.1.1 and 5: clients that publish, clients that subscribe, and a broker between them.
- * To read in this order: `flow.ts` (how a message gets from one end to the other, 4.3), `client.ts`, `broker.ts`.
- */
+/** MQTT 3.1.1 and 5: clients that publish, clients that subscribe, and a broker between them. */
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';

@@ -1,8 +1,4 @@
-/**
- * RabbitMQ (AMQP 0-9-1 with its extensions): producers, brokers with exchanges and queues, and consumers.
- * To read in this order: `definitions.ts`, `routing.ts`, `queue.ts`, `broker.ts`, then the programs: `client.ts`,
- * `producer.ts`, `consumer.ts`.
- */
+/** RabbitMQ (AMQP 0-9-1 with its extensions): producers, brokers with exchanges and queues, and consumers. */
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';

@@ -1,3 +1,10 @@
+/**
+ * ZeroMQ: sockets that talk to each other without a broker, in four patterns. Nothing is acknowledged, and nothing is
+ * sent twice.
+ *
+ * Reading order: `state.ts`, `pipe.ts` (what a socket keeps for one peer), `socket.ts` (whom it sends to),
+ * `programs.ts`.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { ConnectionEnded, SocketWritable } from '../../shared/layers/socket.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';

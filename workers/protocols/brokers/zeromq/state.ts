@@ -1,8 +1,3 @@
-/**
- * ZeroMQ: sockets that talk to each other without a broker, in four patterns. Nothing is acknowledged, and nothing is
- * sent twice. To read in this order: `pipe.ts` (what a socket keeps for one peer), `socket.ts` (whom it sends to),
- * `programs.ts`.
- */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';

@@ -2,7 +2,6 @@
  * Atomic commit: all managers of a transaction carry it out, or none does. Two-phase commit as Gray and Lamport specify
  * it ("Consensus on Transaction Commit", 2006, section 2), with the termination protocol of Bernstein, Hadzilacos and
  * Goodman (1987, section 7.4), and Skeen's three phases (1981) with theirs (section 7.5).
- * To read in this order: `protocol.ts`, `coordinator.ts`, `manager.ts`, `termination.ts`.
  */
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { NodeId } from '../../../core/model/topology.ts';

@@ -1,7 +1,6 @@
 /**
  * ZooKeeper: an ensemble of servers that keep one tree of small nodes, and programs that agree by it on who may do
- * what. To read in this order: `tree.ts`, `election.ts`, `leader.ts` and `learner.ts` (Zab), `serving.ts`, `client.ts`,
- * `recipes.ts`.
+ * what.
  */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';

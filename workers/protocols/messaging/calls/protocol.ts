@@ -1,3 +1,9 @@
+/**
+ * Remote procedure calls down a chain of services, as gRPC makes them: deadlines that shrink on their way, and
+ * cancellations.
+ *
+ * Reading order: `state.ts`, this file, `client.ts`, `service.ts`.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { TCP_HEADERS, TCP_TIMESTAMPS } from '../../shared/packets/header-sizes.ts';
 import { sizeOf } from './bytes.ts';

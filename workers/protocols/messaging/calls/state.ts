@@ -1,7 +1,3 @@
-/**
- * Remote procedure calls down a chain of services, as gRPC makes them: deadlines that shrink on their way, and
- * cancellations. To read in this order: `protocol.ts`, `client.ts`, `service.ts`.
- */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';

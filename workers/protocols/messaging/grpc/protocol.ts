@@ -1,3 +1,8 @@
+/**
+ * A call of gRPC in which messages follow each other: frames of HTTP/2 on one stream, which travel over TCP.
+ *
+ * Reading order: `state.ts`, this file, `outgoing.ts`, `incoming.ts`, `ending.ts`.
+ */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';

@@ -1,7 +1,3 @@
-/**
- * A call of gRPC in which messages follow each other: frames of HTTP/2 on one stream, which travel over TCP.
- * To read in this order: `protocol.ts`, `outgoing.ts`, `incoming.ts`, `ending.ts`.
- */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';

@@ -1,7 +1,7 @@
 /**
  * Loading a page over HTTP/1.1 (RFC 9112) and HTTP/2 (RFC 9113): the page first, then all the files that it names. Its
  * messages are made to travel over TCP, where one lost segment holds up whatever stands behind it on the same
- * connection. To read in this order: `protocol.ts`, `browser.ts`, `server.ts`, `windows.ts`.
+ * connection.
  */
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';

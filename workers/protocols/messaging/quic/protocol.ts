@@ -1,3 +1,9 @@
+/**
+ * QUIC (RFC 9000 and 9002): a connection over UDP whose streams do not wait for each other. Its keys are agreed on in
+ * the same round trip.
+ *
+ * Reading order: `state.ts`, this file, `sending.ts`, `receiving.ts`.
+ */
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';

@@ -1,7 +1,3 @@
-/**
- * QUIC (RFC 9000 and 9002): a connection over UDP whose streams do not wait for each other. Its keys are agreed on in
- * the same round trip. To read in this order: `protocol.ts`, `sending.ts`, `receiving.ts`.
- */
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf } from '../../../core/model/setting.ts';

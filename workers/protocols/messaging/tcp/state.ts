@@ -204,7 +204,7 @@ export type State = {
   readonly speaking: Table<string>;
   /** Likewise, the one over which its messages came last. */
   readonly hearing: Table<string>;
-  /** Programs that hold their connections themselves (`socket.ts`). */
+  /** Programs that manage their own connections (`shared/layers/socket.ts`). */
   readonly programs: readonly string[];
   /** Bytes that the program has written so far, and whether it reads. */
   readonly written: number;

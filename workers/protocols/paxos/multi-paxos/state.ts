@@ -2,8 +2,7 @@
  * Multi-Paxos: a log in which every slot is decided by Paxos, with one ballot for all slots, so that a leader asks for
  * promises once and then needs one round trip a command (Lamport, "Paxos Made Simple", 2001, section 3; for what a
  * system needs besides: Chandra, Griesemer, Redstone, "Paxos Made Live", 2007, and van Renesse, Altinbuken, "Paxos Made
- * Moderately Complex", 2015). To read in this order: `protocol.ts`, `leading.ts` (how one becomes leader),
- * `proposing.ts` (what a leader does), `following.ts`.
+ * Moderately Complex", 2015).
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';

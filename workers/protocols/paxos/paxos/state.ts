@@ -1,8 +1,4 @@
-/**
- * Single-decree Paxos (Lamport, "Paxos Made Simple", 2001): nodes agree on one value.
- * To read in this order: `protocol.ts`, `proposer.ts` (phases 1 and 2 as the proposer sees them), `acceptor.ts` (what
- * it may answer), `client.ts`.
- */
+/** Single-decree Paxos (Lamport, "Paxos Made Simple", 2001): nodes agree on one value. */
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { paxosRequests, paxosSettings } from './settings.ts';

@@ -4,7 +4,6 @@
  * written to a disk: whoever has crashed learns everything from the others. That a vote from before a crash must not
  * count after it is from Michael, Ports, Sharma, Szekeres, "Recovering Shared Objects Without Stable Storage", DISC
  * 2017.
- * To read in this order: `protocol.ts`, `normal.ts` (a view at work), `view-change.ts`, `recovery.ts`, `transfer.ts`.
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';

@@ -1,9 +1,9 @@
 /** Active health checks: who answers them is healthy. */
-import type { Self } from '../../../core/model/protocol.ts';
-import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { Self } from '../../../../core/model/protocol.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { isEjected, reopened, weightOf } from './available.ts';
 import { returned } from './outliers.ts';
-import type { BalancerState, Config, Known, Message, Timer } from './state.ts';
+import type { BalancerState, Config, Known, Message, Timer } from '../state.ts';
 
 type Process = Self<Config, Message, Timer>;
 

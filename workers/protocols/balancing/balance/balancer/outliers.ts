@@ -2,10 +2,10 @@
  * Outlier ejection by what the requests themselves met (Envoy, source/common/upstream/outlier_detection_impl.cc): who
  * only fails gets nothing for a while.
  */
-import type { Self } from '../../../core/model/protocol.ts';
-import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { Self } from '../../../../core/model/protocol.ts';
+import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { isEjected, reopened } from './available.ts';
-import type { BalancerState, Config, Known, Message, Timer } from './state.ts';
+import type { BalancerState, Config, Known, Message, Timer } from '../state.ts';
 
 type Process = Self<Config, Message, Timer>;
 

@@ -3,9 +3,9 @@
  * wanted = ⌈requests a second / target⌉. The servers are taken in their order; those beyond the count stand by.
  * Each balancer does it for itself, by the requests that it sees: it is meant for one.
  */
-import type { Self } from '../../../core/model/protocol.ts';
-import { SECOND } from '../../../core/model/time.ts';
-import type { BalancerState, Config, Message, Scale, Timer } from './state.ts';
+import type { Self } from '../../../../core/model/protocol.ts';
+import { SECOND } from '../../../../core/model/time.ts';
+import type { BalancerState, Config, Message, Scale, Timer } from '../state.ts';
 
 type Process = Self<Config, Message, Timer>;
 

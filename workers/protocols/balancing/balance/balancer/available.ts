@@ -1,12 +1,12 @@
 /** Whom a balancer may choose now: weight, health, ejection, draining, circuit breaker, slow start, panic. */
-import type { Self } from '../../../core/model/protocol.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { LaneChoice } from '../../../core/model/presentation/view.ts';
-import type { Candidate, PolicyId } from '../policies/policy.ts';
-import { policyOf } from '../policies/policies.ts';
-import { isSame } from '../../shared/folds/counts.ts';
-import type { BalancerState, Config, Known, Message, Timer } from './state.ts';
-import { exp, ln } from '../../shared/variates.ts';
+import type { Self } from '../../../../core/model/protocol.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import type { LaneChoice } from '../../../../core/model/presentation/view.ts';
+import type { Candidate, PolicyId } from '../../policies/policy.ts';
+import { policyOf } from '../../policies/policies.ts';
+import { isSame } from '../../../shared/folds/counts.ts';
+import type { BalancerState, Config, Known, Message, Timer } from '../state.ts';
+import { exp, ln } from '../../../shared/variates.ts';
 
 type Process = Self<Config, Message, Timer>;
 

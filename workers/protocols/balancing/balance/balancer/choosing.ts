@@ -1,9 +1,9 @@
 /** Which server a request goes to: the one that its key is held to, or the one that the policy chooses. */
-import type { Self } from '../../../core/model/protocol.ts';
-import { tableGet } from '../../../core/util/table.ts';
-import type { Candidate, Choice, PolicyId } from '../policies/policy.ts';
-import { policyOf } from '../policies/policies.ts';
-import type { PendingRetry, BalancerState, Config, Message, Timer } from './state.ts';
+import type { Self } from '../../../../core/model/protocol.ts';
+import { tableGet } from '../../../../core/util/table.ts';
+import type { Candidate, Choice, PolicyId } from '../../policies/policy.ts';
+import { policyOf } from '../../policies/policies.ts';
+import type { PendingRetry, BalancerState, Config, Message, Timer } from '../state.ts';
 
 type Process = Self<Config, Message, Timer>;
 

@@ -1,10 +1,10 @@
 // Envoy, docs "Outlier detection" and source/common/upstream/outlier_detection_impl.cc.
 import { describe, expect, test } from 'vitest';
-import type { AddressedIntervention } from '../../../core/model/intervention.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
-import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import type { BalancerState } from './state.ts';
-import { notesOfRun, runSystem, systemOf } from './testing/system.ts';
+import type { AddressedIntervention } from '../../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import type { BalancerState } from '../state.ts';
+import { notesOfRun, runSystem, systemOf } from '../testing/system.ts';
 
 const base: JsonObject = { rate: 100, requests: 0, serviceMean: MILLISECOND, ejectAfter: 5, failing: ['S1'] };
 const system = (servers: number, seconds: number, config: JsonObject) => ({

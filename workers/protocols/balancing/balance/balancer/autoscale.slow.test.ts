@@ -1,10 +1,10 @@
 // Kubernetes, Horizontal Pod Autoscaling: "Algorithm details" and "Default behavior";
 // pkg/controller/podautoscaler/horizontal.go.
 import { describe, expect, test } from 'vitest';
-import type { AddressedIntervention } from '../../../core/model/intervention.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
-import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { notesOfRun, systemOf } from './testing/system.ts';
+import type { AddressedIntervention } from '../../../../core/model/intervention.ts';
+import type { JsonObject } from '../../../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { notesOfRun, systemOf } from '../testing/system.ts';
 
 const base: JsonObject = {
   rate: 100,

@@ -1,14 +1,14 @@
 /** A request's way through a balancer: rate limit, circuit breaker, choice of a server, and the reply. */
-import type { Self } from '../../../core/model/protocol.ts';
-import { tableFirst, tableRemove, tableSet } from '../../../core/util/table.ts';
-import { SECOND } from '../../../core/model/time.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
-import { lookedAt } from '../policies/peak-ewma.ts';
+import type { Self } from '../../../../core/model/protocol.ts';
+import { tableFirst, tableRemove, tableSet } from '../../../../core/util/table.ts';
+import { SECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { lookedAt } from '../../policies/peak-ewma.ts';
 import { candidatesOf } from './available.ts';
 import { chosenFrom } from './choosing.ts';
-import { keyOf } from './client.ts';
+import { keyOf } from '../client.ts';
 import { keyAssignmentAfter } from './key-assignment.ts';
-import type { BalancerState, Config, ForwardedRequest, Message, PendingRetry, Status, Timer } from './state.ts';
+import type { BalancerState, Config, ForwardedRequest, Message, PendingRetry, Status, Timer } from '../state.ts';
 
 type Process = Self<Config, Message, Timer>;
 

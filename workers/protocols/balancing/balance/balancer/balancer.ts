@@ -1,19 +1,19 @@
 /** A balancer's handlers, and how a forwarded request ends: with a response, a timeout or a retry. */
-import type { Self } from '../../../core/model/protocol.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableValues } from '../../../core/util/table.ts';
-import { MILLISECOND } from '../../../core/model/time.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
-import { observed } from '../policies/peak-ewma.ts';
-import { policyOf } from '../policies/policies.ts';
+import type { Self } from '../../../../core/model/protocol.ts';
+import { emptyTable, tableFirst, tableGet, tableRemove, tableValues } from '../../../../core/util/table.ts';
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { observed } from '../../policies/peak-ewma.ts';
+import { policyOf } from '../../policies/policies.ts';
 import { readied, reconfigureScale, startScale, syncScale } from './autoscale.ts';
 import { availability, reopened, weightOf } from './available.ts';
 import { policyIn } from './choosing.ts';
-import { keyOf } from './client.ts';
+import { keyOf } from '../client.ts';
 import { admitted, admitWaiting, armTimeout, dispatch, reply } from './forwarding.ts';
 import { checkAll, checkAnswered, knowsNothing, planChecks } from './health.ts';
 import { judged, planSweep, sweep } from './outliers.ts';
 import { reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
-import type { PendingRetry, BalancerState, Config, Message, State, Status, Timer, ForwardedRequest } from './state.ts';
+import type { PendingRetry, BalancerState, Config, Message, State, Status, Timer, ForwardedRequest } from '../state.ts';
 
 type Process = Self<Config, Message, Timer>;
 

@@ -2,11 +2,11 @@
  * Where keys lie, for a balancer that chooses by a hash: who could be chosen at its last choice, and before that set
  * changed last.
  */
-import type { Self } from '../../../core/model/protocol.ts';
-import { areMembers, membersOf, nobody } from '../policies/members.ts';
-import type { Candidate, PolicyId } from '../policies/policy.ts';
-import { clientsOf } from './client.ts';
-import type { Config, Message, KeyAssignment, Timer } from './state.ts';
+import type { Self } from '../../../../core/model/protocol.ts';
+import { areMembers, membersOf, nobody } from '../../policies/members.ts';
+import type { Candidate, PolicyId } from '../../policies/policy.ts';
+import { clientsOf } from '../client.ts';
+import type { Config, Message, KeyAssignment, Timer } from '../state.ts';
 
 type Process = Self<Config, Message, Timer>;
 
