@@ -1,6 +1,8 @@
 // Names are only names: in the inspector, on every page of the drawer, and in the files that the page saves.
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
+import { renamed } from '../workers/dev/testing/renaming.ts';
+import { builtinScenarios, registry } from '../workers/protocols/registry.ts';
 import { button, caption, drawer, network, pause, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
@@ -69,3 +71,42 @@ test('a network with awkward names is shown and saved like any other', async ({ 
   for (const name of names) expect(words).toContain(name);
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
+
+/** Without the characters that mean something in a topic or a path. */
+const nodeNames = ['__proto__', 'constructor', 'New York', 'toString', '"{node}" <b>', '北京'];
+
+const ofEachFamily = [...new Map(builtinScenarios.toReversed().map((one) => [one.family, one])).values()];
+const overTcp = builtinScenarios.find(({ id }) => id === 'message-socket')!;
+
+for (const scenario of new Set([...ofEachFamily, overTcp])) {
+  test(`${scenario.id} with awkward names shows the inspector and every page of the drawer`, async ({ page }) => {
+    const ids = scenario.topology.nodes.map(({ id }) => id);
+    const awkward = renamed(scenario, registry, (name, named) =>
+      named === 'node' ? (nodeNames[ids.indexOf(name)] ?? name) : name,
+    );
+    await page.goto('#/');
+    const chooser = page.waitForEvent('filechooser');
+    await button(page, 'Open a file').click();
+    const buffer = Buffer.from(JSON.stringify(awkward));
+    await (await chooser).setFiles({ name: 'awkward.json', mimeType: 'application/json', buffer });
+    await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+    await expect(page).toHaveURL(/#\/file/);
+    await settle(page);
+    await page.keyboard.press('End');
+    await settle(page);
+    for (const name of nodeNames.slice(0, 2)) {
+      await network(page)
+        .getByRole('button', { name: new RegExp(`^${name}`) })
+        .first()
+        .press('Enter');
+      await expect(page.getByRole('region', { name: 'Inspector' })).toContainText(name);
+    }
+    await drawer(page, 'Events');
+    for (const tab of await page.getByRole('tab').all()) {
+      await tab.click();
+      await settle(page);
+      await expect(page.locator('main')).not.toContainText(/native code|\[object /);
+    }
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  });
+}

@@ -1,5 +1,6 @@
 // Long work shows its progress and can be stopped. The work here would take hours on any machine, or is held by the
 // test.
+import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
 import type { Recording } from '../workers/service/contract.ts';
 import { writeLink } from '../workers/io/recordings/share.ts';
@@ -118,6 +119,41 @@ test('Stop in Share gives a link without a digest, which opens at the same step'
   await other.goto(await dialog.getByRole('textbox').first().inputValue());
   await settle(other);
   expect(await now(other)).toEqual(before);
+});
+
+test('Stop in Save gives a file without a digest, with the whole run', async ({ page }) => {
+  await openStoppedAt(page, 'raft-chaos', '5 s');
+  const { event } = await now(page);
+  // A digest that Share has computed would be there for Save at once.
+  await holdWork(page);
+  await button(page, 'Share').click();
+  await button(page, 'Stop').click();
+  await expect(page.getByText('The link is on the clipboard.')).toBeVisible();
+  await holdWork(page);
+  const download = page.waitForEvent('download');
+  await button(page, 'Save as a file').click();
+  await button(page, 'Stop').click();
+  const saved: Recording = JSON.parse(await readFile(await (await download).path(), 'utf8'));
+  expect([saved.playhead, saved.digest]).toEqual([event, undefined]);
+});
+
+async function openAsFile(page: Page, recording: Recording): Promise<void> {
+  await page.goto('#/');
+  const chooser = page.waitForEvent('filechooser');
+  await button(page, 'Open a file').click();
+  const buffer = Buffer.from(JSON.stringify(recording));
+  await (await chooser).setFiles({ name: 'late.json', mimeType: 'application/json', buffer });
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+}
+
+test('a file that is reloaded while it is computed, and again after Stop, keeps its late branch', async ({ page }) => {
+  await openAsFile(page, lateBranch);
+  await expect(page.getByText(/^Computing the run/)).toBeVisible();
+  await page.reload();
+  await stop(page);
+  await page.reload();
+  await stop(page);
+  await expect(await drawer(page, 'Branches')).toContainText(/crash/i);
 });
 
 test('an export that is stopped gives no file', async ({ page }) => {
