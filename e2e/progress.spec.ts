@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
 import type { Recording } from '../workers/service/contract.ts';
-import { writeLink } from '../workers/io/recordings/share.ts';
+import { readLink, writeLink } from '../workers/io/recordings/share.ts';
 import { RECORDING_VERSION } from '../workers/core/model/recording.ts';
 import { SECOND } from '../workers/core/model/time.ts';
 import { builtinScenarios, catalog } from '../workers/protocols/registry.ts';
@@ -106,7 +106,7 @@ async function holdWork(page: Page): Promise<void> {
 }
 
 test('Stop in Share gives a link without a digest, which opens at the same step', async ({ page, context }) => {
-  await openStoppedAt(page, 'routing-ring', '12 s');
+  await openStoppedAt(page, 'raft-chaos', '5 s');
   const before = await now(page);
   await holdWork(page);
   await button(page, 'Share').click();
@@ -116,7 +116,9 @@ test('Stop in Share gives a link without a digest, which opens at the same step'
   await expect(dialog.getByRole('alert')).toContainText('You stopped the digest');
   await expect(dialog.getByText('The link is on the clipboard.')).toBeVisible();
   const other = await context.newPage();
-  await other.goto(await dialog.getByRole('textbox').first().inputValue());
+  const link = await dialog.getByRole('textbox').first().inputValue();
+  expect((await readLink(link, catalog)).digest).toBeUndefined();
+  await other.goto(link);
   await settle(other);
   expect(await now(other)).toEqual(before);
 });

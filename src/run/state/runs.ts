@@ -1,4 +1,4 @@
-import { createContext, use } from 'react';
+import { createContext, use, useMemo } from 'react';
 import type { Session } from './types.ts';
 
 /** A run on the page, and the letter by which it is called where two stand side by side. */
@@ -10,5 +10,6 @@ export const RunsContext = createContext<readonly RunOnPage[]>([]);
 /** All runs on the page, in their order: this one alone, or the two that are compared. */
 export function useRuns(session: Session): readonly RunOnPage[] {
   const runs = use(RunsContext);
-  return runs.length > 0 ? runs : [{ session, letter: null }];
+  // Effects depend on the list: a new one at every render would begin them again.
+  return useMemo(() => (runs.length > 0 ? runs : [{ session, letter: null }]), [runs, session]);
 }
