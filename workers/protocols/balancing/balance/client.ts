@@ -45,7 +45,7 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
   return state;
 }
 
-/** Its settings have changed: the next request comes when they say, counted from the last one. */
+/** After a change of settings, the next request is planned anew, counted from the previous one. */
 export function reconfigureClient(self: Process, state: ClientState): ClientState {
   self.clearTimer('next');
   // In a closed loop it waits for an answer first.
@@ -157,7 +157,7 @@ function bytesOf(self: Process, part: 'body' | 'answer', request: number): numbe
   );
 }
 
-/** One timer for all: the oldest request has the earliest deadline. */
+/** One timer serves all pending requests, because the oldest has the earliest deadline. */
 function watch(self: Process, { pending }: ClientState): void {
   const oldest = tableFirst(pending)?.value;
   if (self.config.timeout === 0) return;

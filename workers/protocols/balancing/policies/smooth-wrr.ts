@@ -49,7 +49,7 @@ function sumText(current: number, weight: number): string {
   return `${signed(current)} + ${decimal(weight)} = ${signed(current + weight)}`;
 }
 
-/** With the minus sign of mathematics, as the formula has it. */
+/** A number with a typographic minus sign. */
 function signed(value: number): string {
   return decimal(value).replace('-', '−');
 }

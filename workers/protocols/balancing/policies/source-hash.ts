@@ -41,7 +41,7 @@ function mapOf(candidates: readonly Candidate[]): readonly number[] {
 
 type Table = { readonly members: Members; readonly table: readonly number[] };
 
-/** So many entries of a server are told of. */
+/** How many of a server's table entries the explanation lists. */
 const TOLD_MAX = 12;
 
 function entriesText(server: string, entries: readonly number[]): string {

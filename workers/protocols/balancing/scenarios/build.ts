@@ -32,7 +32,7 @@ function starOf(
 /** How these parameters differ from the settings that they set. */
 const overrides: { readonly [name: string]: Partial<Parameter> } = {
   weights: { counts: { protocol: 'balance', config: 'servers' } },
-  // Whoever sets a rate wants requests.
+  // A rate of 0 would send no requests.
   rate: { minimum: 0.001 },
   trace: { implies: { arrivals: 'trace', requests: 0 } },
   queueLimit: { maximum: 1_000_000 },

@@ -5,7 +5,7 @@ import { bytesOf, lengthOf } from '../../../wire/kinds/utf8.ts';
 import { valueBytesOf } from './records.ts';
 import type { Batch, Entry } from './log.ts';
 
-/** With blanks up to so many bytes. */
+/** A text, padded with spaces to a length in bytes. */
 const padded = (text: string, bytes: number): string => text + ' '.repeat(Math.max(0, bytes - lengthOf(text)));
 
 const numberOf = (partition: string): number => Number(partition.slice(partition.lastIndexOf('-') + 1));

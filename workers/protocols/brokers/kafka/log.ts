@@ -16,7 +16,7 @@ export type Entry = {
   readonly number?: number;
   /** What Kafka itself writes into its own topics. */
   readonly data?: Json;
-  /** It has no value: in a compacted topic it deletes its key. */
+  /** A record without a value, which deletes its key in a compacted topic. */
   readonly tombstone?: true;
   readonly bytes: number;
 };
@@ -30,12 +30,12 @@ export type Batch = {
   readonly epoch: number;
   readonly at: Nanoseconds;
   readonly bytes: number;
-  /** Who wrote it, and the number of its first record there; −1 where nobody counts. */
+  /** The producer's id, and the sequence number of the batch's first record; −1 without idempotence. */
   readonly producer: number;
   readonly producerEpoch: number;
   readonly sequence: number;
   readonly transactional: boolean;
-  /** It says how a transaction of its producer ended, and nothing else. */
+  /** A control batch only marks how a transaction of its producer ended. */
   readonly control: 'commit' | 'abort' | null;
   readonly entries: readonly Entry[];
   /** From when on the cleaner removes its tombstones; set when it first comes by (KIP-534). */

@@ -71,7 +71,7 @@ export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId,
       say(self, wayOf(session), { kind: 'PINGRESP' }, true);
       return withSession(state, session);
     case 'DISCONNECT':
-      // Whoever takes leave has no last will (MQTT-3.14.4-3).
+      // A clean disconnect discards the last will (MQTT-3.14.4-3).
       return endConnection(
         self,
         withSession(state, self.bug('mqtt-will-after-leave') ? session : { ...session, will: null }),
@@ -115,7 +115,7 @@ function acknowledge(
   return fill(self, { ...session, sending });
 }
 
-/** Who breaks the rules loses the connection (MQTT-4.8.0-1). */
+/** A protocol violation closes the connection (MQTT-4.8.0-1). */
 function refuse(self: Process, state: BrokerState, session: Session, text: string): BrokerState {
   self.note('mqtt.refuse', { node: self.id, client: session.node, text });
   return endConnection(self, withSession(state, session), session.client, 'refused');

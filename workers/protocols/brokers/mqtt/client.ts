@@ -139,7 +139,7 @@ function connected(
     const subscribed = untold.reduce((after, { filter, qos }) => subscribe(self, after, filter, qos), resumed);
     return sendWaiting(self, way, subscribed);
   }
-  // Its session is gone. What the broker has not confirmed is published anew, as messages of the new session.
+  // The broker has no session. Unconfirmed messages are published again, in the new session.
   let fresh = nothingSent;
   for (const { filter, group, qos } of subscriptions) {
     fresh = { ...fresh, last: fresh.last + 1 };
@@ -169,7 +169,7 @@ export function lose(self: Process, state: ClientState, form: 'refused' | 'silen
   return { ...state, phase: 'away' };
 }
 
-/** It has waited in vain: for CONNACK, or for PINGRESP. */
+/** CONNACK or PINGRESP has not come in time. */
 function giveUp(self: Process, state: ClientState): ClientState {
   tellTcp(self, 'abort', state.connection);
   return lose(self, state, 'silent');

@@ -32,7 +32,7 @@ export function startClient(self: Process, disk: Json | undefined): ClientState 
   return connect(self, state);
 }
 
-/** Nobody else uses this number, not even after a restart. */
+/** Connection numbers are drawn below this bound, so that a number is unlikely to repeat after a restart. */
 const CONNECTIONS = 1_000_000_000;
 
 /** @param onward 1: to the next broker of the list; 0: to the same one */

@@ -8,7 +8,7 @@ import type { Carried, Content, Message, Pipe, Process, Request, State, Task } f
 /** The largest number by which a connection is named. */
 const CONNECTIONS = 2_000_000_000;
 
-/** For whom a message is: every SUB gets a copy, all others share them. */
+/** The group of receivers that a message is for: each SUB is a group of its own, other sockets share messages. */
 export function groupOf({ socket }: State, peer: NodeId): string {
   if (socket === 'PUB' || socket === 'SUB') return peer;
   return socket === 'PUSH' || socket === 'PULL' ? 'PULL' : socket === 'REQ' || socket === 'REP' ? 'REP' : 'ROUTER';
@@ -71,7 +71,7 @@ export function receiveCommand(self: Process, state: State, from: NodeId, messag
  */
 function withRoutingId(self: Process, state: State, { peer, connection }: Pipe): State {
   const pipe = pipeAt(state, peer, connection)!;
-  // Who connects keeps its pipe, and with it the name.
+  // The connecting side keeps its pipe across reconnections, and so the routing id too.
   if (state.socket !== 'ROUTER' || pipe.routingId !== undefined) return state;
   const { routed = 0 } = state;
   const counter = self.draw(['routing id'], CONNECTIONS) + routed;

@@ -189,7 +189,7 @@ function messageOf(self: Process, state: ClientState, { sequence, attempt, opera
   return { kind: 'ClientRequest', clientId: state.clientId ?? 0, sequence, firstUnanswered, attempt, operation };
 }
 
-/** One timer for all that is under way: the earliest deadline. */
+/** One timer serves all pending requests: it is set to the earliest deadline. */
 function watch(self: Process, { pending }: ClientState): void {
   if (pending.length === 0) self.clearTimer('timeout');
   else {
@@ -234,7 +234,7 @@ function textOf({ operation }: Pending): string {
   return operation ? operationText(operation) : 'RegisterClient';
 }
 
-/** Nobody knows whether it happened. A registration that fails is tried again; a get has no effect in any case. */
+/** A request has timed out with an unknown outcome. A registration is retried; a get has no effect anyway. */
 function giveUp(self: Process, state: ClientState, pending: Pending): ClientState {
   if (pending.operation === null) return askNext(self, state, { ...pending, attempt: 0 });
   return pending.operation.op === 'get'
@@ -325,7 +325,7 @@ function registered(self: Process, state: ClientState, pending: Pending, clientI
   });
 }
 
-/** Without this request among those under way. */
+/** Removes a request from the pending ones. */
 function settled(self: Process, state: ClientState, { sequence }: Pending): ClientState {
   const after = clientDraft(state);
   after.pending = state.pending.filter((other) => other.sequence !== sequence);

@@ -11,7 +11,7 @@ import { changed, draftOf, type PendingRead, type State } from './state.ts';
 /** A read that waits until the leader knows what is committed: it has no round of heartbeats yet. */
 const NO_ROUND = 0;
 
-/** Somebody wants to read here. */
+/** Handles a read request of the state machine. */
 export function read(self: Process, state: State, ref: string, unchecked = false): State {
   if (state.role !== 'leader') {
     self.note('raft.read-refused', { node: self.id, leader: state.leaderId, term: state.currentTerm });

@@ -223,7 +223,7 @@ function agreed(self: Process, state: State, place: number, known: Progress, rep
     matchIndex,
     heardAt: self.monotonic,
     round: Math.max(known.round, reply.round),
-    // What it was being sent a snapshot for may have come by an older message.
+    // An older message may have brought the follower past the snapshot, which then need not be sent.
     snapshotOffset: nextIndex > state.log.snapshotIndex ? null : known.snapshotOffset,
     probing: known.probing && reply.matchIndex < known.nextIndex - 1,
   };
@@ -294,7 +294,7 @@ export function sendTo(self: Process, state: State, server: NodeId): State {
   return follower ? sendNext(self, state, place, follower) : state;
 }
 
-/** Where a server stands among the followers; past the last one if it is none. */
+/** A server's index in `progress`; the length of the list if the server is no follower. */
 function placeOf({ progress }: State, server: NodeId): number {
   let place = 0;
   while (place < progress.length && progress[place]!.server !== server) place++;

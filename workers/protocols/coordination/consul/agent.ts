@@ -49,7 +49,7 @@ function ask(self: Process, state: AgentState, ...tasks: readonly Task[]): Agent
   return { ...state, number, tasks: rest, asking: first, session: first === 'session' ? session : state.session };
 }
 
-/** One of those that are there, as far as gossip on this machine knows. */
+/** The server to ask: one that gossip on this machine believes to be alive, if there is any. */
 function serverOf({ config: { servers } }: Process, { server, gone }: AgentState): NodeId {
   const there = servers.filter((node) => !gone.includes(node));
   const some = there.length > 0 ? there : servers;

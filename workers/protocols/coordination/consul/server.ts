@@ -255,7 +255,7 @@ export function watchSessions(self: Process, state: ServerState): ServerState {
   return state;
 }
 
-/** Whoever leads ends the sessions that nobody has renewed; with anybody else they would have their whole time. */
+/** The leader ends sessions that were not renewed. Any other server restarts their time to live. */
 function judgeSessions(self: Process, state: ServerState, leads: boolean): ServerState {
   if (!leads) {
     return {

@@ -28,7 +28,7 @@ function believe(
   );
 }
 
-/** Says that it is alive after all: only a higher incarnation, which nobody else may choose, outdoes what was said. */
+/** Refutes a rumour about this member with a higher incarnation, which only the member itself may choose. */
 function refute(self: Process, state: State, accused: number, from: NodeId): State {
   const { incarnation: was } = tableGet(state.members, self.id)!;
   const incarnation = self.bug('gossip-refutes-with-the-same-number') ? was : Math.max(was, accused) + 1;
@@ -111,7 +111,7 @@ export function hearDead(
   const known = tableGet(state.members, node);
   if (!known || incarnation < known.incarnation || known.standing === 'dead' || known.standing === 'left') return state;
   if (node === self.id && state.phase === 'member') return refute(self, state, incarnation, from);
-  // Whoever says it of itself has not failed, nor has one that had said that it goes.
+  // A member that reports its own end, or had announced that it leaves, has left and not failed.
   const standing = rumour.from === node || known.leaves ? 'left' : 'dead';
   const form = standing === 'left' ? 'left' : rumour.from === self.id ? 'own' : 'told';
   self.note('gossip.dead', { node: self.id, member: node, from: rumour.from, incarnation, form });

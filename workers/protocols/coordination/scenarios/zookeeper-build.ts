@@ -9,7 +9,7 @@ import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import { zookeeperSettings } from '../zookeeper/settings.ts';
 
 type Draft = ScenarioBasics & {
-  /** Who is far from all others, and close to each other. */
+  /** Nodes that are close to each other and far from all others. */
   readonly far?: readonly NodeId[];
   readonly observers?: readonly NodeId[];
   readonly clients: readonly NodeId[];

@@ -68,7 +68,7 @@ const packets = {
 } as const;
 const standings = { LOOKING: 0, FOLLOWING: 1, LEADING: 2, OBSERVING: 3 } as const;
 
-/** Everybody may do everything. */
+/** The open ACL: all permissions for anyone. */
 const acl = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 const CONNECTED = 3;
 
@@ -341,7 +341,7 @@ export function formatOf({ kind }: Message): 'zookeeper' | 'zookeeper-election' 
   }
 }
 
-/** Whoever listens says it: to a client, to a learner, or to whoever writes. */
+/** Whether the listening side sends this message: a server, the leader or the storage. */
 export function isAnswer(message: Message): boolean {
   switch (message.kind) {
     case 'PING':

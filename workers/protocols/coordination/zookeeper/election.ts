@@ -67,7 +67,7 @@ export function look(self: Process, before: ServerState): ServerState {
   return settle(self, tellAll(self, state));
 }
 
-/** Nobody has said anything that helps: it tells them again, and waits longer. */
+/** The election is undecided: sends the vote again, and doubles the wait. */
 export function lookOn(self: Process, before: ServerState): ServerState {
   const state = { ...before, patience: Math.min(WAIT_MAX, 2 * before.patience) };
   self.setTimer('notify', state.patience, true);
@@ -82,7 +82,7 @@ export function supportOf({ heard, vote, round }: ServerState): number {
 const isSame = (one: Vote, other: Vote): boolean =>
   one.leader === other.leader && one.zxid === other.zxid && one.epoch === other.epoch;
 
-/** With a majority it waits for a better vote before it decides. */
+/** Once its vote has a majority, a server waits briefly for a better vote before it decides. */
 function settle(self: Process, state: ServerState): ServerState {
   if (state.votes && supportOf(state) >= majorityOf(self)) self.setTimer('decide', WAIT);
   else self.clearTimer('decide');
@@ -115,7 +115,7 @@ function weigh(self: Process, before: ServerState, from: NodeId, notification: N
   return settle(self, { ...after, heard: tableSet(after.heard, from, notification) });
 }
 
-/** Who follows whom already, as far as it was heard: a leader that says so itself and has a majority. */
+/** Whether a notification names an established leader: one that says that it leads, and has a majority. */
 function leaderOf(self: Process, { heard }: ServerState, { vote }: Notification): boolean {
   const behind = tableValues(heard).filter(
     (other) => other.standing !== 'LOOKING' && other.vote.leader === vote.leader && other.vote.epoch === vote.epoch,

@@ -59,7 +59,7 @@ export function lead(
 
 // ── Sessions ──
 
-/** Its own number, when the session began, and a counter: nobody gives the same twice. */
+/** A unique session id, from the server's number, the time and a counter. */
 function newSession(self: Process, { sessionsMade }: ServerState): SessionId {
   const parts = [
     [placeOf(self.config, self.id), 2],
@@ -82,7 +82,7 @@ export function open(
   { connection, session, timeout, lastZxidSeen }: Extract<Message, { kind: 'ConnectRequest' }>,
 ): ServerState {
   if (!isServing(state)) return refuse(self, state, from, connection, 'idle');
-  // Whoever has seen something newer must not see the past again.
+  // A client must not connect to a server that is behind what the client has already seen.
   if (lastZxidSeen > state.delivered && !self.bug('zookeeper-older-server')) {
     return refuse(self, state, from, connection, 'older');
   }

@@ -49,7 +49,7 @@ export const calls: Protocol<Config, State, Message, Timer, never> = {
         return stop(self, state, message.call, 'cancelled');
     }
   },
-  // Where they travel over TCP: with a connection all its streams end (grpc.io, guide "Status Codes": UNAVAILABLE).
+  // Over simulated TCP, all streams end with their connection (grpc.io, guide "Status Codes": UNAVAILABLE).
   told(self, state, layer, data) {
     if (layer === 'config') return state;
     const { peer } = data as ConnectionEnded;

@@ -109,7 +109,7 @@ export function reconnect(
   }, begun);
 }
 
-/** Where files wait for a connection, the next one has its turn. */
+/** Requests the next file that waits for a connection, if there is one. */
 function askNext(self: Process, state: BrowserState, connection: number): BrowserState {
   const { version, pipelined } = self.config;
   const [path, ...waiting] = state.waiting;
@@ -155,13 +155,13 @@ export function receiveAtBrowser(self: Process, state: BrowserState, from: strin
   return outcome ? after : goOn(self, after, file);
 }
 
-/** Where an answer ends: after its length, or with a chunk of length 0 (RFC 9112, section 6.3). */
+/** Whether this data ends a response: by its length, or as a chunk of length 0 (RFC 9112, section 6.3). */
 function isLast(self: Process, { to, of, from, chunk }: Data): boolean {
   if (!chunk) return to === of;
   return chunk === 'last' || (self.bug('short-chunk-ends') && to - from < self.config.pieceBytes);
 }
 
-/** With the page come the names of its files; with each file a connection is free again. */
+/** A response is complete: the page reveals its files, and each file frees a connection. */
 function goOn(self: Process, state: BrowserState, { path, connection }: File): BrowserState {
   const { version, connections, pipelined, findInterval } = self.config;
   const isPage = path === PAGE;

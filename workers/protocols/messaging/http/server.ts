@@ -145,7 +145,7 @@ export function write(self: Process, before: ServerState): ServerState {
   return goOn(self, after, self.config.pieceInterval);
 }
 
-/** Says so where a window keeps an answer from going on, and which one. */
+/** Notes which flow-control window, if any, blocks a response. */
 function noteStop(self: Process, state: ServerState, answer: Answer): void {
   if (roomFor(self, state, answer) > 0) return;
   const {
@@ -214,7 +214,7 @@ export function receiveUpdate(
  * (RFC 9113, section 6.8).
  */
 export function goAway(self: Process, state: ServerState): ServerState {
-  // Nobody has a connection over which it could say so.
+  // Before the first request there is no connection for a GOAWAY.
   if (state.newest === 0) return state;
   const { browser, goAwayNotice } = self.config;
   const isNotice = goAwayNotice > 0 && state.last === null;

@@ -128,7 +128,7 @@ export function agree(
 
 export function established(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
   const { sending, congestion } = draft;
-  // Where the first segment got lost more than once, the network is taken for full (RFC 5681, 3.1).
+  // If the SYN was lost more than once, the initial window is one segment (RFC 5681, 3.1).
   if (sending.tries > 1) congestion.window = 1;
   judge(draft, effects, segment, 1, true);
   sending.tries = 0;

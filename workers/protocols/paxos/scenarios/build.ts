@@ -45,7 +45,7 @@ export function timingOf(...protocols: readonly string[]): readonly ParameterDra
   }));
 }
 
-/** Somebody asks this proposer to have a value chosen. */
+/** A request that a proposer get a value chosen. */
 export function wants(time: Nanoseconds, node: NodeId, value: string): WorkloadRequest {
   return { time, node, process: 'paxos', request: { kind: 'propose', value } };
 }

@@ -63,7 +63,7 @@ function grouped<Item extends Copy | Header>(items: readonly Item[], write: (ite
   );
 }
 
-/** What it costs has 16 bits. */
+/** A metric has 16 bits. */
 const metricOf = (cost: number): number => Math.min(Math.round(cost), MAX_LINK_METRIC);
 
 /** An advertisement with all that it says. */

@@ -106,7 +106,7 @@ function gather(self: Process, neighbour: Neighbour, batches: readonly Batch[]):
   return { ...neighbour, waiting: [...neighbour.waiting, ...batches] };
 }
 
-/** Without waiting for acknowledgements. */
+/** Sends LSAs without waiting for acknowledgements. */
 export function sendUpdates(self: Process, neighbour: Neighbour, copies: readonly Copy[]): void {
   for (const update of updatesOf(copies)) tell(self, neighbour, update);
 }

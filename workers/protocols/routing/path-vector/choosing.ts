@@ -56,7 +56,7 @@ function reasonFor(best: Candidate, second: Candidate | undefined): 'only' | 'pr
   return best.choice.cost < second.choice.cost ? 'shorter' : 'equal';
 }
 
-/** Says which way was taken, and why it is better than the next one. */
+/** Notes which path was chosen, and why it beats the second best. */
 function noteChoice(self: Process, to: NodeId, was: Choice | undefined, [best, second]: readonly Candidate[]): void {
   const args = { node: self.id, to, was: was ? joinNames(was.path) : null };
   if (!best) return self.note('path-vector.lost', args);
@@ -94,7 +94,7 @@ export function decide(self: Process, state: State, destinations: readonly NodeI
     };
     if (sameWay(was, best?.choice)) continue;
     after = { ...after, neighbours: after.neighbours.map((neighbour) => toTell(neighbour, to)) };
-    // Of many at once, one stands for all: the one that is followed, else the first.
+    // Only one of several changes is noted: that of the followed destination, or else the first.
     if (to === self.config.destination || (!noted && !destinations.includes(self.config.destination))) {
       noteChoice(self, to, was, candidates);
     }

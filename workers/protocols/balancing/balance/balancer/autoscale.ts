@@ -38,7 +38,7 @@ function begun(self: Process, ready: number): Scale {
   };
 }
 
-/** Its settings have changed: turned off, all servers are taken; turned on, it begins with those that there are. */
+/** After a change of settings. Switching autoscaling on or off makes all servers ready. */
 export function reconfigureScale(self: Process, scale: Scale): Scale {
   const { scaleTarget, scaleInterval, servers } = self.config;
   if (scaleTarget > 0 !== scale.on) return begun(self, servers.length);
@@ -112,7 +112,7 @@ function boundsOf(
     scaleMax === 0 ? servers.length : scaleMax,
     Math.max(current, scaleMin, 2 * before, before + GROWTH_MIN),
   );
-  // Of the recent proposals the highest one counts, so that a moment of quiet stops nobody.
+  // The highest recent proposal counts, so that a short lull does not scale down.
   return { least: Math.min(most, Math.max(scaleMin, Math.min(current, highest))), most };
 }
 

@@ -49,7 +49,7 @@ function eject(self: Process, state: BalancerState, index: number, errors: numbe
     self.note('balance.spare', { ...said, out, servers: scale.ready, most: config.ejectMost });
     return state;
   }
-  // It grows until the longest time is passed, and no further.
+  // The ejection time grows with each ejection until it has passed the maximum.
   const ejections =
     known.ejections +
     (config.ejectTime * known.ejections < Math.max(LONGEST, config.ejectTime) + config.ejectTime ? 1 : 0);
@@ -61,7 +61,7 @@ function eject(self: Process, state: BalancerState, index: number, errors: numbe
   });
 }
 
-/** It may get something again. @param note why */
+/** Makes an ejected server a candidate again. @param note the reason */
 export function returned(self: Process, known: Known, note: 'balance.return' | 'balance.readmit'): Known {
   self.note(note, {
     node: self.id,

@@ -277,7 +277,7 @@ export function expireAtBroker(self: Process, state: BrokerState, timer: string)
   }
 }
 
-/** Somebody has waited long enough: for records, for other members, or for a member that is silent. */
+/** A wait has timed out: for records, for the members of a group, or for a member's heartbeat. */
 function expireFor(self: Process, state: BrokerState, timer: string): BrokerState {
   const colon = timer.indexOf(':');
   const whom = timer.slice(colon + 1);
@@ -327,7 +327,7 @@ function applied(self: Process, state: BrokerState, record: MetadataRecord): Bro
   return decide(self, follow(self, after));
 }
 
-/** One broker speaks of what all of them read: the one that it is about. */
+/** Notes changes of the metadata. All brokers apply them, so only the broker concerned writes the note. */
 function say(
   self: Process,
   { metadata: was }: BrokerState,

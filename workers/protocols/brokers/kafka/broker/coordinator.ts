@@ -111,7 +111,7 @@ function prepare(self: Process, name: string, group: Group, because: string, for
   return { ...group, phase: 'PreparingRebalance', gathers: isNew, until: self.monotonic + wait };
 }
 
-/** Once all have joined, or the time is over, the next generation begins. Its leader learns who is in it. */
+/** Begins the next generation once all members have joined or the time is over. Its leader gets the member list. */
 function completeJoin(self: Process, state: BrokerState, name: string): BrokerState {
   const group = groupOf(state, name);
   if (group.phase !== 'PreparingRebalance') return state;

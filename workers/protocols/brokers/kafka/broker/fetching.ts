@@ -13,7 +13,7 @@ import type { BrokerState, Follower, Process, Replica, WaitingFetch } from '../s
 
 type Fetch = Extract<RequestBody, { kind: 'Fetch' }>;
 
-/** Somebody wants records. Where there are too few, the answer waits (a long poll). */
+/** Serves a fetch. If there are too few records, the response waits (a long poll). */
 export function giveRecords(self: Process, state: BrokerState, from: NodeId, id: number, request: Fetch): BrokerState {
   const waiting: WaitingFetch = { from, id, until: self.monotonic + request.wait, request };
   if (answered(self, state, waiting)) return state;

@@ -213,7 +213,7 @@ export function writeMarkers(
   });
 }
 
-/** One more partition knows. After the last one the transaction is over. */
+/** One more partition has written its marker. After the last one the transaction is complete. */
 export function marked(
   self: Process,
   state: BrokerState,

@@ -59,7 +59,7 @@ function joinGroup(self: Process, state: ClientState, coordinator: NodeId): Clie
     { kind: 'JoinGroup', group, member, topic, strategy, owned: ownedBy(freed), session, patience },
     { patience },
   );
-  // What it keeps, it reads on meanwhile.
+  // During the rebalance the consumer goes on reading the partitions that it keeps.
   return poll(self, asked);
 }
 
@@ -135,7 +135,7 @@ function beat(self: Process): void {
   self.setTimer('heartbeat', self.config['heartbeat.interval.ms'] * MILLISECOND, true);
 }
 
-/** It has its partitions: goes on where the group has committed. */
+/** The consumer has its assignment, and continues at the group's committed offsets. */
 export function synced(
   self: Process,
   state: ClientState,
@@ -156,7 +156,7 @@ export function synced(
     generation: state.consumes!.generation,
     form: partitions.length === 0 ? 'none' : null,
   });
-  // What it has given up can be shared out now.
+  // A second rebalance hands out the partitions that this consumer has just revoked.
   if (isTaken && isCooperative(self)) return goOn(self, withConsumer(after, { rejoins: true }));
   return askForOffsets(self, after);
 }
@@ -202,7 +202,7 @@ export function refused(self: Process, state: ClientState, error: ErrorName): Cl
       return goOn(self, withConsumer(state, { rejoins: true }));
     case 'UNKNOWN_MEMBER_ID':
     case 'ILLEGAL_GENERATION': {
-      // Its partitions may be somebody else's by now: it lets go without committing.
+      // The partitions may belong to another member by now, so they are dropped without a commit.
       self.note('kafka.fenced', {
         node: self.id,
         group: self.config['group.id'],
@@ -255,7 +255,7 @@ export function heartbeat(self: Process, state: ClientState): ClientState {
   return ask(self, state, coordinator, { kind: 'Heartbeat', group, generation, member });
 }
 
-/** Its program closes it: what it is done with is committed, and the others need not wait for its session to end. */
+/** Closes the consumer: commits finished work, and leaves so that the group need not wait for a session timeout. */
 export function leaveGroup(self: Process, state: ClientState): ClientState {
   const { coordinator, member } = state.consumes!;
   const freed = letGo(self, state, []);

@@ -78,7 +78,7 @@ export function publish(
   bytes: number | null = self.config.messageBytes,
 ): ClientState {
   const number = state.produces!.sent + 1;
-  // So that no message of its next life has the number of an earlier one.
+  // Message numbers must not repeat after a restart.
   self.persist(number);
   const after = enqueue(
     self,
@@ -183,7 +183,7 @@ export function drain(self: Process, before: ClientState): ClientState {
     if (batch.flying !== null || seen.has(batch.partition)) continue;
     // A transaction has to know first where it writes.
     if (isTransactional(self) && !state.produces!.partitions.includes(batch.partition)) continue;
-    // Those behind it wait for their turn.
+    // Later batches of this partition wait behind this one.
     seen.add(batch.partition);
     const due = dueAt(self, batch, queue);
     if (due > self.monotonic) {
@@ -326,7 +326,7 @@ export function confirm(
   });
 }
 
-/** Its broker has not answered. Whether it has the batches nobody knows. */
+/** The broker has not answered, so whether it has these batches is unknown. */
 export function unanswered(self: Process, state: ClientState, ids: readonly number[]): ClientState {
   return judged(self, state, ({ flying }) =>
     flying !== null && ids.includes(flying) ? 'REQUEST_TIMED_OUT' : undefined,
@@ -391,7 +391,7 @@ function startOver(self: Process, state: ClientState): ClientState {
   };
 }
 
-/** It is tried again until `retries` or `delivery.timeout.ms` are used up. */
+/** A batch is retried until `retries` or `delivery.timeout.ms` is used up. */
 function hasTime(config: Config, batch: Queued, after: Nanoseconds): boolean {
   return batch.attempts <= config.retries && after < deadlineOf(config, batch);
 }

@@ -109,7 +109,7 @@ export function transacted(self: Process, before: ClientState, request: RequestB
     }
     return error === 'NOT_COORDINATOR' ? withProducer(state, { coordinator: null }) : state;
   }
-  // Somebody else has its name, or its partitions: whatever it has begun must not count.
+  // Another program has taken this one's transactional id or partitions, so the open transaction must not count.
   if (error !== 'NONE') {
     return request.kind === 'TxnOffsetCommit'
       ? transact(self, withProducer(state, { ending: 'abort' }))
@@ -140,7 +140,7 @@ function ended(self: Process, state: ClientState, commit: boolean): ClientState 
   return poll(self, noteCommitted(self, over, { offsets }));
 }
 
-/** Its epoch is over: another program goes by the same `transactional.id`. */
+/** The producer is fenced: another program uses the same `transactional.id`. */
 function shutOut(self: Process, state: ClientState): ClientState {
   self.note('kafka.shut-out', { node: self.id, transaction: self.config['transactional.id'] });
   self.clearTimer('handled');

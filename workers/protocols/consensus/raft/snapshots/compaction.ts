@@ -48,7 +48,7 @@ export function takeSnapshot(self: Process, state: State, index: number, data: J
     left: log.lastIndex - index,
     bytes: bytesOf(snapshot),
   });
-  // Who was being sent the one before, and has fallen silent, is sent this one from its beginning.
+  // A silent follower that was receiving the previous snapshot starts again with the new one.
   const progress = state.progress.map((follower) =>
     follower.snapshotOffset === null ? follower : { ...follower, snapshotOffset: null },
   );

@@ -103,7 +103,7 @@ export function ping(self: Process, state: ClientState): ClientState {
   return ask(self, state, { type: 'ping' });
 }
 
-/** Its server is gone, or says nothing. What it had asked for may have been done or not (`CONNECTIONLOSS`). */
+/** The connection is lost. Pending requests may or may not have been executed (`CONNECTIONLOSS`). */
 export function lose(self: Process, state: ClientState, form: 'silent' | null): ClientState {
   if (form === 'silent') tellTcp(self, 'abort', state.server, state.connection);
   for (const timer of ['ping', 'silence']) self.clearTimer(timer);
@@ -159,7 +159,7 @@ export function welcomed(
   return isResumed ? [watchAgain(self, state), 'resumed'] : [state, 'new'];
 }
 
-/** It has heard of its server. */
+/** The client has heard from its server. */
 export function heard(self: Process, state: ClientState): ClientState {
   self.setTimer('silence', Math.ceil((2 * state.timeout) / 3), true);
   return { ...state, heardAt: self.monotonic };

@@ -59,7 +59,7 @@ function end(self: Process, state: ClientState, connection: number): ClientState
     : state;
 }
 
-/** It stands still: what comes meanwhile waits in its machine. */
+/** Queues an input that arrives while the program is paused. */
 function miss(state: ClientState, missed: Missed): ClientState {
   return { ...state, paused: { ...state.paused!, missed: [...state.paused!.missed, missed] } };
 }

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { say } from '../ensemble.ts';
 import type { Message, Process, StorageState } from '../state.ts';
 
-/** So many writes are remembered. */
+/** How many writes the state keeps. */
 const KEPT = 12;
 
 export function startStorage(): StorageState {

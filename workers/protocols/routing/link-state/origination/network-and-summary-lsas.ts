@@ -36,7 +36,7 @@ function statementsOf(state: State): ReadonlyMap<NodeId, Statement> {
   return said;
 }
 
-/** Those of ours that the database has and that hold. */
+/** This router's network and summary LSAs in the database, except those of age MaxAge. */
 function ownIn({ database, id }: State): ReadonlyMap<NodeId, Copy> {
   const found = new Map<NodeId, Copy>();
   eachRecord(database, (copy) => {
