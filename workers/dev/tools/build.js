@@ -10,6 +10,7 @@ import { output, root, stampOf, writeWhole } from './sources.js';
 const bundles = {
   netsplit: { entry: 'workers/cli/main.ts', standsAlone: true },
   pin: { entry: 'workers/dev/pins/update.ts', standsAlone: true },
+  conformance: { entry: 'workers/dev/conformance/main.ts', standsAlone: false },
   bench: { entry: 'workers/dev/bench/main.ts', standsAlone: false },
 };
 

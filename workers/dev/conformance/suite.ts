@@ -1,0 +1,44 @@
+/** A conformance suite runs seeded cases on a real system and on Netsplit, and compares what a user would see. */
+import type { Json } from '../../core/util/json.ts';
+
+/** A random integer in [0, below). */
+export type Random = (below: number) => number;
+
+/** What Netsplit gives for a case, and the codes of the run's warnings. */
+export type Simulated<Result> = { readonly result: Result; readonly warnings: readonly string[] };
+
+export interface Suite<Case extends Json = Json, Result extends Json = Json> {
+  /** Names the suite on the command line, and its file in `fixtures/`. */
+  readonly name: string;
+  /** What is compared and within which tolerances, for docs/fidelity.md. */
+  readonly compares: string;
+  /** The known departures from the real system, by the code of the warning that an affected run gives. */
+  readonly departures: { readonly [warning: string]: string };
+  /** The number of cases that may run on the real system at the same time. */
+  readonly parallel: number;
+  /** Installs the real system if it is missing. @returns its name and version */
+  prepare(): Promise<string>;
+  generate(random: Random): Case;
+  /** Starts the real system, runs one case, and stops the system. @param slot differs between concurrent calls */
+  runReal(given: Case, slot: number): Promise<Result>;
+  simulate(given: Case): Simulated<Result>;
+  /** One sentence for each difference beyond the tolerances. */
+  differences(given: Case, real: Result, simulated: Result): readonly string[];
+}
+
+/** A case, and what the real system did. */
+export type Observation = { readonly seed: number; readonly case: Json; readonly real: Json };
+
+export type Verdict = {
+  readonly seed: number;
+  readonly differences: readonly string[];
+  /** The case differs, and the run warns of none of the known departures. */
+  readonly isUnexplained: boolean;
+};
+
+export function judge(suite: Suite, { seed, case: given, real }: Observation): Verdict {
+  const { result, warnings } = suite.simulate(given);
+  const differences = suite.differences(given, real, result);
+  const isWarned = warnings.some((code) => Object.hasOwn(suite.departures, code));
+  return { seed, differences, isUnexplained: differences.length > 0 && !isWarned };
+}
