@@ -17,7 +17,7 @@ export type CommandActions = {
   readonly shortcuts: () => void;
 };
 
-export type Command = {
+export type RunCommand = {
   /** Its name is the text `command.ID`. */
   readonly id: IdsUnder<'command.'>;
   readonly group: 'time' | 'run';
@@ -28,7 +28,7 @@ export type Command = {
 };
 
 /** In the order in which they are listed. */
-export const commands: readonly Command[] = [
+export const commands: readonly RunCommand[] = [
   {
     id: 'play',
     group: 'time',
