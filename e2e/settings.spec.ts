@@ -81,6 +81,12 @@ test('of two runs, each keeps the policy that was chosen in it', async ({ page }
   await expect(run('B').getByRole('button', { name: /^policy: / })).toHaveAccessibleName('policy: Maglev');
 });
 
+test('a group of choices has its heading, also where the parameter is known by its identifier', async ({ page }) => {
+  await openScenario(page, 'routing-bad-news');
+  const dialog = await settings(page);
+  await expect(dialog.locator('optgroup')).toHaveAttribute('label', /^Of a route that leads through a neighbour/);
+});
+
 for (const viewport of [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },

@@ -3,7 +3,7 @@ import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { orderStep } from '../../base/ui/order.ts';
-import { runtimeKey } from '../../base/i18n/keys.ts';
+import type { TextKey } from '../../base/i18n/keys.ts';
 
 /** So many of the newest entries are shown at first, and so many more at a time. */
 const PAGE = 10;
@@ -25,7 +25,7 @@ export function LogPanel({ panel }: { readonly panel: LogOf }): ReactNode {
       <table className="logt">
         <tbody>
           {shown.map(({ index, term, command }) => {
-            const said = standing(index, panel);
+            const statusKey = commitStatus(index, panel);
             return (
               <tr key={index} className={index === commitIndex ? 'commit' : undefined}>
                 <th scope="row">{index}</th>
@@ -33,7 +33,7 @@ export function LogPanel({ panel }: { readonly panel: LogOf }): ReactNode {
                   <span className={`o${orderStep(term, newest)}`}>{`${sign}${term}`}</span>
                 </td>
                 <td className="entrytext">{command}</td>
-                <td className="cm">{said === null ? null : text(runtimeKey(said))}</td>
+                <td className="cm">{statusKey === null ? null : text(statusKey)}</td>
               </tr>
             );
           })}
@@ -51,8 +51,8 @@ export function LogPanel({ panel }: { readonly panel: LogOf }): ReactNode {
   );
 }
 
-/** What is said of an entry at the end of its line: nothing of the many that are committed and applied. */
-function standing(index: number, { commitIndex, lastApplied }: LogOf): string | null {
+/** The status at the end of an entry's line; null for the many entries that are committed and applied. */
+function commitStatus(index: number, { commitIndex, lastApplied }: LogOf): TextKey | null {
   if (index > commitIndex) return 'inspector.log.not-committed';
   if (index === commitIndex) {
     return lastApplied < commitIndex ? 'inspector.log.commit-not-applied' : 'inspector.log.commit';

@@ -70,7 +70,7 @@ type ValueProps = Pick<Props, 'shown' | 'scenario' | 'id' | 'value' | 'change'> 
 
 function ValueField({ shown, scenario, id, note, value, change }: ValueProps): ReactNode {
   const text = useText();
-  const { parameter, setting, control } = shown;
+  const { parameter, control } = shown;
   const described = { id, 'aria-describedby': note };
   if (parameter.type === 'boolean' && !parameter.list) {
     const holds = value === 'true';
@@ -106,7 +106,7 @@ function ValueField({ shown, scenario, id, note, value, change }: ValueProps): R
   return (
     <select {...described} value={value} onChange={(event) => change(event.target.value)}>
       {control?.groups?.map(({ id: group, choices: some }) => (
-        <optgroup key={group} label={text(runtimeKey(`setting.${setting}.group.${group}`))}>
+        <optgroup key={group} label={text(runtimeKey(`setting.${control.setting}.group.${group}`))}>
           {some.map(option)}
         </optgroup>
       )) ?? choices.map(option)}
