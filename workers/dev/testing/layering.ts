@@ -67,11 +67,7 @@ export const rules: readonly Rule[] = [
   },
   {
     says: 'only tests, the command line and tools know Node',
-    applies: product(
-      (file) =>
-        within('src', 'workers')(file) &&
-        !within('workers/cli', 'workers/dev/tools', 'workers/dev/bench', 'workers/dev/pins')(file),
-    ),
+    applies: product((file) => within('src', 'workers')(file) && !within('workers/cli', 'workers/dev')(file)),
     allows: ({ kind }) => kind !== 'builtin',
   },
   {
