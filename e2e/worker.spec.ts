@@ -98,10 +98,10 @@ test.describe('a family of protocols that does not load', () => {
   test.use({ expectedComplaint: /Failed to load resource|Failed to fetch dynamically imported module/ });
 
   test('is said in one sentence, and can be tried again', async ({ page, context }) => {
-    await context.route('**/definition-*.js', (route) => route.abort());
+    await context.route('**/worker-definition-*.js', (route) => route.abort());
     await page.goto('#/routing-abilene');
     await expect(page.getByRole('alert')).toContainText('The simulator did not start');
-    await context.unroute('**/definition-*.js');
+    await context.unroute('**/worker-definition-*.js');
     await button(page, 'Try again').click();
     await settle(page);
     await expect(network(page).getByRole('button', { name: /^DNVR, / })).toBeVisible();

@@ -8,6 +8,7 @@ import type { CarriedMessage } from './packet.ts';
 import type { Placement } from './placement.ts';
 import type { ConfigOf, RequestOf, Requests, Settings } from './setting.ts';
 import type { SizeLimit } from './size-limit.ts';
+import type { Scenario } from './scenario.ts';
 import type { Table } from '../util/table.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, NodeId, Topology } from './topology.ts';
@@ -180,6 +181,9 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
 /** A protocol with its types erased, as the kernel calls it. */
 export type AnyProtocol = Protocol<Json, Json, Json, string, Json>;
 
+/** A warning that a protocol gives about a scenario. */
+export type ProtocolWarning = { readonly key: `warning.${string}`; readonly args: NoteArgs };
+
 /** A rule of the protocol that can be turned off, to show which invariant then fails. */
 export type BugSwitch = { readonly name: string; readonly rule: string };
 
@@ -208,6 +212,11 @@ export interface ProtocolEntry {
    * Ways to set the protocol up on any network. Without a placement, the protocol runs only in scenarios that name it.
    */
   readonly placements?: readonly Placement[];
+  /**
+   * Warnings about a scenario that runs this protocol: a set-up that cannot work, or a departure from the real system.
+   * Each `key` is a text `warning.CODE` in `workers/io/text/`.
+   */
+  readonly warnings?: (scenario: Scenario) => readonly ProtocolWarning[];
   /** The id of the protocol's family, which the catalog adds when it loads the family. */
   readonly family?: string;
 }

@@ -1,6 +1,7 @@
 /** What a person should know of a scenario that runs all the same. The page and the command line say the same list. */
 import type { NoteArgs } from '../../core/model/event.ts';
-import type { Registry } from '../../core/model/protocol.ts';
+import { protocolsOf } from '../../core/kernel/folds.ts';
+import type { ProtocolWarning, Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { filled, type ProblemKey } from '../text/input-error.ts';
 import { sizeWarnings } from './size.ts';
@@ -12,7 +13,20 @@ const PREFIX = 'warning.';
 export type Warning = { readonly key: Extract<ProblemKey, `${typeof PREFIX}${string}`>; readonly args: NoteArgs };
 
 /** A new kind of warning is one more function here, and its sentence `warning.CODE`. */
-const checks: readonly ((scenario: Scenario, registry: Registry) => readonly Warning[])[] = [sizeWarnings];
+const checks: readonly ((scenario: Scenario, registry: Registry) => readonly Warning[])[] = [
+  sizeWarnings,
+  protocolWarnings,
+];
+
+const hasText = (warning: ProtocolWarning): warning is Warning => Object.hasOwn(english, warning.key);
+
+function protocolWarnings(scenario: Scenario, registry: Registry): Warning[] {
+  const warnings = protocolsOf(scenario, registry).flatMap((entry) => entry.warnings?.(scenario) ?? []);
+  return warnings.map((warning) => {
+    if (hasText(warning)) return warning;
+    throw new Error(`There is no text ${warning.key}`);
+  });
+}
 
 export function warningsOf(scenario: Scenario, registry: Registry): Warning[] {
   return checks.flatMap((check) => check(scenario, registry));

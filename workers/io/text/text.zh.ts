@@ -82,6 +82,8 @@ const plain: Plain = {
   'warning.many-nodes': '{what} 在 {maximum} 个节点以内运行流畅，这里有 {count} 个，可能要算好几分钟，并占用大量内存。',
   'warning.many-links':
     '{what} 在 {nodes} 个节点上，链路不超过 {maximum} 条时运行流畅，这里有 {count} 条，可能要算好几分钟，并占用大量内存。',
+  'warning.too-few-replicas':
+    'Viewstamped Replication 至少要三个副本才能承受一次崩溃，这里只有 {count} 个：崩溃的副本永远等不到多数副本的答复，此后再也无法提交。',
   'warning.one-way-edge': '文件里有 1 条单向边，这里按双向使用',
   'warning.one-way-edges': '文件里有 {count} 条单向边，这里都按双向使用',
   'size.memory':

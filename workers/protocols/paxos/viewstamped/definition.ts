@@ -19,5 +19,11 @@ export const viewstampedDefinition = defineProtocol({
   bytes: viewstampedBytes,
   bugs: viewstampedBugs,
   placements: [viewstampedPlacement],
+  warnings: ({ processes, topology }) => {
+    const specs = processes.filter(({ protocol }) => protocol === viewstamped.name);
+    const count = specs.reduce((sum, { nodes }) => sum + (nodes === 'all' ? topology.nodes : nodes).length, 0);
+    // Recovery needs the answers of a majority, without the recovering replica (section 4.3).
+    return count < 3 ? [{ key: 'warning.too-few-replicas', args: { count } }] : [];
+  },
   limit: { nodes: 100 },
 });
