@@ -44,8 +44,9 @@ const command = new Command('npm run conformance --')
   .parse();
 const options = command.opts<{ cases: number; seed?: number; record?: true }>();
 const unknown = command.args.find((name) => !known.includes(name));
-if (unknown !== undefined)
+if (unknown !== undefined) {
   command.error(`There is no suite ${unknown}: ${known.join(', ')} are expected`, { exitCode: 2 });
+}
 const first = options.seed ?? Math.floor(Math.random() * 1e9);
 
 for (const suite of suites) {

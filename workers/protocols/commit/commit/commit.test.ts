@@ -30,6 +30,13 @@ describe('the coordinator crashes when everybody has voted', () => {
     expect(new Set(notes(done, 'commit.blocked').map(({ node }) => node))).toEqual(new Set(['R1', 'R2', 'R3']));
   });
 
+  test('two phases: the others are blocked too when a manager is down as well, since it may know the decision', () => {
+    const crash = happens('second', 53 * MILLISECOND, { kind: 'crash', node: 'R3' });
+    const done = toEnd({ ...blocked, interventions: [...blocked.interventions, crash] });
+    expect(notes(done, 'commit.blocked').map(({ node }) => node)).toEqual(['R1', 'R2']);
+    expect(metric(done, 'blockedFromMs')).toBeGreaterThan(53);
+  });
+
   test('when it is back it aborts, because its disk holds no decision, and they follow', () => {
     const back = {
       ...blocked,
@@ -140,4 +147,14 @@ test('a manager that forgets its yes in a crash aborts, while the others commit'
   expect(violations(toEnd({ ...twoPhase, interventions: crash, bugs: ['prepared-forgotten'] })).join()).toContain(
     'commit.atomic',
   );
+});
+
+test('a coordinator that times out while it writes its decision does not claim to wait for votes', () => {
+  const slowDisk = twoPhase.processes.map((spec) => ({
+    ...spec,
+    config: { ...spec.config, syncDelay: 900 * MILLISECOND, timeout: 500 * MILLISECOND },
+  }));
+  expect(notes(toEnd({ ...twoPhase, processes: slowDisk }), 'commit.abort-timeout')).toMatchObject([
+    { args: { heard: 3, form: 'all-voted' } },
+  ]);
 });

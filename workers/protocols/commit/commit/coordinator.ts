@@ -145,7 +145,9 @@ function abort(self: Process, state: CoordinatorState, note: string, from: NodeI
   self.clearTimer('timeout');
   self.clearTimer('decide');
   self.persist({ phase: 'aborted' });
-  self.note(note, { node: self.id, from, heard: state.heard.length, managers: managersOf(self).length });
+  const [heard, managers] = [state.heard.length, managersOf(self).length];
+  const isLateDecision = note === 'commit.abort-timeout' && heard === managers;
+  self.note(note, { node: self.id, from, heard, managers, ...(isLateDecision && { form: 'all-voted' }) });
   sendToManagers(self, { kind: 'Abort' });
   return { ...state, phase: 'aborted' };
 }

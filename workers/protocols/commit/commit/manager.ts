@@ -10,6 +10,7 @@ export function startManager(self: Process, disk: Disk | undefined): ManagerStat
     role: 'manager',
     phase: disk?.phase ?? 'idle',
     asked: [],
+    hasAsked: false,
     blocked: false,
     recovered: false,
     termination: null,
@@ -98,7 +99,17 @@ function preCommitted(self: Process, state: ManagerState, from: NodeId): Manager
  */
 export function breakSilence(self: Process, state: ManagerState): ManagerState {
   if (state.phase !== 'prepared' && state.phase !== 'pre-committed') return state;
-  return self.config.phases === 2 || state.recovered ? ask(self, state) : terminate(self, state);
+  if (self.config.phases === 2) return ask(self, blockIfUnanswered(self, state));
+  return state.recovered ? ask(self, state) : terminate(self, state);
+}
+
+/** A whole round of asking has brought no outcome: the nodes that might know it are down or cut off. */
+function blockIfUnanswered(self: Process, state: ManagerState): ManagerState {
+  if (!state.hasAsked || state.blocked) return state;
+  const asked = managersOf(self).length - 1;
+  const { coordinator } = self.config;
+  self.note('commit.blocked', { node: self.id, asked, coordinator, form: 'unanswered', answered: state.asked.length });
+  return { ...state, blocked: true };
 }
 
 /** Asks everybody for the outcome, and again after the next silence. */
@@ -107,7 +118,7 @@ function ask(self: Process, state: ManagerState): ManagerState {
   self.send(self.config.coordinator, { kind: 'Ask' });
   sendToManagers(self, { kind: 'Ask' });
   waitForOutcome(self);
-  return { ...state, asked: [] };
+  return { ...state, asked: [], hasAsked: true };
 }
 
 /**

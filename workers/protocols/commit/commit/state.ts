@@ -44,7 +44,9 @@ export type ManagerState = {
   readonly phase: Phase;
   /** While it asks the others what became of it: who has answered that it does not know either. */
   readonly asked: readonly NodeId[];
-  /** All of them have said so, and no outcome has come since. */
+  /** The manager has asked the others at least once. */
+  readonly hasAsked: boolean;
+  /** No node that answered knows the outcome, and no outcome has come since. */
   readonly blocked: boolean;
   /** It has been down since it voted, so it may have missed a pre-commit. */
   readonly recovered: boolean;

@@ -25,6 +25,8 @@ export const texts = {
     '<n>{node}</n> aborted the transaction, because <n>{from}</n> could not do its part.',
   'commit.abort-refused.why': '<v>votes</v>= <b>{heard}</b> of <b>{managers}</b>; one no is enough',
   'commit.abort-timeout.sentence': '<n>{node}</n> aborted the transaction: it timed out waiting for the votes.',
+  'commit.abort-timeout.sentence_all-voted':
+    '<n>{node}</n> aborted the transaction: it had all votes, but timed out before its decision was on disk.',
   'commit.abort-timeout.why': '<v>votes</v>= <b>{heard}</b> of <b>{managers}</b>',
   'commit.abort-timeout.reached': 'The coordinator aborts on a timeout',
   'commit.abort-recovered.sentence':
@@ -52,6 +54,10 @@ export const texts = {
   'commit.blocked.sentence':
     '<n>{node}</n> is blocked: no other manager knows the outcome, and only <n>{coordinator}</n> may decide.',
   'commit.blocked.why': '<v>asked</v>= <b>{asked}</b>, all of them have voted yes and wait too',
+  'commit.blocked.sentence_unanswered':
+    '<n>{node}</n> is blocked: nobody who answers knows the outcome, and <n>{coordinator}</n> is silent.',
+  'commit.blocked.why_unanswered':
+    '<v>answers</v>= <b>{answered}</b> of <b>{asked}</b>; a silent node may have committed or aborted',
   'commit.blocked.reached': 'A manager is blocked',
   'commit.elect.sentence':
     '<n>{node}</n> timed out waiting for a decision from <n>{coordinator}</n>, so it asks which nodes are still up.',

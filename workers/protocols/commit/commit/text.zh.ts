@@ -18,6 +18,7 @@ export const texts = {
   'commit.abort-refused.sentence': '<n>{node}</n> 中止了事务，因为 <n>{from}</n> 没能完成自己的部分。',
   'commit.abort-refused.why': '<v>赞成票</v>= <b>{managers}</b> 票中的 <b>{heard}</b> 票；一票反对就足以中止',
   'commit.abort-timeout.sentence': '<n>{node}</n> 中止了事务：等待投票超时。',
+  'commit.abort-timeout.sentence_all-voted': '<n>{node}</n> 中止了事务：票已收齐，但决定还没写入磁盘就超时了。',
   'commit.abort-timeout.why': '<v>赞成票</v>= <b>{managers}</b> 票中的 <b>{heard}</b> 票',
   'commit.abort-timeout.reached': '协调者因超时而中止',
   'commit.abort-recovered.sentence': '<n>{node}</n> 重启后在磁盘上没有找到决定的记录，于是中止事务。',
@@ -35,6 +36,10 @@ export const texts = {
   'commit.abort-for.sentence': '<n>{node}</n> 还没有投票。它自行中止，让 <n>{from}</n> 不必再等。',
   'commit.blocked.sentence': '<n>{node}</n> 被阻塞：其他资源管理器都不知道结果，而只有 <n>{coordinator}</n> 有权决定。',
   'commit.blocked.why': '<v>已询问</v>= <b>{asked}</b> 个，都投了赞成票，也都在等',
+  'commit.blocked.sentence_unanswered':
+    '<n>{node}</n> 被阻塞：作答的节点都不知道结果，<n>{coordinator}</n> 又没有回音。',
+  'commit.blocked.why_unanswered':
+    '<v>答复</v>= <b>{asked}</b> 个中的 <b>{answered}</b> 个；没有回音的节点可能已经提交，也可能已经中止',
   'commit.blocked.reached': '资源管理器被阻塞',
   'commit.elect.sentence': '<n>{node}</n> 等待 <n>{coordinator}</n> 的决定超时，于是询问哪些节点仍在运行。',
   'commit.state.sentence': '<n>{node}</n> 得知 <n>{from}</n> 仍在运行，但同样不知道结果。',

@@ -97,7 +97,7 @@ export const patternsSettings = {
   retries: { type: 'integer', default: 5, minimum: 0, maximum: 1000 },
   /**
    * In which order receivers handle messages: as they come; each sender's in its order; a cause before its effect; all
-   * in the same order.
+   * in the same order within each topic.
    */
   order: {
     type: 'text',

@@ -122,7 +122,7 @@ export const texts = {
   'setting.order.causal': 'Causal order',
   'setting.order.causal.how': 'each after all messages that its sender had seen',
   'setting.order.total': 'Total order',
-  'setting.order.total.how': 'all of them in the same order',
+  'setting.order.total.how': 'all receivers in the same order, within each topic',
   'setting.encoding': 'encoding',
   'setting.encoding.group.encoding': 'A reading is written as …',
   'setting.encoding.json': 'JSON',
@@ -163,7 +163,7 @@ export const texts = {
   'invariant.patterns.causal': 'No message is handled after one that it causally precedes',
   'invariant.patterns.causal.broken':
     '<n>{node}</n> handled message {number} from <n>{origin}</n> out of causal order.',
-  'invariant.patterns.total': 'All receivers handle the messages in the same order',
+  'invariant.patterns.total': 'Within each topic, all receivers handle the messages in the same order',
   'invariant.patterns.total.broken':
     '<n>{node}</n> handled message {number} from <n>{origin}</n> out of the total order (position {place}, after position {last}).',
   'invariant.patterns.window': 'A sender has no more messages in flight than its window allows',

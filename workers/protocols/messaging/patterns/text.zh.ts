@@ -112,7 +112,7 @@ export const texts = {
   'setting.order.causal': '因果顺序',
   'setting.order.causal.how': '发送者当时已知的消息都排在前面',
   'setting.order.total': '全序',
-  'setting.order.total.how': '所有接收者的顺序都一样',
+  'setting.order.total.how': '同一主题内，所有接收者的顺序都一样',
   'setting.encoding': '编码',
   'setting.encoding.group.encoding': '读数写成……',
   'setting.encoding.json': 'JSON 文本',
@@ -152,7 +152,7 @@ export const texts = {
     '<n>{node}</n> 已经处理过 <n>{origin}</n> 的消息 {last}，之后却又处理了消息 {number}。',
   'invariant.patterns.causal': '一条消息不会排在因果上更晚的消息之后处理',
   'invariant.patterns.causal.broken': '<n>{node}</n> 没有按因果顺序处理 <n>{origin}</n> 的消息 {number}。',
-  'invariant.patterns.total': '所有接收者按同一顺序处理消息',
+  'invariant.patterns.total': '同一主题内，所有接收者按同一顺序处理消息',
   'invariant.patterns.total.broken':
     '<n>{node}</n> 没有按全序处理 <n>{origin}</n> 的消息 {number}（它排第 {place} 位，此前已处理到第 {last} 位）。',
   'invariant.patterns.window': '发送者同时在途的消息不超过上限',

@@ -161,3 +161,13 @@ test('a value stays chosen when one of the acceptors that chose it crashes', () 
 test('every rule that can be turned off says where it stands', () => {
   for (const { rule } of paxosBugs) expect(rule).toMatch(/^Paxos Made Simple, section 2\.\d/);
 });
+
+test('a server that is no acceptor has promised nothing: after a restart it only knows what was chosen', () => {
+  const interventions = [
+    happens('down', 300 * MILLISECOND, { kind: 'crash', node: 'S2' }),
+    happens('up', 400 * MILLISECOND, { kind: 'restart', node: 'S2' }),
+  ];
+  const done = toEnd({ ...round, interventions });
+  expect(notes(done, 'paxos.recover')).toEqual([]);
+  expect(notes(done, 'paxos.recover-chosen')).toMatchObject([{ node: 'S2', args: { value: 'tea' } }]);
+});

@@ -34,11 +34,17 @@ const blank: ServerState = {
 function startServer(self: Process, disk: Disk | undefined): ServerState {
   const fresh = { ...blank, acceptor: acceptorsOf(self).includes(self.id) };
   if (!disk) return fresh;
-  const { ballot: promised, accepted } = disk;
-  if (accepted) {
-    self.note('paxos.recover', { node: self.id, promised, accepted: accepted.ballot, value: accepted.wish.value });
-  } else self.note('paxos.recover-blank', { node: self.id, promised });
+  noteRecovery(self, disk, fresh.acceptor);
   return { ...fresh, ...disk };
+}
+
+/** Only an acceptor promises and accepts. The same fields hold a learner's chosen value and a proposer's own ballot. */
+function noteRecovery(self: Process, { ballot, accepted, chosen }: Disk, isAcceptor: boolean): void {
+  const node = self.id;
+  if (accepted && chosen) self.note('paxos.recover-chosen', { node, value: accepted.wish.value });
+  else if (!isAcceptor) self.note('paxos.recover-ballot', { node, ballot });
+  else if (!accepted) self.note('paxos.recover-blank', { node, promised: ballot });
+  else self.note('paxos.recover', { node, promised: ballot, accepted: accepted.ballot, value: accepted.wish.value });
 }
 
 /** Who knows the outcome takes part in no ballot any more. It tells what was chosen where it would refuse. */

@@ -4,6 +4,9 @@ export const texts = {
   'paxos.node.client': 'client',
   'paxos.recover.sentence': '<n>{node}</n> restarted, and read from disk what it had promised and accepted.',
   'paxos.recover.why': '<v>promised</v>= <b>{promised}</b>; accepted <b>{value}</b> in ballot <b>{accepted}</b>',
+  'paxos.recover-chosen.sentence': '<n>{node}</n> restarted, and read from disk that <b>{value}</b> is chosen.',
+  'paxos.recover-ballot.sentence':
+    '<n>{node}</n> restarted, and read from disk that its next ballot must be above <b>{ballot}</b>.',
   'paxos.recover-blank.sentence':
     '<n>{node}</n> restarted and read its promise from disk. It has accepted nothing yet.',
   'paxos.recover-blank.why': '<v>promised</v>= <b>{promised}</b>, as its disk says',

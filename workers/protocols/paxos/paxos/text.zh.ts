@@ -4,6 +4,8 @@ export const texts = {
   'paxos.node.client': '客户端',
   'paxos.recover.sentence': '<n>{node}</n> 恢复运行，从磁盘读出了自己的承诺和已接受的值。',
   'paxos.recover.why': '<v>promised</v>= <b>{promised}</b>；在第 <b>{accepted}</b> 轮接受了 <b>{value}</b>',
+  'paxos.recover-chosen.sentence': '<n>{node}</n> 恢复运行，从磁盘读出 <b>{value}</b> 已被选定。',
+  'paxos.recover-ballot.sentence': '<n>{node}</n> 恢复运行，从磁盘得知下一轮的编号必须大于 <b>{ballot}</b>。',
   'paxos.recover-blank.sentence': '<n>{node}</n> 恢复运行，从磁盘读出了自己的承诺，尚未接受过任何值。',
   'paxos.recover-blank.why': '<v>promised</v>= <b>{promised}</b>，来自磁盘',
   'paxos.hand-on.sentence': '<n>{node}</n> 不是指定的提议者，于是把 <b>{value}</b> 转交给 <n>{to}</n>。',

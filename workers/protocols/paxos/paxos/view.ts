@@ -48,6 +48,8 @@ export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   requestText: ({ value }) => value,
   notes: {
     'paxos.recover': { weight: 82, slots: ['node', 'promised', 'accepted', 'value'] },
+    'paxos.recover-chosen': { weight: 82, slots: ['node', 'value'] },
+    'paxos.recover-ballot': { weight: 81, slots: ['node', 'ballot'] },
     'paxos.recover-blank': { weight: 81, slots: ['node', 'promised'] },
     'paxos.hand-on': { weight: 50, slots: ['node', 'to', 'value'] },
     'paxos.prepare': { weight: 78, slots: ['node', 'ballot', 'was', 'value', 'majority', 'acceptors'] },
