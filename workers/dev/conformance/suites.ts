@@ -1,4 +1,6 @@
+import { haproxySuite } from './balancing/haproxy.ts';
+import { nginxSuite } from './balancing/nginx.ts';
 import type { Suite } from './suite.ts';
 
 /** In the order of docs/fidelity.md. */
-export const suites: readonly Suite[] = [];
+export const suites: readonly Suite[] = [nginxSuite, haproxySuite];

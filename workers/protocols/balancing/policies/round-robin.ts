@@ -3,7 +3,7 @@ import { placeAfter, type Policy } from './policy.ts';
 /** `i = (i + 1) mod n`, i initially −1: the textbook's. Who may not be chosen is passed over. */
 export const roundRobin: Policy<{ readonly last: number }> = {
   id: 'round-robin',
-  source: 'The textbook; nginx without weights',
+  source: 'The textbook; nginx without weights, while every server is available',
   initial: () => ({ last: -1 }),
   pick({ last }, candidates) {
     const { index } = candidates[placeAfter(candidates, last) % candidates.length]!;

@@ -1,0 +1,31 @@
+/** docs/fidelity.md, written from the suites and their fixtures. */
+import type { Suite, Verdict } from './suite.ts';
+
+type Result = { readonly suite: Suite; readonly system: string; readonly verdicts: readonly Verdict[] };
+
+function rowOf({ suite, system, verdicts }: Result): string {
+  const agreeing = verdicts.filter(({ differences }) => differences.length === 0).length;
+  const departures = Object.entries(suite.departures).map(([warning, text]) => `\`${warning}\`: ${text}`);
+  const cells = [`\`${suite.name}\``, system, suite.compares, verdicts.length, agreeing, departures.join('<br>')];
+  return `| ${cells.map((cell) => (cell === '' ? 'none found' : cell)).join(' | ')} |`;
+}
+
+export const fidelityPage = (results: readonly Result[]): string => `# Fidelity
+
+Each suite generates seeded cases, runs them on a real system and on Netsplit, and compares what a user would see. A protocol or a
+setting that the table does not name has not been compared in this way; [families.md](families.md) says what each model leaves out.
+
+| Suite | System | Compared | Cases | Agree | Known departures, by the warning that a run gives |
+| --- | --- | --- | --- | --- | --- |
+${results.map(rowOf).join('\n')}
+
+The cases of the table are recorded in \`workers/dev/conformance/fixtures/\`, and \`npm test\` replays them without any server. To try fresh ones:
+
+\`\`\`sh
+npm run conformance                             # 20 fresh cases of each suite
+npm run conformance -- nginx --cases 100 --seed 1
+\`\`\`
+
+This needs Linux and root: it installs missing systems from Debian, and starts and stops them on Unix sockets, on loopback or in network
+namespaces of its own. The exit status is 1 if a case differs and its run gives none of the warnings above.
+`;

@@ -1,0 +1,20 @@
+// Replays what the real systems did. `npx vitest run workers/dev/conformance -u` writes docs/fidelity.md again.
+import { expect, test } from 'vitest';
+import { fidelityPage } from './fidelity-page.ts';
+import { readFixture } from './fixtures.ts';
+import { judge } from './suite.ts';
+import { suites } from './suites.ts';
+
+const results = suites.map((suite) => {
+  const { system, observations } = readFixture(suite.name);
+  return { suite, system, verdicts: observations.map((observation) => judge(suite, observation)) };
+});
+
+test.each(results)('every case agrees with $system, or its run warns of a known departure', ({ verdicts }) => {
+  expect(verdicts).not.toEqual([]);
+  expect(verdicts.filter(({ isUnexplained }) => isUnexplained)).toEqual([]);
+});
+
+test('docs/fidelity.md has these results', async () => {
+  await expect(fidelityPage(results)).toMatchFileSnapshot('../../../docs/fidelity.md');
+});
