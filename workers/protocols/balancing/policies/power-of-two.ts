@@ -7,7 +7,7 @@ function drawnOf(
   count: number,
   draw: (below: number) => number,
 ): readonly Candidate[] {
-  const [{ weight }] = candidates as [Candidate];
+  const { weight } = candidates[0]!;
   const isEven = candidates.every((candidate) => candidate.weight === weight);
   return Array.from({ length: count }, () =>
     isEven ? candidates[draw(candidates.length)]! : drawnByWeight(candidates, draw).drawn,

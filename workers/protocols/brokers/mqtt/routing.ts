@@ -39,8 +39,8 @@ export function route(self: Process, state: BrokerState, message: Content & Publ
     const [group = '', filter = ''] = splitNames(key);
     if (!isMatch(filter, topic)) return;
     found = true;
-    const [next, ...others] = turn as readonly [string, ...string[]];
-    turns = tableSet(turns, key, [...others, next]);
+    const next = turn[0]!;
+    turns = tableSet(turns, key, [...turn.slice(1), next]);
     give(
       next,
       group,

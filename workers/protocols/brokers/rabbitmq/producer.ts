@@ -1,5 +1,5 @@
 /** A producer: what it publishes at which time, and what it sends again because nobody has confirmed it. */
-import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
 import { tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { keyed } from '../delivery/notes.ts';
@@ -47,9 +47,7 @@ function contentOf(config: Config, origin: string, number: number): Content {
     persistent: inTurn(config.persistent, number) ?? true,
     ...(priority >= 0 && { priority }),
     ...(expiration > 0 && { expiration: Math.round(expiration / MILLISECOND) }),
-    ...(typeof headers === 'object' &&
-      headers !== null &&
-      !Array.isArray(headers) && { headers: headers as JsonObject }),
+    ...(isObject(headers) && { headers }),
   };
 }
 

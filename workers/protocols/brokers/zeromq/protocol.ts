@@ -24,6 +24,14 @@ function begin(self: Process, closed: State): State {
   return (binds === 'producers' ? producers : consumers).reduce((state, peer) => connect(self, state, peer), before);
 }
 
+/** The sockets of the producers and of the consumers. */
+const socketsOf = {
+  'PUB/SUB': ['PUB', 'SUB'],
+  'PUSH/PULL': ['PUSH', 'PULL'],
+  'REQ/REP': ['REQ', 'REP'],
+  'DEALER/ROUTER': ['DEALER', 'ROUTER'],
+} as const;
+
 /** Programs with ZeroMQ's sockets, over simulated TCP. */
 export const zeromq: Protocol<Config, State, Message, Timer, Request> = {
   name: 'zeromq',
@@ -34,7 +42,7 @@ export const zeromq: Protocol<Config, State, Message, Timer, Request> = {
   connection: ({ connection }) => connection,
   start(self, { pattern, producers, consumers, connectFrom, SUBSCRIBE }, disk) {
     const role = producers.includes(self.id) ? 'producer' : 'consumer';
-    const [sends, reads] = pattern.split('/') as [State['socket'], State['socket']];
+    const [sends, reads] = socketsOf[pattern];
     const { made } = (disk as Pick<State, 'made'> | undefined) ?? { made: 0 };
     const socket = role === 'producer' ? sends : reads;
     const own = <Value>(values: readonly Value[]): Value =>

@@ -22,10 +22,10 @@ export const commit: Protocol<Config, State, Message, Timer, Request> = {
   header: TCP_HEADERS,
   settling: () => 0,
   size: grpcLengths(commitService),
-  start: (self, config, disk) =>
-    self.id === config.coordinator
-      ? startCoordinator(self, disk as Disk | undefined)
-      : startManager(self, disk as Disk | undefined),
+  start(self, config, disk) {
+    const saved = disk as Disk | undefined;
+    return self.id === config.coordinator ? startCoordinator(self, saved) : startManager(self, saved);
+  },
   receive: (self, state, from, message) =>
     state.role === 'coordinator'
       ? receiveAtCoordinator(self, state, from, message)

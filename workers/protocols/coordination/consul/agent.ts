@@ -4,7 +4,8 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { AgentState, Command, Found, Message, Mode, Process, Task } from './state.ts';
 
 const modes: readonly Mode[] = ['default', 'consistent', 'stale'];
-const isMode = (task: Task): task is Mode => (modes as readonly Task[]).includes(task);
+const readTasks: ReadonlySet<Task> = new Set(modes);
+const isMode = (task: Task): task is Mode => readTasks.has(task);
 
 /** A program that has to report does so this often within its TTL. */
 const REPORTS = 3;

@@ -33,7 +33,8 @@ export function propose(
 export function drain(self: Process, state: State): State {
   let after = state;
   while (after.waiting.length > 0 && after.pending.length < self.config.window) {
-    const [{ data, ref }, ...waiting] = after.waiting as readonly [State['waiting'][number], ...State['waiting']];
+    const { data, ref } = after.waiting[0]!;
+    const waiting = after.waiting.slice(1);
     const slot = after.lastSlot + 1;
     self.note('multi-paxos.propose', {
       node: self.id,

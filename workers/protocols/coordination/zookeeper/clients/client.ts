@@ -116,7 +116,7 @@ export function lose(self: Process, state: ClientState, form: 'silent' | null): 
 /** Another server does not know its watches yet. */
 function watchAgain(self: Process, state: ClientState): ClientState {
   if (state.watches.size === 0) return state;
-  const paths = { data: [] as string[], exist: [] as string[], child: [] as string[] };
+  const paths: { data: string[]; exist: string[]; child: string[] } = { data: [], exist: [], child: [] };
   tableForEach(state.watches, (kind, name) => paths[kind].push(name.slice(name.indexOf(' ') + 1)));
   return ask(self, state, { type: 'setWatches', relativeZxid: state.lastZxid, ...paths }, 'session');
 }
