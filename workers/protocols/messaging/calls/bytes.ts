@@ -8,6 +8,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { valuesOf } from '../../../wire/field.ts';
 import { hexOf } from '../../../wire/kinds/hex.ts';
 import { decode, encode } from '../../../wire/codec.ts';
+import { unlimitedWindows } from '../../../wire/codecs/encodings/http2-windows.ts';
 import { http2 } from '../../../wire/codecs/web/http2.ts';
 import { protobufOf, type Message as Type } from '../../../wire/codecs/encodings/protobuf.ts';
 import { order, orderRequest } from '../../../wire/codecs/services/services.ts';
@@ -97,12 +98,10 @@ const bytesOf = (message: Message, frame: JsonObject): Uint8Array => encode(http
 export const sizeOf = (message: Message): number =>
   framesOf(message).reduce((sum, frame) => sum + bytesOf(message, frame).length, 0);
 
-const settings: JsonObject = { type: 4, flags: {}, streamid: 0 };
-
 export const callsBytes: MessageBytes<Message> = {
   below: { tcp: 8080 },
   format: 'grpc',
-  opening: { client: [{ magic: 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' }, settings], server: [settings] },
+  opening: { client: [{ magic: 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' }, ...unlimitedWindows], server: unlimitedWindows },
   isAnswer: (message) => senderOf(message) === 'server',
   fields: (message) =>
     framesOf(message).map((frame) => valuesOf(decode(http2, bytesOf(message, frame), senderOf(message)).fields)),

@@ -40,10 +40,19 @@ function requestOf({ config: { posts, postedAs } }: Process, place: Omit<Get, 'k
   return place.path === ORDERS ? { kind: 'POST', ...place, type: postedAs, body: posts } : { kind: 'GET', ...place };
 }
 
+const hasSpare = ({ config: { server, spare } }: Process): boolean => spare !== '' && spare !== server;
+
+/** No stream may be opened after a GOAWAY (RFC 9113, section 6.8), and there is no other server. */
+function giveUp(self: Process, state: BrowserState, path: string): BrowserState {
+  self.note('http.broken', { node: self.id, server: self.config.server, path, read: 0, form: 'gone' });
+  return { ...state, failed: state.failed + 1 };
+}
+
 /** @param before what was had of it over a connection that broke */
 function get(self: Process, state: BrowserState, path: string, connection: number, before?: File): BrowserState {
   const { version, spare } = self.config;
-  const server = state.leaves && spare !== '' ? spare : self.config.server;
+  if (state.leaves && !hasSpare(self)) return giveUp(self, state, path);
+  const server = state.leaves ? spare : self.config.server;
   // Streams that a client opens have odd numbers (RFC 9113, section 5.1.1).
   const number = lookUp(state.streams, server) ?? 0;
   const stream = version === '2' ? 2 * number + 1 : 1;
@@ -78,12 +87,12 @@ function get(self: Process, state: BrowserState, path: string, connection: numbe
 /**
  * A connection is no more. Nothing changes when a page is asked for twice, so that is done by itself. But an attempt
  * that was such a repetition is not repeated, nor is a POST: perhaps it was done, and only its answer is missing (RFC
- * 9110, section 9.2.2).
+ * 9110, section 9.2.2). A refused certificate fails the request at once.
  */
 export function reconnect(
   self: Process,
   state: BrowserState,
-  { peer: server, connection }: ConnectionEnded,
+  { peer: server, connection, certificateError }: ConnectionEnded,
 ): BrowserState {
   const open = state.files.filter(
     (file) => file.server === server && file.connection === connection && file.doneAt === null,
@@ -93,17 +102,15 @@ export function reconnect(
     files: state.files.filter((file) => !open.includes(file)),
     streams: { ...state.streams, [server]: 0 },
     owed: { ...state.owed, [server]: 0 },
+    // A GOAWAY holds for its connection: without a spare, the same server is tried again.
+    leaves: state.leaves && hasSpare(self),
   };
   return open.reduce((before, file) => {
     const isUnknown = file.path === ORDERS && !self.bug('post-repeated');
-    self.note('http.broken', {
-      node: self.id,
-      server,
-      path: file.path,
-      read: file.read,
-      ...(isUnknown ? { form: 'unknown' } : file.again && { form: 'given-up' }),
-    });
-    return isUnknown || file.again
+    const lost = isUnknown ? { form: 'unknown' } : file.again && { form: 'given-up' };
+    const failure = certificateError === undefined ? lost : { form: 'certificate', error: certificateError };
+    self.note('http.broken', { node: self.id, server, path: file.path, read: file.read, ...failure });
+    return failure
       ? askNext(self, { ...before, failed: before.failed + 1 }, connection)
       : get(self, before, file.path, connection, file);
   }, begun);
@@ -205,13 +212,17 @@ export function take(self: Process, state: BrowserState, path: string): BrowserS
 
 /** The server goes away: what it will not answer is asked for elsewhere. */
 export function leave(self: Process, state: BrowserState, last: number): BrowserState {
-  const { server, spare } = self.config;
+  const { server } = self.config;
   const isUnanswered = (file: File) =>
     file.server === server && file.doneAt === null && (file.stream > last || self.bug('all-asked-again'));
-  const refused = spare === '' ? [] : state.files.filter(isUnanswered);
+  const refused = state.files.filter(isUnanswered);
   const args = { node: self.id, last, again: refused.length };
-  if (last === LARGEST) self.note('http.told-away', { ...args, form: 'notice' });
+  if (!hasSpare(self)) self.note('http.told-away', { ...args, form: 'alone' });
+  else if (last === LARGEST) self.note('http.told-away', { ...args, form: 'notice' });
   else self.note('http.told-away', refused.length === 0 ? { ...args, form: 'none' } : args);
   const after: BrowserState = { ...state, leaves: true, files: state.files.filter((file) => !refused.includes(file)) };
-  return refused.reduce((before, { path }) => get(self, before, path, 0), after);
+  const asked = refused.reduce((before, { path }) => get(self, before, path, 0), after);
+  // The time of the whole page counts from its first request.
+  const page = refused.find(({ path }) => path === PAGE);
+  return page ? { ...asked, files: asked.files.map((file) => ({ ...file, askedAt: page.askedAt })) } : asked;
 }

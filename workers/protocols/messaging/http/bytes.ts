@@ -1,6 +1,7 @@
 /** Messages in the words of `workers/wire`. Nobody reads the files, so they are filled with zeros. */
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
+import { unlimitedWindows } from '../../../wire/codecs/encodings/http2-windows.ts';
 import { HOST } from './paths.ts';
 import { bodyLength, phraseOf } from './post.ts';
 import { USUAL_WINDOW } from './settings.ts';
@@ -68,7 +69,9 @@ function firstHead(message: Request | Data): readonly JsonObject[] {
  * Windows of streams are a setting; that of the connection begins with its usual size, and is only ever made larger
  * (RFC 9113, section 6.9.2).
  */
-function windowFrames({ stream, connection }: Windows): readonly JsonObject[] {
+function windowFrames(windows?: Windows): readonly JsonObject[] {
+  if (!windows) return unlimitedWindows;
+  const { stream, connection } = windows;
   return [
     { ...SETTINGS, settings: { id: 4, initial_window_size: stream } },
     ...(connection > USUAL_WINDOW ? [windowUpdate(0, connection - USUAL_WINDOW)] : []),
@@ -106,7 +109,7 @@ function secondHead(message: Request | Data): readonly JsonObject[] {
         ...outcome,
         { name: 'content-length', value: String(message.of) },
       ];
-  const settings = isAsked && message.windows ? windowFrames(message.windows) : [SETTINGS];
+  const settings = isAsked ? windowFrames(message.windows) : [SETTINGS];
   const opening =
     stream !== FIRST_STREAM || (!isAsked && message.greeted) ? [] : isAsked ? [PREFACE, ...settings] : settings;
   const head = { type: 1, flags: { eh: true, end_stream: kind === 'GET' }, streamid: stream, header };

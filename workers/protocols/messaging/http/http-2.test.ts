@@ -3,10 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { registry } from '../../registry.ts';
 import { flowControl } from '../scenarios/web/flow-control.ts';
 import { goAway } from '../scenarios/web/go-away.ts';
+import { pageLoad } from '../scenarios/web/page-load.ts';
 import { headOf } from './bytes.ts';
 import type { Message } from './state.ts';
 
@@ -53,6 +54,14 @@ describe('flow control', () => {
     const small = loaded(flowControl, { streamWindow: 30_000 });
     expect(notes(small, 'http.stop')[0]!.args).toMatchObject({ stream: 0, connection: 65_535 - 1000 - 30_000 });
     expect(doneAt(small, '/file-2')).toBeLessThan(400 * MILLISECOND);
+  });
+
+  test('section 6.9.2: where no windows are simulated, the largest are announced, for streams and connection', () => {
+    const [first] = sent(loaded(pageLoad, { version: '2' }), 'GET');
+    expect(headOf(first!).slice(1, 3)).toMatchObject([
+      { type: 4, settings: { initial_window_size: 2 ** 31 - 1 } },
+      { type: 8, streamid: 0, window_size_increment: 2 ** 31 - 1 - 65_535 },
+    ]);
   });
 
   test('a server that sends on is found out', () => {
@@ -121,6 +130,39 @@ describe('GOAWAY', () => {
     expect(notes(announced, 'http.ignore')).toEqual([]);
     expect(asked(announced, 'S').length + asked(announced, 'T').length).toBe(7);
     expect(violations(announced)).toEqual([]);
+  });
+
+  const times = [1, 40, 76, 100, 130, 165, 400].flatMap((time) => [0, 60, 500].map((notice) => [time, notice]));
+
+  test.each(times)('section 6.8: a server shuts down at %i ms, with %i ms of notice', (time, notice) => {
+    const done = loaded(goAway, { goAwayAt: time * MILLISECOND, goAwayNotice: notice * MILLISECOND });
+    expect(notes(done, 'http.go-away').at(-1)!.args['last']).toBeLessThan(2 ** 31 - 1);
+    const late = notes(done, 'http.answer').filter((note) => note.node === 'S' && note.time > time * MILLISECOND);
+    expect(late).toEqual([]);
+    expect(notes(done, 'http.complete')).toMatchObject([{ args: { files: 7 } }]);
+    expect(violations(done)).toEqual([]);
+  });
+
+  test('section 6.8: a shutdown goes on when the browser comes back on a new connection', () => {
+    const done = run(goAway, goAway.horizon, [
+      at(170 * MILLISECOND, { kind: 'crash', node: 'C' }),
+      at(300 * MILLISECOND, { kind: 'restart', node: 'C' }),
+    ]);
+    expect(notes(done, 'http.go-away').map(({ args }) => args['last'])).toEqual([7, 0]);
+    expect(notes(done, 'http.complete')).toHaveLength(1);
+  });
+
+  test('section 6.8: without another server, no stream is opened after a GOAWAY, and each file left fails', () => {
+    const done = loaded(goAway, {}, [], { spare: '' });
+    const told = notes(done, 'http.told-away')[0]!.time;
+    expect(notes(done, 'http.get').filter(({ time }) => time >= told)).toEqual([]);
+    expect(notes(done, 'http.broken').map(({ args }) => args['path'])).toEqual(['/file-4', '/file-5', '/file-6']);
+  });
+
+  test('section 3.4: settings come before a GOAWAY, and only once', () => {
+    const done = loaded(goAway, { goAwayAt: 80 * MILLISECOND, making: [40 * MILLISECOND] });
+    expect(sent(done, 'SETTINGS')[0]).toMatchObject({ by: 'server' });
+    expect(headOf(sent(done, 'Data')[0]!)).toMatchObject([{ type: 1 }]);
   });
 
   test('whoever sends all open requests again has some of them processed twice', () => {

@@ -11,7 +11,7 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { find, leave, lookedUp, receiveAtBrowser, reconnect, startBrowser, take } from './browser.ts';
-import { dropAnswers, goAway, make, receiveAtServer, receiveUpdate, startServer, write } from './server.ts';
+import { dropAnswers, goAway, make, planGoAway, receiveAtServer, receiveUpdate, startServer, write } from './server.ts';
 import type { Found } from '../dns/state.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { sizeOf } from './size.ts';
@@ -20,7 +20,7 @@ import type { BrowserState, Config, Message, Process, ServerState, State, Timer 
 /** A browser and a server, over simulated TCP. */
 export const http: Protocol<Config, State, Message, Timer, never> = {
   name: 'http',
-  behaviour: 2,
+  behaviour: 3,
   header: TCP_HEADERS,
   settling: () => 0,
   size: sizeOf,
@@ -36,7 +36,7 @@ export const http: Protocol<Config, State, Message, Timer, never> = {
   receive: (self, state, from, message) =>
     state.role === 'browser' ? toBrowser(self, state, from, message) : toServer(self, state, message),
   told(self, state, layer, data) {
-    if (layer === 'config') return state;
+    if (layer === 'config') return state.role === 'server' ? planGoAway(self, state) : state;
     if (layer === 'dns') return state.role === 'browser' ? lookedUp(self, state, data as Found) : state;
     const ended = data as ConnectionEnded;
     return state.role === 'browser' ? reconnect(self, state, ended) : dropAnswers(self, state, ended);

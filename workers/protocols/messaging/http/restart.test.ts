@@ -33,11 +33,11 @@ test('an order from before a browser restarted may still arrive: then there are 
   expect(violations(done)).toEqual([]);
 });
 
-test('a server to which nobody is connected tells nobody that it goes away', () => {
+test('a server to which nobody is connected tells the next browser that it goes away', () => {
   const done = after(goAway, [
     at(3 * MILLISECOND, { kind: 'cut', link: 'C-S' }),
     at(500 * MILLISECOND, { kind: 'restore', link: 'C-S' }),
   ]);
-  expect(notes(done, 'http.go-away')).toEqual([]);
+  expect(notes(done, 'http.go-away')).toMatchObject([{ args: { last: 0 } }]);
   expect(notes(done, 'http.complete').length).toBe(1);
 });

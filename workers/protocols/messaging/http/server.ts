@@ -18,27 +18,38 @@ const idle: ServerState = {
   windows: null,
   window: null,
   last: null,
+  goAwayAt: 0,
+  greeted: false,
 };
 
 /** @param isBack it was down: then it has no reason to go away. @param disk the orders that it had accepted */
 export function startServer(self: Process, isBack: boolean, disk: Json = 0): ServerState {
-  const { version, goAwayAt, goAwayNotice } = self.config;
-  if (version === '2' && goAwayAt > 0 && !isBack && self.id === self.config.server) {
-    self.setTimer('away', Math.max(0, goAwayAt - goAwayNotice));
-  }
-  return { ...idle, orders: Number(disk) };
+  const state: ServerState = { ...idle, orders: Number(disk) };
+  return isBack ? { ...state, goAwayAt: self.config.goAwayAt } : planGoAway(self, state);
 }
 
-export function receiveAtServer(self: Process, before: ServerState, request: Request): ServerState {
-  const { path, connection, stream } = request;
+/** Sets the timer of the shutdown: at the start, and when its time is changed before it has begun. */
+export function planGoAway(self: Process, state: ServerState): ServerState {
+  const { version, server, goAwayAt, goAwayNotice } = self.config;
+  if (version !== '2' || self.id !== server || goAwayAt === state.goAwayAt || state.last !== null) return state;
+  if (goAwayAt === 0) self.clearTimer('away');
+  else self.setTimer('away', Math.max(0, goAwayAt - goAwayNotice - self.monotonic));
+  return { ...state, goAwayAt };
+}
+
+export function receiveAtServer(self: Process, state: ServerState, request: Request): ServerState {
+  const { last, greeted } = state;
+  return answerRequest(self, last === null || greeted ? state : sendGoAway(self, state, last), request);
+}
+
+function answerRequest(self: Process, before: ServerState, request: Request): ServerState {
+  const { path, connection, stream, windows } = request;
   if (before.last !== null && stream > before.last) {
     self.note('http.ignore', { node: self.id, path, stream, last: before.last });
     return before;
   }
-  const isFirst = request.windows !== undefined && before.windows === null;
-  if (isFirst) self.send(self.config.browser, { kind: 'SETTINGS', version: '2', connection, by: 'server' });
   const state: ServerState =
-    request.windows && isFirst ? { ...before, windows: request.windows, window: request.windows.connection } : before;
+    windows && before.windows === null ? { ...greet(self, before), windows, window: windows.connection } : before;
   const outcome = request.kind === 'POST' ? outcomeOf(request, state.orders) : undefined;
   const orders = state.orders + (outcome?.location === undefined ? 0 : 1);
   if (orders > state.orders) self.persist(orders);
@@ -75,7 +86,10 @@ export function dropAnswers(self: Process, state: ServerState, { peer, connectio
     self.clearTimer(`make:${path}`);
   }
   const left = { ...state, answers: state.answers.filter((answer) => !dropped.includes(answer)) };
-  return self.config.version === '2' ? { ...left, newest: 0, windows: null, window: null, last: null } : left;
+  if (self.config.version !== '2') return left;
+  // A shutdown goes on: on a later connection, no stream is answered.
+  const last = state.last === null || state.last === LARGEST ? state.last : 0;
+  return { ...left, newest: 0, windows: null, window: null, greeted: false, last };
 }
 
 /** An answer whose length has to be told first is kept until its last piece is there. */
@@ -139,6 +153,8 @@ export function write(self: Process, before: ServerState): ServerState {
   const after: ServerState = {
     ...state,
     window: state.window === null ? null : state.window - length,
+    // The first answer of HTTP/2 brings the settings along.
+    greeted: state.greeted || (data.version === '2' && data.stream === 1),
     answers: isThrough ? others : [...others, written],
   };
   if (!isThrough) noteStop(self, after, written);
@@ -181,7 +197,7 @@ function pieceOf(self: Process, state: ServerState, answer: Answer): Data {
     connection,
     stream,
     from,
-    ...(stream === 1 && from === 0 && state.windows && { greeted: true as const }),
+    ...(stream === 1 && from === 0 && state.greeted && { greeted: true as const }),
     ...(outcome && { outcome }),
   } as const;
   if (version === '1.1' && body === 'buffered') return { ...place, to: of, of };
@@ -214,13 +230,24 @@ export function receiveUpdate(
  * (RFC 9113, section 6.8).
  */
 export function goAway(self: Process, state: ServerState): ServerState {
-  // Before the first request there is no connection for a GOAWAY.
-  if (state.newest === 0) return state;
-  const { browser, goAwayNotice } = self.config;
+  const { goAwayAt, goAwayNotice } = self.config;
   const isNotice = goAwayNotice > 0 && state.last === null;
   const last = isNotice ? LARGEST : state.newest;
-  self.note('http.go-away', { node: self.id, last, ...(isNotice ? { form: 'notice' } : {}) });
-  self.send(browser, { kind: 'GOAWAY', version: '2', connection: 0, last });
-  if (isNotice) self.setTimer('away', goAwayNotice);
-  return { ...state, last };
+  if (isNotice) self.setTimer('away', Math.min(goAwayNotice, goAwayAt));
+  // Without a connection there is nobody to tell yet: the next request gets the GOAWAY.
+  const isConnected = state.newest > 0 || state.greeted;
+  return isConnected ? sendGoAway(self, state, last) : { ...state, last };
+}
+
+function sendGoAway(self: Process, state: ServerState, last: number): ServerState {
+  const greeted = greet(self, state);
+  self.note('http.go-away', { node: self.id, last, ...(last === LARGEST ? { form: 'notice' } : {}) });
+  self.send(self.config.browser, { kind: 'GOAWAY', version: '2', connection: 0, last });
+  return { ...greeted, last };
+}
+
+/** Settings are the first frame of a server (RFC 9113, section 3.4). */
+function greet(self: Process, state: ServerState): ServerState {
+  if (!state.greeted) self.send(self.config.browser, { kind: 'SETTINGS', version: '2', connection: 0, by: 'server' });
+  return { ...state, greeted: true };
 }

@@ -88,7 +88,7 @@ export type BrowserState = {
   readonly files: readonly File[];
   /** Files that wait for a connection, or have not been found in the page yet. */
   readonly waiting: readonly string[];
-  /** Files that were given up, because the connection broke twice. */
+  /** Files that were given up. */
   readonly failed: number;
   /** Requests of HTTP/2 on the connection to each server. */
   readonly streams: { readonly [server: NodeId]: number };
@@ -128,6 +128,10 @@ export type ServerState = {
   readonly window: number | null;
   /** The last stream that it answers; null while it does not go away. */
   readonly last: number | null;
+  /** The setting `goAwayAt` as last seen, to notice a change. */
+  readonly goAwayAt: Nanoseconds;
+  /** With HTTP/2: its settings, which come before all other frames, were sent on this connection. */
+  readonly greeted: boolean;
 };
 
 export type State = BrowserState | ServerState;

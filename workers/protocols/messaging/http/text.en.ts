@@ -58,6 +58,8 @@ export const texts = {
     '<n>{node}</n> learns that the server will shut down: its next requests go to another one.',
   'http.told-away.sentence_none':
     '<n>{node}</n> learns that the server is shutting down. All its requests there will still be answered.',
+  'http.told-away.sentence_alone':
+    '<n>{node}</n> learns that the server is shutting down, and has no other one to ask.',
   'http.told-away.why': '<v>GOAWAY</v>= last stream <b>{last}</b>',
   'http.told-away.why_notice':
     '<v>GOAWAY</v>= last stream <b>{last}</b>, the highest possible: no request is refused yet',
@@ -71,6 +73,11 @@ export const texts = {
     '<n>{node}</n> has lost its connection to <n>{server}</n> again, and gives up on <b>{path}</b>.',
   'http.broken.why': '<v>discarded</v>= {read} {read:byte|bytes}; GET is idempotent, so a retry is safe',
   'http.broken.why_given-up': '<v>tries</v>= <b>2</b>: a failed retry is not retried automatically',
+  'http.broken.sentence_certificate':
+    'The request of <n>{node}</n> for <b>{path}</b> fails: a certificate was refused in the TLS handshake with <n>{server}</n>.',
+  'http.broken.why_certificate': '<v>error</v>= <b>{error}</b>; a retry would fail in the same way',
+  'http.broken.sentence_gone': '<n>{node}</n> gives up on <b>{path}</b>: <n>{server}</n> is shutting down.',
+  'http.broken.why_gone': '<v>GOAWAY</v>allows no new streams, and there is no other server',
   'http.drop.sentence':
     '<n>{node}</n> drops its response for <b>{path}</b>: the connection to <n>{browser}</n> is closed.',
   'http.drop.why':
@@ -110,6 +117,7 @@ export const texts = {
   'http.activity.works': 'readable',
   'http.activity.held': 'arrived, behind a gap',
   'http.activity.stalled': 'gap {held} ms',
+  'http.activity.failed': 'failed',
   'http.activity.asked': 'requested',
   'http.activity.read': '{read} {read:byte|bytes}',
   'http.activity.done': 'done in {took} ms',

@@ -24,6 +24,7 @@ type Row = {
   readonly read: number;
   readonly took: number | null;
   readonly stops: number | null;
+  readonly failed?: boolean;
   readonly at: Nanoseconds;
 };
 /** A connection that is being made, by its port, and whether keys have to be agreed on after that. */
@@ -119,12 +120,16 @@ function after(row: Row, key: string, args: NoteArgs, time: Nanoseconds): Row {
     case 'http.look-up':
       return turned(row, 'waits', time, 'DNS');
     case 'http.get':
-      return turned({ ...row, connection: Number(args['connection']) - 1, read: 0, stops: null }, 'pauses', time);
+      return turned(
+        { ...row, connection: Number(args['connection']) - 1, read: 0, stops: null, failed: false },
+        'pauses',
+        time,
+      );
     case 'http.stop':
       return { ...row, stops: Number(args['sent']) };
     case 'http.unresolved':
     case 'http.broken':
-      return { ...row, spans: ended(row, time) };
+      return { ...row, spans: ended(row, time), failed: true };
     case 'http.done':
       return { ...row, spans: ended({ ...turned(row, 'works', time), at: time }, time), took: Number(args['took']) };
     default: {
@@ -140,7 +145,8 @@ function heldUp({ spans }: Row, now: Nanoseconds): Nanoseconds {
   return spans.reduce((sum, { kind, from, until }) => sum + (kind === 'held' ? (until ?? now) - from : 0), 0);
 }
 
-function progressOf({ read, took }: Row): TextRef {
+function progressOf({ read, took, failed }: Row): TextRef {
+  if (failed) return { key: 'http.activity.failed' };
   if (took !== null) return { key: 'http.activity.done', args: { took } };
   return read === 0 ? { key: 'http.activity.asked' } : { key: 'http.activity.read', args: { read } };
 }

@@ -24,7 +24,7 @@ function fresh(self: Process, id: number, peer: NodeId, asked: boolean): Connect
     peer,
     asked,
     open: !asked,
-    begunAt: self.monotonic,
+    initials: asked ? [self.monotonic] : [],
     queue: [],
     flight: [],
     next: 0,
@@ -84,20 +84,22 @@ function say(self: Process, state: State, parcel: CarriedMessage): State {
 }
 
 /** Somebody asks for a connection; who has one already has lost it. */
-function accept(self: Process, before: State, peer: NodeId, id: number): State {
+function accept(self: Process, before: State, peer: NodeId, id: number, number = 0): State {
   const known = before.connections.find((connection) => connection.id === id);
   const old = before.connections.find(
     (connection) => connection.peer === peer && !connection.asked && connection.id !== id,
   );
   const state = old ? lose(self, before, old) : before;
   if (!known) self.note('quic.accept', { node: self.id, peer });
-  self.send(peer, { id, kind: 'Handshake' });
+  self.send(peer, { id, kind: 'Handshake', ...(number > 0 && { number }) });
   return known ? state : withConnection(state, fresh(self, id, peer, false));
 }
 
-function opened(self: Process, connection: Connection): Connection {
-  if (connection.open) return connection;
-  const took = self.monotonic - connection.begunAt;
+/** The first round trip counts from the Initial that is acknowledged (RFC 9002, section 5.1). */
+function opened(self: Process, connection: Connection, number = 0): Connection {
+  const sentAt = connection.initials[number];
+  if (connection.open || sentAt === undefined) return connection;
+  const took = self.monotonic - sentAt;
   self.note('quic.open', { node: self.id, peer: connection.peer, roundTrip: millisecondsOf(took) });
   const open: Connection = { ...connection, open: true, tries: 0, smoothed: took, variation: Math.floor(took / 2) };
   wait(self, open);
@@ -107,7 +109,7 @@ function opened(self: Process, connection: Connection): Connection {
 /** Connections over UDP whose streams do not wait for each other. */
 export const quic: Protocol<Config, State, Packet, Timer, never> = {
   name: 'quic',
-  behaviour: 1,
+  behaviour: 2,
   header: UDP_HEADERS,
   settling: () => 0,
   size: sizeOf,
@@ -117,7 +119,7 @@ export const quic: Protocol<Config, State, Packet, Timer, never> = {
   told: (self, state, layer, data) => (layer === 'config' ? state : say(self, state, data as CarriedMessage)),
   receive(self, state, from, packet) {
     const { id, kind } = packet;
-    if (kind === 'Initial') return accept(self, state, from, id);
+    if (kind === 'Initial') return accept(self, state, from, id, packet.number);
     const connection = state.connections.find((each) => each.id === id);
     if (!connection) {
       if (kind !== 'Reset') self.send(from, { id, kind: 'Reset' });
@@ -128,7 +130,7 @@ export const quic: Protocol<Config, State, Packet, Timer, never> = {
         self.note('quic.reset', { node: self.id, peer: from });
         return lose(self, state, connection);
       case 'Handshake':
-        return withConnection(state, opened(self, connection));
+        return withConnection(state, opened(self, connection, packet.number));
       case 'Stream':
         return withConnection(state, take(self, connection, packet.number, packet.frame));
       case 'ACK':

@@ -60,3 +60,19 @@ test('a browser that comes back is answered anew (section 10.3)', () => {
 test('without the order of streams a check fails', () => {
   expect(violations(loaded({}, null, [], ['stream-gap-ignored'])).join()).toContain('quic.stream-in-order');
 });
+
+describe('section 5.1 of RFC 9002: a round trip counts from the packet that is acknowledged', () => {
+  const roundTrip = (done: Run) => notes(done, 'quic.open')[0]!.args['roundTrip'];
+  const setLink = (time: number, from: string, set: { loss: number } | { latency: number }) =>
+    at(time * MILLISECOND, { kind: 'set-link', link: 'C-S', from, set });
+
+  test.each(['C', 'S'])('the first packet of %s is lost', (from) => {
+    const done = loaded({}, 0, [setLink(0, from, { loss: 1 }), setLink(500, from, { loss: 0 })]);
+    expect(notes(done, 'quic.open')[0]!.time).toBeGreaterThan(1000 * MILLISECOND);
+    expect(roundTrip(done)).toBe(52);
+  });
+
+  test('the answer to the first Initial comes after the second was sent', () => {
+    expect(roundTrip(loaded({}, 0, [setLink(1, 'S', { latency: 1200 * MILLISECOND })]))).toBe(1227);
+  });
+});

@@ -96,7 +96,8 @@ export function acknowledge(self: Process, before: Connection, ranges: readonly 
   const last = arrived.at(-1);
   if (!last) return before;
   const took = self.monotonic - last.at;
-  const isNewest = last.number > before.largest;
+  // Only the largest packet that is acknowledged gives a sample: the others have waited for it (section 5.1).
+  const isNewest = last.number > before.largest && ranges.every(([, to]) => to <= last.number + 1);
   const timing = isNewest ? withSample(before, took) : {};
   const bytes = arrived.reduce((sum, { frame }) => sum + lengthOf(frame), 0);
   const isSlowStart = before.threshold === null || before.window < before.threshold;
@@ -157,14 +158,18 @@ export function findLost(self: Process, connection: Connection): Connection {
  * connection is given up.
  */
 export function probe(self: Process, connection: Connection): Connection | null {
-  const { id, peer, asked, open, flight, next } = connection;
+  const { id, peer, initials, open, flight, next } = connection;
   const tries = connection.tries + 1;
   if (tries > TRIES_MAX) return null;
   self.note('quic.probe', { node: self.id, peer, waited: millisecondsOf(patience(connection)), tries });
   const [oldest] = flight;
   const after: Connection = { ...connection, tries };
-  if (!open || !oldest) {
-    if (asked && !open) self.send(peer, { id, kind: 'Initial' });
+  if (!open) {
+    self.send(peer, { id, kind: 'Initial', number: initials.length });
+    wait(self, after);
+    return { ...after, initials: [...initials, self.monotonic] };
+  }
+  if (!oldest) {
     wait(self, after);
     return after;
   }

@@ -18,12 +18,15 @@ export type Frame = {
 };
 
 /** `id`: of the connection. A reset says that its sender does not know it (RFC 9000, section 10.3). */
-export type Packet = { readonly id: number } & (
-  | { readonly kind: 'Initial' | 'Handshake' | 'Reset' }
-  | { readonly kind: 'Stream'; readonly number: number; readonly frame: Frame }
-  /** The newest packets that have come, the last ones first. */
-  | { readonly kind: 'ACK'; readonly ranges: readonly Range[] }
-);
+export type Packet = { readonly id: number } &
+  /** `number`: of an Initial that is not the first, and in the Handshake that acknowledges that Initial. */
+  (
+    | { readonly kind: 'Initial' | 'Handshake'; readonly number?: number }
+    | { readonly kind: 'Reset' }
+    | { readonly kind: 'Stream'; readonly number: number; readonly frame: Frame }
+    /** The newest packets that have come, the last ones first. */
+    | { readonly kind: 'ACK'; readonly ranges: readonly Range[] }
+  );
 
 export type Sent = { readonly number: number; readonly at: Nanoseconds; readonly frame: Frame };
 /** A stream in one direction: bytes up to `next` are in order, and `beyond` lie behind a gap. */
@@ -35,7 +38,8 @@ export type Connection = {
   /** Whether this side has asked for it. */
   readonly asked: boolean;
   readonly open: boolean;
-  readonly begunAt: Nanoseconds;
+  /** When each Initial was sent, by its number. */
+  readonly initials: readonly Nanoseconds[];
   /** What is still to be sent, and what is on its way. */
   readonly queue: readonly Frame[];
   readonly flight: readonly Sent[];

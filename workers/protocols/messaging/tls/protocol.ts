@@ -3,7 +3,7 @@ import type { Protocol } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import { crc32 } from '../../../wire/codecs/encodings/crc32.ts';
-import type { ConnectionEnded } from '../../shared/layers/socket.ts';
+import type { ConnectionEnded, SocketCall } from '../../shared/layers/socket.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { sizeOf } from './bytes.ts';
 import type { Alert, Config, Data, Finished, Message, Process, Session, State } from './state.ts';
@@ -13,6 +13,14 @@ const tagOf = ({ message }: CarriedMessage): string => crc32(bytesOf(JSON.string
 
 const isOf = (session: Session, peer: NodeId, connection: number): boolean =>
   session.peer === peer && session.connection === connection;
+
+const sessionOf = ({ sessions }: State, peer: NodeId, connection: number): Session | undefined =>
+  sessions.find((session) => isOf(session, peer, connection));
+
+function tellTcp(self: Process, kind: 'open' | 'close' | 'abort', { peer, connection }: Session): void {
+  const call: SocketCall = { kind, peer, connection };
+  self.tell('tcp', call);
+}
 
 /** The state with this session in the place of the one with the same ends; without it where there is none. */
 function withSession(state: State, peer: NodeId, connection: number, session: Session | null): State {
@@ -35,12 +43,21 @@ function encrypt(
 /** A program says something: the first time, both have to agree on keys before. */
 function say(self: Process, state: State, parcel: CarriedMessage): State {
   const { to: peer, connection = 0 } = parcel;
-  const session = state.sessions.find((one) => isOf(one, peer, connection));
+  const session = sessionOf(state, peer, connection);
   if (session?.open) return encrypt(self, state, session, [parcel]);
-  if (session) return withSession(state, peer, connection, { ...session, waiting: [...session.waiting, parcel] });
+  if (session && !session.ended) {
+    return withSession(state, peer, connection, { ...session, waiting: [...session.waiting, parcel] });
+  }
+  // An answer needs the connection of its request. Only a program that knows no connections may call back.
+  if (session && self.followers.includes(parcel.process)) {
+    self.abandon(parcel);
+    return state;
+  }
+  const begun: Session = { peer, connection, role: 'client', open: false, waiting: [parcel] };
   self.note('tls.hello', { node: self.id, peer });
+  tellTcp(self, 'open', begun);
   self.send(peer, { kind: 'ClientHello', connection, by: 'client' });
-  return withSession(state, peer, connection, { peer, connection, role: 'client', open: false, waiting: [parcel] });
+  return withSession(state, peer, connection, begun);
 }
 
 function opened(self: Process, state: State, session: Session): State {
@@ -52,19 +69,34 @@ function opened(self: Process, state: State, session: Session): State {
   );
 }
 
-/** Ends a session: what waited for it is never said. */
-function end(self: Process, state: State, session: Session, alert: Alert['alert'] | null): State {
+/** Ends a session: what waited for it is never said, and the programs above hear of the end. */
+function end(self: Process, state: State, session: Session, news: ConnectionEnded): State {
   const { peer, connection, role } = session;
-  if (alert) self.send(peer, { kind: 'Alert', connection, by: role, alert });
   for (const parcel of session.waiting) self.abandon(parcel);
-  return withSession(state, peer, connection, null);
+  for (const program of self.followers) self.tell(program, news);
+  const ended: Session = { ...session, open: false, ended: true, waiting: [] };
+  return withSession(state, peer, connection, role === 'server' ? ended : null);
 }
 
-/** A session ends with its connection, and whoever spoke in it hears of that. */
+/** After a fatal error both sides close the connection at once (section 6.2). */
+function fail(self: Process, state: State, session: Session, error: Alert['alert']): State {
+  const { peer, connection } = session;
+  const isCertificate = error !== 'bad_record_mac';
+  // Records may still be on their way, and a socket that is closed with data unread resets its connection.
+  tellTcp(self, isCertificate ? 'close' : 'abort', session);
+  const news: ConnectionEnded = { kind: 'ended', closed: false, peer, connection };
+  return end(self, state, session, isCertificate ? { ...news, certificateError: error } : news);
+}
+
+function failWithAlert(self: Process, state: State, session: Session, alert: Alert['alert']): State {
+  self.send(session.peer, { kind: 'Alert', connection: session.connection, by: session.role, alert });
+  return fail(self, state, session, alert);
+}
+
+/** A session ends with its connection. */
 function lose(self: Process, state: State, news: ConnectionEnded): State {
-  const session = state.sessions.find((one) => isOf(one, news.peer, news.connection));
-  for (const program of self.followers) self.tell(program, news);
-  return session ? end(self, state, session, null) : state;
+  const session = sessionOf(state, news.peer, news.connection);
+  return session && !session.ended ? end(self, state, session, news) : state;
 }
 
 function greeted(self: Process, state: State, session: Session, requests = false): State {
@@ -72,8 +104,7 @@ function greeted(self: Process, state: State, session: Session, requests = false
   if (self.config.untrusted.includes(peer)) {
     const { alerts } = self.config;
     self.note('tls.untrusted', { node: self.id, peer, ...(!alerts && { form: 'silent' }) });
-    if (!alerts) self.tell('tcp', { kind: 'close', peer, connection: session.connection });
-    return end(self, state, session, alerts ? 'unknown_ca' : null);
+    return (alerts ? failWithAlert : fail)(self, state, session, 'unknown_ca');
   }
   self.note('tls.open', { node: self.id, peer });
   const { clientCertificate: certificate } = self.config;
@@ -95,10 +126,10 @@ function identified(self: Process, state: State, session: Session, certificate: 
   switch (certificate) {
     case 'missing':
       self.note('tls.no-certificate', ends);
-      return end(self, state, session, 'certificate_required');
+      return failWithAlert(self, state, session, 'certificate_required');
     case 'untrusted':
       self.note('tls.untrusted', ends);
-      return end(self, state, session, 'unknown_ca');
+      return failWithAlert(self, state, session, 'unknown_ca');
     case 'trusted':
       self.note('tls.client', ends);
       return opened(self, state, session);
@@ -113,7 +144,7 @@ function decrypt(self: Process, state: State, session: Session, { parcel, tag }:
     return state;
   }
   self.note('tls.bad-record', { node: self.id, peer: session.peer });
-  return { ...end(self, state, session, 'bad_record_mac'), refused: state.refused + 1 };
+  return { ...failWithAlert(self, state, session, 'bad_record_mac'), refused: state.refused + 1 };
 }
 
 /**
@@ -122,7 +153,7 @@ function decrypt(self: Process, state: State, session: Session, { parcel, tag }:
  */
 export const tls: Protocol<Config, State, Message, never, never> = {
   name: 'tls',
-  behaviour: 1,
+  behaviour: 2,
   header: TCP_HEADERS,
   settling: () => 0,
   size: sizeOf,
@@ -147,18 +178,19 @@ export const tls: Protocol<Config, State, Message, never, never> = {
       });
       return withSession(state, from, connection, { peer: from, connection, role: 'server', open: false, waiting: [] });
     }
-    const session = state.sessions.find((one) => isOf(one, from, connection));
-    if (!session) return state;
+    const session = sessionOf(state, from, connection);
+    if (!session || session.ended) return state;
     switch (message.kind) {
       case 'ServerHello':
         return greeted(self, state, session, message.requests);
       case 'Finished':
         return identified(self, state, session, message.certificate);
       case 'Record':
-        return decrypt(self, state, session, message);
+        // Before the keys are there, a record can only be one of an earlier session.
+        return session.open ? decrypt(self, state, session, message) : state;
       case 'Alert':
         self.note('tls.alert', { node: self.id, peer: from, alert: message.alert });
-        return end(self, state, session, null);
+        return fail(self, state, session, message.alert);
     }
   },
 };

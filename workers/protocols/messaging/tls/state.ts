@@ -38,7 +38,9 @@ export type Session = {
   readonly role: 'client' | 'server';
   /** Whether both have the keys. */
   readonly open: boolean;
-  /** What programs said before that. */
+  /** A server remembers that a session has ended, so that a late answer starts no handshake. */
+  readonly ended?: true;
+  /** What programs said before the keys were there. */
   readonly waiting: readonly CarriedMessage[];
 };
 

@@ -94,6 +94,6 @@ describe('TLS 1.3', () => {
       },
     ]);
     expect(notesIn(events)).toContain('tls.bad-record');
-    expect(completed(events)).toBeUndefined();
+    expect(notesIn(events).indexOf('http.answer')).toBeGreaterThan(notesIn(events).lastIndexOf('tls.open'));
   });
 });

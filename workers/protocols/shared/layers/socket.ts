@@ -27,7 +27,12 @@ export type SocketCall =
   | ({ readonly kind: 'room'; readonly below: number } & SocketId);
 
 /** A connection has ended: the peer closed it (`closed`), or it was refused, reset or timed out. */
-export type ConnectionEnded = { readonly kind: 'ended'; readonly closed: boolean } & SocketId;
+export type ConnectionEnded = {
+  readonly kind: 'ended';
+  readonly closed: boolean;
+  /** Why TLS refused a certificate. No data was read, and another attempt would end the same way. */
+  readonly certificateError?: string;
+} & SocketId;
 
 /** The answer to a `room` call: only `left` bytes are still unacknowledged. */
 export type SocketWritable = { readonly kind: 'room'; readonly left: number } & SocketId;

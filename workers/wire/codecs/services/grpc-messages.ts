@@ -8,6 +8,7 @@ import { hexOf } from '../../kinds/hex.ts';
 import { lengthOf } from '../../kinds/utf8.ts';
 import { encode } from '../../codec.ts';
 import { protobufOf, type Message } from '../encodings/protobuf.ts';
+import { unlimitedWindows } from '../encodings/http2-windows.ts';
 
 /**
  * `json`: bytes that hold any value as JSON; `zeros`: as many bytes as the number says; a list of names: an enum,
@@ -195,13 +196,12 @@ export function grpcOpening(path: string): {
     [':status', '200'],
     ['content-type', 'application/grpc'],
   ] as const;
-  const settings = { type: 4, flags: {}, streamid: 0 };
   return {
     client: [
       { magic: 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' },
-      settings,
+      ...unlimitedWindows,
       { type: 1, flags: { eh: true }, streamid: STREAM, header: asked.map(header) },
     ],
-    server: [settings, { type: 1, flags: { eh: true }, streamid: STREAM, header: answered.map(header) }],
+    server: [...unlimitedWindows, { type: 1, flags: { eh: true }, streamid: STREAM, header: answered.map(header) }],
   };
 }
