@@ -1,6 +1,8 @@
 import { haproxySuite } from './balancing/haproxy.ts';
 import { nginxSuite } from './balancing/nginx.ts';
+import { flowControlSuite } from './http2/flow-control.ts';
+import { tlsErrorsSuite } from './http2/tls-errors.ts';
 import type { Suite } from './suite.ts';
 
 /** In the order of docs/fidelity.md. */
-export const suites: readonly Suite[] = [nginxSuite, haproxySuite];
+export const suites: readonly Suite[] = [nginxSuite, haproxySuite, flowControlSuite, tlsErrorsSuite];

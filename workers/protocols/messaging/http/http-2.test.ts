@@ -159,6 +159,12 @@ describe('GOAWAY', () => {
     expect(notes(done, 'http.broken').map(({ args }) => args['path'])).toEqual(['/file-4', '/file-5', '/file-6']);
   });
 
+  test('the time of a shutdown can be changed during a run', () => {
+    const set = { goAwayAt: 140 * MILLISECOND };
+    const done = run(goAway, goAway.horizon, [at(100 * MILLISECOND, { kind: 'configure', process: 'http', set })]);
+    expect(notes(done, 'http.go-away').map(({ time }) => time)).toEqual([set.goAwayAt]);
+  });
+
   test('section 3.4: settings come before a GOAWAY, and only once', () => {
     const done = loaded(goAway, { goAwayAt: 80 * MILLISECOND, making: [40 * MILLISECOND] });
     expect(sent(done, 'SETTINGS')[0]).toMatchObject({ by: 'server' });
