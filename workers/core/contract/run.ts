@@ -50,7 +50,7 @@ export type RunFacts = {
   readonly activity?: boolean;
   /** The load of each link is drawn as the link's width. */
   readonly loads?: boolean;
-  /** The `behaviour` of each protocol, as a recording stores it. */
+  /** Each protocol's behaviour version (`Protocol.behaviour`), by protocol name. */
   readonly behaviours: Recording['behaviours'];
 };
 

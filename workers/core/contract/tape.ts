@@ -127,7 +127,7 @@ export type TapeIndex = {
   /** Number of events before each bucket's start. */
   readonly eventsBefore: readonly number[];
   readonly marks: readonly Mark[];
-  /** The newest 200 key moments. */
+  /** The last 200 events with a note of at least `MOMENT_WEIGHT`. */
   readonly moments: readonly Moment[];
   readonly violations: readonly Violation[];
   /** Violations of invariants that the system does not promise with its current settings. */

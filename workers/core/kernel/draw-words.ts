@@ -3,7 +3,7 @@ import type { DrawKey } from '../model/protocol.ts';
 import { mixed, nameWords, numberWords, type DrawWords } from './draws.ts';
 import type { Packet, World } from './world.ts';
 
-/** Cache of the hashed names of purposes, of which there are few. */
+/** Cached hashes of the labels in draw keys. There are few labels. */
 const purposes = new Map<string, DrawWords>();
 
 function purposeWords(name: string): DrawWords {
@@ -29,7 +29,7 @@ export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: Dr
   return words;
 }
 
-/** Neutral start words for a packet's number: `packetKeyOf` mixes in the link, the sender and the receiver. */
+/** The all-zero initial hash of a packet's key: `packetKeyOf` mixes in the link, the sender and the receiver. */
 const NOBODY: DrawWords = [0, 0];
 
 /**

@@ -7,8 +7,8 @@
  *
  *   word 0  which draw: the process's k-th, or the packet's number from its process to its receiver
  *   word 1  purpose, and for the network also direction, hops made and copy
- *   word 2, 3 whose draw: 64 bits of SHA-256 of the process's or the link's name; that of a link is mixed with those of
- *   the process that sent the packet and of its receiver
+ *   word 2, 3 the owner: 64 bits of SHA-256 of the process's or the link's name. A link's hash is mixed with the hashes
+ *   of the packet's sender and receiver
  *
  * A draw that is keyed by several things in a row (client, request, attempt, leg) has them mixed into words 2 and 3
  * (`mixed`).

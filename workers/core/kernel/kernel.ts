@@ -113,7 +113,7 @@ export class Kernel {
   }
 
   /**
-   * Whether this entry makes no event: a stale timer, a check of carrier, or an input for a process that is not
+   * Whether this entry makes no event: a stale timer, a link up/down check, or an input for a process that is not
    * running.
    */
   #isSilent(entry: QueueEntry): boolean {
@@ -140,14 +140,14 @@ export class Kernel {
 
   #passSilently(entry: QueueEntry): void {
     const { work } = entry;
-    // A stale timer stopped counting when it became stale.
+    // `foreground` was decremented for a stale timer when the timer was cleared or moved.
     if (work.kind === 'timer') passAlarm(this.world, entry);
     else if (!entry.background) this.world.foreground--;
     if (work.kind === 'request') this.world.requests--;
     if (work.kind === 'carrier') this.#checkCarrier(entry, work.link, work.end);
   }
 
-  /** Tells the processes at this end of a link if its carrier has changed since they were last told. */
+  /** Tells the processes at this end of a link if the link has gone up or down since they were last told. */
   #checkCarrier(entry: QueueEntry, index: number, end: 0 | 1): void {
     const { world } = this;
     const link = world.links[index]!;
@@ -181,7 +181,7 @@ export class Kernel {
       this.folds.settled(world, this.worldView, time);
     } else if (!world.rested && world.foreground > world.requests) {
       while (world.time > world.lastDisturbance + this.folds.deadlineAfter(world.overdue)) {
-        // A disturbance lasts as long as any packet is held.
+        // While the user holds a packet, the deadlines start again instead of being missed.
         if (isAnyAwaitingRelease(world)) world.lastDisturbance = world.time;
         else this.folds.overdue(world);
       }

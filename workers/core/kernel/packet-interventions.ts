@@ -232,8 +232,7 @@ function heldLonger(flight: Flight, now: Nanoseconds, by: Nanoseconds): Flight {
   const { held } = flight;
   const arrive = flight.arrive + by;
   if (!held) return heldFlight(flight, 0, arrive, { at: now, for: by });
-  // The elapsed part of an earlier pause moves into the flight's instants; the remaining part is added to the new
-  // pause.
+  // The elapsed part of an earlier pause is added to the flight's timestamps, and the rest to the new pause.
   const whole = held.for ?? 0;
   const lasted = Math.min(whole, Math.max(0, now - held.at));
   return heldFlight(flight, lasted, arrive, { at: now, for: whole - lasted + by });

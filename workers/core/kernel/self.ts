@@ -232,7 +232,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const world = this.#world;
     const packet = this.#unpacked(carried);
     const whole = world.time - carried.sentAt;
-    // All time before the last packet's flight, in a send buffer or behind a gap, counts as queueing.
+    // Time in a send buffer, or waiting for a missing earlier segment, counts as queueing delay.
     const transmission = Math.min(whole, this.arrived.transmission);
     const propagation = Math.min(whole - transmission, this.arrived.propagation);
     const way = { queueing: whole - transmission - propagation, transmission, propagation };

@@ -1,4 +1,4 @@
-/** What every run is measured by and what its links can be set to, whatever its protocols are. */
+/** The texts of the metrics and link settings that all protocols share. */
 export const texts = {
   'network.delay_propagation': '{part}% of the delay is propagation',
   'network.delay_transmission': '{part}% of the delay is transmission',

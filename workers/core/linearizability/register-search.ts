@@ -56,7 +56,7 @@ type Way = {
 };
 
 /**
- * A frame of the search's stack: a path, the path from which the search entered, and the candidates for the next
+ * A frame of the search's stack: a path, the path to restore on backtracking, and the candidates for the next
  * operation.
  */
 type Branch = { readonly way: Way; readonly from: Way | null; readonly candidates: readonly number[]; next: number };

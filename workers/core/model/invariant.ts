@@ -41,7 +41,7 @@ export interface WorldView {
   routes(node: NodeId): Routes;
 }
 
-/** Says that the result of the event `from` has not reached `node`. "Why?" starts its search here. */
+/** `node` never received the data that event number `from` produced. "Why?" starts its search there. */
 export type Missing = { readonly node: NodeId; readonly from: number };
 
 /** Optional details of a violation. */

@@ -92,7 +92,7 @@ export class Tape {
       (latest, waypoint) => (waypoint.event > latest.event ? waypoint : latest),
       kept.at(-1)!,
     );
-    // If the run became quiescent just before this keyframe, the branch finds that again, so the mark is not copied.
+    // A `settled` mark directly before the keyframe is not copied: the branch would add that mark a second time.
     const marks = this.#marks.filter((mark) => (mark.kind === 'settled' ? mark.event + 1 : mark.event) < last.event);
     const moments = new Moments(this.setup.registry, this.#moments.before(last.event));
     const blocks = this.#blocks.slice(0, Math.floor(last.event / BLOCK_EVENTS));

@@ -85,7 +85,7 @@ export interface ProtocolAppearance<Message, Request = Json> {
    * The spelling of the protocol's name in all languages, if capitalising the name is not enough: `ZooKeeper`, `TCP`.
    */
   readonly spelling?: string;
-  /** The subject shown for scenarios that run this protocol. Default: the family's name. */
+  /** The topic label of scenarios that run this protocol. Default: the family's name. */
   readonly title?: InEachLanguage;
   /** The protocol replays a capture: its runs accept no interventions. */
   readonly recorded?: true;
@@ -168,8 +168,8 @@ export type NoteKind = {
    */
   readonly about?: readonly string[];
   /**
-   * The slot in which two such notes differ. The text `KEY.both` introduces the subject, and `KEY.each.VALUE` describes
-   * each run by this slot's value.
+   * The argument in which the notes of the two runs differ. The text `KEY.both` introduces the subject, and
+   * `KEY.each.VALUE` describes each run by this argument's value.
    */
   readonly each?: string;
 };

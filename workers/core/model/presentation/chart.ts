@@ -134,7 +134,7 @@ export type ActivityRow = {
   /** The row's node. `name` labels a row that is about something else, such as a message. */
   readonly node: NodeId;
   readonly name?: string;
-  /** The row is only drawn as the continuation of a row from an earlier reading. */
+  /** Not listed as a row: it only supplies later spans for a row that is already shown. */
   readonly aside?: true;
   /**
    * Periods of waiting for others, being idle, being held by a consumer, or working. `until` is null for a period that
@@ -280,17 +280,14 @@ export interface ChartFold<Value extends Json = Json, Config = JsonObject> exten
   readonly activity?: true;
   /** The fold yields only tracks. */
   readonly tracks?: true;
-  /**
-   * The fold yields link loads. The page draws the loads if the protocol has several processes; for a single stream the
-   * path is drawn instead.
-   */
+  /** The fold yields link loads, drawn as link widths if the scenario lists this protocol more than once. */
   readonly loads?: true;
   /** The chart that gets its own tab on a phone. All other charts share one tab. */
   readonly tab?: ChartTab;
   /** The fold has a sliding window (`seconds`), whose figures the page shows beside the run's name. */
   readonly lately?: true;
   /**
-   * Whether the fold has anything to show with these settings; a page without such a fold is not offered.
+   * Whether the fold has anything to show with these settings; a tab is hidden if none of its folds has.
    * @param config what the scenario sets, without the defaults
    */
   readonly concerns?: (config: Partial<Config>) => boolean;

@@ -23,7 +23,7 @@ export type Live = {
   readonly repeats?: true;
   /** The setting is a list of nodes, and each node shows whether it is a member. Needs no parameter. */
   readonly members?: true;
-  /** The setting is a node id. Each node offers to become that node, with the text `setting.NAME.here`. */
+  /** The setting is a node id. Each node's inspector has a button, `setting.NAME.here`, that sets it to that node. */
   readonly here?: true;
   /** The step of the plus and minus buttons: by one, by about a tenth, or by a factor of two. */
   readonly step?: 'one' | 'tenth' | 'double';

@@ -38,9 +38,7 @@ export type View = {
   readonly voters?: readonly NodeId[];
   /** During joint consensus: the old voting members, whose majority is needed too. */
   readonly votersOld?: readonly NodeId[];
-  /**
-   * This process's copy of a ticket queue, such as the nodes under a lock. The stage draws the newest of all copies.
-   */
+  /** This process's copy of a wait queue, such as a lock's sequential znodes. The stage draws the newest copy. */
   readonly tickets?: Tickets;
   /**
    * The ticket that the process believes it holds, the newest version of the queue that the process knows, and whether

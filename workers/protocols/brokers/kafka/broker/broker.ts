@@ -35,7 +35,7 @@ import {
   nextProducerId,
   writeMarkers,
 } from './transactions.ts';
-import { follow, replicate, watch } from './replicating.ts';
+import { follow, replicate, updateIsr } from './replicating.ts';
 import type { RequestBody, LeaderOf, Message } from '../messages.ts';
 import type { BrokerDisk, BrokerState, Config, MetadataRecord, Partition, Process, Replica } from '../state.ts';
 
@@ -205,7 +205,7 @@ function fetchHere(
   if (replica === null) return giveRecords(self, state, from, id, request);
   const heard = partitions.reduce((before, asked) => heardOf(before, replica, asked, self.monotonic), state);
   const names = partitions.map(({ partition }) => partition);
-  const advanced = watch(self, progressed(self, heard, names), false);
+  const advanced = updateIsr(self, progressed(self, heard, names), false);
   return giveRecords(self, advanced, from, id, request);
 }
 
@@ -264,7 +264,7 @@ export function expireAtBroker(self: Process, state: BrokerState, timer: string)
       return follow(self, state);
     case 'lag':
       self.setTimer('lag', (self.config['replica.lag.time.max.ms'] * MILLISECOND) / 2, true);
-      return watch(self, state, true);
+      return updateIsr(self, state, true);
     case 'patience':
       return waitOn(self, settle(self, state));
     case 'transactions':

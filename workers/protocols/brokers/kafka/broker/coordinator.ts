@@ -1,7 +1,7 @@
 /**
  * The coordinator of a consumer group: the broker that leads the partition of `__consumer_offsets` into which the group
- * falls. It keeps the list of members, and `offsets.ts` their offsets (the classic group protocol: JoinGroup, SyncGroup,
- * Heartbeat).
+ * falls. It keeps the list of members, and `offsets.ts` their offsets (the classic group protocol: JoinGroup,
+ * SyncGroup, Heartbeat).
  */
 import type { Json } from '../../../../core/util/json.ts';
 import { tableGet, tableSet } from '../../../../core/util/table.ts';

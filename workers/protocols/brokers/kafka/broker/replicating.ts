@@ -125,10 +125,8 @@ function endOfOwn({ log: { epochs, end } }: Replica, epoch: number): number {
   return epochs.find((entry) => entry.epoch > epoch)?.start ?? end;
 }
 
-/**
- * A leader looks for followers that are too slow, and for others that have caught up (KIP-497: the controller decides).
- */
-export function watch(self: Process, state: BrokerState, isSlowOut: boolean): BrokerState {
+/** Asks the controller to shrink or expand the in-sync replicas (ISR) of each partition led here (KIP-497). */
+export function updateIsr(self: Process, state: BrokerState, mayShrink: boolean): BrokerState {
   const limit = self.config['replica.lag.time.max.ms'] * MILLISECOND;
   let { replicas, lines } = state;
   tableForEach(state.metadata.partitions, ({ leader, isr, version }, partition) => {
@@ -139,7 +137,7 @@ export function watch(self: Process, state: BrokerState, isSlowOut: boolean): Br
     ) {
       return;
     }
-    const out = isSlowOut
+    const out = mayShrink
       ? replica.followers
           .filter(
             ({ node, caughtUpAt, end }) =>
@@ -148,7 +146,7 @@ export function watch(self: Process, state: BrokerState, isSlowOut: boolean): Br
           .map(({ node }) => node)
       : [];
     const back = replica.followers
-      .filter((follower) => !isr.includes(follower.node) && isBack(state, replica, follower))
+      .filter((follower) => !isr.includes(follower.node) && mayRejoin(state, replica, follower))
       .map(({ node }) => node);
     if (out.length + back.length === 0 || state.controller === null) return;
     const next = [...isr.filter((node) => !out.includes(node)), ...back];
@@ -167,8 +165,8 @@ export function watch(self: Process, state: BrokerState, isSlowOut: boolean): Br
   return lines === state.lines ? state : { ...state, lines, replicas };
 }
 
-/** It has everything that is committed, and everything that was there when this leader began. */
-function isBack(
+/** A follower may rejoin the ISR once its log reaches the high watermark and the start of the leader's epoch. */
+function mayRejoin(
   { metadata }: BrokerState,
   { highWatermark, epochStart }: Replica,
   { node, end, askedAt }: Replica['followers'][number],
