@@ -1,4 +1,6 @@
-/** What the real systems did: one file a suite, with the system's version in the first line and then one case a line. */
+/**
+ * What the real systems did: one file a suite, with the system's version in the first line and then one case a line.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Observation } from './suite.ts';
 

@@ -3,7 +3,9 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { filesUnder, root } from '../testing/sources.ts';
 
-/** A path in backticks. One with a placeholder such as FAMILY or `*` is a pattern, and `tides` is the example family. */
+/**
+ * A path in backticks. One with a placeholder such as FAMILY or `*` is a pattern, and `tides` is the example family.
+ */
 const PATH = /`((?:src|workers|e2e|docs|public)\/[\w./-]*)`/g;
 const isExample = (named: string): boolean => /\/([A-Z]{4,}[./]|tides\/)/.test(named);
 

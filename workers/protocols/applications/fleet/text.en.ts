@@ -15,7 +15,7 @@ export const texts = {
   'fleet.alarm.sentence': 'The alarm from sensor {device} at gateway <n>{from}</n> arrived in time.',
   'fleet.alarm.sentence_late': 'The alarm from sensor {device} at gateway <n>{from}</n> missed its deadline.',
   'fleet.alarm.why': '<v>took</v>= <b>{took}</b> ms ≤ {deadline}, in batch {number}',
-  'fleet.alarm.why_late': '<v>took</v>= <b>{took}</b> ms > {deadline}, in batch {number}',
+  'fleet.alarm.why_late': '<v>took</v>= <b>{took}</b> ms, past the deadline of {deadline} ms, in batch {number}',
   'fleet.timer.report.next': '{node} receives the next sensor readings',
   'fleet.timer.linger.next': '{node} stops waiting for a full batch',
   'fleet.timer.again.next': '{node} stops waiting for the log',

@@ -30,10 +30,12 @@ function believe(
 
 /** Refutes a rumour about this member with a higher incarnation, which only the member itself may choose. */
 function refute(self: Process, state: State, accused: number, from: NodeId): State {
-  const { incarnation: was } = tableGet(state.members, self.id)!;
-  const incarnation = self.bug('gossip-refutes-with-the-same-number') ? was : Math.max(was, accused) + 1;
+  const { incarnation: own } = tableGet(state.members, self.id)!;
+  const isFaulty = self.bug('gossip-refutes-with-the-same-number');
+  const was = Math.max(own, accused);
+  const incarnation = isFaulty ? own : was + 1;
   const health = self.config.lifeguard ? Math.min(self.config.awarenessMaxMultiplier - 1, state.health + 1) : 0;
-  self.note('gossip.refute', { node: self.id, from, incarnation, was });
+  self.note('gossip.refute', { node: self.id, from, incarnation, was, ...(isFaulty && { form: 'same' }) });
   return believe(self, { ...state, health }, self.id, { incarnation, standing: 'alive', leaves: false }, self.id, {
     kind: 'alive',
     node: self.id,

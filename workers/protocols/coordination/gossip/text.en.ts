@@ -39,6 +39,7 @@ export const texts = {
   'gossip.alive.why': '<v>incarnation</v>= <b>{incarnation}</b> > <b>{was}</b>; <v>told by</v> <n>{from}</n>',
   'gossip.refute.sentence':
     '<n>{node}</n> hears an outdated or false report about itself, and refutes it by announcing that it is alive.',
+  'gossip.refute.why_same': '<v>incarnation</v>= <b>{incarnation}</b>; the rule that raises it is off',
   'gossip.refute.why':
     '<v>incarnation</v>= <b>{was}</b> + 1 = <b>{incarnation}</b>, which overrides that report; <v>heard from</v> <n>{from}</n>',
   'gossip.event.sentence': '<n>{node}</n> learns of the event “<b>{event}</b>” from <n>{from}</n>.',

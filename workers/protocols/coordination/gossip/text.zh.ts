@@ -34,6 +34,7 @@ export const texts = {
   'gossip.alive.sentence_back': '<n>{member}</n> 已恢复，<n>{node}</n> 重新把它标记为存活。',
   'gossip.alive.why': '<v>incarnation</v>= <b>{incarnation}</b> > <b>{was}</b>；<v>消息来自</v> <n>{from}</n>',
   'gossip.refute.sentence': '<n>{node}</n> 收到关于自己的过时或错误消息，于是反驳：广播自己仍然存活。',
+  'gossip.refute.why_same': '<v>incarnation</v>= <b>{incarnation}</b>；递增它的规则已关闭',
   'gossip.refute.why':
     '<v>incarnation</v>= <b>{was}</b> + 1 = <b>{incarnation}</b>，可覆盖那条消息；<v>消息来自</v> <n>{from}</n>',
   'gossip.event.sentence': '<n>{node}</n> 从 <n>{from}</n> 得知事件 <b>{event}</b>。',

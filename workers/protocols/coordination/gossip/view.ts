@@ -54,7 +54,7 @@ export const gossipAppearance: ProtocolAppearance<Message, Request> = {
       slots: [...about, 'from', 'incarnation', 'was'],
       forms: { new: [], refuted: [], again: [], back: [] },
     },
-    'gossip.refute': { weight: 92, slots: ['node', 'from', 'incarnation', 'was'] },
+    'gossip.refute': { weight: 92, slots: ['node', 'from', 'incarnation', 'was'], forms: { same: [] } },
     'gossip.event': { weight: 64, slots: ['node', 'event', 'from'], forms: { own: [] } },
     'gossip.tell': { weight: 20, slots: ['node', 'to', 'left'] },
     'gossip.leave': { weight: 88, slots: ['node', 'members'] },
