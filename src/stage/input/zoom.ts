@@ -11,7 +11,8 @@ export function mountZoom(root: HTMLElement, camera: Camera, mayPan: (event: Eve
   let isCatchingUp = false;
   const behaviour = zoom<HTMLElement, unknown>()
     .filter((event: Event) => event.type === 'wheel' || mayPan(event))
-    // The default reads the element's size at each event, which has the browser lay out the page. Panning has no bounds.
+    // The default reads the element's size at each event, which has the browser lay out the page. Panning has no
+    // bounds.
     .extent([
       [0, 0],
       [1, 1],

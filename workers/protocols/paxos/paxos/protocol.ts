@@ -86,7 +86,7 @@ function receiveAtServer(self: Process, state: ServerState, from: NodeId, messag
 /** Agreement on one value: proposers, acceptors and learners on some nodes, clients on others. */
 export const paxos: Protocol<Config, State, Message, Timer, Request> = {
   name: 'paxos',
-  behaviour: 3,
+  behaviour: 4,
   header: TCP_HEADERS,
   settling: () => 0,
   size: grpcLengths(paxosService),

@@ -41,6 +41,7 @@ export function nextBallot(seen: number, place: number, count: number): number {
 }
 
 export function ballotAbove(self: Pick<Process, 'id' | 'config' | 'peers'>, seen: number): number {
-  const proposers = proposersOf(self);
+  // A distinguished proposer need not be listed among the proposers.
+  const proposers = [...new Set([...proposersOf(self), ...triersOf(self)])];
   return nextBallot(seen, proposers.indexOf(self.id), proposers.length);
 }
