@@ -137,7 +137,7 @@ function Parameters({ session, link }: Props): ReactNode {
                 <td key={side}>
                   <QuantityField
                     quantity={quantity}
-                    value={link.state.directions[side][quantity]}
+                    value={link.state.directions[side][quantity] ?? 0}
                     whose={arrow(side)}
                     change={(value) => set(side, { [quantity]: value })}
                   />

@@ -4,7 +4,8 @@ import { quantities, readQuantity, showQuantity } from './quantities.ts';
 
 describe('a parameter of a link or a clock', () => {
   test.each(quantities)('%s: what is shown can be typed back', (quantity) => {
-    expect(readQuantity(quantity, showQuantity(quantity, defaultDirection[quantity]))).toBe(defaultDirection[quantity]);
+    const value = defaultDirection[quantity] ?? 0;
+    expect(readQuantity(quantity, showQuantity(quantity, value))).toBe(value);
   });
 
   test.each([

@@ -17,6 +17,7 @@ export const quantities: readonly LinkQuantity[] = [
   'queue',
   'loss',
   'duplication',
+  'reordering',
 ];
 
 /** How a node's clock is off. */
@@ -47,6 +48,7 @@ export function readQuantity(quantity: Quantity, typed: string): number | null {
       return readScaled(text, byteUnits, 1e12);
     case 'loss':
     case 'duplication':
+    case 'reordering':
       return readShare(text);
     case 'offset':
       return readOffset(text);

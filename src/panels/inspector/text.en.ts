@@ -66,6 +66,7 @@ export const texts = {
   'quantity.queue': 'Queue',
   'quantity.loss': 'Loss',
   'quantity.duplication': 'Duplication',
+  'quantity.reordering': 'Reordering',
   'quantity.offset': 'Ahead by',
   'quantity.drift': 'Drift',
   'quantity.offset.expected': 'Enter a time with its unit, such as 200 ms; with −200 ms the clock is behind.',
@@ -76,6 +77,7 @@ export const texts = {
   'quantity.bandwidth.expected': 'Enter a bit rate, such as 10 Mb/s, or ∞.',
   'quantity.queue.expected': 'Enter a size with its unit, such as 64 kB.',
   'quantity.loss.expected': 'Enter a percentage from 0% to 100%.',
+  'quantity.reordering.expected': 'Enter a percentage from 0% to 100%.',
   'quantity.duplication.expected': 'Enter a percentage from 0% to 100%.',
   'inspector.link.delay': 'Delay so far',
 } as const;

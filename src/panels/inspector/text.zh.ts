@@ -62,6 +62,7 @@ export const texts = {
   'quantity.queue': '队列',
   'quantity.loss': '丢包率',
   'quantity.duplication': '重复率',
+  'quantity.reordering': '乱序率',
   'quantity.offset': '时钟偏差',
   'quantity.drift': '时钟漂移',
   'quantity.offset.expected': '请输入时间和单位，例如 200 ms；−200 ms 表示慢 200 ms。',
@@ -72,6 +73,7 @@ export const texts = {
   'quantity.bandwidth.expected': '请输入比特率，例如 10 Mb/s，或输入 ∞。',
   'quantity.queue.expected': '请输入大小和单位，例如 64 kB。',
   'quantity.loss.expected': '请输入 0% 到 100% 之间的百分比。',
+  'quantity.reordering.expected': '请输入 0% 到 100% 之间的百分比。',
   'quantity.duplication.expected': '请输入 0% 到 100% 之间的百分比。',
   'inspector.link.delay': '目前为止的时延',
 } as const;

@@ -126,7 +126,7 @@ export function formatDrift(drift: number): string {
 }
 
 /** How a value of a link's direction is written, with its unit. */
-export const directionFormats: { readonly [Name in keyof LinkDirection]: (value: number) => string } = {
+export const directionFormats: { readonly [Name in keyof LinkDirection]-?: (value: number) => string } = {
   cost: String,
   latency: formatDuration,
   jitter: formatDuration,
@@ -134,9 +134,19 @@ export const directionFormats: { readonly [Name in keyof LinkDirection]: (value:
   queue: formatBytes,
   loss: formatPercent,
   duplication: formatPercent,
+  reordering: formatPercent,
 };
 
-const directionOrder = ['cost', 'latency', 'jitter', 'bandwidth', 'queue', 'loss', 'duplication'] as const;
+const directionOrder = [
+  'cost',
+  'latency',
+  'jitter',
+  'bandwidth',
+  'queue',
+  'loss',
+  'duplication',
+  'reordering',
+] as const;
 
 /** `cost = 700, loss = 10%`: as in code, so it is the same in both languages. */
 function directionText(set: Partial<LinkDirection>): string {

@@ -65,6 +65,7 @@ function reviveNode(world: World, setup: Setup, index: number, spec: NodeSpec): 
   Object.assign(node, {
     spec,
     up: true,
+    answers: false,
     clock: clockOf(spec.clock, world.time),
     removed: false,
     routes: null,
@@ -109,6 +110,7 @@ function createNode(world: World, setup: Setup, spec: NodeSpec): number {
     spec,
     words: nameWords(spec.id),
     up: true,
+    answers: false,
     clock: clockOf(spec.clock, world.time),
     removed: false,
     sent: 0,

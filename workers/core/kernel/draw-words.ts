@@ -33,7 +33,7 @@ export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: Dr
 const NOBODY: DrawWords = [0, 0];
 
 /**
- * The number that keys a packet's draws. Computed only for links with jitter, loss or duplication, which most links
+ * The number that keys a packet's draws. Computed only for links with random behaviour, which most links
  * lack.
  */
 export function packetNumber(world: World, key: DrawWords, packet: Packet): number {

@@ -20,7 +20,16 @@ import { utf8ToBytes } from '@noble/hashes/utils.js';
 export type DrawWords = readonly [number, number];
 
 /** The purpose of a random draw. Part of the counter, so that draws for different purposes are independent. */
-export const Purpose = { process: 1, loss: 2, lossPlace: 3, jitter: 4, duplication: 5, path: 6, named: 7 } as const;
+export const Purpose = {
+  reordering: 0,
+  process: 1,
+  loss: 2,
+  lossPlace: 3,
+  jitter: 4,
+  duplication: 5,
+  path: 6,
+  named: 7,
+} as const;
 
 /**
  * High 32 bits of the product of two unsigned 32-bit integers. Arguments and result are signed integers, which engines

@@ -84,11 +84,31 @@ export class Handlers {
    * @returns the packets that the operating system still sends, such as TCP resets
    */
   onCrash(index: number, state: Json): readonly Effect[] {
+    return this.#sentWhileDown(index, (protocol) => protocol.onCrash?.(this.#self, state));
+  }
+
+  /** Drops a packet at a node that is down. After a process crash the operating system may still answer. */
+  #refuse({ packet, direction, damaged }: Transit, receiver: number): Handled {
+    const world = this.#world;
+    const dropped = this.#drop(packet, 'receiver-down', receiver, direction >> 1, 1);
+    const node = world.nodes[receiver]!;
+    const index = processNamed(world, node, packet.process);
+    if (!node.answers || node.removed || damaged || packet.destination !== receiver || index === undefined) {
+      return dropped;
+    }
+    const from = world.nodes[packet.source]!.spec.id;
+    const effects = this.#sentWhileDown(index, (protocol) =>
+      protocol.receiveAfterCrash?.(this.#self, from, packet.message),
+    );
+    return { ...dropped, effects };
+  }
+
+  #sentWhileDown(index: number, send: (protocol: AnyProtocol) => void): readonly Effect[] {
     const process = this.#world.processes[index]!;
     const effects: Effect[] = [];
     this.#self.attend(index, effects);
     try {
-      process.entry.protocol.onCrash?.(this.#self, state);
+      send(process.entry.protocol);
     } catch (error) {
       this.#fail(index, error);
     }
@@ -138,7 +158,7 @@ export class Handlers {
     if (transit.damaged && isUp(world, receiver)) {
       return this.#drop(transit.packet, 'checksum', receiver, transit.direction >> 1, 1);
     }
-    if (!isUp(world, receiver)) return this.#drop(transit.packet, 'receiver-down', receiver, transit.direction >> 1, 1);
+    if (!isUp(world, receiver)) return this.#refuse(transit, receiver);
     return transit.packet.destination === receiver
       ? this.#deliver(transit.packet, receiver, transit.flight.link, delayAfter(transit))
       : this.#forward(transit, receiver);

@@ -214,6 +214,7 @@ export class InterventionRunner {
     if (!node?.up) return;
     const last = disk === 'kept' ? node.processes.map((process) => world.processes[process]!.state) : [];
     node.up = false;
+    node.answers = disk === 'kept';
     node.routes = null;
     for (const process of node.processes) this.#stop(process, disk);
     silence(world, index, this.#by);

@@ -176,6 +176,19 @@ describe('chance', () => {
     );
   });
 
+  test('reordering delays its share of the packets by up to the latency, and the others overtake them', () => {
+    const { events } = runCouriers(ab({ latency: SECOND, reordering: 0.25 }), [many]);
+    const late = flights(events)
+      .map((flight) => flight.arrive - flight.transmitEnd - SECOND)
+      .filter((by) => by > 0);
+    expect(late.length).toBeGreaterThan(60);
+    expect(late.length).toBeLessThan(140);
+    expect(Math.max(...late)).toBeLessThanOrEqual(SECOND);
+    const order = arrivals(events).map((arrival) => Number(arrival.packet.slice(2)));
+    expect(order).toHaveLength(400);
+    expect(order).not.toEqual(order.toSorted((a, b) => a - b));
+  });
+
   test('loss takes its share, each packet at a place of its own, when its last bit gets there', () => {
     const { events } = runCouriers(ab({ loss: 0.25, latency: SECOND }), [many]);
     const lost = drops(events);

@@ -67,6 +67,21 @@ function drawJitter(
   return jitter > 0 ? drawBelow(key, whose, number, purposeOf(Purpose.jitter, side, hops, copy), jitter + 1) : 0;
 }
 
+/** How much later than in its turn a packet arrives on a link that reorders. */
+function drawLateness(
+  key: DrawWords,
+  { whose, number }: PacketKey,
+  { reordering = 0, latency }: LinkDirection,
+  side: number,
+  hops: number,
+  copy: number,
+): Nanoseconds {
+  if (reordering === 0) return 0;
+  const drawn = drawFraction(key, whose, number, purposeOf(Purpose.reordering, side, hops, copy));
+  // Below the probability the draw is uniform again, so one draw decides both whether and by how much.
+  return drawn < reordering ? Math.ceil((latency * drawn) / reordering) : 0;
+}
+
 function isDuplicated(
   key: DrawWords,
   { whose, number }: PacketKey,
@@ -120,13 +135,15 @@ export function transmit(
     const waiting = ((start - now) * parameters.bandwidth) / BITS_PER_BYTE_TIMES_SECOND;
     if (waiting + packet.bytes > parameters.queue) return false;
   }
-  const draws = parameters.jitter > 0 || parameters.loss > 0 || parameters.duplication > 0;
+  const draws =
+    parameters.jitter > 0 || parameters.loss > 0 || parameters.duplication > 0 || (parameters.reordering ?? 0) > 0;
   const packetKey = draws ? packetKeyOf(world, key, link, packet) : null;
   const jitter = packetKey ? drawJitter(key, packetKey, parameters, side, way.hops, packet.copy) : 0;
   const transmitEnd = start + transmissionTime(packet.bytes, parameters.bandwidth);
-  const arrive = Math.max(transmitEnd + parameters.latency + jitter, link.lastArrive[side]);
+  const inTurn = Math.max(transmitEnd + parameters.latency + jitter, link.lastArrive[side]);
+  const arrive = inTurn + (packetKey ? drawLateness(key, packetKey, parameters, side, way.hops, packet.copy) : 0);
   link.busyUntil[side] = transmitEnd;
-  link.lastArrive[side] = arrive;
+  link.lastArrive[side] = inTurn;
   countPacket(link.carried, side * SUMS, packet.bytes, start - now, transmitEnd - start, arrive - transmitEnd);
   const flight: Flight = {
     link: link.spec.id,

@@ -24,4 +24,5 @@ export const texts = {
   'setting.link.queue': 'queue of a link (bytes)',
   'setting.link.loss': 'loss on a link',
   'setting.link.duplication': 'duplication on a link',
+  'setting.link.reordering': 'reordering on a link',
 } as const;

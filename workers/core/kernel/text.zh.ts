@@ -23,4 +23,5 @@ export const texts = {
   'setting.link.queue': '链路队列（字节）',
   'setting.link.loss': '链路丢包率',
   'setting.link.duplication': '链路重复率',
+  'setting.link.reordering': '链路乱序率',
 } as const;

@@ -139,6 +139,8 @@ export type NodeRecord = {
   spec: NodeSpec;
   readonly words: DrawWords;
   up: boolean;
+  /** While the node is down: only its processes have crashed, and its operating system still answers. */
+  answers: boolean;
   clock: Clock;
   removed: boolean;
   /** The number of packets sent so far. The next packet's id is `NODE.(sent + 1)`. */

@@ -15,6 +15,7 @@ export const linkSettings = {
   queue: { type: 'integer', default: defaultDirection.queue, minimum: 0 },
   loss: { type: 'number', default: defaultDirection.loss, minimum: 0, maximum: 1 },
   duplication: { type: 'number', default: defaultDirection.duplication, minimum: 0, maximum: 1 },
+  reordering: { type: 'number', default: 0, minimum: 0, maximum: 1 },
 } as const satisfies Settings;
 
 /**

@@ -175,6 +175,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    * @param state the process's last state
    */
   readonly onCrash?: (self: Self<Config, Message, Timer>, state: State) => void;
+  /** Likewise answers a message for the crashed process, until the node restarts. */
+  readonly receiveAfterCrash?: (self: Self<Config, Message, Timer>, from: NodeId, message: Message) => void;
   readonly linkChanged?: (self: Self<Config, Message, Timer>, state: State, link: LinkId, up: boolean) => State;
 }
 

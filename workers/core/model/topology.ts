@@ -47,6 +47,11 @@ export type LinkDirection = {
   readonly loss: number;
   /** Probability in [0, 1] that a packet arrives twice. */
   readonly duplication: number;
+  /**
+   * Probability in [0, 1] that a packet takes longer, by a uniform share of the latency, so that later packets overtake
+   * it. Absent: 0.
+   */
+  readonly reordering?: number;
 };
 
 /** A link as a scenario describes it. */

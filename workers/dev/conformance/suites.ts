@@ -3,6 +3,7 @@ import { nginxSuite } from './balancing/nginx.ts';
 import { flowControlSuite } from './http2/flow-control.ts';
 import { tlsErrorsSuite } from './http2/tls-errors.ts';
 import type { Suite } from './suite.ts';
+import { tcpSuite } from './tcp/suite.ts';
 
 /** In the order of docs/fidelity.md. */
-export const suites: readonly Suite[] = [nginxSuite, haproxySuite, flowControlSuite, tlsErrorsSuite];
+export const suites: readonly Suite[] = [tcpSuite, nginxSuite, haproxySuite, flowControlSuite, tlsErrorsSuite];

@@ -45,6 +45,7 @@ const directionEntries = {
   queue: whole,
   loss: probability,
   duplication: probability,
+  reordering: v.exactOptional(probability),
 };
 const direction = object(directionEntries);
 const directionChange = object({
@@ -55,6 +56,7 @@ const directionChange = object({
   queue: v.exactOptional(whole),
   loss: v.exactOptional(probability),
   duplication: v.exactOptional(probability),
+  reordering: v.exactOptional(probability),
 } satisfies { [parameter in keyof typeof directionEntries]: v.GenericSchema });
 
 const linkSpec = object({

@@ -92,6 +92,10 @@ const plain = {
     '{what} runs well on up to {maximum} nodes, and here it runs on {count}: the run may take minutes and much memory.',
   'warning.many-links':
     '{what} on {nodes} nodes runs well with up to {maximum} links, and here it has {count}: the run may take minutes and much memory.',
+  'warning.tcp-buffer-memory':
+    'The receive buffer holds {receiveBuffer} bytes of data. Linux counts the memory that segments take, so while data waits in the buffer it offers a different window.',
+  'warning.tcp-large-segments':
+    'With segments of {segmentBytes} bytes, the first receive window limits the sender. Linux opens that window faster, and may finish a round trip earlier.',
   'warning.too-few-replicas':
     'Viewstamped Replication needs three replicas to survive a crash, and has {count}: a replica that crashes waits for ever for a majority of the others, and nothing is committed any more.',
   'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions',

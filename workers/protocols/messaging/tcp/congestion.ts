@@ -1,5 +1,7 @@
-/** How many segments may be on their way: Reno, as Linux counts it (RFC 5681, 6937). */
-import type { Config, Congestion, Connection, Draft, ConnectionEffects } from './state.ts';
+/** How many segments may be on their way: Reno and CUBIC as Linux counts them (RFC 5681, 6937), and Tahoe. */
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import { afterLoss, afterPause, BETA, followCurve, freshCubic } from './cubic.ts';
+import type { Config, Congestion, Connection, Draft, ConnectionEffects, Undo } from './state.ts';
 
 /** The smallest threshold, in segments (RFC 5681, equation 4). */
 const THRESHOLD_MIN = 2;
@@ -21,7 +23,7 @@ export function flyingOf({ sending, congestion }: Connection | Draft): number {
 }
 
 /**
- * The window as it is told. While a loss is mended it is half of what it was, though fewer segments may leave at a time
+ * The window as it is told. While a loss is mended it is the reduced one, though more or fewer segments may be in flight
  * (RFC 6937).
  */
 export function windowOf({ phase, window, threshold }: Congestion): number {
@@ -32,17 +34,42 @@ export function isSlowStart({ window, threshold }: Congestion): boolean {
   return threshold === null || window < threshold;
 }
 
-/** Half of what is under way (RFC 5681, 3.1); Linux takes half the window, which it lets grow only where it is used. */
-export function halve(congestion: Draft['congestion']): void {
-  congestion.threshold = Math.max(THRESHOLD_MIN, Math.floor(congestion.window / 2));
+/**
+ * Half of what is under way (RFC 5681, 3.1), or CUBIC's 70%. Linux takes that share of the window, which it lets grow
+ * only where it is used.
+ */
+export function lowerThreshold(congestion: Draft['congestion']): void {
+  const { window, cubic } = congestion;
+  congestion.threshold = Math.max(THRESHOLD_MIN, Math.floor(window * (cubic ? BETA : 1 / 2)));
   congestion.credit = 0;
+  if (cubic) congestion.cubic = afterLoss(cubic, window);
+}
+
+/** Slow start may resume up to three quarters of a window that has worked (RFC 2861, 3). */
+function provenThreshold({ window, threshold }: Congestion): number | null {
+  return threshold === null ? null : Math.max(threshold, (window >> 1) + (window >> 2));
+}
+
+/** Remembers the window before a reduction. Tahoe never goes back. */
+function prepareUndo(congestion: Draft['congestion'], { config, now }: ConnectionEffects): void {
+  if (config.congestionControl === 'tahoe') return;
+  congestion.undo = { window: congestion.window, threshold: provenThreshold(congestion), resentAt: now };
+}
+
+/** Nothing was lost after all: the window and the threshold are what they were (RFC 4015). */
+export function undoReduction(congestion: Draft['congestion'], { window, threshold }: Undo): void {
+  congestion.window = Math.max(congestion.window, window);
+  congestion.threshold = threshold;
+  congestion.phase = 'open';
+  congestion.undo = null;
 }
 
 /**
  * One segment more for each that was acknowledged; from the threshold on, one more for each window of them (RFC 5681,
- * 3.1).
+ * 3.1), or as CUBIC's curve says.
  */
-export function grow(congestion: Draft['congestion'], acknowledged: number): void {
+export function grow(draft: Draft, acknowledged: number, now: Nanoseconds): void {
+  const { congestion } = draft;
   if (!isUsed(congestion)) return;
   let left = acknowledged;
   if (isSlowStart(congestion)) {
@@ -51,9 +78,11 @@ export function grow(congestion: Draft['congestion'], acknowledged: number): voi
     congestion.window = window;
     if (left === 0) return;
   }
-  const credit = congestion.credit + left;
-  const gained = Math.floor(credit / congestion.window);
-  congestion.credit = credit - gained * congestion.window;
+  const cost = congestion.cubic ? followCurve(draft, congestion.cubic, left, now) : congestion.window;
+  // Credit that was saved at a higher cost is worth one segment at most.
+  const credit = Math.min(congestion.credit, cost) + left;
+  const gained = Math.floor(credit / cost);
+  congestion.credit = credit - gained * cost;
   congestion.window += gained;
 }
 
@@ -73,14 +102,16 @@ export function judgeUse({ sending, congestion }: Draft, limited: boolean): void
 }
 
 /**
- * A loss was noticed by what arrived after it: the window is to be halved within one round trip, while segments go on
+ * A loss was noticed by what arrived after it: the window is to be reduced within one round trip, while segments go on
  * being sent.
  */
-export function beginRecovery({ sending, congestion }: Draft): void {
+export function beginRecovery({ sending, congestion, timing }: Draft, effects: ConnectionEffects): void {
+  prepareUndo(congestion, effects);
+  timing.probed = null;
   congestion.before = congestion.window;
   congestion.delivered = 0;
   congestion.sent = 0;
-  halve(congestion);
+  lowerThreshold(congestion);
   congestion.phase = 'recovery';
   congestion.until = sending.next;
 }
@@ -104,12 +135,20 @@ export function reduce(draft: Draft, delivered: number, isForward: boolean): voi
 export function endRecovery({ congestion }: Draft): void {
   if (congestion.phase === 'recovery') congestion.window = congestion.threshold ?? congestion.window;
   congestion.phase = 'open';
+  congestion.undo = null;
   congestion.duplicates = 0;
 }
 
-/** Nothing came back in time: begin anew with one segment (RFC 5681, 3.1). */
-export function collapse({ sending, congestion }: Draft): void {
-  if (congestion.phase === 'open' || sending.una >= congestion.until) halve(congestion);
+/** After a timeout, and with Tahoe after every loss: begin anew with one segment (RFC 5681, 3.1). */
+export function collapse({ sending, congestion }: Draft, effects: ConnectionEffects): void {
+  const isNewLoss = congestion.phase === 'loss' ? sending.tries === 1 : congestion.phase === 'open';
+  if (isNewLoss || sending.una >= congestion.until) {
+    prepareUndo(congestion, effects);
+    lowerThreshold(congestion);
+  }
+  congestion.before = congestion.window;
+  congestion.cubic &&= freshCubic;
+  congestion.credit = 0;
   congestion.window = 1;
   congestion.duplicates = 0;
   congestion.phase = 'loss';
@@ -120,6 +159,9 @@ export function collapse({ sending, congestion }: Draft): void {
 export function restart({ sending, congestion, timing }: Draft, effects: ConnectionEffects, timeout: number): void {
   const first = Math.min(initialWindowOf(effects.config), congestion.window);
   if (timing.smoothed === null || sending.flight.length > 0) return;
+  if (sending.next === sending.written) return;
+  if (congestion.cubic) congestion.cubic = afterPause(congestion.cubic, effects.now - sending.at);
+  if (effects.now - sending.at > timeout) congestion.threshold = provenThreshold(congestion);
   for (let idle = effects.now - sending.at - timeout; idle > 0 && congestion.window > first; idle -= timeout) {
     congestion.window = Math.max(first, congestion.window >> 1);
   }

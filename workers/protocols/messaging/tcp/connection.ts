@@ -1,11 +1,11 @@
 /** One end of a connection: how each segment and each call of its program changes it (RFC 9293, 3.10). */
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { halve } from './congestion.ts';
+import { lowerThreshold } from './congestion.ts';
 import { agree, established } from './handshake.ts';
 import { answersEarlier, countedFrom, initialOf, isOfPeer } from './initial.ts';
 import { judge, type Verdict } from './loss.ts';
 import { noteArrival, noteSent, noteVerdict } from './notes.ts';
-import { isOpening, wait } from './timers.ts';
+import { isOpening, keepWaiting, wait } from './timers.ts';
 import { accept, isAcknowledgedAtOnce, readableUntil, type Arrival } from './receiving.ts';
 import { emit, emitAcknowledgement, isAllAcknowledged, isQuiet, transmit } from './sending.ts';
 import type { ConnectionEffects, Draft, Phase, Range, Segment } from './state.ts';
@@ -14,7 +14,7 @@ import type { ConnectionEffects, Draft, Phase, Range, Segment } from './state.ts
 const TIME_WAIT = 60 * SECOND;
 
 /** Answers a segment that belongs to no connection (RFC 9293, 3.5.2). */
-export function refuse(effects: ConnectionEffects, segment: Segment): void {
+export function refuse(effects: Pick<ConnectionEffects, 'emit'>, segment: Segment): void {
   const { seq, length, ack, flags } = segment;
   const [peerPort, port] = segment.ports;
   if (flags.includes('RST')) return;
@@ -65,7 +65,7 @@ export function send(draft: Draft, effects: ConnectionEffects): void {
   const { sending } = draft;
   const from = sending.next;
   const outcome = transmit(draft, effects);
-  if (outcome.fresh + outcome.again.length > 0 || sending.waitsFor === null) wait(draft, effects, outcome.held);
+  keepWaiting(draft, effects, outcome);
   noteSent(draft, effects, from, outcome);
 }
 
@@ -93,10 +93,11 @@ function take(draft: Draft, effects: ConnectionEffects, segment: Segment): void 
   const verdict = acknowledged(draft, effects, segment);
   if (isOpening(draft) || draft.phase === 'closed') return;
   const isEmpty = length === 0 && !flags.includes('FIN');
+  const expected = receiving.next;
   const arrival = isEmpty ? null : accept(draft, effects, segment);
   // The program reads before the acknowledgement is sent, which therefore offers the freed room.
   if (effects.reads) draft.receiving.read = readableUntil(draft);
-  if (arrival) noteArrival(draft, effects, segment, arrival);
+  if (arrival) noteArrival(draft, effects, segment, arrival, expected);
   const hasEnded = finish(draft, effects);
   const outcome = goOn(draft, effects, verdict);
   if (verdict) noteVerdict(draft, effects, segment, verdict, outcome);
@@ -120,10 +121,8 @@ function recover(draft: Draft, effects: ConnectionEffects, segment: Segment): vo
 /** What is sent because of an acknowledgement, and what is waited for then. */
 function goOn(draft: Draft, effects: ConnectionEffects, verdict: Verdict | null): ReturnType<typeof transmit> {
   const outcome = transmit(draft, effects);
-  const isNews = verdict !== null && (verdict.isForward || verdict.wait > 0);
-  if (isNews || outcome.fresh + outcome.again.length > 0 || draft.sending.waitsFor === null) {
-    wait(draft, effects, outcome.held, verdict?.wait ?? 0);
-  }
+  if (verdict && (verdict.isForward || verdict.wait > 0)) wait(draft, effects, outcome.held, verdict.wait);
+  else keepWaiting(draft, effects, outcome);
   return outcome;
 }
 
@@ -147,7 +146,7 @@ function answered(draft: Draft, effects: ConnectionEffects, segment: Segment): v
 
 /** What a segment acknowledges. Null where it says nothing that counts. */
 function acknowledged(draft: Draft, effects: ConnectionEffects, segment: Segment): Verdict | null {
-  const { sending, timing, congestion } = draft;
+  const { sending } = draft;
   const { ack, window } = segment;
   if (ack === undefined || ack < sending.una) return null;
   if (ack > sending.next) {
@@ -162,21 +161,24 @@ function acknowledged(draft: Draft, effects: ConnectionEffects, segment: Segment
   const isWindowNew = ack + window !== sending.edge;
   if (isWindowNew && sending.edge <= sending.next && ack + window > sending.next && sending.waitsFor === 'persist') {
     effects.note('tcp.window-opens', { node: effects.node, peer: draft.peer, room: window });
+    sending.tries = 0;
   }
   sending.edge = Math.max(sending.edge, ack + window);
   sending.roomMost = Math.max(sending.roomMost, window);
-  const verdict = judge(draft, effects, segment, ack, isWindowNew);
-  if (verdict.isForward || isWindowNew) sending.tries = 0;
-  if (timing.probed !== null && ack >= timing.probed) {
-    const isTwice = segment.sack?.some(([, to]) => to <= ack) ?? false;
-    if (!isTwice && congestion.phase === 'open') {
-      // The probe has mended a loss that nobody had noticed (RFC 8985, 7.4).
-      halve(congestion);
-      congestion.window = congestion.threshold ?? congestion.window;
-    }
-    timing.probed = null;
-  }
-  return verdict;
+  sending.unanswered = 0;
+  judgeProbe(draft, segment, ack);
+  return judge(draft, effects, segment, ack, isWindowNew);
+}
+
+/** A tail loss probe that did not arrive twice has mended a loss that nobody had noticed (RFC 8985, 7.4). */
+function judgeProbe({ timing, congestion }: Draft, { sack }: Segment, ack: number): void {
+  if (timing.probed === null || ack < timing.probed) return;
+  const isTwice = sack?.some(([, to]) => to <= ack) ?? false;
+  if (!isTwice && ack === timing.probed) return;
+  timing.probed = null;
+  if (isTwice || congestion.phase !== 'open') return;
+  lowerThreshold(congestion);
+  congestion.window = congestion.threshold ?? congestion.window;
 }
 
 /**

@@ -6,6 +6,7 @@ import { tcpBugs, tcpInvariants } from './checks.ts';
 import { tcpView } from './panels.ts';
 import { tcp } from './protocol.ts';
 import { tcpRequests, tcpSettings } from './settings.ts';
+import { tcpWarnings } from './checks/warnings.ts';
 
 export const tcpDefinition = defineProtocol({
   protocol: tcp,
@@ -17,5 +18,6 @@ export const tcpDefinition = defineProtocol({
   charts: tcpCharts,
   bytes: tcpBytes,
   bugs: tcpBugs,
+  warnings: tcpWarnings,
   limit: { nodes: 500 },
 });

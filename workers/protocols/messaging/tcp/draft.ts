@@ -21,7 +21,9 @@ function sendingOf(sending: Sending): Draft['sending'] {
     pieces,
     waitsFor,
     at,
+    deadline,
     tries,
+    unanswered,
     quiet,
     below,
   } = sending;
@@ -41,27 +43,91 @@ function sendingOf(sending: Sending): Draft['sending'] {
     pieces,
     waitsFor,
     at,
+    deadline,
     tries,
+    unanswered,
     quiet,
     below,
   };
 }
 
 function congestionOf(congestion: Congestion): Draft['congestion'] {
-  const { phase, window, threshold, credit, duplicates, until, before, delivered, sent, limited, most, judged } =
-    congestion;
-  return { phase, window, threshold, credit, duplicates, until, before, delivered, sent, limited, most, judged };
+  const {
+    phase,
+    window,
+    threshold,
+    credit,
+    duplicates,
+    until,
+    before,
+    delivered,
+    sent,
+    limited,
+    most,
+    judged,
+    undo,
+    cubic,
+  } = congestion;
+  return {
+    phase,
+    window,
+    threshold,
+    credit,
+    duplicates,
+    until,
+    before,
+    delivered,
+    sent,
+    limited,
+    most,
+    judged,
+    undo,
+    cubic,
+  };
 }
 
 function timingOf(timing: Timing): Draft['timing'] {
-  const { smoothed, variation, least, newest, probed } = timing;
-  return { smoothed, variation, least, newest, probed };
+  const { smoothed, variation, least, margin, marginMost, marginUntil, reordered, newest, probed } = timing;
+  return { smoothed, variation, least, margin, marginMost, marginUntil, reordered, newest, probed };
 }
 
 function receivingOf(receiving: Receiving): Draft['receiving'] {
-  const { next, read, told, edge, offer, beyond, newest, pieces, end, quick, inTurn, at, ackWaits, quiet, appetite } =
-    receiving;
-  return { next, read, told, edge, offer, beyond, newest, pieces, end, quick, inTurn, at, ackWaits, quiet, appetite };
+  const {
+    next,
+    read,
+    told,
+    edge,
+    offer,
+    beyond,
+    newest,
+    pieces,
+    end,
+    echo,
+    quick,
+    inTurn,
+    at,
+    ackWaits,
+    quiet,
+    appetite,
+  } = receiving;
+  return {
+    next,
+    read,
+    told,
+    edge,
+    offer,
+    beyond,
+    newest,
+    pieces,
+    end,
+    echo,
+    quick,
+    inTurn,
+    at,
+    ackWaits,
+    quiet,
+    appetite,
+  };
 }
 
 /** A copy of a connection and its parts. */

@@ -3,6 +3,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { TCP_TIMESTAMPS } from '../../shared/packets/header-sizes.ts';
 import { initialWindowOf } from './congestion.ts';
+import { freshCubic } from './cubic.ts';
 import { draftOf } from './draft.ts';
 import { initialOf } from './initial.ts';
 import { judge } from './loss.ts';
@@ -10,6 +11,7 @@ import { noteWindow } from './notes.ts';
 import { wait } from './timers.ts';
 import { emptyReceiving, firstOffer } from './receiving.ts';
 import { emit } from './sending.ts';
+import { nothingMeasured } from './timing.ts';
 import type { Config, Congestion, Connection, ConnectionEffects, Draft, Phase, Segment } from './state.ts';
 
 /** A connection of which nothing was sent yet. */
@@ -46,12 +48,14 @@ function fresh(
       pieces: [],
       waitsFor: null,
       at: 0,
+      deadline: 0,
       tries: 0,
+      unanswered: 0,
       quiet: true,
       below: null,
     },
     congestion: initialCongestion(config),
-    timing: { smoothed: null, variation: 0, least: 0, newest: null, probed: null },
+    timing: nothingMeasured,
     receiving: { ...emptyReceiving, offer: firstOffer(payloadMax, receiveBuffer) },
   };
 }
@@ -60,7 +64,7 @@ function initialCongestion(config: Config): Congestion {
   return {
     phase: 'open',
     window: initialWindowOf(config),
-    threshold: null,
+    threshold: config.initialThreshold === 0 ? null : config.initialThreshold,
     credit: 0,
     duplicates: 0,
     until: 0,
@@ -70,6 +74,8 @@ function initialCongestion(config: Config): Congestion {
     limited: false,
     most: 0,
     judged: 0,
+    undo: null,
+    cubic: config.congestionControl === 'cubic' ? freshCubic : null,
   };
 }
 
@@ -77,6 +83,7 @@ function sendSyn(draft: Draft, effects: ConnectionEffects): void {
   const { sending } = draft;
   emit(draft, effects, 0, 1);
   sending.next = 1;
+  sending.at = effects.now;
   sending.flight = [{ seq: 0, end: 1, at: effects.now, number: 0, times: 1, fate: 'flying' }];
   sending.flying = 1;
   wait(draft, effects, 'nothing');
@@ -113,11 +120,12 @@ export function answer(effects: ConnectionEffects, peer: NodeId, { ports: [peerP
 /** Adopts the options and the window of the peer's SYN. */
 export function agree(
   draft: Draft,
-  { options, window, ...syn }: Pick<Segment, 'options' | 'window' | 'initial'>,
+  { options, window, stamp = 0, ...syn }: Pick<Segment, 'stamp' | 'options' | 'window' | 'initial'>,
 ): void {
   const { sending, receiving } = draft;
   draft.initial = [draft.initial[0], initialOf(syn)[0]];
   receiving.next = 1;
+  receiving.echo = stamp;
   if (options) {
     draft.sack &&= options.sack;
     sending.segmentBytes = Math.min(sending.segmentBytes, options.segmentBytes);
@@ -129,9 +137,11 @@ export function agree(
 export function established(draft: Draft, effects: ConnectionEffects, segment: Segment): void {
   const { sending, congestion } = draft;
   // If the SYN was lost more than once, the initial window is one segment (RFC 5681, 3.1).
-  if (sending.tries > 1) congestion.window = 1;
+  const wasOnlySlow = segment.echo === sending.at;
+  if (sending.tries > 1 && !wasOnlySlow) congestion.window = 1;
   judge(draft, effects, segment, 1, true);
   sending.tries = 0;
+  wait(draft, effects, 'nothing');
   draft.phase = sending.ended ? 'fin-wait-1' : 'established';
   const { smoothed } = draft.timing;
   const form = smoothed === null ? 'unmeasured' : null;

@@ -2,9 +2,10 @@
  * What an acknowledgement says of the segments under way: which have arrived, and which count as lost (RFC 5681, 6582,
  * 8985).
  */
-import { beginRecovery, endRecovery, grow, reduce } from './congestion.ts';
+import { beginRecovery, collapse, endRecovery, grow, isSlowStart, reduce, undoReduction } from './congestion.ts';
+import { watchSlowStart } from './cubic.ts';
 import type { Draft, ConnectionEffects, Range, Segment, Sending, Sent } from './state.ts';
-import { measure } from './timing.ts';
+import { measure, relaxMargin } from './timing.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 
 /** So many segments that arrived after it make a missing one a lost one (RFC 5681, 3.2). */
@@ -14,17 +15,32 @@ function isSentAfter(a: Pick<Sent, 'number' | 'end'>, b: Pick<Sent, 'number' | '
   return a.number > b.number || (a.number === b.number && a.end > b.end);
 }
 
-/** Remembers the newest segment that has arrived (RFC 8985, 6.2, step 2), and measures. */
+/**
+ * The round trip that an acknowledgement shows. Of a segment that was sent twice, only the echoed timestamp tells which
+ * one is answered (RFC 6298, 3).
+ */
+function sampleOf(
+  now: Nanoseconds,
+  { echo }: Segment,
+  inOrder: readonly Sent[],
+  beyond: readonly Sent[],
+): number | null {
+  const isAmbiguous = inOrder.some(({ times }) => times > 1);
+  const once =
+    (isAmbiguous ? undefined : inOrder.find(({ fate }) => fate !== 'arrived')) ??
+    beyond.find(({ times }) => times === 1);
+  if (once) return now - once.at;
+  return inOrder.length > 0 && echo !== undefined && echo <= now ? now - echo : null;
+}
+
+/** Remembers the newest segment that has arrived, and whether an older one came after it (RFC 8985, 6.2, steps 2, 3). */
 function learn({ timing }: Draft, now: number, arrived: readonly Sent[]): void {
-  const once = arrived.find(({ times }) => times === 1);
-  // Of a segment that was sent twice, nobody knows which one is answered (Karn).
-  if (once) measure(timing, now - once.at);
   for (const sent of arrived) {
     const took = now - sent.at;
     if (sent.times > 1 && took < timing.least) continue;
     if (!timing.newest || isSentAfter(sent, timing.newest)) {
       timing.newest = { number: sent.number, end: sent.end, took };
-    }
+    } else if (sent.times === 1 && sent.end < timing.newest.end) timing.reordered = true;
   }
 }
 
@@ -80,11 +96,12 @@ function arrivedBeyond({ flight, flying, lost }: Sending): number {
 }
 
 /**
- * How long a missing segment may only be late (RFC 8985, 6.2, step 4): not at all once three others have overtaken it.
+ * How long a missing segment may only be late (RFC 8985, 6.2, step 4): not at all once three others have overtaken it,
+ * unless the path is known to reorder.
  */
 function lateness({ sending, congestion, timing }: Draft): number {
-  if (congestion.phase !== 'open' || arrivedBeyond(sending) >= DUPLICATES) return 0;
-  return Math.min(Math.floor(timing.least / 4), Math.floor((timing.smoothed ?? 0) / 8));
+  if (!timing.reordered && (congestion.phase !== 'open' || arrivedBeyond(sending) >= DUPLICATES)) return 0;
+  return Math.min(Math.floor(timing.least / 4), timing.smoothed ?? 0);
 }
 
 /**
@@ -93,7 +110,9 @@ function lateness({ sending, congestion, timing }: Draft): number {
  */
 export function loseOvertaken(draft: Draft, now: number): { readonly count: number; readonly wait: number } {
   const { newest } = draft.timing;
-  if (!newest || arrivedBeyond(draft.sending) === 0) return { count: 0, wait: 0 };
+  if (!newest || (draft.congestion.phase === 'open' && arrivedBeyond(draft.sending) === 0)) {
+    return { count: 0, wait: 0 };
+  }
   const patience = newest.took + lateness(draft);
   let wait = 0;
   const count = lose(draft.sending, (sent) => {
@@ -129,6 +148,39 @@ function countDuplicates({ congestion, sending }: Draft, acknowledged: number, i
   return Math.max(acknowledged - known, 1);
 }
 
+/** Whether the missing segment came with a timestamp from before it was sent again (RFC 3522); then nothing is lost. */
+function undoIfLate({ sending, congestion, timing }: Draft, { echo }: Segment): boolean {
+  const { undo } = congestion;
+  if (!undo || echo === undefined || echo >= undo.resentAt) return false;
+  if (congestion.phase === 'recovery') {
+    // Another segment that was sent again may really be lost.
+    if (sending.flight.some(({ times, fate }) => times > 1 && fate === 'flying')) return false;
+    timing.reordered = true;
+  }
+  undoReduction(congestion, undo);
+  congestion.duplicates = 0;
+  sending.flight = sending.flight.map((sent) => (sent.fate === 'lost' ? { ...sent, fate: 'flying' } : sent));
+  sending.flying += sending.lost;
+  sending.lost = 0;
+  return true;
+}
+
+/** A loss was noticed before the timeout: fast recovery begins, or with Tahoe slow start. */
+export function react(draft: Draft, effects: ConnectionEffects): void {
+  if (effects.config.congestionControl !== 'tahoe') return beginRecovery(draft, effects);
+  collapse(draft, effects);
+  lose(draft.sending, () => true);
+}
+
+/** Takes the round trip that an acknowledgement shows. Only such a sample ends the back-off (RFC 6298, 5). */
+function takeSample(draft: Draft, sample: Nanoseconds | null, now: Nanoseconds): void {
+  if (sample === null) return;
+  measure(draft.timing, sample);
+  relaxMargin(draft);
+  draft.sending.tries = 0;
+  if (draft.congestion.phase === 'open' && isSlowStart(draft.congestion)) watchSlowStart(draft, sample, now);
+}
+
 /** What an acknowledgement said. */
 export type Verdict = {
   /** It acknowledged something new; or it said the same as the one before, or that something arrived beyond a gap. */
@@ -139,12 +191,19 @@ export type Verdict = {
   /** A loss was noticed; all that was under way at such a moment has arrived. */
   readonly noticed: boolean;
   readonly mended: boolean;
+  /** What counted as lost was only late, and the window is restored. */
+  readonly undone: boolean;
+  readonly wasSlowStart: boolean;
   /** A missing segment counts as lost if it is not there after this time; 0: none is in question. */
   readonly wait: Nanoseconds;
   /** The window before, and the next byte that was to be sent. */
   readonly window: number;
   readonly next: number;
 };
+
+function isPureAck({ length, flags }: Segment): boolean {
+  return length === 0 && !flags.includes('FIN');
+}
 
 /** Works out what an acknowledgement says, and what it makes of the congestion window. */
 export function judge(
@@ -157,27 +216,32 @@ export function judge(
   const { sending, congestion } = draft;
   const { window } = congestion;
   const isForward = ack > sending.una;
-  const isSame =
-    !isForward && !isWindowNew && segment.length === 0 && sending.flight.length > 0 && !segment.flags.includes('FIN');
+  const isOfSyn = ack === 1;
+  const isSame = !isForward && !isWindowNew && isPureAck(segment) && sending.flight.length > 0;
   const inOrder = isForward ? takeOff(sending, ack) : [];
   const beyond = draft.sack && segment.sack ? mark(sending, segment.sack) : [];
   const unknown = inOrder.filter(({ fate }) => fate !== 'arrived');
-  if (unknown.length + beyond.length > 0) learn(draft, effects.now, [...unknown, ...beyond]);
+  takeSample(draft, sampleOf(effects.now, segment, inOrder, beyond), effects.now);
+  const wasSlowStart = isSlowStart(congestion);
+  learn(draft, effects.now, [...unknown, ...beyond]);
   const delivered = draft.sack ? unknown.length + beyond.length : countDuplicates(draft, inOrder.length, isSame);
+  const undone = isForward && undoIfLate(draft, segment);
   const mended = isMended(draft);
   if (mended) endRecovery(draft);
   const found = draft.sack ? loseOvertaken(draft, effects.now) : { count: loseFirst(draft, isForward), wait: 0 };
   const noticed = congestion.phase === 'open' && sending.lost > 0;
   const duplicates = draft.sack ? arrivedBeyond(sending) : congestion.duplicates;
-  if (noticed) beginRecovery(draft);
+  if (noticed) react(draft, effects);
   if (congestion.phase === 'recovery') reduce(draft, delivered, isForward && found.count === 0);
-  else if (inOrder.length > 0) grow(congestion, delivered);
+  else if (isForward && !noticed && !isOfSyn) grow(draft, delivered, effects.now);
   return {
     isForward,
     isDuplicate: isSame || beyond.length > 0,
     duplicates,
     noticed,
     mended,
+    undone,
+    wasSlowStart,
     wait: found.wait,
     window,
     next: sending.next,

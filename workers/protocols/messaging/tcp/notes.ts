@@ -3,7 +3,7 @@ import { flyingOf, isSlowStart, windowOf } from './congestion.ts';
 import { DUPLICATES, type Verdict } from './loss.ts';
 import type { Arrival } from './receiving.ts';
 import { dataIn, type Outcome } from './sending.ts';
-import type { Draft, ConnectionEffects, Segment } from './state.ts';
+import type { Config, Congestion, Draft, ConnectionEffects, Segment } from './state.ts';
 
 /** Each change of the congestion window, for the chart. */
 export function noteWindow({ peer, congestion }: Draft, effects: ConnectionEffects): void {
@@ -41,29 +41,35 @@ export function noteSent(draft: Draft, effects: ConnectionEffects, from: number,
   }
 }
 
-/** What a segment's bytes were to their receiver. */
+/** What a segment's bytes were to their receiver. @param expected the next byte in order before the segment came */
 export function noteArrival(
   draft: Draft,
   effects: ConnectionEffects,
   { seq, length }: Segment,
   arrival: Arrival,
+  expected: number,
 ): void {
   const { receiving, peer } = draft;
   const { node } = effects;
-  const beyond = receiving.beyond.reduce((sum, [from, to]) => sum + to - from, 0);
+  // A FIN has a sequence number, but is no byte.
+  const dataEnd = receiving.end ?? Infinity;
+  const inOrder = Math.min(receiving.next, dataEnd);
+  const beyond = receiving.beyond.reduce((sum, [from, to]) => sum + Math.min(to, dataEnd) - from, 0);
+  // A segment that was joined from small ones may begin with known bytes.
+  const fresh = seq + length - expected;
   switch (arrival) {
     case 'in-order':
-      return length === 0
+      return fresh <= 0
         ? undefined
-        : effects.note('tcp.received', { node, peer, seq, bytes: length, until: seq + length - 1 });
+        : effects.note('tcp.received', { node, peer, seq, bytes: fresh, until: seq + length - 1 });
     case 'closes-gap':
       return effects.note('tcp.gap-closed', {
         node,
         peer,
         seq,
-        bytes: length,
-        until: receiving.next - 1,
-        readable: receiving.next - seq,
+        bytes: fresh,
+        until: inOrder - 1,
+        readable: inOrder - expected,
       });
     case 'beyond-gap':
       return effects.note('tcp.gap', {
@@ -80,6 +86,30 @@ export function noteArrival(
   }
 }
 
+/** How the window was reduced, where that is not exactly a half. */
+function reductionForm({ before, threshold }: Congestion, { congestionControl }: Config): string | null {
+  if (congestionControl !== 'reno') return congestionControl;
+  return threshold === before / 2 ? null : 'rounded';
+}
+
+/** A segment is sent again without three duplicates. @param isNoticed whether that reduces the window */
+export function noteLate(draft: Draft, effects: ConnectionEffects, seq: number, isNoticed: boolean): void {
+  const { congestion, sending, peer } = draft;
+  const { node, config } = effects;
+  const { before, threshold, window } = congestion;
+  if (!isNoticed) {
+    return effects.note('tcp.again', { node, peer, ack: sending.una, seq, window, flying: flyingOf(draft) });
+  }
+  effects.note('tcp.late-is-lost', {
+    node,
+    peer,
+    seq,
+    window: before,
+    threshold,
+    form: reductionForm(congestion, config),
+  });
+}
+
 /** What an acknowledgement said, and what follows from it. */
 export function noteVerdict(
   draft: Draft,
@@ -94,7 +124,7 @@ export function noteVerdict(
   const [again] = outcome.again;
   const threshold = congestion.threshold ?? window;
   if (verdict.noticed && verdict.duplicates < DUPLICATES) {
-    effects.note('tcp.late-is-lost', { node, peer, seq: again?.seq ?? ack, window: congestion.before, threshold });
+    noteLate(draft, effects, again?.seq ?? ack, true);
   } else if (verdict.noticed) {
     effects.note('tcp.fast-retransmit', {
       node,
@@ -107,11 +137,14 @@ export function noteVerdict(
       threshold,
       segment: sending.segmentBytes,
       bytes: threshold * sending.segmentBytes,
+      form: reductionForm(congestion, effects.config),
     });
+  } else if (verdict.undone) {
+    effects.note('tcp.undo', { node, peer, ack, window });
   } else if (again) {
-    effects.note('tcp.again', { node, peer, ack, seq: again.seq, window, flying: flyingOf(draft) });
+    noteLate(draft, effects, again.seq, false);
   } else if (verdict.mended) {
-    effects.note('tcp.mended', { node, peer, ack, window });
+    effects.note('tcp.mended', { node, peer, ack, window, threshold });
   } else if (verdict.isDuplicate) {
     effects.note('tcp.duplicate', { node, peer, ack, duplicates: verdict.duplicates, needed: DUPLICATES });
   } else if (verdict.isForward) {
@@ -140,7 +173,13 @@ function noteProgress(
     threshold: congestion.threshold,
   };
   if (args.until === 0) return effects.note('tcp.acknowledged', Object.assign(args, { form: 'fin' }));
-  if (!isSlowStart(congestion)) return effects.note('tcp.acknowledged-steadily', args);
+  if (congestion.phase === 'recovery') {
+    return effects.note('tcp.acknowledged', Object.assign(args, { form: 'recovery' }));
+  }
+  if (!verdict.wasSlowStart) {
+    return effects.note('tcp.acknowledged-steadily', Object.assign(args, { form: congestion.cubic ? 'cubic' : null }));
+  }
+  if (!isSlowStart(congestion)) return effects.note('tcp.acknowledged', Object.assign(args, { form: 'threshold' }));
   if (window > verdict.window) return effects.note('tcp.acknowledged', args);
   const limit = outcome.held === 'window' ? { form: 'room', room: sending.edge - sending.una } : { form: 'unused' };
   effects.note('tcp.acknowledged', Object.assign(args, limit));

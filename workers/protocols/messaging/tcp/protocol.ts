@@ -6,7 +6,7 @@
  * 1. `state.ts`: segments, and the state of a connection. A handler changes a copy of it (`draft.ts`).
  * 2. `handshake.ts`, `connection.ts`: the state machine of RFC 9293.
  * 3. `sending.ts`, `receiving.ts`: the two directions.
- * 4. `loss.ts`, `congestion.ts`: loss detection, and the congestion window.
+ * 4. `loss.ts`, `congestion.ts`, `cubic.ts`: loss detection, and the congestion window.
  * 5. `timing.ts`, `timers.ts`: round-trip times and timeouts.
  * 6. `sockets.ts`: how the programs above name their connections.
  */
@@ -171,8 +171,9 @@ function say(
   const ready = speakTo(self, state, peer, content.background === true, socket);
   return change(self, ready, tableGet(ready.speaking, socket)!, (draft, effects) => {
     if (bytes > 0) write(draft, bytes, content);
+    // As with a socket, the FIN joins only data that still waits when the program closes.
+    send(draft, effects);
     if (isLast) close(draft, effects);
-    else send(draft, effects);
   });
 }
 
@@ -197,7 +198,7 @@ function initialAfterRestart(self: Process): number {
 /** Reliable streams of bytes between two programs, or under other protocols. */
 export const tcp: Protocol<Config, State, Segment, string, Request> = {
   name: 'tcp',
-  behaviour: 2,
+  behaviour: 3,
   header: IP_HEADERS,
   settling: () => 0,
   size: sizeOf,
@@ -274,6 +275,9 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
       const connection = tableGet(connections, key);
       if (connection) abort(draftOf(connection), new ProcessEffects(self, key, connection.peer, state));
     });
+  },
+  receiveAfterCrash(self, from, segment) {
+    refuse({ emit: (reset, isBackground) => self.send(from, reset, undefined, isBackground) }, segment);
   },
   told(self, state, layer, data) {
     if (layer === 'config') return state;

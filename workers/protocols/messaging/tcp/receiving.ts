@@ -22,6 +22,7 @@ export const emptyReceiving: Receiving = {
   newest: 0,
   pieces: [],
   end: null,
+  echo: 0,
   quick: QUICK,
   inTurn: false,
   at: 0,
@@ -102,6 +103,8 @@ export function accept(draft: Draft, effects: ConnectionEffects, segment: Segmen
   const { seq, length } = segment;
   const isLast = segment.flags.includes('FIN');
   const end = seq + length + (isLast ? 1 : 0);
+  // An acknowledgement echoes the oldest segment that it is the first to acknowledge (RFC 7323, 4.3).
+  if (seq <= receiving.told) receiving.echo = Math.max(receiving.echo, segment.stamp ?? 0);
   if (end <= receiving.next) return 'known';
   if (isLast) receiving.end = seq + length;
   receiving.quiet = segment.carries?.every(({ background }) => background) ?? false;
@@ -115,9 +118,9 @@ export function accept(draft: Draft, effects: ConnectionEffects, segment: Segmen
     return 'beyond-gap';
   }
   receiving.next = end;
-  const [first, ...others] = receiving.beyond;
-  if (!first || first[0] > end) return 'in-order';
-  receiving.next = Math.max(end, first[1]);
+  if ((receiving.beyond[0]?.[0] ?? Infinity) > end) return 'in-order';
+  const [first, ...others] = joined(receiving.beyond, [seq, end]);
+  receiving.next = first![1];
   receiving.beyond = others;
   return 'closes-gap';
 }

@@ -5,7 +5,7 @@
  * - how many segments one acknowledgement covers (RFC 1122, 4.2.3.2): a busy machine takes several at once;
  * - how much a receiver offers: Linux counts the memory that segments take, not their bytes;
  * - when a program gets to write: the recorded one was late now and then, so less was on its way than the window
- *   allowed. The one with BBR is not compared: here is only Reno.
+ *   allowed. The one with BBR is not compared: Netsplit has no BBR.
  */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -5,11 +5,9 @@ import { close, send } from './connection.ts';
 import { connect } from './handshake.ts';
 import { write } from './sending.ts';
 import { tcpDefaults } from './settings.ts';
-import type { Config, Draft, Timing } from './state.ts';
+import type { Config, Draft } from './state.ts';
 import { Ends } from './testing/ends.ts';
-import { measure, timeoutOf } from './timing.ts';
-
-const nothingMeasured: Timing = { smoothed: null, variation: 0, least: 0, newest: null, probed: null };
+import { measure, nothingMeasured, timeoutOf } from './timing.ts';
 
 test('RFC 6298, 2: samples of 100 and 200 ms make SRTT 112.5 and RTTVAR 62.5 ms; the timeout is at least 1 s', () => {
   const timing = { ...nothingMeasured };

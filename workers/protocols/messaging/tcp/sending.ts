@@ -45,6 +45,8 @@ export function emit(draft: Draft, effects: ConnectionEffects, seq: number, end:
       ? { kind: 'Segment', flags, ports, seq, length, window }
       : { kind: 'Segment', flags, ports, seq, ack, length, window };
   if (length > 0) segment.number = ++sending.count;
+  segment.stamp = effects.now;
+  if (phase !== 'syn-sent') segment.echo = draft.receiving.echo;
   if (sack) segment.sack = sack;
   if (seq === 0) segment.options = { segmentBytes: effects.config.segmentBytes, sack: draft.sack };
   if (length > 0 && sending.pieces.length > 0) segment.carries = contentsOf(sending, seq, end);
@@ -71,6 +73,7 @@ export function emitAcknowledgement(
     ack,
     length: 0,
     window,
+    echo: draft.receiving.echo,
     ...(sack && { sack }),
   };
   effects.emit(countedFrom(draft.initial, segment), isQuiet(draft));
@@ -80,7 +83,7 @@ export function emitAcknowledgement(
 export type Held = 'nothing' | 'congestion' | 'window' | 'small';
 
 /** The end of the next new segment, or why there is none now. */
-function nextEnd(draft: Draft, effects: ConnectionEffects): number | Held {
+function nextEnd(draft: Draft, effects: ConnectionEffects, nagle: boolean): number | Held {
   const { sending } = draft;
   const { next, written, ended, edge, segmentBytes } = sending;
   if (next > written || (next === written && !ended)) return 'nothing';
@@ -92,7 +95,7 @@ function nextEnd(draft: Draft, effects: ConnectionEffects): number | Held {
   if (data < segmentBytes && !isLast && data < sending.roomMost / 2) return 'window';
   if (isLast && ended) return next + data + 1;
   // RFC 896; as Minshall has it, only another small segment holds it back.
-  if (data < segmentBytes && effects.config.nagle && sending.small > sending.una) return 'small';
+  if (data < segmentBytes && nagle && sending.small > sending.una) return 'small';
   return next + data;
 }
 
@@ -100,8 +103,23 @@ function firstLost({ flight, lost }: Sending): number {
   return lost === 0 ? -1 : flight.findIndex(({ fate }) => fate === 'lost');
 }
 
+/** Small segments that follow each other are sent again as one (Linux: `tcp_retrans_collapse`). */
+function joinSmall(sending: Draft['sending'], index: number): void {
+  for (;;) {
+    const first = sending.flight[index]!;
+    const second = sending.flight[index + 1];
+    if (!second || first.seq === 0 || first.fate === 'arrived' || second.fate === 'arrived') return;
+    if (dataIn(sending, first.seq, second.end) > sending.segmentBytes) return;
+    // A receiver knows the parts of a text by their bounds, which therefore stay.
+    if (sending.pieces.some(({ from, to, text }) => text !== undefined && from < first.end && to > first.end)) return;
+    sending[second.fate]--;
+    sending.flight = sending.flight.toSpliced(index, 2, { ...first, end: second.end });
+  }
+}
+
 function sendAgain(draft: Draft, effects: ConnectionEffects, index: number): Sent {
   const { sending, congestion } = draft;
+  joinSmall(sending, index);
   const sent = sending.flight[index]!;
   if (sent.fate === 'lost') {
     sending.lost--;
@@ -121,6 +139,26 @@ function sendAgain(draft: Draft, effects: ConnectionEffects, index: number): Sen
   return after;
 }
 
+function sendNew(draft: Draft, effects: ConnectionEffects, end: number): Sent {
+  const { sending, congestion } = draft;
+  const seq = sending.next;
+  emit(draft, effects, seq, end);
+  if (dataIn(sending, seq, end) < sending.segmentBytes) sending.small = end;
+  sending.next = end;
+  sending.flying++;
+  congestion.sent++;
+  return { seq, end, at: effects.now, number: sending.count, times: 1, fate: 'flying' };
+}
+
+/** Sends one new segment whatever the congestion window says, if there is one that the receiver has room for. */
+export function sendBeyondWindow(draft: Draft, effects: ConnectionEffects): Sent | null {
+  const end = nextEnd(draft, effects, false);
+  if (typeof end !== 'number') return null;
+  const sent = sendNew(draft, effects, end);
+  draft.sending.flight = [...draft.sending.flight, sent];
+  return sent;
+}
+
 /** What became of an attempt to send: segments sent for the first time and again, and why it ended. */
 export type Outcome = { readonly fresh: number; readonly again: readonly Sent[]; readonly held: Held };
 
@@ -137,17 +175,12 @@ export function transmit(draft: Draft, effects: ConnectionEffects): Outcome {
       repeated.push(sendAgain(draft, effects, lost));
       continue;
     }
-    const end = nextEnd(draft, effects);
+    const end = nextEnd(draft, effects, effects.config.nagle);
     if (typeof end !== 'number') {
       held = end;
       break;
     }
-    emit(draft, effects, sending.next, end);
-    fresh.push({ seq: sending.next, end, at: effects.now, number: sending.count, times: 1, fate: 'flying' });
-    if (dataIn(sending, sending.next, end) < sending.segmentBytes) sending.small = end;
-    sending.next = end;
-    sending.flying++;
-    congestion.sent++;
+    fresh.push(sendNew(draft, effects, end));
   }
   if (fresh.length > 0) {
     sending.flight = sending.flight.concat(fresh);

@@ -2,7 +2,7 @@ import { defaultsOf, type Requests, type Settings } from '../../../core/model/se
 import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 
 /**
- * What can be set of TCP. Of what Linux has under such a name, the default is its own.
+ * What can be set of TCP. The defaults are those of Linux, except for the congestion control.
  * With `from` and `to`, a program on the one node sends bytes to a program on the other, and closes; the other reads,
  * and closes too. Without them, programs read whatever comes, and write and close when they are asked to.
  */
@@ -28,6 +28,10 @@ export const tcpSettings = {
    * Segments that may be on their way before the first acknowledgement (RFC 6928); 0: 2 to 4, by their size (RFC 5681).
    */
   initialWindow: { type: 'integer', default: 10, minimum: 0, maximum: 1_000, fixed: true },
+  /** Reno (RFC 5681), CUBIC (RFC 9438; Linux's default), or Tahoe, which has no fast recovery. */
+  congestionControl: { type: 'text', choices: ['reno', 'cubic', 'tahoe'], default: 'reno', fixed: true },
+  /** The initial slow start threshold (`ssthresh`) in segments; 0: slow start lasts until the first loss. */
+  initialThreshold: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000, fixed: true },
   /** Selective acknowledgements (RFC 2018). */
   sack: { type: 'boolean', default: true, fixed: true },
   /** A small segment waits while another one is not acknowledged (RFC 896). */

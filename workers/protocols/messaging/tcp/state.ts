@@ -46,6 +46,9 @@ export type Segment = {
   readonly window: number;
   /** Which data segment of its sender it is on this connection, counted from 1. */
   readonly number?: number;
+  /** Timestamps (RFC 7323): when data, a SYN or a FIN was sent, and that time of the segment that is acknowledged. */
+  readonly stamp?: Nanoseconds;
+  readonly echo?: Nanoseconds;
   /** What has arrived beyond the gap, the newest first. Bytes below `ack` came twice (RFC 2883). */
   readonly sack?: readonly Range[];
   /** Of a SYN: the most bytes of data in a segment, and whether selective acknowledgements are understood. */
@@ -109,13 +112,42 @@ export type Sending = {
   readonly waitsFor: SenderTimer | null;
   /** When data was sent last. */
   readonly at: Nanoseconds;
+  /** When the retransmission timer expires, also while a probe or a late segment is waited for instead. */
+  readonly deadline: Nanoseconds;
   /** Retransmission timeouts, or probes of a window, in a row. */
   readonly tries: number;
+  /** Probes of a window since the peer last answered. */
+  readonly unanswered: number;
   /** Nothing but background messages is under way: the run may come to rest meanwhile. */
   readonly quiet: boolean;
   /** Its program is told when fewer bytes than this are not acknowledged; null: it does not ask. */
   readonly below: number | null;
 };
+
+/** The curve that CUBIC's window follows (RFC 9438, 4.2). */
+export type Epoch = {
+  /** When the curve reaches its plateau, and the window there. */
+  readonly plateauAt: Nanoseconds;
+  readonly plateau: number;
+  /** The window that Reno would have by now (RFC 9438, 4.3). */
+  readonly renoWindow: number;
+};
+
+/** What HyStart has seen in the current round trip, which ends when `until` is acknowledged. */
+export type Round = {
+  readonly until: number;
+  readonly startedAt: Nanoseconds;
+  /** The last of the acknowledgements that followed each other closely from the start. */
+  readonly trainAt: Nanoseconds;
+  readonly samples: number;
+  readonly least: Nanoseconds;
+};
+
+/** `peak`: the window before the last reduction (W_max); 0: there was none. */
+export type Cubic = { readonly peak: number; readonly epoch: Epoch | null; readonly round: Round | null };
+
+/** What is restored if a reduction proves needless, and when the first segment was sent again (RFC 3522, 4015). */
+export type Undo = { readonly window: number; readonly threshold: number | null; readonly resentAt: Nanoseconds };
 
 /** Windows and thresholds in segments (RFC 5681). */
 export type Congestion = {
@@ -140,6 +172,9 @@ export type Congestion = {
   readonly limited: boolean;
   readonly most: number;
   readonly judged: number;
+  readonly undo: Undo | null;
+  /** Null with another congestion control. */
+  readonly cubic: Cubic | null;
 };
 
 /** Round-trip times (RFC 6298). */
@@ -147,6 +182,15 @@ export type Timing = {
   readonly smoothed: Nanoseconds | null;
   readonly variation: Nanoseconds;
   readonly least: Nanoseconds;
+  /**
+   * What the timeout adds to `smoothed`. As in Linux it rises with 4 · `variation` at once, but falls only once a round
+   * trip (when `marginUntil` is acknowledged), towards the most of that round trip.
+   */
+  readonly margin: Nanoseconds;
+  readonly marginMost: Nanoseconds;
+  readonly marginUntil: number;
+  /** A segment has been overtaken without being lost. */
+  readonly reordered: boolean;
   /** Of those delivered, the segment that was sent last, and its round trip (RFC 8985). */
   readonly newest: (Pick<Sent, 'number' | 'end'> & { readonly took: Nanoseconds }) | null;
   /** A probe for lost last segments: what it showed the end of. */
@@ -169,6 +213,8 @@ export type Receiving = {
   readonly pieces: readonly Piece[];
   /** Where the other side's FIN stands. */
   readonly end: number | null;
+  /** The timestamp that acknowledgements echo. */
+  readonly echo: Nanoseconds;
   /** So many segments are acknowledged at once, whatever comes. */
   readonly quick: number;
   /** Both sides talk in turn: an acknowledgement can wait for the answer. */

@@ -60,10 +60,19 @@ export const texts = {
     '<v>window</v>= <b>{window}</b> {window:segment|segments}: it was not full, so it does not grow',
   'tcp.acknowledged.sentence_fin': '<n>{peer}</n> has acknowledged the FIN of <n>{node}</n>, which sent no data.',
   'tcp.acknowledged.why_fin': '<v>ack</v>= <b>{ack}</b>: the SYN and the FIN take one sequence number each',
+  'tcp.acknowledged.sentence_recovery':
+    '<n>{peer}</n> has everything up to byte {until}. <n>{node}</n> is still in loss recovery.',
+  'tcp.acknowledged.why_recovery': '<v>window</v>= <b>{window}</b> segments: it does not grow during recovery',
+  'tcp.acknowledged.sentence_threshold':
+    '<n>{peer}</n> has everything up to byte {until}: the slow start of <n>{node}</n> ends.',
+  'tcp.acknowledged.why_threshold':
+    '<v>window</v><b>{was}</b> → <b>{window}</b> segments: it has reached the threshold of <b>{threshold}</b>',
   'tcp.acknowledged-steadily.sentence':
     '<n>{peer}</n> has everything up to byte {until}. <n>{node}</n> is in congestion avoidance.',
   'tcp.acknowledged-steadily.why':
     '<v>window</v><b>{was}</b> → <b>{window}</b> {window:segment|segments}: at or above the threshold of <b>{threshold}</b>, one more each round trip',
+  'tcp.acknowledged-steadily.why_cubic':
+    '<v>window</v><b>{was}</b> → <b>{window}</b> {window:segment|segments}: at or above the threshold of <b>{threshold}</b>, it follows CUBIC’s curve',
   'tcp.duplicate.sentence': '<n>{node}</n> gets a duplicate ACK: <n>{peer}</n> is still waiting for byte {ack}.',
   'tcp.duplicate.why': '<v>duplicates</v>= <b>{duplicates}</b>; at <b>{needed}</b>, byte {ack} counts as lost',
   'tcp.fast-retransmit.sentence':
@@ -73,18 +82,35 @@ export const texts = {
   'tcp.late-is-lost.sentence':
     '<n>{node}</n> resends the segment at byte {seq}: it has been missing for longer than reordering can explain.',
   'tcp.late-is-lost.why': '<v>window</v><b>{window}</b> / 2 = <b>{threshold}</b> segments',
+  'tcp.fast-retransmit.why_rounded':
+    '<v>duplicates</v><b>{duplicates}</b> ≥ {needed}, so byte {seq} counts as lost; <v>window</v><b>{before}</b> → <b>{threshold}</b> segments: half, rounded down, and at least 2',
+  'tcp.fast-retransmit.why_cubic':
+    '<v>duplicates</v><b>{duplicates}</b> ≥ {needed}, so byte {seq} counts as lost; <v>window</v><b>{before}</b> → <b>{threshold}</b> segments: CUBIC keeps 70%, and at least 2',
+  'tcp.fast-retransmit.why_tahoe':
+    '<v>duplicates</v><b>{duplicates}</b> ≥ {needed}, so byte {seq} counts as lost; <v>window</v><b>{before}</b> → <b>1</b>: Tahoe begins slow start again, up to <b>{threshold}</b> segments',
+  'tcp.late-is-lost.why_rounded':
+    '<v>window</v><b>{window}</b> → <b>{threshold}</b> segments: half, rounded down, and at least 2',
+  'tcp.late-is-lost.why_cubic':
+    '<v>window</v><b>{window}</b> → <b>{threshold}</b> segments: CUBIC keeps 70%, and at least 2',
+  'tcp.late-is-lost.why_tahoe':
+    '<v>window</v><b>{window}</b> → <b>1</b>: Tahoe begins slow start again, up to <b>{threshold}</b> segments',
   'tcp.again.sentence': '<n>{node}</n> considers the segment at byte {seq} lost too, and retransmits it.',
   'tcp.again.why': '<v>in flight</v>= <b>{flying}</b> ≤ window <b>{window}</b>',
   'tcp.mended.sentence':
     '<n>{node}</n> leaves loss recovery: everything sent before the loss was noticed is acknowledged.',
-  'tcp.mended.why': '<v>window</v>= <b>{window}</b> {window:segment|segments}, one more each round trip',
+  'tcp.mended.why': '<v>window</v>= <b>{window}</b> {window:segment|segments}; slow start threshold <b>{threshold}</b>',
+  'tcp.undo.sentence': 'The segment was late, not lost: <n>{node}</n> restores its congestion window.',
+  'tcp.undo.why':
+    '<v>window</v>= <b>{window}</b> {window:segment|segments}; the ACK echoes a timestamp from before the retransmission',
   'tcp.timeout.sentence':
     'The retransmission timer of <n>{node}</n> expires: it resends from byte {seq}, with a window of one segment.',
   'tcp.timeout.why':
-    '<v>waited</v>= <b>{waited}</b> ms; <v>window</v><b>{window}</b> → <b>1</b>; next timeout <b>{next}</b> ms, twice as long',
+    '<v>waited</v>= <b>{waited}</b> ms; <v>window</v><b>{window}</b> → <b>1</b>; next timeout <b>{next}</b> ms (it doubles, up to 120 s)',
   'tcp.tail-probe.sentence':
     '<n>{node}</n> sends its last segment again, to find out whether any were lost (tail loss probe).',
-  'tcp.tail-probe.why': '<v>silence</v>of two round trips of <b>{roundTrip}</b> ms; the timeout would come later',
+  'tcp.tail-probe.sentence_new':
+    '<n>{node}</n> sends one more segment, to find out whether any were lost (tail loss probe).',
+  'tcp.tail-probe.why': '<v>round trip</v>= <b>{roundTrip}</b> ms; no ACK for about two of them, or until the timeout',
   'tcp.window-closed.sentence':
     'The receive window of <n>{peer}</n> is zero or too small for the next segment, so <n>{node}</n> stops sending.',
   'tcp.window-closed.why': '<v>waiting</v>= <b>{left}</b> {left:byte|bytes}',
@@ -116,7 +142,7 @@ export const texts = {
 
   'metric.dataSegmentsSent': 'Data segments sent',
   'metric.timeouts': 'Timeouts',
-  'metric.windowsHalved': 'Windows halved',
+  'metric.windowsHalved': 'Window reductions',
   'metric.bytesReceivedInOrder': 'Bytes received in order',
   'metric.throughputMbps': 'Throughput (Mb/s)',
 
@@ -155,6 +181,11 @@ export const texts = {
   'setting.tcp.carries': 'protocols that travel over TCP',
   'setting.tcp.refusing': 'nodes that refuse connections',
   'setting.tcp.initialWindow': 'initial window (segments)',
+  'setting.tcp.congestionControl': 'congestion control',
+  'setting.tcp.congestionControl.reno': 'Reno',
+  'setting.tcp.congestionControl.cubic': 'CUBIC',
+  'setting.tcp.congestionControl.tahoe': 'Tahoe',
+  'setting.tcp.initialThreshold': 'initial slow start threshold (segments, 0: none)',
   'setting.tcp.sack': 'selective acknowledgements',
   'setting.tcp.nagle': 'Nagle’s algorithm',
   'setting.tcp.delayedAck': 'longest delay of an acknowledgement',

@@ -1,13 +1,26 @@
 /** What the sending side waits for, and what it does when that does not come in time. */
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { beginRecovery, collapse, flyingOf } from './congestion.ts';
-import { lose, loseOvertaken } from './loss.ts';
-import { dataIn, emitAcknowledgement, isQuiet, repeat, transmit, type Held } from './sending.ts';
+import { collapse, flyingOf, windowOf } from './congestion.ts';
+import { lose, loseOvertaken, react } from './loss.ts';
+import { noteLate } from './notes.ts';
+import {
+  dataIn,
+  emitAcknowledgement,
+  isQuiet,
+  repeat,
+  sendBeyondWindow,
+  transmit,
+  type Held,
+  type Outcome,
+} from './sending.ts';
 import type { Draft, ConnectionEffects, SenderTimer } from './state.ts';
 import { FIRST_TIMEOUT, timeoutOf } from './timing.ts';
 
 /** The longest that an acknowledgement is delayed anywhere (RFC 8985, 7.2). */
 const DELAYED_MAX = 200 * MILLISECOND;
+
+/** Added to two round trips before a tail loss probe (Linux: `TCP_TIMEOUT_MIN_US`). */
+const PROBE_SLACK = 2 * MILLISECOND;
 
 /**
  * So often the first segment of a connection is sent again after 1 s each; only then does the wait double (Linux:
@@ -33,17 +46,25 @@ function timeout(draft: Draft, effects: ConnectionEffects): Nanoseconds {
  * Where the last segments are lost, nothing that follows shows it: they are asked about before the timeout (RFC 8985,
  * 7.2).
  */
-function tailTimeout(draft: Draft, effects: ConnectionEffects): Nanoseconds | null {
+function tailTimeout(draft: Draft): Nanoseconds | null {
   const { sack, congestion, timing, sending } = draft;
-  if (!sack || congestion.phase !== 'open' || timing.smoothed === null || timing.probed !== null || isOpening(draft)) {
-    return null;
-  }
-  return Math.min(timeout(draft, effects), 2 * timing.smoothed + (sending.flight.length === 1 ? DELAYED_MAX : 0));
+  const isInOrder = congestion.phase === 'open' && sending.flying === sending.flight.length;
+  if (!sack || !isInOrder || timing.smoothed === null || timing.probed !== null || isOpening(draft)) return null;
+  return 2 * timing.smoothed + (sending.flight.length === 1 ? DELAYED_MAX : PROBE_SLACK);
 }
 
 function arm(draft: Draft, effects: ConnectionEffects, patience: SenderTimer, delay: Nanoseconds): void {
   draft.sending.waitsFor = patience;
+  if (patience === 'retransmit') draft.sending.deadline = effects.now + delay;
   effects.arm('patience', delay, isQuiet(draft));
+}
+
+/** Waits for an acknowledgement until the deadline at most. */
+function awaitAcknowledgement(draft: Draft, effects: ConnectionEffects): void {
+  const left = Math.max(0, draft.sending.deadline - effects.now);
+  const tail = tailTimeout(draft);
+  if (tail === null) arm(draft, effects, 'retransmit', left);
+  else arm(draft, effects, 'tail', Math.min(tail, left));
 }
 
 /**
@@ -52,17 +73,24 @@ function arm(draft: Draft, effects: ConnectionEffects, patience: SenderTimer, de
  */
 export function wait(draft: Draft, effects: ConnectionEffects, held: Held, late: Nanoseconds = 0): void {
   const { sending } = draft;
+  sending.deadline = effects.now + timeout(draft, effects);
   if (late > 0) return arm(draft, effects, 'reorder', late);
-  if (sending.flight.length > 0) {
-    const tail = tailTimeout(draft, effects);
-    return tail === null
-      ? arm(draft, effects, 'retransmit', timeout(draft, effects))
-      : arm(draft, effects, 'tail', tail);
-  }
+  if (sending.flight.length > 0) return awaitAcknowledgement(draft, effects);
   if (held === 'window') return arm(draft, effects, 'persist', timeout(draft, effects));
   if (sending.waitsFor === null) return;
   sending.waitsFor = null;
   effects.disarm('patience');
+}
+
+/**
+ * After sending without a new acknowledgement. A running retransmission timer is not restarted (RFC 6298, 5.1), unless
+ * the oldest segment itself was sent again.
+ */
+export function keepWaiting(draft: Draft, effects: ConnectionEffects, { fresh, again, held }: Outcome): void {
+  const { waitsFor, flight } = draft.sending;
+  const isFirst = waitsFor === null || (waitsFor === 'persist' && fresh > 0);
+  if (isFirst || (again.length > 0 && again[0] === flight[0])) wait(draft, effects, held);
+  else if (fresh > 0 && waitsFor !== 'reorder') awaitAcknowledgement(draft, effects);
 }
 
 /** The timer has run out. */
@@ -80,6 +108,11 @@ export function losePatience(draft: Draft, effects: ConnectionEffects): void {
   }
 }
 
+function giveUp(draft: Draft, effects: ConnectionEffects, tries: number): void {
+  effects.note('tcp.give-up', { node: effects.node, peer: draft.peer, tries });
+  draft.phase = 'closed';
+}
+
 /** Nothing was acknowledged for the whole timeout: all that is under way counts as lost (RFC 6298, 5.4 to 5.6). */
 function sendAgain(draft: Draft, effects: ConnectionEffects): void {
   const { sending, congestion, timing } = draft;
@@ -87,15 +120,11 @@ function sendAgain(draft: Draft, effects: ConnectionEffects): void {
   if (!first) return;
   const waited = timeout(draft, effects);
   sending.tries++;
-  if (sending.tries > (isOpening(draft) ? SYN_TRIES : TRIES)) {
-    effects.note('tcp.give-up', { node: effects.node, peer: draft.peer, tries: sending.tries - 1 });
-    draft.phase = 'closed';
-    return;
-  }
-  const before = congestion.window;
+  if (sending.tries > (isOpening(draft) ? SYN_TRIES : TRIES)) return giveUp(draft, effects, sending.tries - 1);
+  const before = windowOf(congestion);
   const isData = dataIn(sending, first.seq, first.end) > 0;
   if (!isOpening(draft)) {
-    collapse(draft);
+    collapse(draft, effects);
     lose(sending, () => true);
     timing.probed = null;
   }
@@ -120,13 +149,15 @@ function sendAgain(draft: Draft, effects: ConnectionEffects): void {
 
 function probeTail(draft: Draft, effects: ConnectionEffects): void {
   const { sending, timing } = draft;
-  const sent = repeat(draft, effects, 'last');
-  timing.probed = sending.next;
+  const fresh = sendBeyondWindow(draft, effects);
+  const sent = fresh ?? repeat(draft, effects, 'last');
+  if (!fresh) timing.probed = sending.next;
   effects.note('tcp.tail-probe', {
     node: effects.node,
     peer: draft.peer,
     seq: sent.seq,
     roundTrip: (timing.smoothed ?? 0) / MILLISECOND,
+    form: fresh ? 'new' : null,
   });
   arm(draft, effects, 'retransmit', timeout(draft, effects));
 }
@@ -135,29 +166,24 @@ function probeTail(draft: Draft, effects: ConnectionEffects): void {
 function giveUpLate(draft: Draft, effects: ConnectionEffects): void {
   const { wait: late } = loseOvertaken(draft, effects.now);
   const { congestion, sending } = draft;
-  const window = congestion.window;
-  if (sending.lost > 0 && congestion.phase === 'open') {
-    beginRecovery(draft);
+  const isNoticed = sending.lost > 0 && congestion.phase === 'open';
+  if (isNoticed) {
+    react(draft, effects);
     congestion.window = flyingOf(draft) + 1;
   }
   const { held, again } = transmit(draft, effects);
-  if (again[0]) {
-    effects.note('tcp.late-is-lost', {
-      node: effects.node,
-      peer: draft.peer,
-      seq: again[0].seq,
-      window,
-      threshold: congestion.threshold,
-    });
-  }
+  if (again[0]) noteLate(draft, effects, again[0].seq, isNoticed);
   wait(draft, effects, held, late);
 }
 
 /** The segment that tells of a new window may itself have been lost (RFC 9293, 3.8.6.1). */
 function probeWindow(draft: Draft, effects: ConnectionEffects): void {
   const { sending } = draft;
+  // A peer that answers may keep its window closed for ever.
+  if (sending.unanswered >= TRIES) return giveUp(draft, effects, sending.unanswered);
   const waited = timeout(draft, effects);
   sending.tries++;
+  sending.unanswered++;
   emitAcknowledgement(draft, effects, null, sending.una - 1);
   const next = timeout(draft, effects);
   effects.note('tcp.window-probe', {

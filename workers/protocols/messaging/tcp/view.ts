@@ -4,6 +4,7 @@ import type { Segment } from './state.ts';
 const ends = ['node', 'peer'];
 const timeout = [...ends, 'seq', 'waited', 'next', 'tries', 'window', 'threshold'];
 const acknowledged = [...ends, 'ack', 'until', 'was', 'window', 'threshold'];
+const reductions = { rounded: [], cubic: [], tahoe: [] };
 const arrived = [...ends, 'seq', 'bytes'];
 
 /** How segments look, and how heavy the notes are. */
@@ -52,18 +53,24 @@ export const tcpAppearance: ProtocolAppearance<Segment> = {
     'tcp.gap-closed': { weight: 83, slots: [...arrived, 'until', 'readable'] },
     'tcp.twice': { weight: 40, slots: arrived },
     'tcp.acknowledge-late': { weight: 56, slots: [...ends, 'ack', 'waited'] },
-    'tcp.acknowledged': { weight: 52, slots: acknowledged, forms: { room: ['room'], unused: [], fin: [] } },
-    'tcp.acknowledged-steadily': { weight: 52, slots: acknowledged },
+    'tcp.acknowledged': {
+      weight: 52,
+      slots: acknowledged,
+      forms: { room: ['room'], unused: [], fin: [], recovery: [], threshold: [] },
+    },
+    'tcp.acknowledged-steadily': { weight: 52, slots: acknowledged, forms: { cubic: [] } },
     'tcp.duplicate': { weight: 66, slots: [...ends, 'ack', 'duplicates', 'needed'] },
     'tcp.fast-retransmit': {
       weight: 90,
       slots: [...ends, 'ack', 'seq', 'duplicates', 'needed', 'before', 'threshold', 'segment', 'bytes'],
+      forms: reductions,
     },
-    'tcp.late-is-lost': { weight: 85, slots: [...ends, 'seq', 'window', 'threshold'] },
+    'tcp.late-is-lost': { weight: 85, slots: [...ends, 'seq', 'window', 'threshold'], forms: reductions },
     'tcp.again': { weight: 76, slots: [...ends, 'ack', 'seq', 'window', 'flying'] },
-    'tcp.mended': { weight: 82, slots: [...ends, 'ack', 'window'] },
+    'tcp.mended': { weight: 82, slots: [...ends, 'ack', 'window', 'threshold'] },
+    'tcp.undo': { weight: 87, slots: [...ends, 'ack', 'window'] },
     'tcp.timeout': { weight: 89, slots: timeout },
-    'tcp.tail-probe': { weight: 84, slots: [...ends, 'seq', 'roundTrip'] },
+    'tcp.tail-probe': { weight: 84, slots: [...ends, 'seq', 'roundTrip'], forms: { new: [] } },
     'tcp.window-closed': { weight: 83, slots: [...ends, 'left'] },
     'tcp.window-probe': { weight: 78, slots: [...ends, 'waited', 'next', 'left'] },
     'tcp.window-opens': { weight: 82, slots: [...ends, 'room'] },

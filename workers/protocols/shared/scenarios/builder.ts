@@ -52,7 +52,7 @@ export function linkParameters(
   names: readonly (keyof typeof linkSettings)[],
   direction: LinkDirection,
 ): readonly ParameterDraft[] {
-  return names.map((name) => ({ sets: [{ protocol: LINKS, config: name }], default: direction[name] }));
+  return names.map((name) => ({ sets: [{ protocol: LINKS, config: name }], default: direction[name] ?? 0 }));
 }
 
 /** An intervention that is part of the scenario. */

@@ -18,8 +18,8 @@ export const slowStart = socketScenario({
     },
   },
   config: { bytes: 150_000 },
-  parameters: ['bytes', 'initialWindow', 'segmentBytes', 'delayedAck', 'lose'],
-  links: ['latency', 'bandwidth'],
+  parameters: ['bytes', 'initialWindow', 'segmentBytes', 'delayedAck', 'lose', 'congestionControl', 'initialThreshold'],
+  links: ['latency', 'bandwidth', 'reordering'],
   horizon: 5 * SECOND,
   opening: { time: 100 * MILLISECOND, speed: 0.002, select: 'C' },
 });

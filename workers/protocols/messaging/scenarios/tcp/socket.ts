@@ -29,6 +29,8 @@ export const socket = socketScenario({
     'delayedAck',
     'timeoutMin',
     'nagle',
+    'congestionControl',
+    'initialThreshold',
   ],
   datagrams: true,
   horizon: 10 * SECOND,

@@ -20,7 +20,7 @@ export const fittingWindow = socketScenario({
   },
   direction: { bandwidth: 20_000_000, queue: 1_000_000 },
   config: { bytes: 2_000_000, receiveBuffer: 32_000 },
-  parameters: ['receiveBuffer', 'bytes', 'initialWindow'],
+  parameters: ['receiveBuffer', 'bytes', 'initialWindow', 'congestionControl'],
   links: ['latency', 'bandwidth', 'queue'],
   horizon: 30 * SECOND,
   opening: { time: 400 * MILLISECOND, speed: 0.01, select: 'C' },
