@@ -99,10 +99,10 @@ describe('section 2.4: "two proposers each keep issuing a sequence of proposals 
 test('a distinguished proposer that is not listed among the proposers gets a value chosen', () => {
   const processes = round.processes.map((spec) => ({
     ...spec,
-    config: { ...spec.config, proposers: ['S1'], distinguished: 'S3' },
+    config: { ...spec.config, proposers: ['S1'], distinguished: 'S2' },
   }));
   const done = toEnd({ ...round, processes });
-  expect([metric(done, 'ballots'), notes(done, 'paxos.chosen').map(({ node }) => node)]).toEqual([1, ['S3']]);
+  expect([metric(done, 'ballots'), notes(done, 'paxos.chosen').map(({ node }) => node)]).toEqual([1, ['S2']]);
 });
 
 describe('section 2.5', () => {
