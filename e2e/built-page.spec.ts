@@ -49,14 +49,12 @@ test('the licences of the packages in the page and in its worker go with it, eac
   ]);
 });
 
-// React takes 68 kB of it, the stage 35, D3 8.
-test('the first picture needs at most 150 kB of script', async ({ page }) => {
+// React takes 68 kB of the page's script, the stage 35, D3 8.
+test('the first picture needs at most 150 kB of script in the page, and 260 kB in the worker', async ({ page }) => {
   const scripts: Response[] = [];
   page.on('response', (response) => {
-    // The worker's scripts load beside the page, and the progress bar only on a slow machine.
-    if (response.request().resourceType() === 'script' && !/worker-|ProgressBar/.test(response.url())) {
-      scripts.push(response);
-    }
+    // The progress bar loads only on a slow machine.
+    if (response.url().endsWith('.js') && !response.url().includes('ProgressBar')) scripts.push(response);
   });
   // What stands around the picture is held back until the picture has been seen.
   let release = (): void => {};
@@ -72,11 +70,15 @@ test('the first picture needs at most 150 kB of script', async ({ page }) => {
   const sizes = await Promise.all(
     scripts.map(async (script) => [script.url(), gzipSync(await script.body()).length] as const),
   );
-  expect(sizes.length).toBeGreaterThan(0);
-  expect(
-    sizes.reduce((sum, [, size]) => sum + size, 0),
-    `bytes of script, gzip: ${JSON.stringify(sizes)}`,
-  ).toBeLessThanOrEqual(150_000);
+  for (const [isWorker, limit] of [
+    [false, 150_000],
+    [true, 260_000],
+  ] as const) {
+    const part = sizes.filter(([url]) => url.includes('worker-') === isWorker);
+    const bytes = part.reduce((sum, [, size]) => sum + size, 0);
+    expect(bytes).toBeGreaterThan(0);
+    expect(bytes, `bytes of script, gzip: ${JSON.stringify(part)}`).toBeLessThanOrEqual(limit);
+  }
   release();
   await expect(page.getByRole('button', { name: 'Share' })).toBeVisible();
 });
