@@ -47,7 +47,7 @@ const networkOf = (
 test.each(['link-state', 'distance-vector', 'path-vector'])(
   '%s: the data goes the next way, and without one it does not arrive',
   (protocol) => {
-    const scenario = networkOf(protocol);
+    const scenario = networkOf(protocol, protocol === 'path-vector' ? { aigp: true } : {});
     expect(saidAt(scenario, 60, 'a-b')).toEqual({
       gains: [
         { link: 'a-c', more: 1 },

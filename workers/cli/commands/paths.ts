@@ -21,7 +21,8 @@ export class PathFinder {
   readonly #neighbours: readonly (readonly Neighbour[])[];
   readonly #scale: number;
 
-  constructor(ids: readonly string[], worldView: WorldView) {
+  /** @param countsHops the protocol's routes count every link as 1, whatever the link costs */
+  constructor(ids: readonly string[], worldView: WorldView, countsHops: boolean) {
     this.#ids = ids;
     this.#indices = new Map(ids.map((id, index) => [id, index]));
     this.#scale = costScale(worldView.nodes.length, worldView.links);
@@ -30,7 +31,7 @@ export class PathFinder {
       for (const side of [0, 1] as const) {
         const [from, to] = [this.#index(ends[side]), this.#index(ends[1 - side] ?? '')];
         if (from === to || !worldView.isLinkUsable(id, ends[side])) continue;
-        const { cost } = directions[side];
+        const cost = countsHops ? 1 : directions[side].cost;
         cheapest[from]?.set(to, Math.min(cost, cheapest[from].get(to) ?? Infinity));
       }
     }

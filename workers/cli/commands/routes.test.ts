@@ -28,7 +28,7 @@ const parallel = JSON.stringify({
 
 describe.each(['dijkstra', 'link-state', 'distance-vector', 'path-vector'])('with %s', (protocol) => {
   const routes = (...args: string[]) =>
-    say(['routes', temporaryFile('p.json', parallel), '--protocol', protocol, ...args]);
+    say(['routes', temporaryFile('p.json', parallel), '--protocol', protocol, ...settingsFor(protocol), ...args]);
 
   test('the cheapest of parallel links serves, a self-loop leads nowhere, and who cannot be reached is left out', async () => {
     const { out } = await routes('--cost', 'w');
@@ -74,6 +74,30 @@ describe.each(['dijkstra', 'link-state', 'distance-vector', 'path-vector'])('wit
 
   test('a node that nobody reaches has no routes', async () => {
     expect((await routes('--from', 'd', '--json')).out).toContain('"routes":[\n],');
+  });
+});
+
+describe('a direct link of cost 20 beside three links that cost 16 together', () => {
+  const links = [
+    ['A', 'D', 20],
+    ['A', 'B', 1],
+    ['B', 'C', 1],
+    ['C', 'D', 14],
+  ].map(([source, target, w]) => ({ source, target, w }));
+  const graph = JSON.stringify({ nodes: ['A', 'B', 'C', 'D'].map((id) => ({ id })), links });
+
+  test.each([
+    [['path-vector'], 'A D', ['link-costs-ignored']],
+    [['path-vector', '--set', 'aigp=true'], 'A B C D', []],
+    [['distance-vector'], undefined, ['beyond-infinity']],
+    [['distance-vector', '--set', 'infinity=17'], 'A B C D', []],
+    [['distance-vector', '--set', 'infinity=17', '--cut', 'B,C'], undefined, ['beyond-infinity']],
+  ])('%j takes the path %s, with the warnings %j', async (args, path, codes) => {
+    const file = temporaryFile('square.json', graph);
+    const { status, out } = await say(['routes', file, '--cost', 'w', '--from', 'A', '--json', '--protocol', ...args]);
+    const { routes, warnings } = JSON.parse(out) as { routes: RouteLine[]; warnings: { code: string }[] };
+    const found = routes.find(({ to }) => to === 'D')?.path.join(' ');
+    expect([status, found, warnings.map(({ code }) => code)]).toEqual([0, path, codes]);
   });
 });
 

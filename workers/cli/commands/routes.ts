@@ -142,11 +142,12 @@ function* routeLines(
   terminal: Terminal,
 ): Generator<RouteLine[]> {
   const ids = graph.nodes.map((node) => node.id);
+  const countsHops = scenario.processes.some(({ protocol, config }) => protocol === 'path-vector' && !config['aigp']);
   let done = 0;
   for (const part of runsOf(scenario, sources)) {
     const { worldView, world } = converged({ scenario: part.scenario, registry }, cuts, totals, terminal);
     broken.push(...world.violations);
-    const finder = new PathFinder(ids, worldView);
+    const finder = new PathFinder(ids, worldView, countsHops);
     for (const source of part.sources) {
       // Once nobody reads the routes, the runs go on for the exit status alone.
       if (terminal.isClosed?.()) break;
@@ -247,7 +248,9 @@ export async function routes(
   const cuts = cutLinks(graph, options.cut ?? []);
   checkHeap(scenario, registry, toQuiescence.until);
   const processes = runsOf(scenario, sources).flatMap((part) => part.scenario.processes);
-  const warnings = warn([...oneWayWarnings(graph), ...warningsOf({ ...scenario, processes }, registry)], terminal);
+  const links = scenario.topology.links.filter(({ id }) => !cuts.includes(id));
+  const afterCuts = { ...scenario, processes, topology: { ...scenario.topology, links } };
+  const warnings = warn([...oneWayWarnings(graph), ...warningsOf(afterCuts, registry)], terminal);
   const totals: Totals = { events: 0, time: 0, messages: 0 };
   const broken: Violation[] = [];
   const groups = routeLines(graph, { scenario, registry }, sources, cuts, totals, broken, terminal);

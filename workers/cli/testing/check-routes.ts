@@ -6,8 +6,9 @@ import { goldenOf, networkOf, tableDigest, weightedGraphml } from './zoo.ts';
 /** What `netsplit routes` came to, and what it should have come to. */
 export type Verdict = { readonly found: object; readonly expected: object };
 
-/** Distance vectors end at infinity: here it is beyond all distances. */
+/** Distance vectors end at infinity: here it is beyond all distances. BGP adds up link costs only with AIGP. */
 export function settingsFor(protocol: string): readonly string[] {
+  if (protocol === 'path-vector') return ['--set', 'aigp=true'];
   return protocol === 'distance-vector' ? ['--set', 'infinity=1000000'] : [];
 }
 

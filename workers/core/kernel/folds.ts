@@ -202,10 +202,17 @@ export class Folds {
     return this.#deadlines[passed]?.deadline ?? Infinity;
   }
 
-  /** Records the violation of the next deadline: the run has not become quiescent in time. */
-  overdue(world: World): void {
-    const { invariant, deadline } = this.#deadlines[world.overdue++]!;
+  /**
+   * Records the violation of the next deadline: the run has not become quiescent in time.
+   * @returns false, and records nothing, while the deadline's extension lasts
+   */
+  overdue(world: World, worldView: WorldView): boolean {
+    const { invariant, deadline: usual } = this.#deadlines[world.overdue]!;
+    const deadline = usual + (invariant.extension?.(worldView) ?? 0);
+    if (world.time <= world.lastDisturbance + deadline) return false;
+    world.overdue++;
     violate(world, invariant, world.event - 1, world.time, { deadline });
+    return true;
   }
 
   metricValues(world: World): { readonly [name: string]: number | null } {

@@ -183,7 +183,7 @@ export class Kernel {
       while (world.time > world.lastDisturbance + this.folds.deadlineAfter(world.overdue)) {
         // While the user holds a packet, the deadlines start again instead of being missed.
         if (isAnyAwaitingRelease(world)) world.lastDisturbance = world.time;
-        else this.folds.overdue(world);
+        else if (!this.folds.overdue(world, this.worldView)) break;
       }
     }
   }

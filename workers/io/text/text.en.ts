@@ -98,6 +98,12 @@ const plain = {
     'With segments of {segmentBytes} bytes, the first receive window limits the sender. Linux opens that window faster, and may finish a round trip earlier.',
   'warning.too-few-replicas':
     'Viewstamped Replication needs three replicas to survive a crash, and has {count}: a replica that crashes waits for ever for a majority of the others, and nothing is committed any more.',
+  'warning.link-in-no-area':
+    'OSPF does not use the link between {a} and {b}, because no area has both ends (such links: {count}). A router or a segment’s switch that "areas" does not name is in area 0.',
+  'warning.beyond-infinity':
+    'RIP treats a cost of {infinity} or more as unreachable, so such routes are missing: from {from} to {to}, for example, the cost is {cost}. The setting "infinity" raises the limit.',
+  'warning.link-costs-ignored':
+    'BGP ignores the costs of links: it prefers the shortest AS path, and the cost of a route is the length of that path. The setting "aigp" makes it add up link costs (RFC 7311).',
   'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions',
   'warning.one-way-edges': '{count} edges are one-way in the file; they are used in both directions',
   'size.memory':

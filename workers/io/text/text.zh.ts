@@ -88,6 +88,12 @@ const plain: Plain = {
     '报文段长 {segmentBytes} 字节时，发送方会受初始接收窗口的限制。Linux 扩大这个窗口更快，可能提前一个往返传完。',
   'warning.too-few-replicas':
     'Viewstamped Replication 至少要三个副本才能承受一次崩溃，这里只有 {count} 个：崩溃的副本永远等不到多数副本的答复，此后再也无法提交。',
+  'warning.link-in-no-area':
+    '{a} 和 {b} 不同属任何区域，OSPF 不会使用它们之间的链路（这样的链路共 {count} 条）。没有写进“areas”的路由器或网段交换机属于区域 0。',
+  'warning.beyond-infinity':
+    'RIP 把不小于 {infinity} 的代价视为不可达，因此缺少这些路由，例如从 {from} 到 {to} 的代价是 {cost}。可以用设置“infinity”提高上限。',
+  'warning.link-costs-ignored':
+    'BGP 不看链路代价，而是优先选择最短的 AS 路径，路由的代价就是该路径的长度。打开设置“aigp”后才会累加链路代价（RFC 7311）。',
   'warning.one-way-edge': '文件里有 1 条单向边，这里按双向使用',
   'warning.one-way-edges': '文件里有 {count} 条单向边，这里都按双向使用',
   'size.memory':

@@ -15,15 +15,8 @@ export function realNetwork(worldView: WorldView, protocol: string): RealNetwork
   const indexOf = new Map(routers.map((node, index) => [node, index]));
   const edges = worldView.links.flatMap(({ id, ends, directions }): Edge[] => {
     const [a, b] = [indexOf.get(ends[0]), indexOf.get(ends[1])];
-    if (
-      a === undefined ||
-      b === undefined ||
-      a === b ||
-      !worldView.isLinkUsable(id, ends[0]) ||
-      !worldView.isLinkUsable(id, ends[1])
-    ) {
-      return [];
-    }
+    const carries = ends.every((end, at) => worldView.isLinkUsable(id, end) && directions[at]!.loss < 1);
+    if (a === undefined || b === undefined || a === b || !carries) return [];
     return [
       { link: id, from: a, to: b, cost: directions[0].cost },
       { link: id, from: b, to: a, cost: directions[1].cost },

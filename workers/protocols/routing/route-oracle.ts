@@ -72,6 +72,11 @@ export class RouteOracle {
     return distances;
   }
 
+  /** The length of a shortest path, in units; Infinity where there is none. */
+  distance(source: number, to: number): number {
+    return this.#from(source)[to]!;
+  }
+
   /**
    * @returns the first thing that is wrong with a node's table of `routes` entries, of which `routeTo` tells each;
    *   null: it is optimal

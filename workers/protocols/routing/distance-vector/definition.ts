@@ -9,6 +9,7 @@ import { distanceVectorView } from './panels.ts';
 import { distanceVector } from './protocol.ts';
 import { distanceVectorPlacement } from './placement.ts';
 import { distanceVectorSettings } from './settings.ts';
+import { distanceVectorWarnings } from './warnings.ts';
 
 export const distanceVectorDefinition = defineProtocol({
   protocol: distanceVector,
@@ -20,5 +21,6 @@ export const distanceVectorDefinition = defineProtocol({
   bytes: distanceVectorBytes,
   placements: [distanceVectorPlacement],
   bugs: distanceVectorBugs,
+  warnings: distanceVectorWarnings,
   limit: { nodes: 500, links: 1_000, memory: distanceVectorMemory },
 });

@@ -5,6 +5,7 @@ import { linkStateWithProbe } from '../scenarios/build.ts';
 import { twoAreas } from '../scenarios/two-areas.ts';
 import { at, network, notes, run, stateOf, violations, type Run } from '../testing/run.ts';
 import { areaStatesOf } from './area-states.ts';
+import { linkStateWarnings } from './checks/warnings.ts';
 
 const BACKBONE = ['A', 'B', 'C'];
 const calm = { ...twoAreas, interventions: [] };
@@ -100,4 +101,27 @@ test('a router may have the name of a summary-LSA', () => {
   expect(origins(done, 'z p')).toHaveLength(3);
   expect([costOf(done, 'z p', 'z'), costOf(done, 'z', 'z p')]).toEqual([3, 3]);
   expect(violations(done)).toEqual([]);
+});
+
+test('3.7: the parts of an area that a cut has split reach each other over the backbone', () => {
+  const edges = ['AE', 'EB', 'AC', 'CD', 'DB'].map((ends) => [ends[0]!, ends[1]!, { cost: 10 }] as const);
+  const cut = at(30 * SECOND, { kind: 'cut', link: 'C-D' });
+  const done = run(network(edges, { areas: ['A B E', 'A B C D'] }), 120 * SECOND, [cut]);
+  expect([costOf(done, 'C', 'B'), costOf(done, 'C', 'D'), violations(done)]).toEqual([30, 40, []]);
+});
+
+describe('a shared segment', () => {
+  const star = ['a', 'b', 'c', 'd'].map((router) => [router, 'LAN'] as const);
+
+  test('whose switch is in none of its routers’ areas gets a warning', () => {
+    const warningsWith = (area: string) => linkStateWarnings(network(star, { segments: ['LAN'], areas: ['a', area] }));
+    expect(warningsWith('a b c d')).toEqual([{ key: 'warning.link-in-no-area', args: { a: 'b', b: 'LAN', count: 3 } }]);
+    expect(warningsWith('a b c d LAN')).toEqual([]);
+  });
+
+  test('8.2: in two areas joins only routers of the same area', () => {
+    const done = run(network(star, { segments: ['LAN'], areas: ['a b LAN', 'c d LAN'] }), 120 * SECOND);
+    const reached = ['a', 'c'].map((node) => tableKeys(done.kernel.worldView.routes(node)));
+    expect([reached, violations(done)]).toEqual([[['b'], ['d']], []]);
+  });
 });

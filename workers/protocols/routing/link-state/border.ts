@@ -3,7 +3,7 @@
  * sections 3.3 and 12.4.3).
  */
 import type { Route, Routes } from '../../../core/model/protocol.ts';
-import { emptyTable, tableForEach } from '../../../core/util/table.ts';
+import { emptyTable, tableForEach, tableGet } from '../../../core/util/table.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { AreaProcess, areaOfTimer, areasOf } from './areas.ts';
 import { LS_INFINITY } from './constants.ts';
@@ -12,62 +12,50 @@ import type { Process } from './neighbours.ts';
 import { originateOthers } from './origination/network-and-summary-lsas.ts';
 import { areaStatesOf } from './area-states.ts';
 import { expire, linkChanged, receive, request, start } from './router.ts';
-import { tableOf } from './routes/summaries.ts';
+import { cheaperOf, tableOf } from './routes/summaries.ts';
 import type { LinkDescription, Message, Request, State, Timer } from './state.ts';
 
-/** All ways: those within an area before those that another border router tells of. */
-function joined(self: Process, parts: readonly State[], like: Routes): Routes {
-  if (parts.length === 1) return parts[0]!.routes;
+/** A border router's table: the cheapest routes within any of its areas, and else those from the backbone (16.2). */
+function joined(parts: readonly State[], like: Routes): Routes {
   const routes = new Map<NodeId, Route>();
-  for (const isWithin of [true, false]) {
-    for (const { area, routes: known } of parts) {
-      tableForEach(known, (route, to) => {
-        if (areasOf(self.config, to).includes(area!) !== isWithin) return;
-        const other = routes.get(to);
-        if (!other || (isWithin && route.cost < other.cost)) routes.set(to, route);
-      });
-    }
+  for (const part of parts) {
+    tableForEach(part.within ?? emptyTable<Route>(), (route, to) => routes.set(to, cheaperOf(routes.get(to), route)));
   }
+  for (const part of parts) tableForEach(part.routes, (route, to) => routes.set(to, routes.get(to) ?? route));
   return tableOf(routes, like);
 }
 
-/** Does something in one area; its routes, and what the other areas are told, follow. */
+/** Does something in one area; the forwarding table, and what the other areas are told, follow. */
 function within(self: Process, state: State, index: number, handle: (process: Process, part: State) => State): State {
   const parts = [...areaStatesOf(state)];
   const before = parts[index]!;
-  let whole = state.together ?? state.routes;
-  const process = new AreaProcess(self, before.area!, (routes) => {
-    whole = joined(
-      self,
-      parts.map((part, at) => (at === index ? { ...part, routes } : part)),
-      whole,
-    );
-    self.installRoutes(whole);
-  });
-  const after = handle(process, before);
-  if (parts.length === 1) return after;
+  if (parts.length === 1) return handle(new AreaProcess(self, before.area!, (all) => self.installRoutes(all)), before);
+  const after = handle(new AreaProcess(self, before.area!, () => undefined), before);
   parts[index] = after;
-  const [first, ...beyond] =
-    after.routes === before.routes ? parts : parts.map((part) => tellOfOthers(self, part, parts));
-  return { ...first!, beyond, together: whole };
+  const isChanged = after.routes !== before.routes || after.within !== before.within;
+  const together = isChanged ? joined(parts, state.together!) : state.together!;
+  if (together !== state.together) self.installRoutes(together);
+  const [first, ...beyond] = isChanged ? parts.map((part) => tellOfOthers(self, part, parts, together)) : parts;
+  return { ...first!, beyond, together };
 }
 
-/** Each area hears of what lies in the others; only the backbone passes on what it was told itself. */
-function summariesFor(self: Process, { area }: State, parts: readonly State[]): readonly LinkDescription[] {
-  const costs = new Map<NodeId, number>();
-  for (const other of parts) {
-    if (other.area === area) continue;
-    tableForEach(other.routes, ({ cost }, to) => {
-      const areas = areasOf(self.config, to);
-      if (cost >= LS_INFINITY || areas.includes(area!) || (other.area !== 0 && !areas.includes(other.area!))) return;
-      costs.set(to, Math.min(cost, costs.get(to) ?? Infinity));
-    });
-  }
-  return [...costs].map(([neighbour, cost]) => ({ neighbour, link: neighbour, cost }));
+/**
+ * An area is told of each route to a router that the area's own links do not reach, even a router of that area: a cut
+ * may have split the area. The backbone is not told what was learnt from the backbone (12.4.3).
+ */
+function summariesFor(part: State, parts: readonly State[], table: Routes): readonly LinkDescription[] {
+  const reaches = (area: State, to: NodeId): boolean => !!area.within && tableGet(area.within, to) !== undefined;
+  const summaries: LinkDescription[] = [];
+  tableForEach(table, ({ cost }, to) => {
+    const isInterArea = !parts.some((area) => reaches(area, to));
+    if (cost >= LS_INFINITY || reaches(part, to) || (isInterArea && part.area === 0)) return;
+    summaries.push({ neighbour: to, link: to, cost });
+  });
+  return summaries;
 }
 
-function tellOfOthers(self: Process, part: State, parts: readonly State[]): State {
-  const summaries = summariesFor(self, part, parts);
+function tellOfOthers(self: Process, part: State, parts: readonly State[], table: Routes): State {
+  const summaries = summariesFor(part, parts, table);
   if (sameLinks(part.summaries ?? [], summaries)) return part;
   return originateOthers(new AreaProcess(self, part.area!, () => undefined), { ...part, summaries });
 }
@@ -92,7 +80,8 @@ export function startIn(self: Process): State {
 }
 
 export function receiveIn(self: Process, state: State, from: NodeId, message: Message, link: LinkId | null): State {
-  const index = state.passive ? 0 : areaIndexOfLink(state, link);
+  if (state.passive) return receive(self, state, from, message, link);
+  const index = areaIndexOfLink(state, link);
   return index < 0 ? state : within(self, state, index, (process, part) => receive(process, part, from, message, link));
 }
 

@@ -6,12 +6,12 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { convergenceTime } from '../convergence.ts';
 import { firstWrongRoute } from '../judge-routes.ts';
-import { RouteOracle, type Edge } from '../route-oracle.ts';
+import type { Edge } from '../route-oracle.ts';
 import { areaOfTimer } from './areas.ts';
-import { MAX_LINK_METRIC } from './constants.ts';
 import { floodingInvariants } from './checks/flooding.ts';
-import { areasIn, faultBetweenAreas, stateIn } from './checks/real-network.ts';
+import { areasIn, faultBetweenAreas, oracleOf, stateIn } from './checks/real-network.ts';
 import { linkState } from './protocol.ts';
+import { linkStateDefaults } from './settings.ts';
 import type { Config, Lsa, Message, State } from './state.ts';
 
 const routesOptimal: Invariant = {
@@ -22,17 +22,15 @@ const routesOptimal: Invariant = {
   initial: null,
   step: (value) => value,
   settled(worldView) {
-    for (const { area, routers, edges, isOnly } of areasIn(worldView)) {
-      const told = edges.map((edge) =>
-        stateOf(linkState, worldView, routers[edge.from]!)!.withdrawn ? { ...edge, cost: MAX_LINK_METRIC } : edge,
-      );
-      const oracle = new RouteOracle(routers.length, told);
+    const areas = areasIn(worldView);
+    for (const { area, routers, edges, isOnly } of areas) {
+      const oracle = oracleOf(worldView, { routers, edges });
       const fault = firstWrongRoute(oracle, routers, (node) =>
         isOnly ? worldView.routes(node) : (stateIn(worldView, node, area).within ?? emptyTable<Route>()),
       );
       if (fault) return fault;
     }
-    return faultBetweenAreas(worldView);
+    return faultBetweenAreas(worldView, areas);
   },
 };
 
@@ -118,6 +116,12 @@ const runsApart: Invariant<Table<Nanoseconds>> = {
   },
 };
 
+/** The configurable waits between a silent failure and the last new route. */
+function timersOf(config: Config): Nanoseconds {
+  const { helloInterval, deadInterval, retransmitInterval, spfInitial, spfLong, spfHolddown } = config;
+  return helloInterval + deadInterval + retransmitInterval + spfInitial + spfLong + spfHolddown;
+}
+
 const comesToRest: Invariant = {
   name: 'link-state.comes-to-rest',
   source: 'RFC 2328, sections 13.3 and 13.5; RFC 8405, section 5',
@@ -127,6 +131,11 @@ const comesToRest: Invariant = {
   step: (value) => value,
   // A dead interval of 40 s, then at most a few waits of 5 s: MinLSInterval, retransmission, the long SPF delay.
   deadline: 90 * SECOND,
+  extension: (worldView) =>
+    worldView.nodes.reduce((most, node) => {
+      const config = configOf(linkState, worldView, node);
+      return config ? Math.max(most, timersOf(config) - timersOf(linkStateDefaults)) : most;
+    }, 0),
 };
 
 export const linkStateInvariants: readonly Invariant[] = [

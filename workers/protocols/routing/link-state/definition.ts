@@ -7,6 +7,7 @@ import { linkStateView } from './panels.ts';
 import { linkState } from './protocol.ts';
 import { linkStatePlacement } from './placement.ts';
 import { linkStateRequests, linkStateSettings } from './settings.ts';
+import { linkStateWarnings } from './checks/warnings.ts';
 
 export const linkStateDefinition = defineProtocol({
   protocol: linkState,
@@ -18,6 +19,7 @@ export const linkStateDefinition = defineProtocol({
   charts: linkStateCharts,
   bytes: linkStateBytes,
   bugs: linkStateBugs,
+  warnings: linkStateWarnings,
   placements: [linkStatePlacement],
   limit: { nodes: 1_000, links: 2_000 },
 });

@@ -25,7 +25,7 @@ import type { Config, Message, Request, State, Timer } from './state.ts';
  */
 export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   name: 'link-state',
-  behaviour: 2,
+  behaviour: 3,
   header: IP_HEADERS,
   // A Hello that is missing is noticed after one and a half intervals; from then on something is under way.
   settling: (config) => 2 * config.helloInterval,

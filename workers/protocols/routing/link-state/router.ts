@@ -1,6 +1,7 @@
 /** What a router does in one area. */
 import { emptyTable } from '../../../core/util/table.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
+import { areaBetween } from './areas.ts';
 import { holddownExpired, learnExpired } from './routes/backoff.ts';
 import { databaseExpired, receiveDatabase, receiveDatabaseAck } from './adjacency/brief-exchange.ts';
 import { CHECK_AGE, LS_REFRESH_TIME, MAX_LINK_METRIC } from './constants.ts';
@@ -15,7 +16,7 @@ import { exchanges, neighbourOn, segmentOf, senderOver, silent, type Process } f
 import { originate, restartSequence, scheduleOrigination } from './origination/router-lsa.ts';
 import { copyToAll, isShared, raise, receiveCandidacy, segmentsOf, waitExpired } from './adjacency/segments.ts';
 import { runSpf } from './routes/spf.ts';
-import type { Message, Request, State, Timer } from './state.ts';
+import type { Message, Request, Segment, State, Timer } from './state.ts';
 import { receiveUpdate } from './update.ts';
 
 export function start(self: Process, area: number | undefined): State {
@@ -48,6 +49,11 @@ export function start(self: Process, area: number | undefined): State {
   return helloExpired(self, state);
 }
 
+/** Several areas may share a segment; each drops the packets of the others (8.2). */
+function isFromOtherArea(self: Process, { area }: State, sender: NodeId, segment: Segment | undefined): boolean {
+  return segment !== undefined && area !== undefined && areaBetween(self.config, sender, segment.network) !== area;
+}
+
 export function receive(self: Process, state: State, from: NodeId, message: Message, link: LinkId | null): State {
   if (state.passive) {
     if (message.group) copyToAll(self, from, link, message, message.group);
@@ -55,6 +61,7 @@ export function receive(self: Process, state: State, from: NodeId, message: Mess
   }
   const segment = segmentOf(state, link ?? undefined);
   const sender = message.by ?? from;
+  if (isFromOtherArea(self, state, sender, segment)) return state;
   if (segment && message.group === 'AllDRouters' && segment.part !== 'DR' && segment.part !== 'Backup') {
     self.note('link-state.not-for-us', { node: self.id, from: sender });
     return state;

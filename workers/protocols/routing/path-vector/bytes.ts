@@ -34,7 +34,7 @@ function wayOf(to: string, { path, cost }: Offer, { addressOf, from }: Carriage)
         as_path_segment: [{ type: AS_SEQUENCE, as2: path.map((node) => networkOf(addressOf(node))) }],
       },
       { flags: WELL_KNOWN, type_code: 3, next_hop: addressOf(from) },
-      { flags: OPTIONAL, type_code: 26, aigp_type: 1, accum_igp_metric: cost },
+      ...(cost === undefined ? [] : [{ flags: OPTIONAL, type_code: 26, aigp_type: 1, accum_igp_metric: cost }]),
     ],
     nlri_prefix: [`${addressOf(to)}/32`],
   };

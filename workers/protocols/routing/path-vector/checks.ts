@@ -1,45 +1,65 @@
+import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
-import { lookUp } from '../../../core/util/names.ts';
+import { joinNames, lookUp, splitNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
-import { tableForEach } from '../../../core/util/table.ts';
+import { tableForEach, tableGet } from '../../../core/util/table.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { realNetwork } from '../real-network.ts';
+import { RouteOracle } from '../route-oracle.ts';
 import { stableOutcomes } from './outcomes.ts';
-import { relationOf } from './policy.ts';
 import { pathVector } from './protocol.ts';
 import type { Config } from './state.ts';
 
 /** How often the same path may be chosen before the choices count as an oscillation. */
 const RETURNS_MAX = 5;
 
-/** How often each path was chosen since the last intervention; null once an oscillation was reported. */
+/** How often each path was chosen since the last intervention; null once a path has come back too often. */
 type Chosen = { readonly [way: string]: number } | null;
 
-const choices = [
-  'path-vector.choose-only',
-  'path-vector.choose-preferred',
-  'path-vector.choose-shorter',
-  'path-vector.choose-equal',
-];
+const PREFERRED = 'path-vector.choose-preferred';
 /** A session that ends and begins anew takes ways away and brings them again: no policy is to blame for that. */
 const sessions = ['path-vector.open', 'path-vector.gap', 'path-vector.hold-expired'];
 
+/** Whether some network is, through others, its own provider. */
+function hasProviderCycle(providers: readonly string[]): boolean {
+  let pairs = providers.map((pair) => splitNames(pair, '>'));
+  for (let before = Infinity; pairs.length < before;) {
+    before = pairs.length;
+    const sellers = new Set(pairs.map(([provider]) => provider));
+    pairs = pairs.filter(([, customer]) => sellers.has(customer));
+  }
+  return pairs.length > 0;
+}
+
+/** Policies that only follow a hierarchy of providers always converge (Gao & Rexford 2001). */
+function mayOscillate(worldView: WorldView): boolean {
+  const configs = worldView.nodes.flatMap((node) => configOf(pathVector, worldView, node) ?? []);
+  if (configs.some(({ rankings, leaks }) => rankings.length > 0 || leaks.length > 0)) return true;
+  return hasProviderCycle([...new Set(configs.flatMap(({ providers }) => providers))]);
+}
+
+/**
+ * An oscillation needs a dispute wheel, and in every wheel some policy puts a longer path before a shorter one. Only
+ * such choices count: path exploration after a withdrawal repeats other choices too, and ends by itself.
+ */
 const settles: Invariant<Chosen> = {
   name: 'path-vector.settles',
   source: 'Griffin, Shepherd & Wilfong, The Stable Paths Problem and Interdomain Routing (2002)',
   sense: 'always',
-  on: ['intervention', ...sessions, ...choices],
+  on: ['intervention', ...sessions, PREFERRED],
   initial: {},
-  step(chosen, event, _worldView, broken) {
+  step(chosen, event, worldView, broken) {
     if (event.input.kind === 'intervention') return {};
     if (event.effects.some((effect) => effect.kind === 'note' && sessions.includes(effect.key))) {
       return chosen === null ? null : {};
     }
-    const note = event.effects.find((effect) => effect.kind === 'note' && choices.includes(effect.key));
+    const note = event.effects.find((effect) => effect.kind === 'note' && effect.key === PREFERRED);
     if (note?.kind !== 'note' || chosen === null) return chosen;
+    if (Number(note.args['cost']) <= Number(note.args['otherCost'])) return chosen;
     const way = String(note.args['path']);
     const times = (lookUp(chosen, way) ?? 0) + 1;
     if (times < RETURNS_MAX) return { ...chosen, [way]: times };
-    broken({ node: event.node, to: note.args['to'] ?? null, path: way, times });
+    if (mayOscillate(worldView)) broken({ node: event.node, to: note.args['to'] ?? null, path: way, times });
     return null;
   },
 };
@@ -73,15 +93,68 @@ const noValleys: Invariant = {
 /** The first network on a way that neither comes from one of its customers nor goes on to one. */
 function valleyIn(config: Config, path: readonly string[]): string | null {
   for (let at = 1; at + 1 < path.length; at++) {
-    const isPaid = [path[at - 1]!, path[at + 1]!].some(
-      (neighbour) => relationOf(config, path[at]!, neighbour) === 'customer',
+    const isPaid = [path[at - 1]!, path[at + 1]!].some((neighbour) =>
+      config.providers.includes(joinNames([path[at]!, neighbour], '>')),
     );
     if (!isPaid) return path[at]!;
   }
   return null;
 }
 
-export const pathVectorInvariants: readonly Invariant[] = [settles, noValleys];
+/** Each step of a chosen path is a link that carries, between two networks that run. */
+const routesExist: Invariant = {
+  name: 'path-vector.routes-exist',
+  source: 'RFC 4271, sections 3.1 and 9.2: a route that is no longer available is withdrawn',
+  sense: 'always',
+  on: [],
+  initial: null,
+  step: (value) => value,
+  settled(worldView) {
+    const { routers, edges } = realNetwork(worldView, 'path-vector');
+    const neighbours = new Map(routers.map((node) => [node, new Set<string>()]));
+    for (const { from, to } of edges) neighbours.get(routers[from]!)!.add(routers[to]!);
+    let fault: NoteArgs | null = null;
+    for (const node of routers) {
+      tableForEach(stateOf(pathVector, worldView, node)!.choices, ({ path }, to) => {
+        const exists = path.every((next, at) => at === 0 || neighbours.get(path[at - 1]!)?.has(next));
+        if (!exists) fault ??= { node, to, path: joinNames(path) };
+      });
+    }
+    return fault;
+  },
+};
+
+/** Without policies, every network that is announced and can be reached has a route, and a shortest one. */
+const routesOptimal: Invariant = {
+  name: 'path-vector.routes-optimal',
+  source: 'RFC 4271, section 9.1.2.2; RFC 7311, section 4',
+  sense: 'always',
+  on: [],
+  initial: null,
+  step: (value) => value,
+  settled(worldView) {
+    const { routers, edges } = realNetwork(worldView, 'path-vector');
+    const configs = routers.map((node) => configOf(pathVector, worldView, node)!);
+    const aigp = configs[0]?.aigp;
+    const hasPolicies = configs.some(({ providers, rankings }) => providers.length + rankings.length > 0);
+    if (hasPolicies || configs.some((config) => config.aigp !== aigp)) return null;
+    // Over a link that loses some packets, a session may be down at any time.
+    if (worldView.links.some(({ directions }) => directions.some(({ loss }) => loss > 0 && loss < 1))) return null;
+    const oracle = new RouteOracle(routers.length, aigp ? edges : edges.map((edge) => ({ ...edge, cost: 1 })));
+    for (const [target, to] of routers.entries()) {
+      const { origins } = configs[target]!;
+      if (origins.length > 0 && !origins.includes(to)) continue;
+      for (const [source, node] of routers.entries()) {
+        const expected = oracle.distance(source, target);
+        const found = tableGet(worldView.routes(node), to)?.cost ?? null;
+        if (source !== target && expected < Infinity && found !== expected) return { node, to, expected, found };
+      }
+    }
+    return null;
+  },
+};
+
+export const pathVectorInvariants: readonly Invariant[] = [settles, noValleys, routesExist, routesOptimal];
 
 /** In how many states the rankings let the network come to rest: none means that it never does. */
 const outcomes: Metric = {

@@ -2,7 +2,7 @@ import { joinNames } from '../../../core/util/names.ts';
 import type { NextHop, Self } from '../../../core/model/protocol.ts';
 import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { compareWays, isAsGood, preferenceOf, type Candidate } from './policy.ts';
+import { compareWays, costVia, isAsGood, preferenceOf, type Candidate } from './policy.ts';
 import type { Choice, Config, Message, Neighbour, State, Timer } from './state.ts';
 
 export type Process = Self<Config, Message, Timer>;
@@ -20,7 +20,7 @@ function candidatesFor(config: Config, { id, neighbours }: State, to: NodeId): C
     const preference = preferenceOf(config, id, neighbour.node, path);
     if (preference !== null) {
       candidates.push({
-        choice: { path, cost: offer.cost + neighbour.cost, link: neighbour.link },
+        choice: { path, cost: costVia(offer, neighbour.cost), link: neighbour.link },
         neighbour: neighbour.node,
         preference,
       });
@@ -50,10 +50,13 @@ function sameLinks(before: readonly NextHop[] | undefined, now: readonly NextHop
   return (before?.length ?? 0) === now.length && now.every(({ link }, at) => before?.[at]?.link === link);
 }
 
-function reasonFor(best: Candidate, second: Candidate | undefined): 'only' | 'preferred' | 'shorter' | 'equal' {
+type Reason = 'only' | 'preferred' | 'shorter' | 'equal' | 'shorter-path' | 'equal-path';
+
+function reasonFor({ aigp }: Config, best: Candidate, second: Candidate | undefined): Reason {
   if (!second) return 'only';
   if (best.preference > second.preference) return 'preferred';
-  return best.choice.cost < second.choice.cost ? 'shorter' : 'equal';
+  const reason = best.choice.cost < second.choice.cost ? 'shorter' : 'equal';
+  return aigp ? reason : `${reason}-path`;
 }
 
 /** Notes which path was chosen, and why it beats the second best. */
@@ -61,7 +64,7 @@ function noteChoice(self: Process, to: NodeId, was: Choice | undefined, [best, s
   const args = { node: self.id, to, was: was ? joinNames(was.path) : null };
   if (!best) return self.note('path-vector.lost', args);
   const { path, cost } = best.choice;
-  const form = reasonFor(best, second);
+  const form = reasonFor(self.config, best, second);
   const other = second ? joinNames(second.choice.path) : null;
   self.note(`path-vector.choose-${form}`, {
     ...args,

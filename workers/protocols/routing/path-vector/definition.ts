@@ -8,6 +8,7 @@ import { pathVectorView } from './panels.ts';
 import { pathVector } from './protocol.ts';
 import { pathVectorPlacement } from './placement.ts';
 import { pathVectorSettings } from './settings.ts';
+import { pathVectorWarnings } from './warnings.ts';
 
 export const pathVectorDefinition = defineProtocol({
   protocol: pathVector,
@@ -19,5 +20,6 @@ export const pathVectorDefinition = defineProtocol({
   bytes: pathVectorBytes,
   placements: [pathVectorPlacement],
   bugs: pathVectorBugs,
+  warnings: pathVectorWarnings,
   limit: { nodes: 200, links: 400, memory: pathVectorMemory },
 });

@@ -1,6 +1,7 @@
 import { tableForEach, tableGet } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
+import { costVia } from './policy.ts';
 import type { Message, State } from './state.ts';
 import { pathVectorAppearance } from './view.ts';
 
@@ -28,7 +29,7 @@ function waysPanel({ choices, neighbours }: State): Panel {
           cells: [
             { value: null },
             { value: null, nodes: offer.path.map((node) => ({ node })), style: 'muted' },
-            { value: offer.cost + cost, style: 'muted' },
+            { value: costVia(offer, cost), style: 'muted' },
           ],
         });
       }

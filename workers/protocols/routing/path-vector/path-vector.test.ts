@@ -1,8 +1,8 @@
 // RFC 4271 (BGP-4), and what Gao & Rexford and Griffin, Shepherd & Wilfong found out about its policies.
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { defaultsOf } from '../../../core/model/setting.ts';
-import { tableGet } from '../../../core/util/table.ts';
+import { emptyTable, tableGet } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { plainNode, routingScenario } from '../scenarios/build.ts';
@@ -10,6 +10,7 @@ import { badGadget, goodGadget, undecidedGadget } from '../scenarios/gadgets.ts'
 import { routeLeak } from '../scenarios/route-leak.ts';
 import { Recorder } from '../testing/recorder.ts';
 import { at, metric, notes, received, run, violations, type Run } from '../testing/run.ts';
+import { pathVectorInvariants } from './checks.ts';
 import { stableOutcomes } from './outcomes.ts';
 import { pathVector } from './protocol.ts';
 import { pathVectorSettings } from './settings.ts';
@@ -105,6 +106,39 @@ describe('RFC 4271', () => {
       'b a d',
       'd a b',
     ]);
+  });
+});
+
+describe('withdrawals', () => {
+  const cut = at(6 * SECOND, { kind: 'cut', link: 'East-Museum' });
+
+  test('one that waits for the advertisement interval outlasts a change of the settings', () => {
+    const shown = at(7 * SECOND, { kind: 'configure', process: 'path-vector', set: { destination: 'School' } });
+    const result = run(routeLeak, 200 * SECOND, [cut, shown]);
+    const ways = ['West', 'School', 'Shop'].map((node) => wayOf(result, node, 'Museum'));
+    expect([ways, violations(result)]).toEqual([[undefined, undefined, undefined], []]);
+  });
+
+  test('the checks find a route over a link that is gone, and a missing route', () => {
+    const { worldView } = run(network([['a', 'b']]), 60 * SECOND).kernel;
+    const fault = (name: string) =>
+      pathVectorInvariants.find((check) => check.name === name)!.settled!(worldView, null);
+    vi.spyOn(worldView, 'routes').mockReturnValue(emptyTable());
+    expect(fault('path-vector.routes-optimal')).toMatchObject({ expected: 1, found: null });
+    vi.spyOn(worldView, 'isLinkUsable').mockReturnValue(false);
+    expect(fault('path-vector.routes-exist')).toEqual({ node: 'a', to: 'b', path: 'a b' });
+  });
+
+  test('path exploration in a clique repeats choices, and is no oscillation', () => {
+    const ids = ['0', '1', '2', '3', '4', '5', '6'];
+    const pairs = ids.flatMap((a, index) => ids.slice(index + 1).map((b) => [a, b] as const));
+    const clique = network([['O', '0'], ...pairs], { origins: ['O'], advertisementInterval: 0 });
+    const links = clique.topology.links.map(({ ends }, index) =>
+      link(...ends, { latency: (1 + ((index * 7) % 19)) * MILLISECOND }),
+    );
+    const gone = at(100 * SECOND, { kind: 'cut', link: 'O-0' });
+    const result = run({ ...clique, topology: { ...clique.topology, links } }, 300 * SECOND, [gone]);
+    expect([wayOf(result, '6', 'O'), violations(result)]).toEqual([undefined, []]);
   });
 });
 

@@ -24,7 +24,9 @@ export const pathVectorPlacement: Placement = {
         config: { destination, equalPaths: true, advertisementInterval: 5 * SECOND },
       },
     ],
-    parameters: [{ sets: [{ protocol: 'path-vector', config: 'advertisementInterval' }] }],
+    parameters: (['advertisementInterval', 'aigp'] as const).map((config) => ({
+      sets: [{ protocol: 'path-vector', config }],
+    })),
     horizon: 300 * SECOND,
     speed: 'even',
   }),

@@ -34,6 +34,11 @@ export function exports(config: Config, self: NodeId, { path }: Offer, neighbour
   return from === 'any' || from === 'customer' || relationOf(config, self, neighbour.node) === 'customer';
 }
 
+/** The cost of a route over a link: with AIGP the sum of the link costs, else the length of the AS path. */
+export function costVia({ path, cost }: Offer, linkCost: number): number {
+  return cost === undefined ? path.length : cost + linkCost;
+}
+
 /** A way with how much it is liked. */
 export type Candidate = { readonly choice: Choice; readonly neighbour: NodeId; readonly preference: number };
 
@@ -43,8 +48,8 @@ export function isAsGood(a: Candidate, b: Candidate): boolean {
 }
 
 /**
- * Orders ways by the decision process (RFC 4271, section 9.1.2): preference, then cost, then length. Below 0: the first
- * one is better.
+ * Orders ways by the decision process (RFC 4271, section 9.1.2): preference, then AIGP if it is on, then the length
+ * of the AS path. Below 0: the first one is better.
  */
 export function compareWays(a: Candidate, b: Candidate): number {
   return b.preference - a.preference || a.choice.cost - b.choice.cost || a.choice.path.length - b.choice.path.length;

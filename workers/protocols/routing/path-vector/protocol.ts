@@ -3,22 +3,23 @@ import { emptyTable, tableKeys, tableRemove, tableSet } from '../../../core/util
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { decide, type Process } from './choosing.ts';
 import { advertiseAll, keepaliveExpired, receiveOpen, reset, silent, withNeighbour } from './sessions.ts';
-import type { Choice, Config, Message, Neighbour, State, Timer } from './state.ts';
+import type { Choice, Config, Message, Neighbour, Offer, State, Timer } from './state.ts';
 
 /** A message's marker, length and type; what an Open adds; a prefix of 32 bits (4.1 to 4.3). */
 const [HEADER, OPEN, PREFIX] = [19, 10, 5] as const;
-/** Two lengths of an Update; origin, the path's header, next hop, and the accumulated cost (4.3; RFC 7311). */
-const [LENGTHS, ATTRIBUTES, AS_NUMBER] = [4, 4 + 5 + 7 + 14, 2] as const;
+/** Two lengths of an Update; origin, the path's header, and next hop; the accumulated cost (4.3; RFC 7311). */
+const [LENGTHS, ATTRIBUTES, AIGP, AS_NUMBER] = [4, 4 + 5 + 7, 14, 2] as const;
+
+function sizeOfOffer({ path, cost }: Offer): number {
+  return HEADER + LENGTHS + ATTRIBUTES + (cost === undefined ? 0 : AIGP) + AS_NUMBER * path.length + PREFIX;
+}
 
 function sizeOf(message: Message): number {
   if (message.kind === 'Open') return HEADER + OPEN;
   if (message.kind === 'Keepalive') return HEADER;
   // Each way has a message of its own; what is taken back shares one.
   const taken = message.offers.filter(([, offer]) => offer === null).length;
-  const told = message.offers.reduce(
-    (sum, [, offer]) => sum + (offer ? HEADER + LENGTHS + ATTRIBUTES + AS_NUMBER * offer.path.length + PREFIX : 0),
-    0,
-  );
+  const told = message.offers.reduce((sum, [, offer]) => sum + (offer ? sizeOfOffer(offer) : 0), 0);
   return told + (taken > 0 ? HEADER + LENGTHS + PREFIX * taken : 0);
 }
 
@@ -90,9 +91,10 @@ function linksChanged(self: Process, state: State): State {
 /** Path-vector routing after BGP-4 (RFC 4271): each node is a network of its own, with one router. */
 export const pathVector: Protocol<Config, State, Message, Timer, never> = {
   name: 'path-vector',
-  behaviour: 1,
+  behaviour: 2,
   header: TCP_HEADERS - FRAME_CHECK,
-  settling: ({ keepaliveInterval }) => 2 * keepaliveInterval,
+  // Silence is measured once an interval, and from one and a half intervals of it on something is under way.
+  settling: ({ keepaliveInterval }) => 3 * keepaliveInterval,
   size: sizeOf,
 
   start(self, { origins, keepaliveInterval, destination }) {
@@ -132,8 +134,11 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
   told(self, state, layer) {
     if (layer !== 'config') return state;
     const every = tableKeys(state.choices);
-    // Who leaks now tells others than before.
-    const neighbours = state.neighbours.map((neighbour) => ({ ...neighbour, waiting: every }));
+    // A changed leak changes who is told what. Withdrawals that wait are of destinations without a choice, and stay.
+    const neighbours = state.neighbours.map((neighbour) => ({
+      ...neighbour,
+      waiting: [...new Set([...neighbour.waiting, ...every])],
+    }));
     return advertiseAll(self, { ...state, neighbours, destination: self.config.destination });
   },
   linkChanged: (self, state) => linksChanged(self, state),

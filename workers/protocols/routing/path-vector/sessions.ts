@@ -69,7 +69,7 @@ export function receiveOpen(self: Process, state: State, neighbour: Neighbour, h
 function isSame(offer: Offer | null, told: Offer | undefined): boolean {
   return offer === null
     ? told === undefined
-    : offer.cost === told?.cost && joinNames(offer.path) === joinNames(told.path);
+    : told !== undefined && offer.cost === told.cost && joinNames(offer.path) === joinNames(told.path);
 }
 
 /** What a neighbour has to be told of the destinations that wait: new ways, and those taken back. */
@@ -78,7 +78,7 @@ function newsFor(self: Process, state: State, neighbour: Neighbour): (readonly [
     const choice = tableGet(state.choices, to);
     const offer =
       choice && (exports(self.config, self.id, choice, neighbour) || self.bug('tells-everybody'))
-        ? { path: choice.path, cost: choice.cost }
+        ? { path: choice.path, ...(self.config.aigp && { cost: choice.cost }) }
         : null;
     const told = tableGet(neighbour.told, to);
     return isSame(offer, told) ? [] : [[to, offer] as const];

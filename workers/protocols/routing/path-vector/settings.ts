@@ -22,6 +22,8 @@ export const pathVectorSettings = {
   keepaliveInterval: { type: 'duration', default: 30 * SECOND, minimum: MILLISECOND, maximum: DAY },
   /** Silence after which a session ends. */
   holdTime: { type: 'duration', default: 90 * SECOND, minimum: MILLISECOND, maximum: DAY },
+  /** Whether the sum of link costs ranks above the length of the AS path (AIGP, RFC 7311). */
+  aigp: { type: 'boolean', default: false, fixed: true },
   /** Whether all equally good ways are used; neighbours are told of the first. */
   equalPaths: { type: 'boolean', default: false },
   /** The network whose ways all others show; empty: none. */

@@ -7,11 +7,8 @@ import type { pathVectorSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof pathVectorSettings>;
 
-/**
- * A way as its sender tells it: the networks that it passes, from the sender to the destination, and what it costs (RFC
- * 7311).
- */
-export type Offer = { readonly path: readonly NodeId[]; readonly cost: number };
+/** A route as its sender announces it: the AS path from the sender to the destination, and with AIGP its cost. */
+export type Offer = { readonly path: readonly NodeId[]; readonly cost?: number };
 
 /**
  * BGP speaks over TCP, which resends what is lost. Here a message that is missing (`number`) ends the session, and it
@@ -49,7 +46,7 @@ export type Neighbour = {
 };
 
 /** The way that was chosen: from this network to the destination. */
-export type Choice = Offer & { readonly link: LinkId | null };
+export type Choice = Required<Offer> & { readonly link: LinkId | null };
 
 export type State = {
   readonly id: NodeId;

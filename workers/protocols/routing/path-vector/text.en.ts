@@ -34,6 +34,12 @@ export const texts = {
   'path-vector.choose-equal.sentence':
     'Two routes to <n>{to}</n> cost the same. <n>{node}</n> takes {path}: ties go to fewer hops, then to the lower neighbour name.',
   'path-vector.choose-equal.why': '<v>cost</v>= <b>{cost}</b>, like <b>{other}</b>',
+  'path-vector.choose-shorter-path.sentence':
+    'Of the routes to <n>{to}</n> that its policy ranks highest, <n>{node}</n> takes the shortest AS path: {path}.',
+  'path-vector.choose-shorter-path.why': '<v>length</v>= <b>{cost}</b> < <b>{otherCost}</b> of <b>{other}</b>',
+  'path-vector.choose-equal-path.sentence':
+    'Two AS paths to <n>{to}</n> are equally long. <n>{node}</n> takes {path}: ties go to the lower neighbour name.',
+  'path-vector.choose-equal-path.why': '<v>length</v>= <b>{cost}</b>, like <b>{other}</b>',
   'path-vector.timer.keepalive.next': '{node} sends Keepalives',
   'path-vector.timer.advertise.next': '{node} may send its next update',
   'path-vector.panel.ways': 'Routes',
@@ -45,8 +51,15 @@ export const texts = {
   'invariant.path-vector.no-valleys': 'Routes are valley-free: no unpaid transit',
   'invariant.path-vector.no-valleys.broken':
     'On a route of <n>{node}</n>, <n>{through}</n> carries traffic between two networks, neither of which is its customer.',
+  'invariant.path-vector.routes-exist': 'Every route exists in the network',
+  'invariant.path-vector.routes-exist.broken':
+    '<n>{node}</n> keeps the route {path} to <n>{to}</n>, although that path no longer exists.',
+  'invariant.path-vector.routes-optimal': 'Without policies, every route is a shortest path',
+  'invariant.path-vector.routes-optimal.broken':
+    'The route from <n>{node}</n> to <n>{to}</n> is not the shortest: expected {expected}, found {found}.',
   'metric.stableOutcomes': 'Stable states',
   'rule.tells-everybody': 'Routes from peers and providers are announced to customers only',
+  'setting.path-vector.aigp': 'link costs before AS path length (AIGP)',
   'setting.path-vector.leaks': 'networks that leak routes',
   'setting.path-vector.advertisementInterval': 'time between two updates',
   'setting.path-vector.destination': 'destination shown',

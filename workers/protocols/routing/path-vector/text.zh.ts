@@ -28,6 +28,12 @@ export const texts = {
   'path-vector.choose-equal.sentence':
     '到 <n>{to}</n> 的两条路由代价相同，<n>{node}</n> 先比跳数，再比邻居的名字，选用 {path}。',
   'path-vector.choose-equal.why': '<v>代价</v>= <b>{cost}</b>，与 <b>{other}</b> 相同',
+  'path-vector.choose-shorter-path.sentence':
+    '在到 <n>{to}</n> 的优先级最高的路由中，<n>{node}</n> 选用 AS 路径最短的一条：{path}。',
+  'path-vector.choose-shorter-path.why': '<v>长度</v>= <b>{cost}</b> < <b>{other}</b> 的 <b>{otherCost}</b>',
+  'path-vector.choose-equal-path.sentence':
+    '到 <n>{to}</n> 的两条 AS 路径一样长，<n>{node}</n> 按邻居的名字选用 {path}。',
+  'path-vector.choose-equal-path.why': '<v>长度</v>= <b>{cost}</b>，与 <b>{other}</b> 相同',
   'path-vector.timer.keepalive.next': '{node} 发送 Keepalive',
   'path-vector.timer.advertise.next': '{node} 可以发送下一次更新',
   'path-vector.panel.ways': '路径',
@@ -38,8 +44,15 @@ export const texts = {
   'invariant.path-vector.no-valleys': '路由符合无谷原则：没有无偿的中转',
   'invariant.path-vector.no-valleys.broken':
     '在 <n>{node}</n> 的一条路由上，<n>{through}</n> 为两个网络中转流量，而两者都不是它的客户。',
+  'invariant.path-vector.routes-exist': '每条路由都真实存在',
+  'invariant.path-vector.routes-exist.broken':
+    '<n>{node}</n> 仍保留着到 <n>{to}</n> 的路由 {path}，但这条路径已经不存在。',
+  'invariant.path-vector.routes-optimal': '没有策略时，每条路由都是最短路径',
+  'invariant.path-vector.routes-optimal.broken':
+    '从 <n>{node}</n> 到 <n>{to}</n> 的路由不是最短的：应为 {expected}，实为 {found}。',
   'metric.stableOutcomes': '网络能够稳定下来的状态数',
   'rule.tells-everybody': '经过对等方和提供商的路径，只告诉客户',
+  'setting.path-vector.aigp': '链路代价优先于 AS 路径长度（AIGP）',
   'setting.path-vector.leaks': '泄漏路由的网络',
   'setting.path-vector.advertisementInterval': '两次更新的间隔',
   'setting.path-vector.destination': '显示的目的网络',

@@ -29,6 +29,8 @@ export const pathVectorAppearance: ProtocolAppearance<Message> = {
     'path-vector.choose-only': { weight: 66, slots: choiceSlots },
     'path-vector.choose-preferred': { weight: 74, slots: choiceSlots },
     'path-vector.choose-shorter': { weight: 70, slots: choiceSlots },
+    'path-vector.choose-shorter-path': { weight: 70, slots: choiceSlots },
+    'path-vector.choose-equal-path': { weight: 64, slots: choiceSlots },
     'path-vector.choose-equal': { weight: 64, slots: choiceSlots },
   },
 };

@@ -1,13 +1,15 @@
 /** The network as it really is, for those who judge what the routers have found. */
+import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
+import { splitNames } from '../../../../core/util/names.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { realNetwork, type RealNetwork } from '../../real-network.ts';
-import type { Edge } from '../../route-oracle.ts';
-import { areaBetween, areasOf } from '../areas.ts';
+import { RouteOracle, type Edge } from '../../route-oracle.ts';
+import { MAX_LINK_METRIC } from '../constants.ts';
 import { linkState } from '../protocol.ts';
-import type { Config, State } from '../state.ts';
+import type { State } from '../state.ts';
 
 /** What a router knows in one of its areas. */
 export function stateIn(worldView: WorldView, node: NodeId, area: number): State {
@@ -16,9 +18,8 @@ export function stateIn(worldView: WorldView, node: NodeId, area: number): State
 }
 
 /** The routers and what joins them: a shared segment joins each of its routers to each. */
-function routerNetwork(worldView: WorldView): RealNetwork {
-  const whole = realNetwork(worldView, 'link-state');
-  const isRouter = whole.routers.map((node) => !stateOf(linkState, worldView, node)!.passive);
+function routerNetwork(worldView: WorldView, whole: RealNetwork): RealNetwork {
+  const isRouter = whole.routers.map((node) => !configOf(linkState, worldView, node)!.segments.includes(node));
   if (!isRouter.includes(false)) return whole;
   const joined = whole.edges.flatMap((edge): Edge[] => {
     if (!isRouter[edge.from]) return [];
@@ -41,54 +42,77 @@ function only({ routers, edges }: RealNetwork, isIn: (node: NodeId, index: numbe
   return { routers: kept, edges: inside };
 }
 
-function areaConfig(worldView: WorldView, node: NodeId | undefined): Pick<Config, 'areas'> {
-  return node === undefined ? { areas: [] } : configOf(linkState, worldView, node)!;
-}
+/** `isOnly`: the network is not divided into areas. */
+type Area = RealNetwork & { readonly area: number; readonly isOnly: boolean };
 
-/** Each area with its routers and links; `isOnly`: there is no other. */
-export function areasIn(
-  worldView: WorldView,
-): readonly (RealNetwork & { readonly area: number; readonly isOnly: boolean })[] {
-  const whole = routerNetwork(worldView);
-  const config = areaConfig(worldView, whole.routers[0]);
-  if (config.areas.length === 0) return [{ ...whole, area: 0, isOnly: true }];
-  return config.areas.map((_members, area) => {
-    const edges = whole.edges.filter(
-      ({ from, to }) => areaBetween(config, whole.routers[from]!, whole.routers[to]!) === area,
-    );
-    return {
-      ...only({ routers: whole.routers, edges }, (node) => areasOf(config, node).includes(area)),
-      area,
-      isOnly: false,
-    };
+/** Each area with its routers and links. A link lies in the first area that has both of its ends. */
+export function areasIn(worldView: WorldView): readonly Area[] {
+  const whole = realNetwork(worldView, 'link-state');
+  const [first] = whole.routers;
+  const listed = first === undefined ? [] : configOf(linkState, worldView, first)!.areas;
+  if (listed.length === 0) return [{ ...routerNetwork(worldView, whole), area: 0, isOnly: true }];
+  const members = listed.map((names) => new Set(splitNames(names)));
+  for (const node of whole.routers) if (!members.some((area) => area.has(node))) members[0]!.add(node);
+  const areaOf = ({ from, to }: Edge): number =>
+    members.findIndex((area) => area.has(whole.routers[from]!) && area.has(whole.routers[to]!));
+  return members.map((nodes, area) => {
+    const edges = whole.edges.filter((edge) => areaOf(edge) === area);
+    const network = only({ routers: whole.routers, edges }, (node) => nodes.has(node));
+    return { ...routerNetwork(worldView, network), area, isOnly: false };
   });
 }
 
-type BeyondFault = {
-  readonly node: NodeId;
-  readonly to: NodeId;
-  readonly expected: number | null;
-  readonly found: number | null;
-};
+/** The shortest paths of an area. A router that is withdrawn for maintenance gives its links the highest cost. */
+export function oracleOf(worldView: WorldView, { routers, edges }: RealNetwork): RouteOracle {
+  const isWithdrawn = routers.map((node) => stateOf(linkState, worldView, node)!.withdrawn);
+  const told = edges.map((edge) => (isWithdrawn[edge.from] ? { ...edge, cost: MAX_LINK_METRIC } : edge));
+  return new RouteOracle(routers.length, told);
+}
 
-/** To a router of another area it is as far as to the best border router, and from there on (16.2). */
-export function faultBetweenAreas(worldView: WorldView): BeyondFault | null {
-  const { routers } = routerNetwork(worldView);
-  const config = areaConfig(worldView, routers[0]);
-  if (config.areas.length === 0) return null;
-  const costOf = (from: NodeId, to: NodeId): number => tableGet(worldView.routes(from), to)?.cost ?? Infinity;
+type Distance = (from: NodeId, to: NodeId) => number;
+
+function distanceIn(worldView: WorldView, area: Area): Distance {
+  const oracle = oracleOf(worldView, area);
+  const indexOf = new Map(area.routers.map((node, index) => [node, index]));
+  return (from, to) =>
+    indexOf.has(from) && indexOf.has(to) ? oracle.distance(indexOf.get(from)!, indexOf.get(to)!) : Infinity;
+}
+
+/**
+ * What a route has to cost (16.2). A path within an area wins. Any other path leads to a border router, from there
+ * over the backbone to a second border router if need be, and on within one area.
+ */
+function expectedCosts(worldView: WorldView, areas: readonly Area[]): Distance {
+  const distances = areas.map((area) => distanceIn(worldView, area));
+  const memberships = areas.flatMap(({ routers }) => routers);
+  const borders = [...new Set(memberships.filter((node, at) => memberships.indexOf(node) !== at))];
+  const intraArea: Distance = (from, to) => Math.min(...distances.map((distance) => distance(from, to)));
+  const orViaBorder =
+    (toBorder: Distance, onwards: Distance): Distance =>
+    (from, to) => {
+      const direct = intraArea(from, to);
+      if (direct < Infinity) return direct;
+      const reached = borders.filter((border) => toBorder(from, border) < Infinity);
+      return Math.min(...reached.map((border) => toBorder(from, border) + onwards(border, to)));
+    };
+  const overBackbone = orViaBorder(distances[0]!, intraArea);
+  const fromOtherArea = orViaBorder(intraArea, overBackbone);
+  const trustsBackboneOnly = new Set([...borders, ...areas[0]!.routers]);
+  return (from, to) => (trustsBackboneOnly.has(from) ? overBackbone : fromOtherArea)(from, to);
+}
+
+/** The first route, of all pairs of routers, whose cost is not what the areas allow. */
+export function faultBetweenAreas(worldView: WorldView, areas: readonly Area[]): NoteArgs | null {
+  if (areas[0]!.isOnly) return null;
+  const expectedCost = expectedCosts(worldView, areas);
+  const routers = new Set(areas.flatMap((area) => area.routers));
   for (const node of routers) {
-    const own = areasOf(config, node);
-    // Border routers believe only the backbone, and go only over it.
-    const { within } = stateIn(worldView, node, own[0]!);
-    const borders = routers.filter((other) => areasOf(config, other).length > 1 && within && tableGet(within, other));
-    for (const to of routers) {
-      if (areaBetween(config, node, to) !== null) continue;
-      const expected = Math.min(...borders.map((border) => tableGet(within!, border)!.cost + costOf(border, to)));
-      const found = costOf(node, to);
-      if (found !== expected) {
-        return { node, to, expected: expected < Infinity ? expected : null, found: found < Infinity ? found : null };
-      }
+    for (const to of worldView.nodes) {
+      if (to === node) continue;
+      const cost = expectedCost(node, to);
+      const expected = cost < Infinity ? cost : null;
+      const found = tableGet(worldView.routes(node), to)?.cost ?? null;
+      if (found !== expected) return { node, to, expected, found };
     }
   }
   return null;

@@ -214,7 +214,7 @@ function noteMost(
   first: boolean,
   tree: ReturnType<typeof treeOf>,
 ): void {
-  if (after && tree && !tree.ids.includes(to)) {
+  if (after && tree && !Number.isFinite(tree.paths.distances[tree.ids.indexOf(to)])) {
     return self.note('link-state.summary-route', {
       node: self.id,
       to,

@@ -14,8 +14,10 @@ export function isSummary({ other }: Lsa): boolean {
   return other?.type === 'summary';
 }
 
-/** Both ways, where they are as long. */
-function joined(a: Route, b: Route): Route {
+/** The cheaper route; of two that cost the same, the next hops of both. */
+export function cheaperOf(a: Route | undefined, b: Route): Route {
+  if (!a || b.cost < a.cost) return b;
+  if (a.cost < b.cost) return a;
   return {
     cost: a.cost,
     next: [...a.next, ...b.next.filter((hop) => !a.next.some((one) => one.link === hop.link && one.node === hop.node))],
@@ -45,9 +47,7 @@ export function withSummaries(state: State, lsas: readonly Lsa[], within: Routes
     const way = tableGet(within, other.by);
     if (!way) continue;
     const route: Route = { cost: way.cost + links[0]!.cost, next: way.next };
-    const known = found.get(other.about);
-    if (!known || route.cost < known.cost) found.set(other.about, route);
-    else if (route.cost === known.cost) found.set(other.about, joined(known, route));
+    found.set(other.about, cheaperOf(found.get(other.about), route));
   }
   tableForEach(within, (route, to) => found.set(to, route));
   return tableOf(found, like);
