@@ -2,8 +2,16 @@ import { haproxySuite } from './balancing/haproxy.ts';
 import { nginxSuite } from './balancing/nginx.ts';
 import { flowControlSuite } from './http2/flow-control.ts';
 import { tlsErrorsSuite } from './http2/tls-errors.ts';
+import { routingSuite } from './routing/suite.ts';
 import type { Suite } from './suite.ts';
 import { tcpSuite } from './tcp/suite.ts';
 
 /** In the order of docs/fidelity.md. */
-export const suites: readonly Suite[] = [tcpSuite, nginxSuite, haproxySuite, flowControlSuite, tlsErrorsSuite];
+export const suites: readonly Suite[] = [
+  tcpSuite,
+  routingSuite,
+  nginxSuite,
+  haproxySuite,
+  flowControlSuite,
+  tlsErrorsSuite,
+];
