@@ -122,6 +122,14 @@ test.each<readonly [Shape, readonly Json[], readonly (readonly [Json, string])[]
       [{}, 'value.missing'],
     ],
   ],
+  [
+    { type: 'variant', by: 'op', of: { stop: {} }, list: true },
+    [[], [{ op: 'stop' }]],
+    [
+      [5, 'settings.list'],
+      [[{ op: 'stop' }, { op: 'put' }], 'value.one-of'],
+    ],
+  ],
 ])('%j', (shape, fitting, others) => {
   for (const value of fitting) expect(keyOf(shape, value)).toBeNull();
   for (const [value, key] of others) expect([value, keyOf(shape, value)]).toEqual([value, key]);

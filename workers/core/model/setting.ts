@@ -33,7 +33,12 @@ export type Range = {
  */
 type Composed =
   | { readonly type: 'object'; readonly fields: Fields; readonly list?: true }
-  | { readonly type: 'variant'; readonly by: string; readonly of: { readonly [name: string]: Fields } }
+  | {
+      readonly type: 'variant';
+      readonly by: string;
+      readonly of: { readonly [name: string]: Fields };
+      readonly list?: true;
+    }
   /** Any JSON value. */
   | { readonly type: 'json' };
 
@@ -212,10 +217,15 @@ function misfitOfObject(
   return misfitOfFields(fields, value as JsonObject, name, nodes);
 }
 
-function misfitOfObjects(shape: { readonly fields: Fields }, value: Json, name: string, nodes: Nodes): Misfit | null {
+function misfitOfItems(
+  { list: _list, ...shape }: Exclude<Composed, { type: 'json' }>,
+  value: Json,
+  name: string,
+  nodes: Nodes,
+): Misfit | null {
   if (!Array.isArray(value)) return { key: 'settings.list', args: { name, found: shown(value) } };
   for (const [at, item] of (value as readonly Json[]).entries()) {
-    const wrong = misfitOfObject(shape, item, `${name}[${at}]`, nodes);
+    const wrong = misfitOf(shape, item, `${name}[${at}]`, nodes);
     if (wrong) return wrong;
   }
   return null;
@@ -276,12 +286,11 @@ function misfitOfVariant(
  */
 export function misfitOf(shape: Shape, value: Json, name: string, nodes: Nodes): Misfit | null {
   if (shape.type === 'json') return null;
-  if (shape.type === 'object') {
-    return shape.list ? misfitOfObjects(shape, value, name, nodes) : misfitOfObject(shape, value, name, nodes);
-  }
-  if (shape.type !== 'variant') {
+  if (shape.type !== 'object' && shape.type !== 'variant') {
     return shape.list ? misfitOfList(shape, value, name, nodes) : misfitOfOne(shape, value, name, nodes);
   }
+  if (shape.list) return misfitOfItems(shape, value, name, nodes);
+  if (shape.type === 'object') return misfitOfObject(shape, value, name, nodes);
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     return { key: 'value.type', args: { path: name, found: shown(value), expected: 'Object' } };
   }

@@ -59,10 +59,12 @@ function anyValue(shape: Shape, nodes: readonly NodeId[]): fc.Arbitrary<Json> {
       return fc.constantFrom<Json>('x ← 1', null, { a: [1] });
     case 'object':
       return shape.list ? fc.array(anyFields(shape.fields, nodes), { maxLength: 8 }) : anyFields(shape.fields, nodes);
-    case 'variant':
-      return fc.oneof(
+    case 'variant': {
+      const one = fc.oneof(
         ...Object.entries(shape.of).map(([name, fields]) => anyFields(fields, nodes, { [shape.by]: name })),
       );
+      return shape.list ? fc.array(one, { maxLength: 8 }) : one;
+    }
     case 'node':
       if (shape.list) return fc.subarray([...nodes], { minLength: shape.filled ? 1 : 0 });
       return anyOne(shape, nodes);

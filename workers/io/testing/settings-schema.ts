@@ -44,12 +44,12 @@ function schemaOf(shape: Shape): JsonObject {
       return {};
     case 'object':
       return shape.list ? { type: 'array', items: schemaOfFields(shape.fields) } : schemaOfFields(shape.fields);
-    case 'variant':
-      return {
-        anyOf: Object.entries(shape.of).map(([name, fields]) =>
-          schemaOfFields(fields, { [shape.by]: { const: name } }),
-        ),
-      };
+    case 'variant': {
+      const anyOf = Object.entries(shape.of).map(([name, fields]) =>
+        schemaOfFields(fields, { [shape.by]: { const: name } }),
+      );
+      return shape.list ? { type: 'array', items: { anyOf } } : { anyOf };
+    }
     default:
       return shape.list
         ? { type: 'array', items: schemaOfOne(shape), ...(shape.filled && { minItems: 1 }) }

@@ -68,8 +68,7 @@ const data = { type: 'text' } as const;
 const version = { type: 'integer', minimum: -1, maximum: 2_147_483_647, optional: true } as const;
 const watch = { type: 'boolean', optional: true } as const;
 
-/** What a person, or a scenario, may ask of a client. */
-export const zookeeperRequests = {
+const writes = {
   create: {
     path,
     data,
@@ -78,12 +77,17 @@ export const zookeeperRequests = {
   },
   setData: { path, data, version },
   delete: { path, version },
+} as const;
+
+/** What a person, or a scenario, may ask of a client. */
+export const zookeeperRequests = {
+  ...writes,
   exists: { path, watch },
   getData: { path, watch },
   getChildren: { path, watch },
   sync: { path },
-  /** Several of the others, of which all are done or none. */
-  multi: { operations: { type: 'json' } },
+  /** Several writes, of which all are done or none. */
+  multi: { operations: { type: 'variant', by: 'type', of: writes, list: true } },
   /** The program stands still for so long, as it does while its memory is tidied up; its machine goes on. */
   pause: { time: { type: 'duration', minimum: MILLISECOND, maximum: DAY } },
   closeSession: {},

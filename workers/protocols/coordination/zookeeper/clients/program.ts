@@ -96,26 +96,28 @@ export function endAtProgram(self: Process, state: ClientState, connection: numb
   return state.paused ? miss(state, { ended: connection }) : end(self, state, connection);
 }
 
+/** A write as it was asked for, with the defaults filled in. */
+function writeOf(asked: Extract<Request, { kind: 'multi' }>['operations'][number]): Write {
+  const { type, path } = asked;
+  if (type === 'delete') return { type, path, version: asked.version ?? -1 };
+  if (type === 'setData') return { type, path, data: asked.data, version: asked.version ?? -1 };
+  return { type, path, data: asked.data, ephemeral: asked.ephemeral ?? false, sequential: asked.sequential ?? false };
+}
+
 function operationOf(request: Exclude<Request, { kind: 'pause' }>): Operation {
   switch (request.kind) {
     case 'create':
-      return {
-        type: 'create',
-        path: request.path,
-        data: request.data,
-        ephemeral: request.ephemeral ?? false,
-        sequential: request.sequential ?? false,
-      };
+      return writeOf({ ...request, type: 'create' });
     case 'setData':
-      return { type: 'setData', path: request.path, data: request.data, version: request.version ?? -1 };
+      return writeOf({ ...request, type: 'setData' });
     case 'delete':
-      return { type: 'delete', path: request.path, version: request.version ?? -1 };
+      return writeOf({ ...request, type: 'delete' });
     case 'exists':
     case 'getData':
     case 'getChildren':
       return { type: request.kind, path: request.path, watch: request.watch ?? false };
     case 'multi':
-      return { type: 'multi', operations: request.operations as readonly Write[] };
+      return { type: 'multi', operations: request.operations.map(writeOf) };
     case 'sync':
       return { type: 'sync', path: request.path };
     case 'closeSession':
