@@ -135,6 +135,14 @@ test.each([
   expect(tcpWarnings(scenarioWith(config)).map(({ key }) => key)).toEqual(keys);
 });
 
+test('a copy of the SYN that comes after data beyond a gap raises no false alarm', () => {
+  const done = transfer({ lose: [1] }, {}, [
+    at(MILLISECOND, { kind: 'duplicate', packet: 'C.1' }),
+    at(2 * MILLISECOND, { kind: 'delay', packet: 'C.1', by: 60 * MILLISECOND }),
+  ]);
+  expect([bytesReceived(done), violations(done)]).toEqual([150_000, []]);
+});
+
 test('a FIN beyond a gap is no byte', () => {
   expect(bytesReceived(transfer({ lose: [100] }))).toBe(150_000);
 });

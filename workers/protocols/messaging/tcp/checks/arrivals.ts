@@ -44,13 +44,15 @@ export function endOf(node: NodeId | null, { peer, segment }: Passing, way: 'cam
 /** Ranges of bytes by the end at which they came. */
 export type Arrivals = Table<readonly Range[]>;
 
+const OPENINGS = ['tcp.accept', 'tcp.open'];
+
 export const withArrival = sharedStep((arrivals: Arrivals, event): Arrivals => {
   const came = received(event);
   if (!came) return arrivals;
   const { seq, length, flags } = came.segment;
   const isSyn = flags.includes('SYN');
-  // A SYN that arrives late begins no new connection: its answer acknowledges more than the SYN.
-  const isFirst = isSyn && sent(event).some(({ segment }) => segment.ack === 1);
+  // A SYN that arrives late begins no new connection, even where the first byte of data is still missing.
+  const isFirst = isSyn && event.effects.some((effect) => effect.kind === 'note' && OPENINGS.includes(effect.key));
   const until = seq + length + (isSyn || flags.includes('FIN') ? 1 : 0);
   if (until === seq || flags.includes('RST')) return arrivals;
   const end = endOf(event.node, came, 'came');
