@@ -51,8 +51,9 @@ function apply(sign: string, left: Interval | null, right: Interval | null): Int
 function valueOf(text: string): Interval | null {
   for (const operator of [/( [+−] )/, /( [×·÷/] | mod )/]) {
     const parts = splitOutside(text, operator);
-    if (parts.length > 1)
+    if (parts.length > 1) {
       return apply(parts.at(-2)!.trim(), valueOf(parts.slice(0, -2).join('')), valueOf(parts.at(-1)!));
+    }
   }
   const [, name, inside] = /^\s*(\w*)\((.*)\)[a-z ]*$/i.exec(text) ?? [];
   if (inside !== undefined && name === '') return valueOf(inside);
