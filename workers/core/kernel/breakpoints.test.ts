@@ -75,6 +75,13 @@ describe('a message that is changed on its way', () => {
     ).toEqual([{ ...sent, bytes: 77 }]);
   });
 
+  test('a field that the change leaves out keeps its value', () => {
+    const { events } = run([change({ kind: (sent as { kind?: string }).kind, bytes: 77 })]);
+    expect(events.map(({ input }) => input)).toContainEqual(
+      expect.objectContaining({ kind: 'receive', packet: 'a.1', message: { ...sent, bytes: 77 } }),
+    );
+  });
+
   test.each([
     [
       { ...sent, bytes: 'many' },
@@ -88,7 +95,7 @@ describe('a message that is changed on its way', () => {
       { ...sent, more: 1 },
       { path: 'more', found: '1' },
     ],
-    [{}, { found: '' }],
+    [{}, { found: '–' }],
   ])('%j is no message of the protocol: the run stops, and says why', (message, args) => {
     expect(run([change(message)]).kernel.halt).toMatchObject({
       key: 'kernel.misfit',

@@ -1,6 +1,6 @@
 /** Interventions on packets in flight: drop, delay, hold, release, change, damage and duplicate. */
 import type { Effect } from '../model/event.ts';
-import { misfitOf, type Misfit } from '../model/form.ts';
+import { completed, misfitOf, type Misfit } from '../model/form.ts';
 import type { Json } from '../util/json.ts';
 import {
   isAwaitingRelease,
@@ -91,11 +91,12 @@ function fly(world: World, packet: PacketId, change: (flight: Flight) => Flight 
  * @returns the effect; a misfit if the new message has other fields or types than the old one; null if the packet is
  *   not on a link
  */
-export function putMessage(world: World, packet: PacketId, message: Json): Effect | Misfit | null {
+export function putMessage(world: World, packet: PacketId, given: Json): Effect | Misfit | null {
   const found = find(world, packet);
   if (!found) return null;
   const { transit } = found;
   const { protocol } = world.processes[transit.packet.sender]!.entry;
+  const message = completed(given, transit.packet.message);
   const misfit = misfitOf(message, transit.packet.message, (name) => findNode(world, name) >= 0);
   if (misfit) return misfit;
   const changed = transitWith(transit, {

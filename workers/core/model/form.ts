@@ -8,6 +8,15 @@ export type Misfit = { readonly path: string; readonly found: string; readonly e
 const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
 
 /**
+ * An edited message with the original's values for the fields that it leaves out. So a saved edit still applies after
+ * the protocol's messages have gained a field.
+ */
+export function completed(changed: Json, original: Json): Json {
+  if (!isObject(changed) || !isObject(original) || changed['kind'] !== original['kind']) return changed;
+  return { ...original, ...changed };
+}
+
+/**
  * The first mismatch between an edited message and the original; null if there is none.
  *
  * Values keep their types, and objects their fields. A list may lose elements, and each element must match one of the
@@ -64,7 +73,7 @@ function misfitIn(
   return first(
     names.map((name) => {
       const value = changed[name];
-      if (value === undefined) return { path: within(name), found: '', expected: shown(original[name]) };
+      if (value === undefined) return { path: within(name), found: '–', expected: shown(original[name]) };
       // Another kind of message would have other fields.
       if (name === 'kind' && value !== original[name]) {
         return { path: within(name), found: shown(value), expected: shown(original[name]) };
