@@ -96,7 +96,11 @@ export class Folds {
   readonly metrics: readonly Metric[];
   readonly charts: readonly ChartFold[];
   /** Invariants that have a deadline, the soonest first. */
-  readonly #deadlines: readonly { readonly invariant: Invariant; readonly deadline: Nanoseconds }[];
+  readonly #deadlines: readonly {
+    readonly invariant: Invariant;
+    readonly deadline: Nanoseconds;
+    readonly protocol: string;
+  }[];
   /**
    * The first metric or chart of each shared fold. Metrics and charts with the same `on`, `initial` and `step` share
    * one value.
@@ -120,8 +124,11 @@ export class Folds {
       .toReversed()
       .toSorted((a, b) => Number(a.view.streams ?? false) - Number(b.view.streams ?? false));
     this.charts = wanted === 'all' ? [...charted.flatMap((entry) => entry.charts ?? []), trafficChart] : [];
-    this.#deadlines = this.invariants
-      .flatMap((invariant) => (invariant.deadline === undefined ? [] : [{ invariant, deadline: invariant.deadline }]))
+    this.#deadlines = (wanted === 'none' ? [] : entries)
+      .flatMap(({ invariants, protocol }) => invariants.map((invariant) => ({ invariant, protocol: protocol.name })))
+      .flatMap((owned) =>
+        owned.invariant.deadline === undefined ? [] : [{ ...owned, deadline: owned.invariant.deadline }],
+      )
       .sort((a, b) => a.deadline - b.deadline);
     const readers = [...this.metrics, ...this.charts];
     const leads = readers.map((reader) =>
@@ -203,11 +210,13 @@ export class Folds {
   }
 
   /**
-   * Records the violation of the next deadline: the run has not become quiescent in time.
-   * @returns false, and records nothing, while the deadline's extension lasts
+   * Records the violation of the next deadline: the invariant's protocol has not become quiescent in time.
+   * @param busy the protocol whose foreground work comes next
+   * @returns false, and records nothing, if that is another protocol or the deadline's extension lasts
    */
-  overdue(world: World, worldView: WorldView): boolean {
-    const { invariant, deadline: usual } = this.#deadlines[world.overdue]!;
+  overdue(world: World, worldView: WorldView, busy: string | null): boolean {
+    const { invariant, deadline: usual, protocol } = this.#deadlines[world.overdue]!;
+    if (busy !== protocol) return false;
     const deadline = usual + (invariant.extension?.(worldView) ?? 0);
     if (world.time <= world.lastDisturbance + deadline) return false;
     world.overdue++;

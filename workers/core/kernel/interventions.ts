@@ -215,6 +215,7 @@ export class InterventionRunner {
     const last = disk === 'kept' ? node.processes.map((process) => world.processes[process]!.state) : [];
     node.up = false;
     node.answers = disk === 'kept';
+    node.lastRoutes = node.routes;
     node.routes = null;
     for (const process of node.processes) this.#stop(process, disk);
     silence(world, index, this.#by);

@@ -183,7 +183,7 @@ export class Kernel {
       while (world.time > world.lastDisturbance + this.folds.deadlineAfter(world.overdue)) {
         // While the user holds a packet, the deadlines start again instead of being missed.
         if (isAnyAwaitingRelease(world)) world.lastDisturbance = world.time;
-        else if (!this.folds.overdue(world, this.worldView)) break;
+        else if (!this.folds.overdue(world, this.worldView, busyProtocol(world, entry))) break;
       }
     }
   }
@@ -281,4 +281,12 @@ function recordOf(
   return by === null
     ? { event, time, cause, node, process, input, effects }
     : { event, time, cause, node, process, by, input, effects };
+}
+
+/** The protocol whose foreground work an entry is; null for background work and the kernel's own. */
+function busyProtocol(world: World, entry: QueueEntry | undefined): string | null {
+  if (!entry || entry.background) return null;
+  const { work } = entry;
+  if ('packet' in work) return work.packet.process;
+  return 'process' in work ? world.processes[work.process]!.name : null;
 }

@@ -292,8 +292,9 @@ type Flow = Pick<Packet, 'source' | 'destination'>;
 export function routeFrom(world: World, key: DrawWords, from: number, packet: Flow): Exit | null {
   const node = world.nodes[from]!;
   const destination = world.nodes[packet.destination]!;
-  if (node.routes === null) return directRoute(world, from, packet.destination);
-  const next = tableGet(node.routes, destination.spec.id)?.next;
+  const routes = node.up ? node.routes : node.lastRoutes;
+  if (routes === null) return directRoute(world, from, packet.destination);
+  const next = tableGet(routes, destination.spec.id)?.next;
   if (!next || next.length === 0) return null;
   const chosen = next.length === 1 ? next[0]! : next[flowChoice(world, key, node, packet, next)]!;
   const direction = leaving(world, chosen.link, from);

@@ -141,6 +141,8 @@ export type NodeRecord = {
   up: boolean;
   /** While the node is down: only its processes have crashed, and its operating system still answers. */
   answers: boolean;
+  /** While the node is down: the forwarding table that it had, by which the operating system answers. */
+  lastRoutes: Routes | null;
   clock: Clock;
   removed: boolean;
   /** The number of packets sent so far. The next packet's id is `NODE.(sent + 1)`. */

@@ -96,7 +96,7 @@ export interface Invariant<Value extends Json = Json> {
    * null while it is checked.
    */
   lapsedAt?(value: Value): number | null;
-  /** With sense 'eventually': how long after the last disturbance the run must have become quiescent. */
+  /** With sense 'eventually': how long after the last disturbance the protocol must have become quiescent. */
   readonly deadline?: Nanoseconds;
   /** The time that is added to `deadline` where the processes are configured with slower timers. */
   extension?(worldView: WorldView): Nanoseconds;

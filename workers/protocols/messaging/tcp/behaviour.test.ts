@@ -5,6 +5,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { LinkDirection } from '../../../core/model/topology.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
+import { lineOf } from '../../../dev/testing/small.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { socketScenario } from '../scenarios/tcp/build.ts';
 import { cubeRoot } from './cubic.ts';
@@ -52,6 +53,18 @@ function bytesReceived(done: Run): number {
 }
 
 describe('timers', () => {
+  test('RFC 8985, 7.3: while a probe with new data is outstanding, no second probe is sent', () => {
+    const writes = { bytes: 1330, writeBytes: 95, writeInterval: 47 * MILLISECOND, lose: [2, 3] };
+    const done = transfer(writes, { latency: 37 * MILLISECOND, bandwidth: 1e9 });
+    expect(notes(done, 'tcp.tail-probe')).toHaveLength(1);
+  });
+
+  test('as on Linux, an acknowledgement that comes in the millisecond of the timeout is in time', () => {
+    const writes = { bytes: 8406, writeBytes: 467, writeInterval: 200 * MILLISECOND, nagle: false, lose: [2] };
+    const done = transfer(writes, { latency: 48 * MILLISECOND, bandwidth: 1e9 });
+    expect(notes(done, 'tcp.tail-probe')).toEqual([]);
+  });
+
   test.each([600, 1500, 4000])('RFC 7323, 4: at a latency of %i ms without loss, no data is sent again', (ms) => {
     expect(dataSent(transfer({}, { latency: ms * MILLISECOND }))).toHaveLength(104);
   });
@@ -64,7 +77,7 @@ describe('timers', () => {
         .filter(({ seq }) => seq === 301)
         .map(({ ms }) => ms)
         .slice(0, 2),
-    ).toEqual([500, 750]);
+    ).toEqual([500, 751]);
   });
 
   const stalled = { receiveBuffer: 2896, readAfter: 3000 * SECOND };
@@ -80,6 +93,21 @@ describe('timers', () => {
 });
 
 describe('congestion control', () => {
+  test('as on Linux, partial acknowledgements of what was only late cause no further retransmission', () => {
+    const writes = { bytes: 750, writeBytes: 25, writeInterval: 149 * MILLISECOND };
+    const config = { ...writes, nagle: false, sack: false, delayedAck: 0 };
+    const direction = { latency: 668 * MILLISECOND, bandwidth: 1e9 };
+    const sends = transfer(config, direction).events.flatMap(({ effects }) =>
+      effects.filter((effect) => effect.kind === 'send'),
+    );
+    const { packet, flight } = sends.filter(({ message }) => (message as Segment).length > 0)[11]!;
+    const done = transfer(config, direction, [
+      at(flight!.arrive - 1, { kind: 'delay', packet, by: 1185 * MILLISECOND }),
+    ]);
+    const sent = dataSent(done).map(({ seq }) => seq);
+    expect(sent.length - new Set(sent).size).toBe(1);
+  });
+
   test.each([true, false])('RFC 4015: a late segment costs one retransmission, and no window (SACK %s)', (sack) => {
     const config = { bytes: 1_000_000, sack };
     const direction = { latency: 200 * MILLISECOND };
@@ -98,6 +126,11 @@ describe('congestion control', () => {
   ])('%s: a loss at a window of 34 segments leaves %i', (congestionControl, left) => {
     const all = windows(transfer({ congestionControl, lose: [25] }));
     expect(all[all.indexOf(34) + 1]).toBe(left);
+  });
+
+  test('after a loss, Tahoe’s window grows by one segment for each acknowledgement', () => {
+    const all = windows(transfer({ congestionControl: 'tahoe', sack: false, lose: [25] }));
+    expect(all.slice(all.indexOf(34) + 1).slice(0, 6)).toEqual([1, 2, 3, 4, 5, 6]);
   });
 
   test('slow start ends at the initial threshold, and the step that reaches it is still slow start', () => {
@@ -152,4 +185,32 @@ test('the machine of a crashed process refuses connections; after a power failur
     notes(transfer({}, {}, [at(MILLISECOND, { kind: 'crash', node: 'S', disk })]), 'tcp.refused');
   expect(refusals('kept')).toHaveLength(1);
   expect(refusals('synced')).toEqual([]);
+});
+
+describe('across a router that runs OSPF', () => {
+  const line = lineOf(['C', 'R', 'S']);
+  const routed: Scenario = {
+    ...scenarioWith({}),
+    // Without carrier detection, R keeps its route to S until the dead interval has passed.
+    topology: { ...line, links: line.links.map((link) => ({ ...link, detection: null })) },
+    processes: [
+      { protocol: 'link-state', nodes: 'all', config: {} },
+      { protocol: 'tcp', nodes: ['C', 'S'], config: {} },
+    ],
+  };
+  const write = { kind: 'write', to: 'S', bytes: 100 };
+  const connectAfterCrash = (disk: 'kept' | 'synced'): Run =>
+    run(routed, 200 * SECOND, [
+      at(20 * SECOND, { kind: 'crash', node: 'S', disk }),
+      at(21 * SECOND, { kind: 'request', node: 'C', process: 'tcp', request: write }),
+    ]);
+
+  test('the machine of a crashed process refuses the connection', () => {
+    expect(notes(connectAfterCrash('kept'), 'tcp.refused')).toHaveLength(1);
+  });
+
+  test('two minutes of repeated SYNs do not count as OSPF’s unrest', () => {
+    const done = connectAfterCrash('synced');
+    expect([notes(done, 'tcp.give-up').length, violations(done)]).toEqual([1, []]);
+  });
 });

@@ -172,11 +172,13 @@ function acknowledged(draft: Draft, effects: ConnectionEffects, segment: Segment
 
 /** A tail loss probe that did not arrive twice has mended a loss that nobody had noticed (RFC 8985, 7.4). */
 function judgeProbe({ timing, congestion }: Draft, { sack }: Segment, ack: number): void {
-  if (timing.probed === null || ack < timing.probed) return;
+  const { probed } = timing;
+  if (probed === null || ack < probed.end) return;
   const isTwice = sack?.some(([, to]) => to <= ack) ?? false;
-  if (!isTwice && ack === timing.probed) return;
+  const mayHaveMended = probed.isRetransmission && !isTwice;
+  if (mayHaveMended && ack === probed.end) return;
   timing.probed = null;
-  if (isTwice || congestion.phase !== 'open') return;
+  if (!mayHaveMended || congestion.phase !== 'open') return;
   lowerThreshold(congestion);
   congestion.window = congestion.threshold ?? congestion.window;
 }

@@ -128,9 +128,9 @@ export function loseOvertaken(draft: Draft, now: number): { readonly count: numb
  * Without selective acknowledgements: the third duplicate, and in recovery every acknowledgement that does not mend all
  * (RFC 6582).
  */
-function loseFirst({ sending, congestion }: Draft, isForward: boolean): number {
+function loseFirst({ sending, congestion }: Draft, showsGap: boolean): number {
   const isAskedFor = congestion.phase === 'open' && congestion.duplicates >= DUPLICATES;
-  const isPartial = congestion.phase === 'recovery' && isForward && sending.una < congestion.until;
+  const isPartial = congestion.phase === 'recovery' && showsGap && sending.una < congestion.until;
   return isAskedFor || isPartial ? lose(sending, (_sent, index) => index === 0) : 0;
 }
 
@@ -148,10 +148,15 @@ function countDuplicates({ congestion, sending }: Draft, acknowledged: number, i
   return Math.max(acknowledged - known, 1);
 }
 
-/** Whether the missing segment came with a timestamp from before it was sent again (RFC 3522); then nothing is lost. */
-function undoIfLate({ sending, congestion, timing }: Draft, { echo }: Segment): boolean {
+/** Whether the missing segment came with a timestamp from before it was sent again (RFC 3522); then it was not lost. */
+function wasOnlyLate({ congestion: { undo } }: Draft, { echo }: Segment): boolean {
+  return undo !== null && echo !== undefined && echo < undo.resentAt;
+}
+
+/** @returns whether the window was restored */
+function undoRecovery({ sending, congestion, timing }: Draft): boolean {
   const { undo } = congestion;
-  if (!undo || echo === undefined || echo >= undo.resentAt) return false;
+  if (!undo) return false;
   if (congestion.phase === 'recovery') {
     // Another segment that was sent again may really be lost.
     if (sending.flight.some(({ times, fate }) => times > 1 && fate === 'flying')) return false;
@@ -170,6 +175,11 @@ export function react(draft: Draft, effects: ConnectionEffects): void {
   if (effects.config.congestionControl !== 'tahoe') return beginRecovery(draft, effects);
   collapse(draft, effects);
   lose(draft.sending, () => true);
+}
+
+/** Tahoe counts acknowledgements, and Linux the segments that they acknowledge. */
+function creditFor(delivered: number, { config }: ConnectionEffects): number {
+  return config.congestionControl === 'tahoe' ? Math.min(delivered, 1) : delivered;
 }
 
 /** Takes the round trip that an acknowledgement shows. Only such a sample ends the back-off (RFC 6298, 5). */
@@ -225,15 +235,18 @@ export function judge(
   const wasSlowStart = isSlowStart(congestion);
   learn(draft, effects.now, [...unknown, ...beyond]);
   const delivered = draft.sack ? unknown.length + beyond.length : countDuplicates(draft, inOrder.length, isSame);
-  const undone = isForward && undoIfLate(draft, segment);
+  const isLate = isForward && wasOnlyLate(draft, segment);
+  const undone = isLate && undoRecovery(draft);
   const mended = isMended(draft);
   if (mended) endRecovery(draft);
-  const found = draft.sack ? loseOvertaken(draft, effects.now) : { count: loseFirst(draft, isForward), wait: 0 };
+  // A partial acknowledgement of what was only late shows no further loss (Linux: `tcp_try_undo_partial`).
+  const showsGap = isForward && !isLate;
+  const found = draft.sack ? loseOvertaken(draft, effects.now) : { count: loseFirst(draft, showsGap), wait: 0 };
   const noticed = congestion.phase === 'open' && sending.lost > 0;
   const duplicates = draft.sack ? arrivedBeyond(sending) : congestion.duplicates;
   if (noticed) react(draft, effects);
   if (congestion.phase === 'recovery') reduce(draft, delivered, isForward && found.count === 0);
-  else if (isForward && !noticed && !isOfSyn) grow(draft, delivered, effects.now);
+  else if (isForward && !noticed && !isOfSyn) grow(draft, creditFor(delivered, effects), effects.now);
   return {
     isForward,
     isDuplicate: isSame || beyond.length > 0,

@@ -146,7 +146,8 @@ export function noteVerdict(
   } else if (verdict.mended) {
     effects.note('tcp.mended', { node, peer, ack, window, threshold });
   } else if (verdict.isDuplicate) {
-    effects.note('tcp.duplicate', { node, peer, ack, duplicates: verdict.duplicates, needed: DUPLICATES });
+    const form = congestion.phase === 'loss' ? 'ignored' : null;
+    effects.note('tcp.duplicate', { node, peer, ack, duplicates: verdict.duplicates, needed: DUPLICATES, form });
   } else if (verdict.isForward) {
     noteProgress(draft, effects, ack, verdict, outcome);
   }

@@ -198,7 +198,7 @@ function initialAfterRestart(self: Process): number {
 /** Reliable streams of bytes between two programs, or under other protocols. */
 export const tcp: Protocol<Config, State, Segment, string, Request> = {
   name: 'tcp',
-  behaviour: 3,
+  behaviour: 4,
   header: IP_HEADERS,
   settling: () => 0,
   size: sizeOf,

@@ -193,8 +193,8 @@ export type Timing = {
   readonly reordered: boolean;
   /** Of those delivered, the segment that was sent last, and its round trip (RFC 8985). */
   readonly newest: (Pick<Sent, 'number' | 'end'> & { readonly took: Nanoseconds }) | null;
-  /** A probe for lost last segments: what it showed the end of. */
-  readonly probed: number | null;
+  /** The outstanding tail loss probe (RFC 8985, 7.1: `TLP.end_seq` and `TLP.is_retrans`). */
+  readonly probed: { readonly end: number; readonly isRetransmission: boolean } | null;
 };
 
 export type Receiving = {

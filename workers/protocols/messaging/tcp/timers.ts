@@ -39,7 +39,8 @@ export function isOpening({ phase }: Draft): boolean {
 function timeout(draft: Draft, effects: ConnectionEffects): Nanoseconds {
   const { tries } = draft.sending;
   if (isOpening(draft)) return timeoutOf(draft.timing, FIRST_TIMEOUT, Math.max(0, tries - SYN_LINEAR));
-  return timeoutOf(draft.timing, effects.config.timeoutMin, tries);
+  // Linux's timers count whole ticks. So an acknowledgement that is due at the same moment comes first.
+  return Math.ceil(timeoutOf(draft.timing, effects.config.timeoutMin, tries) / MILLISECOND) * MILLISECOND;
 }
 
 /**
@@ -151,7 +152,7 @@ function probeTail(draft: Draft, effects: ConnectionEffects): void {
   const { sending, timing } = draft;
   const fresh = sendBeyondWindow(draft, effects);
   const sent = fresh ?? repeat(draft, effects, 'last');
-  if (!fresh) timing.probed = sending.next;
+  timing.probed = { end: sending.next, isRetransmission: !fresh };
   effects.note('tcp.tail-probe', {
     node: effects.node,
     peer: draft.peer,

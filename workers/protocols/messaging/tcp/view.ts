@@ -59,7 +59,7 @@ export const tcpAppearance: ProtocolAppearance<Segment> = {
       forms: { room: ['room'], unused: [], fin: [], recovery: [], threshold: [] },
     },
     'tcp.acknowledged-steadily': { weight: 52, slots: acknowledged, forms: { cubic: [] } },
-    'tcp.duplicate': { weight: 66, slots: [...ends, 'ack', 'duplicates', 'needed'] },
+    'tcp.duplicate': { weight: 66, slots: [...ends, 'ack', 'duplicates', 'needed'], forms: { ignored: [] } },
     'tcp.fast-retransmit': {
       weight: 90,
       slots: [...ends, 'ack', 'seq', 'duplicates', 'needed', 'before', 'threshold', 'segment', 'bytes'],

@@ -9,13 +9,13 @@ const balancing = balanceScenario({
       title: 'A server that refuses connections',
       watch:
         'Requests travel over TCP here, and S2 accepts no connections. The balancer does not see the refusal: it only gets no response. What it sends to S2 is lost, until three health checks in a row have failed.',
-      try: 'Crash S3. It stops answering without sending a reset: watch how long the connection is kept, and how often TCP retransmits.',
+      try: 'Crash S3: its machine resets the connection at once. Then step back and cut its link instead. No reset comes: watch how long the connection is kept, and how often TCP retransmits.',
     },
     zh: {
       title: '拒绝连接的服务器',
       watch:
         '这里的请求经 TCP 传送，而 S2 不接受连接。均衡器看不到连接被拒绝，只是等不到响应。它发给 S2 的请求都丢了，直到健康检查连续三次失败。',
-      try: '让 S3 崩溃。它不回 RST，只是毫无响应：看看连接会保留多久，TCP 会重传几次。',
+      try: '让 S3 崩溃：它所在的机器会立刻回 RST。再退回去，改为切断它的链路。这次没有 RST：看看连接会保留多久，TCP 会重传几次。',
     },
   },
   clients: 2,
