@@ -211,8 +211,9 @@ export type Verdict = {
   readonly next: number;
 };
 
-function isPureAck({ length, flags }: Segment): boolean {
-  return length === 0 && !flags.includes('FIN');
+/** Only an acknowledgement without data, while data is outstanding, can be a duplicate (RFC 5681, 2). */
+function mayBeDuplicate({ length, flags }: Segment, { flight }: Sending): boolean {
+  return length === 0 && !flags.includes('FIN') && flight.length > 0;
 }
 
 /** Works out what an acknowledgement says, and what it makes of the congestion window. */
@@ -226,8 +227,9 @@ export function judge(
   const { sending, congestion } = draft;
   const { window } = congestion;
   const isForward = ack > sending.una;
-  const isOfSyn = ack === 1;
-  const isSame = !isForward && !isWindowNew && isPureAck(segment) && sending.flight.length > 0;
+  // Byte 0 is the SYN, whose acknowledgement does not grow the window.
+  const isForData = ack > Math.max(sending.una, 1);
+  const isSame = !isForward && !isWindowNew && mayBeDuplicate(segment, sending);
   const inOrder = isForward ? takeOff(sending, ack) : [];
   const beyond = draft.sack && segment.sack ? mark(sending, segment.sack) : [];
   const unknown = inOrder.filter(({ fate }) => fate !== 'arrived');
@@ -246,7 +248,7 @@ export function judge(
   const duplicates = draft.sack ? arrivedBeyond(sending) : congestion.duplicates;
   if (noticed) react(draft, effects);
   if (congestion.phase === 'recovery') reduce(draft, delivered, isForward && found.count === 0);
-  else if (isForward && !noticed && !isOfSyn) grow(draft, creditFor(delivered, effects), effects.now);
+  else if (isForData && !noticed) grow(draft, creditFor(delivered, effects), effects.now);
   return {
     isForward,
     isDuplicate: isSame || beyond.length > 0,
