@@ -164,6 +164,7 @@ test.each([
   [{ receiveBuffer: 32_000 }, []],
   [{ receiveBuffer: 32_000, lose: [25] }, ['warning.tcp-buffer-memory']],
   [{ segmentBytes: 8948 }, ['warning.tcp-large-segments']],
+  [{ segmentBytes: 8225, bytes: 61_176 }, ['warning.tcp-large-segments']],
 ])('the settings %j give the warnings %j', (config, keys) => {
   expect(tcpWarnings(scenarioWith(config)).map(({ key }) => key)).toEqual(keys);
 });

@@ -12,7 +12,8 @@ function warningsOfTransfer({ config }: ProcessSpec, isLossy: boolean): Protocol
   const warnings: ProtocolWarning[] = [];
   const holdsData = readAfter > 0 || lose.length > 0 || isLossy;
   if (holdsData && bytes > receiveBuffer) warnings.push({ key: 'warning.tcp-buffer-memory', args: { receiveBuffer } });
-  if (segmentBytes > tcpDefaults.segmentBytes && Math.min(bytes, initialWindow * segmentBytes) > FIRST_WINDOW_MAX) {
+  const firstWindow = FIRST_WINDOW_MAX - (FIRST_WINDOW_MAX % segmentBytes);
+  if (segmentBytes > tcpDefaults.segmentBytes && Math.min(bytes, initialWindow * segmentBytes) > firstWindow) {
     warnings.push({ key: 'warning.tcp-large-segments', args: { segmentBytes } });
   }
   return warnings;
