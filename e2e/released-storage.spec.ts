@@ -62,7 +62,10 @@ test('2c2a2b5d: a run of every family, a drawing and two files are in the galler
     await expect(kept).toHaveCount(snapshot.shown.length);
     await kept.filter({ hasText: shown.title }).click();
     await expectShown(page, shown);
-    expect((await now(page)).time).toBe(shown.time);
+    // After a correction of a protocol, the same event may have another time. Then the page must say so.
+    if ((await now(page)).time !== shown.time) {
+      await expect(page.getByRole('alert')).toContainText('These protocols have changed since the recording');
+    }
     if (shown.hash.startsWith('#/sheet-')) {
       for (const name of ['Home', '咖啡馆', 'Lab']) {
         await expect(page.locator(`[data-node][aria-label^="${name}"]`)).toBeVisible();
