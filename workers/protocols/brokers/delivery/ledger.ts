@@ -19,6 +19,15 @@ import { numberKey } from '../../shared/streams/message-id.ts';
 import { sharedStep } from '../../shared/folds/shared-step.ts';
 import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flying } from './in-flight.ts';
 import { deliveryNotes } from './notes.ts';
+import {
+  isAwaited,
+  withAllEnded,
+  withCopy,
+  withDeadLetter,
+  withoutCopy,
+  withPublished,
+  type Unhandled,
+} from './unhandled.ts';
 
 /** One consumer's try: since when it has the message, since when it works on it, and how that ended. */
 export type Attempt = {
@@ -67,6 +76,7 @@ export type Ledger = {
   readonly open: Table<Copy>;
   readonly done: Table<Copy>;
   readonly flying: Flying;
+  readonly unhandled: Unhandled;
 };
 
 export const noLedger: Ledger = {
@@ -82,6 +92,7 @@ export const noLedger: Ledger = {
   open: emptyTable(),
   done: emptyTable(),
   flying: emptyTable(),
+  unhandled: emptyTable(),
 };
 
 /** So many copies are remembered whose end is known. */
@@ -106,19 +117,46 @@ function newCopy({ origin, number, group }: CopyName, storedAt: Nanoseconds): Co
   };
 }
 
-function copyKey({ origin, number, group }: CopyName): string {
+export function copyKey({ origin, number, group }: CopyName): string {
   return `${numberKey(number)} ${escapedName(origin)} ${group}`;
 }
 
 export const record = sharedStep((before: Ledger, event): Ledger => {
   const { input } = event;
   let after = input.kind === 'drop' ? vanished(before, ({ packet }) => packet === input.packet, event.time) : before;
+  after = deadLettered(after, event);
   for (const effect of event.effects) {
     if (effect.kind === 'node' && !effect.up) after = crashed(after, effect.node, event.time);
     else if (effect.kind === 'note' && effect.key in deliveryNotes) after = told(after, effect.key, effect.args, event);
   }
   return after;
 });
+
+function nameIn(args: NoteArgs): CopyName {
+  return { origin: String(args['origin']), number: Number(args['number']), group: String(args['group']) };
+}
+
+/** Comes before the event's other notes, which may say in any order where the dead letters go. */
+function deadLettered(ledger: Ledger, { effects }: TapeEvent): Ledger {
+  let { unhandled } = ledger;
+  for (const effect of effects) {
+    if (effect.kind === 'note' && effect.key === 'broker.settle' && effect.args['dead'] === true) {
+      unhandled = withDeadLetter(unhandled, nameIn(effect.args));
+    }
+  }
+  return unhandled === ledger.unhandled ? ledger : { ...ledger, unhandled };
+}
+
+/** `had` forgets gaps that are very old, and `unhandled` does not. */
+function isHandled({ had, unhandled }: Ledger, name: CopyName): boolean {
+  return hasSeen(had, { origin: name.origin, topic: name.group, number: name.number }) && !isAwaited(unhandled, name);
+}
+
+/** A group has a copy that it has yet to handle. */
+function awaited(ledger: Ledger, name: CopyName): Ledger {
+  const unhandled = isHandled(ledger, name) ? ledger.unhandled : withCopy(ledger.unhandled, name, null);
+  return unhandled === ledger.unhandled ? ledger : { ...ledger, unhandled };
+}
 
 function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Ledger {
   const { time } = event;
@@ -139,7 +177,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
   if (key === 'broker.repeat') {
     return { ...ledger, repeated: withSeen(ledger.repeated, { origin: node, topic: '', number }) };
   }
-  const name = { origin: String(args['origin']), number, group: String(args['group']) };
+  const name = nameIn(args);
   const place = copyKey(name);
   const known = tableGet(ledger.open, place) ?? tableGet(ledger.done, place) ?? newCopy(name, time);
   // Who has given a message up has nothing more to do with it.
@@ -149,7 +187,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
     case 'broker.store':
       // A log keeps no copy for a group: one is known when somebody reads it.
       if (args['form'] === 'log') return landed(ledger, { ...name, group: '' });
-      return kept(landed(ledger, { ...name, group: '' }), {
+      return kept(landed(awaited(ledger, name), { ...name, group: '' }), {
         ...copy,
         keeper: node,
         home: node,
@@ -160,7 +198,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
       });
     case 'broker.deliver':
       return kept(
-        landed(ledger, name),
+        landed(awaited(ledger, name), name),
         withTry(
           args['keeper'] === undefined ? copy : { ...copy, keeper: String(args['keeper']), lasting: true },
           node,
@@ -199,16 +237,18 @@ function settled(ledger: Ledger, copy: Copy, event: TapeEvent): Ledger {
 
 /** What was handled is not missed, and what several replicas drop is lost once. */
 function dropped(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason: string): Ledger {
-  if (copy.lost !== null) return ledger;
-  if (!hasSeen(ledger.had, { origin: copy.origin, topic: copy.group, number: copy.number })) {
-    return lost(ledger, copy, node, at, reason);
-  }
+  if (copy.lost !== null) return isHandled(ledger, copy) ? ledger : ended(ledger, copy, copy.lost.reason);
+  if (!isHandled(ledger, copy)) return lost(ledger, copy, node, at, reason);
   return copy.attempts.length > 0 ? kept(ledger, { ...copy, keeper: null }) : ledger;
 }
 
-function published(ledger: Ledger, { node, number, sure }: NoteArgs, event: TapeEvent): Ledger {
-  const after = { ...ledger, published: ledger.published + 1 };
+function published(ledger: Ledger, { node, number, sure, groups }: NoteArgs, event: TapeEvent): Ledger {
   const name = { origin: String(node), number: Number(number), group: '' };
+  const after = {
+    ...ledger,
+    published: ledger.published + 1,
+    unhandled: withPublished(ledger.unhandled, name, groups),
+  };
   return sure === false ? flown(after, name, packetWith(event, name), event) : after;
 }
 
@@ -270,16 +310,26 @@ function kept(ledger: Ledger, copy: Copy): Ledger {
 
 function handled(ledger: Ledger, copy: Copy): Ledger {
   const name = { origin: copy.origin, topic: copy.group, number: copy.number };
-  const again = hasSeen(ledger.had, name);
+  const again = isHandled(ledger, copy);
   // A broker may have lost a message while its consumer was still at work.
   const after = copy.lost ? kept({ ...ledger, lost: ledger.lost - 1 }, { ...copy, lost: null }) : kept(ledger, copy);
   if (again) return { ...after, again: after.again + 1, repeaters: [...new Set([...after.repeaters, copy.group])] };
-  return { ...after, handled: after.handled + 1, had: withSeen(after.had, name) };
+  const had = hasSeen(after.had, name) ? after.had : withSeen(after.had, name);
+  return { ...after, handled: after.handled + 1, had, unhandled: withoutCopy(after.unhandled, copy) };
 }
 
 function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason: string): Ledger {
   const after = kept(ledger, { ...copy, keeper: null, lost: { node, at, reason } });
-  return { ...after, lost: after.lost + 1 };
+  return ended({ ...after, lost: after.lost + 1 }, copy, reason);
+}
+
+/** The producer knows of these ends: the broker has refused the message, or the producer has given it up. */
+const refusals: readonly string[] = ['refused', 'abandoned'];
+
+function ended(ledger: Ledger, name: CopyName, reason: string): Ledger {
+  const end = refusals.includes(reason) ? 'refused' : 'lost';
+  if (name.group === '') return { ...ledger, unhandled: withAllEnded(ledger.unhandled, name, end) };
+  return isHandled(ledger, name) ? ledger : { ...ledger, unhandled: withCopy(ledger.unhandled, name, end) };
 }
 
 /**
@@ -303,8 +353,8 @@ function crashed(before: Ledger, node: NodeId, at: Nanoseconds): Ledger {
   return touched.reduce((after, copy) => {
     const cut = withAttempt(copy, node, { until: at, end: 'crashed' });
     const isGone = copy.keeper === node ? !copy.lasting : copy.keeper === null;
-    const isHandled = copy.attempts.some(({ end }) => end === 'handled');
-    return isGone && !isHandled ? lost(after, cut, node, at, 'crash') : kept(after, cut);
+    const isDone = copy.attempts.some(({ end }) => end === 'handled');
+    return isGone && !isDone ? lost(after, cut, node, at, 'crash') : kept(after, cut);
   }, ledger);
 }
 

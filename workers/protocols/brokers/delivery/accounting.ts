@@ -1,0 +1,105 @@
+/** The metrics, the check and the chart that a broker gets for its `Holdings` (`accounts.ts`). */
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Metric, WorldView } from '../../../core/model/invariant.ts';
+import type { ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { TextRef } from '../../../core/model/presentation/view.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import { accountsOf, type Accounts, type Holdings } from './accounts.ts';
+import { deliveries } from './deliveries.ts';
+import { fold } from './delivery.ts';
+import type { CopyName } from './in-flight.ts';
+import { copyKey, noLedger, record, recorded, type Ledger } from './ledger.ts';
+
+export type Accounting = {
+  readonly metrics: readonly Metric[];
+  readonly invariant: Invariant;
+  readonly deliveries: ChartFold;
+};
+
+export function accounting(holdings: Holdings): Accounting {
+  const read = readOnce(holdings);
+  const metric = (name: string, count: (accounts: Accounts, ledger: Ledger) => number): Metric<Ledger> => ({
+    name,
+    ...fold,
+    read: (ledger, worldView) => count(read(ledger, worldView), ledger),
+  });
+  const chart: ChartFold<Ledger> = {
+    ...deliveries,
+    read: (ledger, time, worldView) => ({
+      ...deliveries.read(ledger, time, worldView),
+      warnings: warningsOf(read(ledger, worldView), ledger),
+    }),
+  };
+  const metrics = [
+    metric('messagesPublished', (_accounts, { published }) => published),
+    metric('messagesConfirmed', (_accounts, { confirms }) => confirms),
+    metric('messagesHandled', (_accounts, { handled }) => handled),
+    metric('messagesHandledAgain', (_accounts, { again }) => again),
+    metric('messagesLost', ({ lost }) => lost),
+    metric('messagesRefused', ({ refused }) => refused),
+    metric('messagesUnderWay', ({ underWay }) => underWay),
+    metric('messagesStored', ({ stored }) => stored),
+    metric('messagesOffline', ({ offline }) => offline),
+  ];
+  return { metrics, invariant: accounted(holdings), deliveries: chart };
+}
+
+/** All metrics of one reading share a view of the world, and so one search. */
+function readOnce(holdings: Holdings): (ledger: Ledger, worldView: WorldView) => Accounts {
+  const known = new WeakMap<WorldView, { event: number; accounts: Accounts }>();
+  return (ledger, worldView) => {
+    const last = known.get(worldView);
+    if (last?.event === worldView.event) return last.accounts;
+    const accounts = accountsOf(ledger, holdings, worldView);
+    known.set(worldView, { event: worldView.event, accounts });
+    return accounts;
+  };
+}
+
+/** Groups that a warning names. */
+const NAMED_MAX = 3;
+
+function warningsOf({ lost, offline, refused }: Accounts, { again, repeaters }: Ledger): readonly TextRef[] {
+  const warnings: readonly (TextRef & { readonly args: { readonly count: number } })[] = [
+    { key: 'broker.warning.lost', args: { count: lost } },
+    { key: 'broker.warning.offline', args: { count: offline } },
+    { key: 'broker.warning.refused', args: { count: refused } },
+  ];
+  const repeated = { key: 'broker.warning.again', args: { count: again, groups: repeaters.slice(0, NAMED_MAX) } };
+  return [...warnings, repeated].filter(({ args }) => args.count > 0);
+}
+
+/** `explained`: copies that vanished at a crash or a removal. `wait`: the events until the next search. */
+type Audit = { readonly ledger: Ledger; readonly explained: Table<true>; readonly wait: number };
+
+/** The searches of the check take about so many steps for each event, however many messages there are. */
+const STEPS_PER_EVENT = 2;
+
+function accounted(holdings: Holdings): Invariant<Audit> {
+  const removals = holdings.removals ?? [];
+  const removes = ({ effects }: TapeEvent): boolean =>
+    effects.some((effect) =>
+      effect.kind === 'note' ? removals.includes(effect.key) : effect.kind === 'node' || effect.kind === 'removed-node',
+    );
+  const unexplained = (vanished: readonly CopyName[], { explained }: Audit): readonly CopyName[] =>
+    vanished.filter((copy) => !tableGet(explained, copyKey(copy)));
+  return {
+    name: 'broker.accounted',
+    source: 'published = refused + under way + stored + handled + lost',
+    sense: 'always',
+    on: [...recorded, ...removals],
+    initial: { ledger: noLedger, explained: emptyTable(), wait: 0 },
+    step(audit, event, worldView, broken) {
+      const ledger = record(audit.ledger, event);
+      const isRemoval = removes(event);
+      if (audit.wait > 0 && !isRemoval) return { ledger, explained: audit.explained, wait: audit.wait - 1 };
+      const { vanished, size } = accountsOf(ledger, holdings, worldView);
+      const fresh = unexplained(vanished, audit);
+      if (!isRemoval && fresh[0]) broken(fresh[0]);
+      const explained = fresh.reduce((known, copy) => tableSet(known, copyKey(copy), true as const), audit.explained);
+      return { ledger, explained, wait: Math.ceil(size / STEPS_PER_EVENT) };
+    },
+    settled: (worldView, audit) =>
+      audit ? (unexplained(accountsOf(audit.ledger, holdings, worldView).vanished, audit)[0] ?? null) : null,
+  };
+}

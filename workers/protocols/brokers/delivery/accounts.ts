@@ -1,0 +1,105 @@
+/**
+ * Where every message is: published = refused + under way + stored + handled + lost. A message for several groups
+ * counts once for each.
+ *
+ * The programs say what they publish and handle. All else is looked up in states, disks and connections: a copy that
+ * is in none of them is lost, whether or not the protocol has said so. The check `broker.accounted` fails where it has
+ * not, and nothing has happened that explains the loss.
+ *
+ * A broker's `holdings.ts` gives the `Holdings`, and its `definition.ts` takes metrics, check and chart from
+ * `accounting(holdings)`. Where a log keeps one record for all groups, `broker.publish` names them in `groups`.
+ */
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { tableForEach } from '../../../core/util/table.ts';
+import type { CopyName } from './in-flight.ts';
+import type { Ledger } from './ledger.ts';
+import { messageKey, type Awaited } from './unhandled.ts';
+
+/**
+ * A message in a state, on a disk or in a packet. With the group '' it serves every group, as in a producer's buffer.
+ * `isStored`: it waits in a broker; otherwise it is under way, from its producer or to its consumer.
+ */
+export type Holding = CopyName & { readonly isStored?: boolean };
+
+/**
+ * Finds the messages that can still reach a consumer. Those that have been handled may be among them.
+ * The functions are methods, so that `accounting` takes the holdings of any protocol.
+ */
+export interface Holdings<State = Json, Disk = Json, Message = Json> {
+  readonly protocol: string;
+  /** What a running process holds. */
+  inState(state: State, node: NodeId, worldView: WorldView): readonly Holding[];
+  /** What a process that is down will have after a restart. */
+  onDisk(disk: Disk, node: NodeId, worldView: WorldView): readonly Holding[];
+  /** What a message of the protocol holds while TCP carries it. */
+  inMessage(message: Message): readonly Holding[];
+  /** What a node that is down holds outside this protocol's disk, such as in its Raft log. */
+  elsewhere?(node: NodeId, worldView: WorldView): readonly Holding[];
+  /** Notes of events that may remove messages without naming them, as a crash does: a log's retention, for one. */
+  readonly removals?: readonly string[];
+}
+
+/** Numbers of copies. `offline` are those of `stored` that only nodes have which are down. */
+export type Accounts = {
+  readonly refused: number;
+  readonly underWay: number;
+  readonly stored: number;
+  readonly offline: number;
+  readonly lost: number;
+  /** The lost copies of which no note has spoken. */
+  readonly vanished: readonly CopyName[];
+};
+
+/** A copy that is in several places counts in the first of these. */
+const places = ['stored', 'underWay', 'offline'] as const;
+type Found = { readonly group: string; readonly place: (typeof places)[number] };
+
+/** @returns the places of each message, and how many holdings were looked at */
+function search(holdings: Holdings, worldView: WorldView): { found: Map<string, Found[]>; size: number } {
+  const found = new Map<string, Found[]>();
+  let size = 0;
+  const add = (held: readonly Holding[], isOffline: boolean): void => {
+    size += held.length;
+    for (const holding of held) {
+      const key = messageKey(holding);
+      const place = isOffline ? 'offline' : holding.isStored ? 'stored' : 'underWay';
+      if (!found.has(key)) found.set(key, []);
+      found.get(key)!.push({ group: holding.group, place });
+    }
+  };
+  for (const node of worldView.nodes) {
+    const state = worldView.state(node, holdings.protocol);
+    const disk = worldView.disk(node, holdings.protocol);
+    if (state !== undefined) {
+      add(holdings.inState(state, node, worldView), false);
+      continue;
+    }
+    if (disk !== undefined) add(holdings.onDisk(disk, node, worldView), true);
+    add(holdings.elsewhere?.(node, worldView) ?? [], true);
+  }
+  for (const message of worldView.messages(holdings.protocol)) add(holdings.inMessage(message), false);
+  return { found, size };
+}
+
+function placeOf({ group }: Awaited, found: readonly Found[]): Found['place'] | undefined {
+  const serving = found.filter((held) => held.group === group || held.group === '' || group === '');
+  return places.find((place) => serving.some((held) => held.place === place));
+}
+
+/** @returns the accounts, and a measure of the work that they took */
+export function accountsOf(ledger: Ledger, holdings: Holdings, worldView: WorldView): Accounts & { size: number } {
+  const counts = { refused: 0, underWay: 0, stored: 0, offline: 0, lost: 0 };
+  const vanished: CopyName[] = [];
+  if (ledger.unhandled.size === 0) return { ...counts, vanished, size: 0 };
+  const { found, size } = search(holdings, worldView);
+  tableForEach(ledger.unhandled, ({ origin, number, copies }, key) => {
+    for (const copy of copies) {
+      const place = placeOf(copy, found.get(key) ?? []);
+      counts[place ?? copy.end ?? 'lost']++;
+      if (place === undefined && copy.end === null) vanished.push({ origin, number, group: copy.group });
+    }
+  });
+  return { ...counts, stored: counts.stored + counts.offline, vanished, size: size + ledger.unhandled.size };
+}

@@ -1,0 +1,70 @@
+/**
+ * The copies of messages that nobody has handled yet, with what the notes say of each. Where a copy really is,
+ * `accounts.ts` finds out.
+ */
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
+import type { CopyName } from './in-flight.ts';
+
+/** `end`: null until a note has said that nobody will get the copy. */
+export type Awaited = { readonly group: string; readonly end: 'refused' | 'lost' | null };
+
+/** A message has one copy with the group '' until it is known whom it is for. */
+export type UnhandledMessage = {
+  readonly origin: NodeId;
+  readonly number: number;
+  readonly copies: readonly Awaited[];
+};
+export type Unhandled = Table<UnhandledMessage>;
+
+export function messageKey({ origin, number }: Omit<CopyName, 'group'>): string {
+  return `${numberKey(number)} ${origin}`;
+}
+
+function withCopies(unhandled: Unhandled, { origin, number }: CopyName, copies: readonly Awaited[]): Unhandled {
+  const key = messageKey({ origin, number });
+  return copies.length === 0 ? tableRemove(unhandled, key) : tableSet(unhandled, key, { origin, number, copies });
+}
+
+function copiesOf(unhandled: Unhandled, name: CopyName): readonly Awaited[] {
+  return tableGet(unhandled, messageKey(name))?.copies ?? [];
+}
+
+export function isAwaited(unhandled: Unhandled, name: CopyName): boolean {
+  return copiesOf(unhandled, name).some(({ group }) => group === name.group);
+}
+
+/** A message is published: for `groups`, if its note names them. */
+export function withPublished(unhandled: Unhandled, name: CopyName, groups: NoteArgs[string] | undefined): Unhandled {
+  const names = Array.isArray(groups) && groups.length > 0 ? groups.map(String) : [''];
+  const copies = names.map((group) => ({ group, end: null }));
+  return withCopies(unhandled, name, copies);
+}
+
+/** A group has a copy, which takes the place of the copy without a group. */
+export function withCopy(unhandled: Unhandled, name: CopyName, end: Awaited['end']): Unhandled {
+  const copies = copiesOf(unhandled, name);
+  if (copies.some((copy) => copy.group === name.group && copy.end === end)) return unhandled;
+  const others = copies.filter(({ group }) => group !== '' && group !== name.group);
+  return withCopies(unhandled, name, [...others, { group: name.group, end }]);
+}
+
+/** The message has ended on its way to the broker, and so have all its copies. */
+export function withAllEnded(unhandled: Unhandled, name: CopyName, end: Awaited['end']): Unhandled {
+  const copies = copiesOf(unhandled, name).map(({ group, end: known }) => ({ group, end: known ?? end }));
+  return withCopies(unhandled, name, copies);
+}
+
+export function withoutCopy(unhandled: Unhandled, name: CopyName): Unhandled {
+  const others = copiesOf(unhandled, name).filter(({ group }) => group !== '' && group !== name.group);
+  return withCopies(unhandled, name, others);
+}
+
+/** A copy leaves its queue for a dead-letter exchange, where it has to be routed again. */
+export function withDeadLetter(unhandled: Unhandled, name: CopyName): Unhandled {
+  const copies = copiesOf(unhandled, name);
+  const moved = copies.map((copy) => (copy.group === name.group ? { group: '', end: null } : copy));
+  return withCopies(unhandled, name, moved);
+}
