@@ -63,12 +63,15 @@ export function inputWeight({ input }: TapeEvent): number {
   switch (input.kind) {
     case 'intervention':
       return 100;
+    case 'exit':
+      return 90;
     case 'link':
       return 70;
     case 'drop':
       return 60;
     case 'request':
       return 50;
+    case 'stop':
     case 'told':
       return 20;
     case 'receive':

@@ -122,6 +122,10 @@ function describeInput(event: TapeEvent, scene: CaptionContext): Said {
       return { sentence: { key: 'caption.hop', args }, why: { key: 'caption.hop.why', args } };
     case 'drop':
       return dropped(event, args, scene);
+    case 'stop':
+      return { sentence: { key: 'caption.stop', args }, why: null };
+    case 'exit':
+      return { sentence: { key: input.killed ? 'caption.exit.killed' : 'caption.exit', args }, why: null };
     case 'intervention':
       return done(input, event, scene);
   }
@@ -153,6 +157,9 @@ function inputArgs({ process, input }: TapeEvent, scene: CaptionContext): NoteAr
       return { to: input.to, from: input.from, ttl: input.ttl, message: nameOf(input.packet, scene) };
     case 'drop':
       return { to: input.to, link: input.link ?? null, message: nameOf(input.packet, scene) };
+    case 'stop':
+      return { process: named };
+    case 'exit':
     case 'intervention':
       return {};
   }

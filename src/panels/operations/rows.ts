@@ -99,6 +99,7 @@ export type FaultSpan = {
 function brokenBy(action: Intervention): readonly string[] {
   switch (action.kind) {
     case 'crash':
+    case 'stop':
       return [`node ${action.node}`];
     case 'cut':
       return [`link ${action.link}`];

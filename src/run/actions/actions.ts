@@ -36,6 +36,7 @@ export function actionsOnNode(
     up
       ? { id: 'crash', icon: 'crash', shortcut: 'K', intervention: { kind: 'crash', node } }
       : { id: 'restart-node', icon: 'restart', shortcut: 'K', intervention: { kind: 'restart', node } },
+    ...(up ? [{ id: 'stop', icon: 'crash', intervention: { kind: 'stop', node } } as const] : []),
     ...(hasDisk
       ? ([
           { id: 'power-failure', icon: 'crash', intervention: { kind: 'crash', node, disk: 'synced' } },

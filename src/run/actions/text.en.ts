@@ -1,6 +1,7 @@
 /** What a person can do to a node, a link or a packet. */
 export const texts = {
   'act.crash': 'Crash',
+  'act.stop': 'Shut down gracefully',
   'act.restart-node': 'Restart node',
   'act.crash-lost': 'Crash, losing the disk',
   'act.power-failure': 'Power failure',

@@ -1,6 +1,7 @@
 /** 可以对节点、链路或数据包做的操作。 */
 export const texts = {
   'act.crash': '崩溃',
+  'act.stop': '优雅停机',
   'act.restart-node': '重启节点',
   'act.crash-lost': '崩溃并丢失磁盘',
   'act.power-failure': '断电',

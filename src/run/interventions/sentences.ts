@@ -48,6 +48,7 @@ function actionArgs(action: Action): NoteArgs {
     case 'set-link':
       return { link: action.link, set: directionText(action.set) };
     case 'crash':
+    case 'stop':
     case 'restart':
     case 'remove-node':
       return { node: action.node };

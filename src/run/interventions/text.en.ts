@@ -21,6 +21,8 @@ export const texts = {
     '<h>{who}</h> crashed <n>{node}</n> and erased its disk: it will restart with no state. Later steps are recalculated.',
   'caption.did.power-failure':
     '<h>{who}</h> cut the power to <n>{node}</n>: data not yet synced to disk is lost. Later steps are recalculated.',
+  'caption.did.stop':
+    '<h>{who}</h> asked <n>{node}</n> to shut down (SIGTERM): it finishes its work first. Later steps are recalculated.',
   'caption.did.restart': '<h>{who}</h> restarted <n>{node}</n>. Later steps are recalculated.',
   'caption.did.set-clock': '<h>{who}</h> set the clock of <n>{node}</n>: {set}. Later steps are recalculated.',
   'caption.did.stop-clock':
@@ -67,6 +69,7 @@ export const texts = {
   'action.crash': 'Crash {node}',
   'action.crash-lost': 'Crash {node}, its disk lost',
   'action.power-failure': 'Power failure at {node}',
+  'action.stop': 'Shut down {node}',
   'action.restart': 'Restart {node}',
   'action.set-clock': 'Clock of {node}: {set}',
   'action.stop-clock': 'Stop the clock of {node}',

@@ -15,6 +15,7 @@ export const texts = {
   'caption.did.crash-lost':
     '<h>{who}</h>让 <n>{node}</n> 崩溃并清空了它的磁盘，重启后没有任何状态。后续步骤会重新计算。',
   'caption.did.power-failure': '<h>{who}</h>让 <n>{node}</n> 断电，尚未同步到磁盘的内容全部丢失。后续步骤会重新计算。',
+  'caption.did.stop': '<h>{who}</h>让 <n>{node}</n> 优雅停机（SIGTERM），它会先做完收尾工作。后续步骤会重新计算。',
   'caption.did.restart': '<h>{who}</h>重新启动了 <n>{node}</n>。后续步骤会重新计算。',
   'caption.did.set-clock': '<h>{who}</h>调整了 <n>{node}</n> 的时钟：{set}。后续步骤会重新计算。',
   'caption.did.stop-clock': '<h>{who}</h>暂停了 <n>{node}</n> 的时钟，它的定时器也随之暂停。后续步骤会重新计算。',
@@ -52,6 +53,7 @@ export const texts = {
   'action.crash': '让 {node} 崩溃',
   'action.crash-lost': '让 {node} 崩溃，磁盘丢失',
   'action.power-failure': '{node} 断电',
+  'action.stop': '让 {node} 优雅停机',
   'action.restart': '重启 {node}',
   'action.set-clock': '{node} 的时钟：{set}',
   'action.stop-clock': '停住 {node} 的时钟',

@@ -164,7 +164,7 @@ export function withoutMajoritySince(
     do: action,
   } of done) {
     if (time > now) break;
-    if (action.kind === 'crash') down.add(action.node);
+    if (action.kind === 'crash' || action.kind === 'stop') down.add(action.node);
     else if (action.kind === 'restart') down.delete(action.node);
     else if (!cuts.do(action)) continue;
     const islands = islandsOn({

@@ -77,6 +77,7 @@ export class ExploringSelf implements Self<Json, Json, string> {
     this.disk = disk;
   }
   sync(): void {}
+  exit(): void {}
   // There is no other process on the node: `explore` takes one protocol.
   tell(): void {}
   deliver(): void {}

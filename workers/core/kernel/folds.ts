@@ -9,7 +9,8 @@ import {
   type WorldView,
   type Metric,
 } from '../model/invariant.ts';
-import type { Json } from '../util/json.ts';
+import type { CarriedMessage } from '../model/packet.ts';
+import { isObject, type Json } from '../util/json.ts';
 import type { ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { emptyTable } from '../util/table.ts';
@@ -18,7 +19,7 @@ import type { LinkId, LinkSpec, NodeId } from '../model/topology.ts';
 import { findEntry } from './create.ts';
 import { isDirectionUsable, isUp, trafficOf } from './network.ts';
 import { trafficChart } from './traffic.ts';
-import { findLink, findNode, processNamed, type ProcessRecord, type Setup, type World } from './world.ts';
+import { findLink, findNode, processNamed, type Packet, type ProcessRecord, type Setup, type World } from './world.ts';
 
 /** The read-only view of the world that invariants, metrics and charts are given. */
 export class KernelWorldView implements WorldView {
@@ -30,6 +31,10 @@ export class KernelWorldView implements WorldView {
 
   get time(): Nanoseconds {
     return this.#world.time;
+  }
+
+  get event(): number {
+    return this.#world.event;
   }
 
   get nodes(): readonly NodeId[] {
@@ -58,6 +63,24 @@ export class KernelWorldView implements WorldView {
 
   state(node: NodeId, process: string): Json | undefined {
     return this.#process(node, process)?.state;
+  }
+
+  disk(node: NodeId, process: string): Json | undefined {
+    return this.#process(node, process)?.disk;
+  }
+
+  messages(process: string): readonly Json[] {
+    const { eventQueue, processes } = this.#world;
+    const queued = eventQueue.entries().flatMap(({ work }): readonly (Packet | CarriedMessage)[] => {
+      if ('packet' in work) return [work.packet];
+      // A message that was just handed to its carrier.
+      const isHandedDown = work.kind === 'told' && isObject(work.data) && 'message' in work.data;
+      return isHandedDown ? [work.data as CarriedMessage] : [];
+    });
+    const buffered = processes.flatMap(({ entry, state }) =>
+      state === undefined ? [] : (entry.protocol.buffered?.(state) ?? []),
+    );
+    return [...queued, ...buffered].filter((held) => held.process === process).map(({ message }) => message);
   }
 
   config(node: NodeId, process: string): Json | undefined {
@@ -159,7 +182,7 @@ export class Folds {
     if (this.#interested.size === 0) return;
     this.#steps++;
     this.#now = { world, event };
-    this.#show(world, event.input.kind, event, worldView);
+    this.#show(world, event.input.kind === 'exit' ? 'intervention' : event.input.kind, event, worldView);
     for (const effect of event.effects) {
       if (effect.kind === 'note') this.#show(world, effect.key, event, worldView);
       else if (effect.kind === 'persist') this.#show(world, effect.kind, event, worldView);

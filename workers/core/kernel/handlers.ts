@@ -8,8 +8,10 @@ import type { DrawWords } from './draws.ts';
 import { isDirectionUsable, delayAfter, isUp, passOn, routeFrom, transmit } from './network.ts';
 import { countDrop } from './packet-interventions.ts';
 import { ProcessSelf } from './self.ts';
+import { exitProcess } from './shutdown.ts';
 import {
   atOnce,
+  isRunning,
   processNamed,
   type Delay,
   type Packet,
@@ -49,6 +51,8 @@ export class Handlers {
         return this.#call(work.process, { kind: 'timer', timer: work.timer });
       case 'start':
         return this.#start(work.process, work.reason);
+      case 'stop':
+        return this.#call(work.process, { kind: 'stop' });
       case 'local':
         return this.#deliver(work.packet, work.packet.destination, null, atOnce);
       case 'carried':
@@ -62,7 +66,8 @@ export class Handlers {
       case 'drop':
         return this.#drop(work.packet, work.reason, work.node, work.link, work.position);
       case 'carrier':
-        throw new Error('A check of carrier makes no event');
+      case 'exit':
+        throw new Error(`No process handles ${work.kind}`);
     }
   }
 
@@ -76,6 +81,7 @@ export class Handlers {
     } catch (error) {
       this.#fail(index, error);
     }
+    if (this.#self.exits) exitProcess(this.#world, index);
     return { node: this.#world.nodes[process.node]!.spec.id, process: index, input, effects };
   }
 
@@ -173,7 +179,7 @@ export class Handlers {
     const world = this.#world;
     const node = world.nodes[receiver]!;
     const index = processNamed(world, node, packet.process);
-    if (!node.up || index === undefined || world.processes[index]!.state === undefined) {
+    if (!node.up || index === undefined || !isRunning(world.processes[index]!)) {
       return this.#drop(packet, node.up ? 'no-process' : 'receiver-down', receiver, null, null);
     }
     const from = world.nodes[packet.source]!.spec.id;
@@ -257,6 +263,8 @@ function stateAfter(protocol: AnyProtocol, self: ProcessSelf, state: Json, input
       return protocol.expire?.(self, state, input.timer) ?? state;
     case 'request':
       return protocol.request?.(self, state, input.request) ?? state;
+    case 'stop':
+      return protocol.stop!(self, state);
     case 'told':
       return protocol.told?.(self, state, input.layer, input.data) ?? state;
     case 'link':

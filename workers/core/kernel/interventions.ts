@@ -10,6 +10,7 @@ import type { PacketId } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkDirection, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
 import { addLink, addNode, settlingOf } from './create.ts';
+import { crashDisk, sync } from './disk.ts';
 import type { Handlers } from './handlers.ts';
 import { isDirectionUsable } from './network.ts';
 import {
@@ -24,6 +25,7 @@ import {
   silence,
   takeOff,
 } from './packet-interventions.ts';
+import { beginShutdown, endShutdown } from './shutdown.ts';
 import { forgetTimers, setNodeClock } from './timers.ts';
 import {
   findLink,
@@ -69,6 +71,8 @@ export class InterventionRunner {
         return this.#setLink(intervention.link, intervention.from, intervention.set);
       case 'crash':
         return this.#crash(intervention.node, intervention.disk ?? 'kept');
+      case 'stop':
+        return this.#beginStop(intervention.node);
       case 'restart':
         return this.#restart(intervention.node);
       case 'set-clock':
@@ -213,32 +217,62 @@ export class InterventionRunner {
     const node = world.nodes[index];
     if (!node?.up) return;
     const last = disk === 'kept' ? node.processes.map((process) => world.processes[process]!.state) : [];
-    node.up = false;
-    node.answers = disk === 'kept';
-    node.lastRoutes = node.routes;
-    node.routes = null;
-    for (const process of node.processes) this.#stop(process, disk);
+    this.#takeDown(index, disk);
     silence(world, index, this.#by);
-    this.effects.push({ kind: 'node', node: id, up: false });
     for (const [at, state] of last.entries()) {
       if (state !== undefined) this.effects.push(...this.#handlers.onCrash(node.processes[at]!, state));
     }
     for (const link of node.links) this.#lightChanged(link);
   }
 
-  /** Stops a process: its volatile state and its timers are lost, and `disk` decides what remains on the disk. */
-  #stop(process: number, disk: DiskFate): void {
-    const record = this.#world.processes[process]!;
-    forgetTimers(this.#world, record);
-    record.state = undefined;
-    if (disk === 'lost') record.synced = undefined;
-    if (disk !== 'kept') record.disk = record.synced;
+  /** Ends a node's processes: their states and timers are lost, and `disk` decides what remains on the disk. */
+  #takeDown(index: number, disk: DiskFate): void {
+    const world = this.#world;
+    const node = world.nodes[index]!;
+    endShutdown(world, index);
+    node.up = false;
+    node.answers = disk === 'kept';
+    node.lastRoutes = node.routes;
+    node.routes = null;
+    for (const process of node.processes) {
+      const record = world.processes[process]!;
+      forgetTimers(world, record);
+      record.state = undefined;
+      crashDisk(record, disk, world.time);
+    }
+    this.effects.push({ kind: 'node', node: node.spec.id, up: false });
+  }
+
+  #beginStop(id: NodeId): void {
+    const index = findNode(this.#world, id);
+    const node = this.#world.nodes[index];
+    if (!node?.up || node.shutdown?.restarts === false) return;
+    if (node.shutdown) node.shutdown = { ...node.shutdown, restarts: false };
+    else beginShutdown(this.#world, index, this.#by);
+    this.effects.push({ kind: 'stopping', node: id, restarts: false });
+  }
+
+  /** Ends a graceful stop. A node whose processes have all exited flushes its disk, and lets its last packets out. */
+  exit(index: number, killed: boolean): void {
+    const node = this.#world.nodes[index]!;
+    const { restarts } = node.shutdown!;
+    if (killed) this.#crash(node.spec.id, 'kept');
+    else {
+      this.#takeDown(index, 'kept');
+      for (const process of node.processes) sync(this.#world.processes[process]!);
+      for (const link of node.links) this.#lightChanged(link);
+    }
+    if (restarts) this.#restart(node.spec.id);
   }
 
   #restart(id: NodeId): void {
     const world = this.#world;
     const index = findNode(world, id);
     const node = world.nodes[index];
+    if (node?.shutdown?.restarts === false) {
+      node.shutdown = { ...node.shutdown, restarts: true };
+      this.effects.push({ kind: 'stopping', node: id, restarts: true });
+    }
     if (!node || node.up) return;
     node.up = true;
     this.effects.push({ kind: 'node', node: id, up: true });

@@ -15,7 +15,7 @@ import { isDirectionUsable, isUp } from './network.ts';
 import { isAnyAwaitingRelease } from './packet-interventions.ts';
 import { passAlarm, sweepTimers } from './timers.ts';
 import { viewOf } from './views.ts';
-import type { QueueEntry, Halt, Setup, World } from './world.ts';
+import { isRunning, type QueueEntry, type Halt, type Setup, type World } from './world.ts';
 
 /** More events at one instant halt the run: the protocol is in a loop without a delay. */
 export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
@@ -124,6 +124,7 @@ export class Kernel {
       case 'local':
       case 'carried':
       case 'drop':
+      case 'exit':
         return false;
       case 'timer':
         return processes[work.process]!.timers.get(work.timer) !== entry;
@@ -132,9 +133,10 @@ export class Kernel {
       case 'start':
         return processes[work.process]!.state !== undefined || !isUp(this.world, processes[work.process]!.node);
       case 'request':
+      case 'stop':
       case 'told':
       case 'link':
-        return processes[work.process]!.state === undefined;
+        return !isRunning(processes[work.process]!);
     }
   }
 
@@ -234,7 +236,8 @@ export class Kernel {
       world.requests--;
       this.#disturbed();
     }
-    const handled = this.#withHeld(this.#handlers.handle(entry.work));
+    const { work } = entry;
+    const handled = work.kind === 'exit' ? this.#exit(work.node) : this.#withHeld(this.#handlers.handle(work));
     if (++world.done >= EVENTS_AT_ONE_INSTANT_MAX) {
       world.halt = { key: 'kernel.instant', args: { time: world.time, events: EVENTS_AT_ONE_INSTANT_MAX } };
     }
@@ -243,6 +246,16 @@ export class Kernel {
       world.halt = { key: 'kernel.storm', args: { time: world.time, entries: EVENT_QUEUE_MAX } };
     }
     return this.#record(entry.cause, entry.by, handled);
+  }
+
+  /** Ends a node's graceful stop. */
+  #exit(index: number): Handled {
+    const node = this.world.nodes[index]!;
+    const killed = node.processes.some((process) => isRunning(this.world.processes[process]!));
+    const interventionRunner = new InterventionRunner(this.world, this.setup, node.shutdown!.by, this.#handlers);
+    interventionRunner.exit(index, killed);
+    this.#disturbed();
+    return { node: node.spec.id, process: null, input: { kind: 'exit', killed }, effects: interventionRunner.effects };
   }
 
   /** Adds the effects of breakpoints on the packets that were just sent. */

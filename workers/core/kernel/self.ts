@@ -10,6 +10,7 @@ import type { DrawKey, Interface, Routes, Self } from '../model/protocol.ts';
 import { emptyTable, tableDifferences } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId, Topology } from '../model/topology.ts';
+import { sync, write } from './disk.ts';
 import { drawWords } from './draw-words.ts';
 import { drawBelow, Purpose, type DrawWords } from './draws.ts';
 import { isDirectionUsable, leaving, routeFrom, scheduleDrop, transmit, type Way } from './network.ts';
@@ -45,6 +46,8 @@ export class ProcessSelf implements Self<Json, Json, string> {
    * transmission and propagation time from this delay.
    */
   arrived: Delay = atOnce;
+  /** Whether the process has called `exit` in this event. */
+  exits = false;
   /** Peers by protocol, cached until a node is added or removed. */
   #peers: { readonly protocol: string; readonly ids: readonly NodeId[] }[] = [];
   #membership = -1;
@@ -62,6 +65,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     this.#process = this.#world.processes[index]!;
     this.#node = this.#world.nodes[this.#process.node]!;
     this.#effects = effects;
+    this.exits = false;
   }
 
   get id(): NodeId {
@@ -269,14 +273,18 @@ export class ProcessSelf implements Self<Json, Json, string> {
   }
 
   persist(disk: Json, synced = true): void {
-    this.#process.disk = disk;
-    if (synced) this.#process.synced = disk;
+    write(this.#process, disk, this.#world.time);
+    if (synced) sync(this.#process);
     this.#effects.push(synced ? { kind: 'persist' } : { kind: 'persist', synced });
   }
 
   sync(): void {
-    this.#process.synced = this.#process.disk;
+    sync(this.#process);
     this.#effects.push({ kind: 'sync' });
+  }
+
+  exit(): void {
+    this.exits = true;
   }
 
   tell(layer: string, data: Json): void {

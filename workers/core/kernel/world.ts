@@ -88,6 +88,9 @@ export type Exit = { readonly direction: number; readonly via: number };
 /** The action of a queue entry. */
 export type Work =
   | { readonly kind: 'start'; readonly process: number; readonly reason: 'boot' | 'restart' }
+  | { readonly kind: 'stop'; readonly process: number }
+  /** The end of a node's graceful stop. */
+  | { readonly kind: 'exit'; readonly node: number }
   | Transit
   /** Delivers a packet to a process on the sender's node. */
   | { readonly kind: 'local'; readonly packet: Packet }
@@ -143,6 +146,8 @@ export type NodeRecord = {
   answers: boolean;
   /** While the node is down: the forwarding table that it had, by which the operating system answers. */
   lastRoutes: Routes | null;
+  /** During a graceful stop: the intervention that began it, and whether the node is to start again afterwards. */
+  shutdown: { readonly by: string; readonly restarts: boolean } | null;
   clock: Clock;
   removed: boolean;
   /** The number of packets sent so far. The next packet's id is `NODE.(sent + 1)`. */
@@ -177,6 +182,10 @@ export type ProcessRecord = {
   disk: Json | undefined;
   /** The disk contents that survive a power failure. */
   synced: Json | undefined;
+  /** When the operating system writes `disk` back; null if `disk` is synced. */
+  writeBackAt: Nanoseconds | null;
+  /** The process has exited, and waits for the layers below to stop. It keeps its last state, and gets no input. */
+  hasExited: boolean;
   draws: number;
   /** The number of packets sent so far, by the destination node's index. */
   sentTo: Map<number, number>;
@@ -359,6 +368,11 @@ export function copyWorld(world: World): World {
     eventQueue: world.eventQueue.copy(),
     folds: world.folds.slice(),
   };
+}
+
+/** Whether a process takes inputs. */
+export function isRunning(process: ProcessRecord): boolean {
+  return process.state !== undefined && !process.hasExited;
 }
 
 /** Index of a node that is part of the network, or −1. */

@@ -48,6 +48,10 @@ export type Input<Message = Json, Request = Json> =
       readonly link?: LinkId;
       readonly position?: number;
     }
+  /** The process is asked to stop (SIGTERM). */
+  | { readonly kind: 'stop' }
+  /** A graceful stop has ended, and the node is down. `killed`: a process had not exited in time. */
+  | { readonly kind: 'exit'; readonly killed: boolean }
   | { readonly kind: 'intervention'; readonly intervention: AddressedIntervention; readonly applied: boolean };
 
 /** One thing that an event did. An event has a list of effects. */
@@ -79,6 +83,8 @@ export type Effect<Message = Json> =
   // The remaining effects are those of interventions.
   | { readonly kind: 'link'; readonly link: LinkId; readonly state: LinkState }
   | { readonly kind: 'node'; readonly node: NodeId; readonly up: boolean }
+  /** A graceful stop has begun; with `restarts`, a restart waits for its end. */
+  | { readonly kind: 'stopping'; readonly node: NodeId; readonly restarts: boolean }
   | { readonly kind: 'clock'; readonly node: NodeId; readonly clock: Clock }
   /** A packet in flight was delayed, held, released or duplicated. */
   | {

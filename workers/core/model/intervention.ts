@@ -37,6 +37,9 @@ export type Intervention =
   | { readonly kind: 'partition'; readonly cuts: readonly Cut[] }
   | { readonly kind: 'heal'; readonly links: readonly LinkId[] }
   | { readonly kind: 'crash'; readonly node: NodeId; readonly disk?: DiskFate }
+  /** A graceful stop (`Protocol.stop`). */
+  | { readonly kind: 'stop'; readonly node: NodeId }
+  /** Starts a node that is down. A node that is still stopping starts as soon as it has stopped. */
   | { readonly kind: 'restart'; readonly node: NodeId }
   /** Sets a node's clock: the offset from virtual time, the drift, or both. */
   | ({ readonly kind: 'set-clock'; readonly node: NodeId } & Partial<ClockError>)

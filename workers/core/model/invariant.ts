@@ -19,6 +19,8 @@ export type Traffic = {
 /** A read-only view of the whole simulated world, for invariants, metrics and charts. */
 export interface WorldView {
   readonly time: Nanoseconds;
+  /** The number of events so far. */
+  readonly event: number;
   /** Ids of the nodes that are part of the network now, in their defined order. */
   readonly nodes: readonly NodeId[];
   isUp(node: NodeId): boolean;
@@ -33,6 +35,10 @@ export interface WorldView {
   readonly traffic: readonly (readonly [Traffic, Traffic])[];
   /** The state of a process; undefined while the process is not running. */
   state(node: NodeId, process: string): Json | undefined;
+  /** What a process would read from its disk if it started now. */
+  disk(node: NodeId, process: string): Json | undefined;
+  /** The messages of a protocol that are under way: in packets, and in the buffers of carriers such as TCP. */
+  messages(process: string): readonly Json[];
   /**
    * The current configuration of a process, also on a node that is down or removed; undefined if there is no such
    * process.
@@ -65,6 +71,7 @@ export interface Invariant<Value extends Json = Json> {
   readonly sense: 'always' | 'sometimes' | 'eventually';
   /**
    * The input kinds and note keys of the events that `step` is given; `persist` selects events that write to a disk.
+   * `intervention` also selects the `exit` of a node that was stopped.
    */
   readonly on: readonly string[];
   readonly initial: Value;

@@ -72,12 +72,14 @@ export interface Self<Config, Message, Timer extends string> {
   setTimer(timer: Timer, delay: Nanoseconds, background?: boolean): void;
   clearTimer(timer: Timer): void;
   /**
-   * Replaces the process's disk contents. A write that is not `synced` survives a process crash, but not a power
-   * failure.
+   * Replaces the process's disk contents. A write that is not `synced` survives a process crash, but a power failure
+   * only after the operating system has written it back, at most 35 s later.
    */
   persist(disk: Json, synced?: boolean): void;
   /** Flushes earlier writes, so that they survive a power failure too. */
   sync(): void;
+  /** Ends the process after this event. Has an effect only after `Protocol.stop` was called. */
+  exit(): void;
   /**
    * Passes data to another process on this node. That process's `told` runs in an event of its own, at the same
    * instant.
@@ -133,6 +135,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    * carried protocols need no change. A message that is sent over an explicit link bypasses the carrier.
    */
   readonly carriedProtocols?: (config: Config) => readonly string[];
+  /** For a carrier: the messages in its send and receive buffers. */
+  readonly buffered?: (state: State) => readonly CarriedMessage[];
   /**
    * For a carried protocol: the index of the connection that a message uses, if there are several to the same node.
    * Default: 0.
@@ -169,6 +173,11 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   readonly expire?: (self: Self<Config, Message, Timer>, state: State, timer: Timer) => State;
   readonly request?: (self: Self<Config, Message, Timer>, state: State, request: Request) => State;
   readonly told?: (self: Self<Config, Message, Timer>, state: State, layer: string, data: Json) => State;
+  /**
+   * Begins a graceful stop, as SIGTERM does. The process runs on, with the layers below it, until it calls `self.exit`
+   * or is killed 30 s later. Without this handler the process exits at once.
+   */
+  readonly stop?: (self: Self<Config, Message, Timer>, state: State) => State;
   /**
    * Sends what the operating system still sends after a process crash while the machine keeps running (`DiskFate`
    * 'kept'), such as TCP resets.

@@ -123,6 +123,7 @@ export const interventionSchema = v.variant('kind', [
   object({ kind: v.literal('heal'), links: list(name, LINKS_MAX) }),
   setLink,
   object({ kind: v.literal('crash'), node: name, disk: v.exactOptional(v.picklist(['kept', 'synced', 'lost'])) }),
+  object({ kind: v.literal('stop'), node: name }),
   object({ kind: v.literal('restart'), node: name }),
   object({
     kind: v.literal('set-clock'),

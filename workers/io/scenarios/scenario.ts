@@ -134,6 +134,7 @@ export function checkIntervention(action: Intervention, names: KnownNames, path:
         if (!names.links.has(link)) throw unknownThing(`${path}.links[${at}]`, link, names.links.keys());
       });
     case 'crash':
+    case 'stop':
     case 'restart':
     case 'set-clock':
     case 'remove-node':

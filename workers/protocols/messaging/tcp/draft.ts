@@ -159,8 +159,8 @@ export function draftOf({
 
 /** A node's state with other connections. */
 export function withConnections(
-  { initial, speaking, hearing, programs, written, reads, text }: State,
+  { initial, speaking, hearing, programs, written, reads, text, isStopping }: State,
   connections: State['connections'],
 ): State {
-  return { initial, connections, speaking, hearing, programs, written, reads, text };
+  return { initial, connections, speaking, hearing, programs, written, reads, text, isStopping };
 }

@@ -12,7 +12,15 @@
  */
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
-import { emptyTable, tableForEach, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
+import {
+  emptyTable,
+  tableForEach,
+  tableGet,
+  tableKeys,
+  tableRemove,
+  tableSet,
+  tableValues,
+} from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { IP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { windowOf } from './congestion.ts';
@@ -39,8 +47,21 @@ function settle(self: Process, state: State, draft: Draft, effects: ProcessEffec
   tellRoom(self, state, draft);
   const after = effects.reads ? consume(self, state, draft, effects) : state;
   const { key } = effects;
-  if (draft.phase === 'closed') return forget(self, after, key, draft);
-  return withConnections(after, tableSet(after.connections, key, draft));
+  const isClosed = draft.phase === 'closed';
+  const next = isClosed
+    ? forget(self, after, key, draft)
+    : withConnections(after, tableSet(after.connections, key, draft));
+  if (next.isStopping && tableValues(next.connections).every(isDrained)) self.exit();
+  return next;
+}
+
+/** A stopping node waits until its FIN is acknowledged, but not for a peer that has missed two retransmissions. */
+function isDrained({ sending }: Connection): boolean {
+  return sending.una > sending.written || sending.tries >= 2;
+}
+
+function bufferedIn({ sending, receiving }: Connection): readonly CarriedMessage[] {
+  return [...sending.pieces, ...receiving.pieces].flatMap(({ parcel }) => (parcel ? [parcel] : []));
 }
 
 /** So much of what a program has read is remembered. */
@@ -203,6 +224,7 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
   settling: () => 0,
   size: sizeOf,
   carriedProtocols: ({ carries }) => carries,
+  buffered: ({ connections }) => tableValues(connections).flatMap(bufferedIn),
   shouldDrop: ({ number }, { lose, from }, sender) => number !== undefined && sender === from && lose.includes(number),
   start(self, { from, to, bytes, text, readAfter }, _disk, reason) {
     const reads = readAfter === 0 || self.id !== to;
@@ -216,6 +238,7 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
       written: 0,
       reads,
       text: '',
+      isStopping: false,
     };
     return self.id === from && to !== '' && to !== from && (bytes > 0 || text !== '')
       ? speakTo(self, state, to, false)
@@ -231,7 +254,8 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
       return isOpen && self.id === self.config.from && from === self.config.to ? writeOn(self, after) : after;
     }
     const effects = new ProcessEffects(self, key, from, state);
-    if (segment.flags !== 'SYN' || port !== LISTENING_PORT || self.config.refusing.includes(self.id)) {
+    const isListening = port === LISTENING_PORT && !state.isStopping && !self.config.refusing.includes(self.id);
+    if (segment.flags !== 'SYN' || !isListening) {
       if (segment.flags === 'SYN') self.note('tcp.refuse', { node: self.id, peer: from });
       refuse(effects, segment);
       return state;
@@ -267,6 +291,12 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
       tableGet(state.speaking, socketKey(request.to)) ??
       tableKeys(state.connections).find((name) => tableGet(state.connections, name)!.peer === request.to);
     return key === undefined ? state : change(self, state, key, request.kind === 'close' ? close : abort);
+  },
+  stop(self, state) {
+    self.clearTimer('write');
+    if (state.connections.size === 0) self.exit();
+    const stopping: State = { ...state, isStopping: true };
+    return tableKeys(state.connections).reduce((after, key) => change(self, after, key, close), stopping);
   },
   onCrash(self, state) {
     const { programs, speaking, connections } = state;

@@ -43,3 +43,17 @@ test('RFC 9293, 3.10.7.4: a program whose connection was reset does not write th
   expect(notes(done, 'tcp.connect')).toHaveLength(1);
   expect(violations(done)).toEqual([]);
 });
+
+test('RFC 9293, 3.6: a node that is stopped closes with a FIN and no reset, and is down when that is acknowledged', () => {
+  const { events } = run(post, 5 * SECOND, [at(1080 * MILLISECOND, { kind: 'stop', node: 'S' })]);
+  const exit = events.find(({ input }) => input.kind === 'exit')!;
+  const flags = events
+    .filter(({ node, event }) => node === 'S' && event < exit.event)
+    .flatMap(({ effects }) =>
+      effects.flatMap((effect) => (effect.kind === 'send' ? [JSON.stringify(effect.message)] : [])),
+    );
+  expect(flags.some((segment) => segment.includes('FIN'))).toBe(true);
+  expect(flags.some((segment) => segment.includes('RST'))).toBe(false);
+  expect(exit.input).toEqual({ kind: 'exit', killed: false });
+  expect(events[exit.cause!]!.input).toMatchObject({ kind: 'receive', message: { flags: 'FIN,ACK' } });
+});

@@ -257,6 +257,8 @@ export type State = {
   readonly reads: boolean;
   /** The last text that the program read. */
   readonly text: string;
+  /** The node is stopping: it closes its connections, and accepts no more. */
+  readonly isStopping: boolean;
 };
 
 /** What is being made. */

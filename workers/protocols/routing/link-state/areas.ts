@@ -103,6 +103,9 @@ export class AreaProcess implements Process {
   persist(disk: Json, synced?: boolean): void {
     this.#self.persist(disk, synced);
   }
+  exit(): void {
+    this.#self.exit();
+  }
   sync(): void {
     this.#self.sync();
   }

@@ -66,6 +66,7 @@ export class Recorder<Config, Message, Timer extends string> implements Self<Con
   }
   persist(_disk: Json): void {}
   sync(): void {}
+  exit(): void {}
   tell(_layer: string, _data: JsonObject): void {}
   deliver(): void {}
   abandon(): void {}

@@ -52,11 +52,11 @@ export function withMark(rows: SpanRows, node: NodeId, mark: SpanRow['marks'][nu
 }
 
 /** Follows the crashes and restarts of the nodes that have a row; a crash is marked with a cross. */
-export function withCrashes(rows: SpanRows, { input, time }: TapeEvent): SpanRows {
-  const action = input.kind === 'intervention' && input.applied ? input.intervention.do : null;
-  if ((action?.kind !== 'crash' && action?.kind !== 'restart') || !rows.some(({ node }) => node === action.node)) {
-    return rows;
-  }
-  const after = changed(rows, action.node, () => ({ isDown: action.kind === 'crash' }));
-  return action.kind === 'crash' ? withMark(after, action.node, { kind: 'lost', at: time, text: '' }) : after;
+export function withCrashes(rows: SpanRows, { input, effects, time }: TapeEvent): SpanRows {
+  const isCrash = input.kind === 'intervention' || (input.kind === 'exit' && input.killed);
+  return effects.reduce((before, effect) => {
+    if (effect.kind !== 'node' || !before.some(({ node }) => node === effect.node)) return before;
+    const after = changed(before, effect.node, () => ({ isDown: !effect.up }));
+    return isCrash && !effect.up ? withMark(after, effect.node, { kind: 'lost', at: time, text: '' }) : after;
+  }, rows);
 }

@@ -139,7 +139,7 @@ export const littlesLaw: Invariant<Window> = {
 };
 
 function phaseAfter({ phase }: Window, event: TapeEvent, worldView: WorldView): Window['phase'] {
-  if (event.input.kind !== 'intervention') return phase;
+  if (event.input.kind !== 'intervention' && event.input.kind !== 'exit') return phase;
   if (event.effects.some(({ kind }) => kind === 'clock')) return 'over';
   const isGone = event.effects.some(
     (effect) => (effect.kind === 'node' || effect.kind === 'removed-node') && isClient(worldView, effect.node),

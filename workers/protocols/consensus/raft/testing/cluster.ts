@@ -85,6 +85,8 @@ class Surroundings implements Self<Config, Message, Timer> {
     this.written = disk as Disk;
     if (synced) this.synced = this.written;
   }
+  exit(): void {}
+
   sync(): void {
     this.synced = this.written;
   }

@@ -136,9 +136,7 @@ function hear(doings: Draft, key: string, args: NoteArgs, time: Nanoseconds): bo
 /** The nodes that go down or start at this event: their open spans end. */
 function fallen({ input, node, effects }: TapeEvent): readonly NodeId[] {
   if (input.kind === 'start') return node === null ? [] : [node];
-  return input.kind === 'intervention'
-    ? effects.flatMap((effect) => (effect.kind === 'node' && !effect.up ? [effect.node] : []))
-    : [];
+  return effects.flatMap((effect) => (effect.kind === 'node' && !effect.up ? [effect.node] : []));
 }
 
 /** How many senders are shown, and how many others; where there are more of those, the busiest alone. */

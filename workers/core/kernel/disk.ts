@@ -1,0 +1,37 @@
+/** A process's disk, and the operating system's page cache in front of it. */
+import type { DiskFate } from '../model/intervention.ts';
+import { SECOND, type Nanoseconds } from '../model/time.ts';
+import type { Json } from '../util/json.ts';
+import type { ProcessRecord } from './world.ts';
+
+/**
+ * Linux's defaults: every `vm.dirty_writeback_centisecs` it writes back each file that has been dirty for
+ * `vm.dirty_expire_centisecs`, with all of the file's later writes.
+ */
+const DIRTY_EXPIRE = 30 * SECOND;
+const WRITE_BACK_INTERVAL = 5 * SECOND;
+
+/** Writes to the page cache. */
+export function write(process: ProcessRecord, disk: Json, now: Nanoseconds): void {
+  writeBack(process, now);
+  process.disk = disk;
+  process.writeBackAt ??= Math.ceil((now + DIRTY_EXPIRE) / WRITE_BACK_INTERVAL) * WRITE_BACK_INTERVAL;
+}
+
+export function sync(process: ProcessRecord): void {
+  process.synced = process.disk;
+  process.writeBackAt = null;
+}
+
+/** Leaves on the disk what a crash leaves. */
+export function crashDisk(process: ProcessRecord, fate: DiskFate, now: Nanoseconds): void {
+  if (fate === 'kept') return;
+  writeBack(process, now);
+  process.disk = fate === 'lost' ? undefined : process.synced;
+  sync(process);
+}
+
+/** Write-back makes no event: it is caught up with before the next write or crash, which alone can tell. */
+function writeBack(process: ProcessRecord, now: Nanoseconds): void {
+  if (process.writeBackAt !== null && process.writeBackAt <= now) sync(process);
+}

@@ -1,0 +1,56 @@
+/**
+ * A graceful stop. The processes of a node are stopped from the highest layer down, each after the one above has
+ * exited, so that a program can still use its TCP and its Raft. Then the node is down.
+ */
+import { SECOND } from '../model/time.ts';
+import { forgetTimers } from './timers.ts';
+import { entryOf, schedule, type QueueEntry, type World } from './world.ts';
+
+/** The time between SIGTERM and SIGKILL: the default of Kubernetes' `terminationGracePeriodSeconds`. */
+export const GRACE_PERIOD = 30 * SECOND;
+
+export function beginShutdown(world: World, node: number, by: string): void {
+  world.nodes[node]!.shutdown = { by, restarts: false };
+  schedule(world, world.time + GRACE_PERIOD, { kind: 'exit', node }, world.event, false, by);
+  stopNext(world, node, by);
+}
+
+/** Ends a process that has called `self.exit`, and goes on with the layer below. */
+export function exitProcess(world: World, index: number): void {
+  const process = world.processes[index]!;
+  if (world.nodes[process.node]!.shutdown === null || process.hasExited) return;
+  process.hasExited = true;
+  forgetTimers(world, process);
+  stopNext(world, process.node, null);
+}
+
+function stopNext(world: World, node: number, by: string | null): void {
+  for (const index of world.nodes[node]!.processes.toReversed()) {
+    const process = world.processes[index]!;
+    if (process.hasExited) continue;
+    if (process.entry.protocol.stop && process.state !== undefined) {
+      schedule(world, world.time, { kind: 'stop', process: index }, world.event, false, by);
+      return;
+    }
+    process.hasExited = true;
+    forgetTimers(world, process);
+  }
+  world.eventQueue.rewrite((entry) =>
+    isExitOf(entry, node) ? entryOf(world, world.time, entry.work, world.event, false, by) : entry,
+  );
+}
+
+/** Forgets the shutdown of a node that goes down, by its end or by a crash. */
+export function endShutdown(world: World, node: number): void {
+  const record = world.nodes[node]!;
+  if (record.shutdown === null) return;
+  record.shutdown = null;
+  for (const process of record.processes) world.processes[process]!.hasExited = false;
+  const before = world.eventQueue.size;
+  world.eventQueue.rewrite((entry) => (isExitOf(entry, node) ? null : entry));
+  world.foreground -= before - world.eventQueue.size;
+}
+
+function isExitOf({ work }: QueueEntry, node: number): boolean {
+  return work.kind === 'exit' && work.node === node;
+}
