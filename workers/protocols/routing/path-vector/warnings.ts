@@ -1,6 +1,6 @@
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { configsOf } from '../configs.ts';
+import { configsOf } from '../../shared/scenarios/configs.ts';
 import { pathVectorSettings } from './settings.ts';
 
 /** Says so where links have costs that play no part. */

@@ -1,6 +1,6 @@
 import type { ProtocolWarning } from '../../../../core/model/protocol.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
-import { configsOf } from '../../configs.ts';
+import { configsOf } from '../../../shared/scenarios/configs.ts';
 import { areaBetween } from '../areas.ts';
 import { linkStateSettings } from '../settings.ts';
 

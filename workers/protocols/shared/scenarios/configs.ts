@@ -1,6 +1,6 @@
-import type { Scenario } from '../../core/model/scenario.ts';
-import { defaultsOf, type ConfigOf, type Settings } from '../../core/model/setting.ts';
-import type { NodeId } from '../../core/model/topology.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { defaultsOf, type ConfigOf, type Settings } from '../../../core/model/setting.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 
 /** The configuration with which each node starts a protocol; nodes that do not run the protocol are left out. */
 export function configsOf<S extends Settings>(
