@@ -102,6 +102,61 @@ const plain = {
     'OSPF does not use the link between {a} and {b}, because no area has both ends (such links: {count}). A router or a segment’s switch that "areas" does not name is in area 0.',
   'warning.beyond-infinity':
     'RIP treats a cost of {infinity} or more as unreachable, so such routes are missing: from {from} to {to}, for example, the cost is {cost}. The setting "infinity" raises the limit.',
+  'warning.program-absent': 'The settings of {protocol} name {nodes}, where {protocol} does not run.',
+  'warning.program-without-tcp':
+    'On {nodes}, no "tcp" process carries {protocol}, so its messages travel as datagrams: nothing is sent again, and nobody notices a broken connection.',
+  'warning.no-producer': 'Nobody publishes over {protocol}: "producers" names no client.',
+  'warning.mqtt-no-broker': '{nodes} can never connect: "broker" names no node that runs an MQTT broker.',
+  'warning.mqtt-broker-as-client':
+    '{node} is the MQTT broker, so it neither publishes nor subscribes. A client needs a node of its own.',
+  'warning.mqtt-needs-5': '"{setting}" is ignored, because it needs "protocolVersion" 5.',
+  'warning.mqtt-whole-seconds':
+    'MQTT and mosquitto take "{setting}" only in whole seconds. The run uses the fraction as it is.',
+  'warning.mqtt-session-ends': 'In MQTT 5, "clean": false keeps no session while "sessionExpiryInterval" is 0.',
+  'warning.mqtt-will-delay':
+    'The last will is published when the session expires, which is before "willDelayInterval" is over.',
+  'warning.mqtt-will-unused': '"willTopic" is ignored, because only producers have a last will.',
+  'warning.mqtt-autosave': '"autosave_interval" is ignored, because "persistence" is off.',
+  'warning.mqtt-filter':
+    '"{filter}" is no valid topic filter, so nothing is subscribed to: + and # must fill a level, # the last one, and a shared one is $share/GROUP/FILTER.',
+  'warning.mqtt-topic':
+    '"{topic}" is no valid topic: it is empty or has a wildcard. A broker closes the connection of a client that uses it.',
+  'warning.mqtt-reserved-topic':
+    'mosquitto drops what clients publish on "{topic}", since it reserves $SYS and $share. The run delivers it.',
+  'warning.mqtt-unread': 'No subscription matches the topic "{topic}", so nobody gets its messages.',
+  'warning.mqtt-loop':
+    '{node} subscribes to its own results on "{topic}", so every message causes another one without end.',
+  'warning.mqtt-backlog':
+    '{node} falls some {count} messages behind, and keeps them all in memory. If a real client stops reading meanwhile, mosquitto drops what fits neither into TCP’s buffers nor under "max_queued_messages".',
+  'warning.mqtt-shared-not-saved':
+    'mosquitto 2.0.20 does not save shared subscriptions: after its restart a session is resumed without them. The run keeps them, as the standard says; "mosquittoQuirks" follows mosquitto.',
+  'warning.mqtt-will-on-takeover':
+    'mosquitto 2.0.20 publishes no last will when a new connection takes over a session that goes on. The run publishes it, as the standard says; "mosquittoQuirks" follows mosquitto.',
+  'warning.zeromq-option': '"{setting}" is ignored: libzmq accepts it only with the pattern {pattern}.',
+  'warning.zeromq-uncorrelated':
+    'With REQ_RELAXED and without REQ_CORRELATE, a late answer is taken for the answer to the latest request. The metric answersMismatched counts them.',
+  'warning.zeromq-rep-race':
+    'With SNDHWM 1, a REP drops its answer to a request that it reads before its last answer has left. In the run that always happens to a waiting request; in libzmq it is a race.',
+  'warning.zeromq-sndbuf-small':
+    'Linux raises SNDBUF to {least} bytes, and so does the run. With -1, Linux sizes the buffer itself.',
+  'warning.zeromq-sndbuf-large':
+    'Linux cuts SNDBUF down to net.core.wmem_max, on most systems {most} bytes. The run assumes that this limit was raised.',
+  'warning.zeromq-workers':
+    '"workers" is ignored: with {pattern}, a program between producers and consumers is not simulated.',
+  'warning.zeromq-both':
+    'Named as producer and as consumer, {nodes} will only send. Name a program that reads and then sends in "workers".',
+  'warning.zeromq-alone':
+    'No ZeroMQ socket connects to {nodes}, or the other way round. Check "producers", "consumers", "workers" and "binds".',
+  'warning.zeromq-unnamed':
+    'ZeroMQ also runs on {nodes}, which "producers" and "consumers" do not name. Such a node acts as a consumer.',
+  'warning.zeromq-unmatched':
+    'No key in "messageKeys" begins with the prefix that SUBSCRIBE gives {nodes}, so nothing arrives there.',
+  'warning.zeromq-request':
+    'The request "{request}" to {node} is ignored: only producers send, and only SUB sockets subscribe.',
+  'warning.zeromq-sockets':
+    'The sockets of {nodes} ({sockets}) belong to no common pattern. Such a pair is not simulated correctly, and libzmq refuses most.',
+  'warning.zeromq-backlog':
+    '{node} falls some {count} messages behind, and the simulated TCP buffers 32 MiB of them. Linux gives a slow reader far less, so a real sender drops or blocks sooner. Set "receiveBuffer" of "tcp", for example to 131072.',
   'warning.link-costs-ignored':
     'BGP ignores the costs of links: it prefers the shortest AS path, and the cost of a route is the length of that path. The setting "aigp" makes it add up link costs (RFC 7311).',
   'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions',

@@ -92,6 +92,51 @@ const plain: Plain = {
     '{a} 和 {b} 不同属任何区域，OSPF 不会使用它们之间的链路（这样的链路共 {count} 条）。没有写进“areas”的路由器或网段交换机属于区域 0。',
   'warning.beyond-infinity':
     'RIP 把不小于 {infinity} 的代价视为不可达，因此缺少这些路由，例如从 {from} 到 {to} 的代价是 {cost}。可以用设置“infinity”提高上限。',
+  'warning.program-absent': '{protocol} 的设置提到了 {nodes}，但那里没有运行 {protocol}。',
+  'warning.program-without-tcp':
+    '{nodes} 上没有承载 {protocol} 的 "tcp" 进程，消息按数据报发送：不会重传，连接断开也无人察觉。',
+  'warning.no-producer': '没有人通过 {protocol} 发布消息："producers" 里没有任何客户端。',
+  'warning.mqtt-no-broker': '{nodes} 永远连不上："broker" 指定的节点没有运行 MQTT broker。',
+  'warning.mqtt-broker-as-client': '{node} 是 MQTT broker，不会发布或订阅。客户端需要单独的节点。',
+  'warning.mqtt-needs-5': '"{setting}" 需要 "protocolVersion" 为 5，这里被忽略。',
+  'warning.mqtt-whole-seconds': 'MQTT 和 mosquitto 的 "{setting}" 只能是整秒。本次运行按原值计算。',
+  'warning.mqtt-session-ends': '在 MQTT 5 中，只要 "sessionExpiryInterval" 为 0，"clean": false 就保留不了会话。',
+  'warning.mqtt-will-delay': '会话一过期遗嘱就会发布，等不到 "willDelayInterval" 结束。',
+  'warning.mqtt-will-unused': '只有生产者才有遗嘱，"willTopic" 被忽略。',
+  'warning.mqtt-autosave': '"persistence" 未开启，"autosave_interval" 被忽略。',
+  'warning.mqtt-filter':
+    '"{filter}" 不是合法的主题过滤器，订阅不会生效：+ 和 # 必须独占一级，# 只能在最后，共享订阅写作 $share/组名/过滤器。',
+  'warning.mqtt-topic': '"{topic}" 不是合法的主题：不能为空，也不能含通配符。客户端使用它时，broker 会断开连接。',
+  'warning.mqtt-reserved-topic':
+    'mosquitto 保留了 $SYS 和 $share，会丢弃客户端发布到 "{topic}" 的消息。本次运行仍会投递。',
+  'warning.mqtt-unread': '没有订阅与主题 "{topic}" 匹配，这些消息无人接收。',
+  'warning.mqtt-loop': '{node} 订阅了自己发布到 "{topic}" 的结果，每条消息都会引出下一条，永不停止。',
+  'warning.mqtt-backlog':
+    '{node} 会积压约 {count} 条消息，模拟中全部留在内存里。真实客户端若在此期间停止读取，TCP 缓冲区和 "max_queued_messages" 都容纳不下的消息会被 mosquitto 丢弃。',
+  'warning.mqtt-shared-not-saved':
+    'mosquitto 2.0.20 不保存共享订阅：重启后会话虽然恢复，共享订阅却没有了。本次运行按标准予以保留；开启 "mosquittoQuirks" 则与 mosquitto 一致。',
+  'warning.mqtt-will-on-takeover':
+    '新连接接管并延续会话时，mosquitto 2.0.20 不发布遗嘱。本次运行按标准发布；开启 "mosquittoQuirks" 则与 mosquitto 一致。',
+  'warning.zeromq-option': '"{setting}" 被忽略：libzmq 只在 {pattern} 模式下接受它。',
+  'warning.zeromq-uncorrelated':
+    '开启 REQ_RELAXED 而不开启 REQ_CORRELATE 时，迟到的应答会被当成最新请求的应答。指标 answersMismatched 统计这种情况。',
+  'warning.zeromq-rep-race':
+    'SNDHWM 为 1 时，REP 若在上一个应答发出之前就读到下一个请求，会丢弃对它的应答。模拟中排队的请求总是如此；在 libzmq 中这取决于线程竞争。',
+  'warning.zeromq-sndbuf-small':
+    'Linux 会把 SNDBUF 提高到 {least} 字节，本次运行也是如此。设为 -1 则由 Linux 自动调整。',
+  'warning.zeromq-sndbuf-large':
+    'Linux 会把 SNDBUF 限制在 net.core.wmem_max 以内，多数系统上是 {most} 字节。本次运行假定该上限已调高。',
+  'warning.zeromq-workers': '"workers" 被忽略：{pattern} 模式下不模拟位于生产者和消费者之间的程序。',
+  'warning.zeromq-both': '{nodes} 既是生产者又是消费者，这里只会发送。先接收再发送的程序应写在 "workers" 里。',
+  'warning.zeromq-alone':
+    '{nodes} 与任何 ZeroMQ 套接字都没有连接。请检查 "producers"、"consumers"、"workers" 和 "binds"。',
+  'warning.zeromq-unnamed': '{nodes} 也运行 ZeroMQ，但不在 "producers" 和 "consumers" 之中。这样的节点会充当消费者。',
+  'warning.zeromq-unmatched': '"messageKeys" 里没有哪个键以 {nodes} 的 SUBSCRIBE 前缀开头，那里收不到任何消息。',
+  'warning.zeromq-request': '发给 {node} 的请求 "{request}" 被忽略：只有生产者能发送，只有 SUB 套接字能订阅。',
+  'warning.zeromq-sockets':
+    '{nodes} 的套接字（{sockets}）不属于同一种模式。这样的组合无法正确模拟，libzmq 也大多会拒绝。',
+  'warning.zeromq-backlog':
+    '{node} 会积压约 {count} 条消息，模拟的 TCP 最多缓存 32 MiB。Linux 给慢速接收方的缓冲区小得多，真实的发送方会更早丢弃或阻塞。请设置 "tcp" 的 "receiveBuffer"，例如 131072。',
   'warning.link-costs-ignored':
     'BGP 不看链路代价，而是优先选择最短的 AS 路径，路由的代价就是该路径的长度。打开设置“aigp”后才会累加链路代价（RFC 7311）。',
   'warning.one-way-edge': '文件里有 1 条单向边，这里按双向使用',

@@ -1,10 +1,12 @@
 import type { Family } from '../../core/model/presentation/family.ts';
 import { kafkaScenarios } from './scenarios/kafka.ts';
 import { lastWill } from './scenarios/mqtt/last-will.ts';
+import { mqttPipeline } from './scenarios/mqtt/pipeline.ts';
 import { retained } from './scenarios/mqtt/retained.ts';
 import { sensors } from './scenarios/mqtt/sensors.ts';
 import { session } from './scenarios/mqtt/session.ts';
 import { sharedSubscription } from './scenarios/mqtt/shared-subscription.ts';
+import { mqttShutdown } from './scenarios/mqtt/shutdown.ts';
 import { brokerRestart } from './scenarios/rabbitmq/restart.ts';
 import { expiry } from './scenarios/rabbitmq/expiry.ts';
 import { fullQueue } from './scenarios/rabbitmq/full.ts';
@@ -37,6 +39,8 @@ export const family: Family = {
     retained,
     session,
     sharedSubscription,
+    mqttPipeline,
+    mqttShutdown,
     ...zeromqScenarios,
   ],
 };

@@ -52,11 +52,11 @@ export const rabbitmqUnsimulated = names(`
 export const mqttUnsimulated = names(`
   acl_file address allow_anonymous allow_duplicate_messages allow_zero_length_clientid auth_* auto_id_prefix autosave_on_changes autoUseTopicAlias
   bind_address bind_interface bridge_* cafile capath certfile check_retain_source ciphers cleansession clientid_prefixes connection
-  connection_messages crlfile dhparamfile http_dir idle_timeout include_dir incomingStore keepalive_interval keyfile listener local_* log_*
+  connection_messages correlationData crlfile dhparamfile http_dir idle_timeout include_dir incomingStore keepalive_interval keyfile listener local_* log_*
   manualConnect max_connections max_inflight_bytes max_keepalive max_packet_size max_qos max_queued_bytes max_topic_alias maximumPacketSize
-  memory_limit message_size_limit mount_point notification* outgoingStore password password_file per_listener_settings persistence_file
+  memory_limit messageExpiryInterval message_size_limit mount_point notification* outgoingStore password password_file per_listener_settings persistence_file
   persistence_location persistent_client_expiration pid_file port properties protocol protocolId psk_* rejectUnauthorized remote_*
-  requestProblemInformation requestResponseInformation require_certificate reschedulePings restart_timeout resubscribe retain_available round_robin
+  requestProblemInformation requestResponseInformation require_certificate reschedulePings responseTopic restart_timeout resubscribe retain_available round_robin
   set_tcp_nodelay socket_domain start_type sys_interval tls_* topicAliasMaximum upgrade_outgoing_qos use_identity_as_username use_subject_as_username
   use_username_as_clientid user username websockets_* writeCache
 `);
@@ -65,8 +65,8 @@ export const mqttUnsimulated = names(`
 export const zeromqUnsimulated = names(`
   AFFINITY BACKLOG BINDTODEVICE BLOCKY CONFLATE CONNECT_ROUTING_ID CONNECT_TIMEOUT CURVE_PUBLICKEY CURVE_SECRETKEY CURVE_SERVER CURVE_SERVERKEY
   GSSAPI_PLAINTEXT GSSAPI_PRINCIPAL GSSAPI_PRINCIPAL_NAMETYPE GSSAPI_SERVER GSSAPI_SERVICE_PRINCIPAL GSSAPI_SERVICE_PRINCIPAL_NAMETYPE HANDSHAKE_IVL
-  HEARTBEAT_IVL HEARTBEAT_TIMEOUT HEARTBEAT_TTL IDENTITY INVERT_MATCHING IPV6 LINGER MAXMSGSIZE MULTICAST_HOPS MULTICAST_MAXTPDU
-  PLAIN_PASSWORD PLAIN_SERVER PLAIN_USERNAME PROBE_ROUTER RATE RCVBUF RCVTIMEO RECONNECT_IVL_MAX RECOVERY_IVL REQ_CORRELATE ROUTER_HANDOVER
+  HEARTBEAT_IVL HEARTBEAT_TIMEOUT HEARTBEAT_TTL IDENTITY INVERT_MATCHING IPV6 MAXMSGSIZE MULTICAST_HOPS MULTICAST_MAXTPDU
+  PLAIN_PASSWORD PLAIN_SERVER PLAIN_USERNAME PROBE_ROUTER RATE RCVBUF RCVTIMEO RECONNECT_IVL_MAX RECOVERY_IVL ROUTER_HANDOVER
   ROUTER_RAW ROUTING_ID SNDTIMEO SOCKS_PROXY STREAM_NOTIFY TCP_KEEPALIVE TCP_KEEPALIVE_CNT TCP_KEEPALIVE_IDLE TCP_KEEPALIVE_INTVL
   TCP_MAXRT TOS USE_FD VMCI_BUFFER_MAX_SIZE VMCI_BUFFER_MIN_SIZE VMCI_BUFFER_SIZE VMCI_CONNECT_TIMEOUT XPUB_MANUAL XPUB_NODROP XPUB_VERBOSE
   XPUB_VERBOSER XPUB_WELCOME_MSG ZAP_DOMAIN

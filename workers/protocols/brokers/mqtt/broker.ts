@@ -2,25 +2,27 @@
  * The broker: what it does with each packet of a client (MQTT 3), as mosquitto does it where the standard leaves room.
  */
 import { joinNames } from '../../../core/util/names.ts';
-import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
+import { emptyTable, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { ConnectionEnded, SocketCall } from '../../shared/layers/socket.ts';
-import { aboutOf, fill, isCounted, wayOf } from './copies.ts';
-import { acknowledged, forget, keep, released, say } from './flow.ts';
+import { fill, wayOf } from './copies.ts';
+import { acknowledged, forget, ignore, keep, noteDropped, released, say } from './flow.ts';
 import { isTopic, subscriptionOf } from './filters.ts';
-import { retainedFor, route } from './routing.ts';
+import { planExpiries, planSave, save } from './persistence.ts';
+import { retainedFor, route, withMember } from './routing.ts';
 import { connect, endConnection, endSession, publishWill, sweep } from './sessions.ts';
-import type { BrokerState, Copy, Message, Process, Publish, Session } from './state.ts';
+import type { BrokerState, Message, Process, Publish, Session } from './state.ts';
 
-/** So often mosquitto looks for clients that have said nothing for too long (2.0: every 5 s). */
-export const SWEEP = 5 * SECOND;
+/** So often mosquitto 2.0 looks for clients that have said nothing for too long: after more than 5 whole seconds. */
+export const SWEEP = 6 * SECOND;
 
 export function startBroker(self: Process, disk: BrokerState | undefined): BrokerState {
   const call: SocketCall = { kind: 'listen' };
   self.tell('tcp', call);
   self.setTimer('sweep', SWEEP, true);
-  if (self.config.persistence) self.setTimer('save', self.config.autosave_interval, true);
+  planSave(self);
+  if (disk) planExpiries(self, disk);
   const state: BrokerState = disk ?? {
     role: 'broker',
     since: 0,
@@ -46,8 +48,10 @@ function withSession(state: BrokerState, session: Session): BrokerState {
 export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId, message: Message): BrokerState {
   if (message.kind === 'CONNECT') return connect(self, state, from, message);
   const known = sessionAt(state, from, message.connection);
-  // What still comes over a connection that was closed is read by nobody.
-  if (!known) return state;
+  if (!known) {
+    ignore(self, message);
+    return state;
+  }
   const session: Session = { ...known, heardAt: self.monotonic };
   switch (message.kind) {
     case 'PUBLISH':
@@ -85,7 +89,10 @@ export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId,
 
 function published(self: Process, state: BrokerState, session: Session, message: Publish): BrokerState {
   const { id, qos, topic } = message;
-  if (!isTopic(topic)) return refuse(self, state, session, topic);
+  if (!isTopic(topic)) {
+    noteDropped(self, message, 'refused');
+    return refuse(self, state, session, topic);
+  }
   if (qos === 2) {
     return withSession(state, { ...session, receiving: keep(self, wayOf(session), session.receiving, message) });
   }
@@ -136,17 +143,11 @@ function subscribe(
   const after = retainedFor(self, state, { ...session, subscriptions: [...others, subscription] }, subscription);
   return {
     ...withSession(state, after),
-    turns: others.length < session.subscriptions.length ? state.turns : joined(state, session.client, subscription),
+    turns:
+      others.length < session.subscriptions.length
+        ? state.turns
+        : withMember(state.turns, session.client, subscription),
   };
-}
-
-function joined(
-  { turns }: BrokerState,
-  client: string,
-  { filter, group }: { readonly filter: string; readonly group: string },
-): BrokerState['turns'] {
-  const key = joinNames([group, filter]);
-  return group === '' ? turns : tableSet(turns, key, [...(tableGet(turns, key) ?? []), client]);
 }
 
 function unsubscribe(
@@ -178,35 +179,14 @@ export function expireAtBroker(self: Process, state: BrokerState, timer: string)
     self.setTimer('sweep', SWEEP, true);
     return sweep(self, state);
   }
-  if (timer === 'save') return save(self, state);
+  if (timer === 'save') {
+    planSave(self);
+    save(self, state);
+    return state;
+  }
   const colon = timer.indexOf(':');
   const client = timer.slice(colon + 1);
   if (timer.startsWith('will')) return publishWill(self, state, client);
   self.note('mqtt.expired', { node: self.id, client: tableGet(state.sessions, client)!.node });
   return endSession(self, state, client);
-}
-
-/**
- * Writes everything that is to outlast a crash of the broker: sessions that outlive their connection, and what topics
- * retain.
- */
-function save(self: Process, state: BrokerState): BrokerState {
-  self.setTimer('save', self.config.autosave_interval, true);
-  let sessions = emptyTable<Session>();
-  let messages = 0;
-  tableForEach(state.sessions, (session, client) => {
-    if (session.expiry === 0) return;
-    sessions = tableSet(sessions, client, { ...session, connection: null });
-    const count = (copy: Copy): void => {
-      messages++;
-      if (isCounted(copy)) {
-        self.note('broker.store', { ...aboutOf(self, copy), lasting: true, waiting: session.queue.size });
-      }
-    };
-    tableForEach(session.sending.flight, count);
-    tableForEach(session.queue, count);
-  });
-  self.note('mqtt.save', { node: self.id, sessions: sessions.size, messages, retained: state.retained.size });
-  self.persist({ ...state, sessions });
-  return state;
 }

@@ -1,15 +1,17 @@
-import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableValues, type Table } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { configOf, isEventOf, stateOf } from '../../shared/folds/access.ts';
 import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { streamKey } from '../../shared/streams/message-id.ts';
-import { deliveryMetrics, handledOnce, nothingLost, untilChanged } from '../delivery/delivery.ts';
+import { accounting } from '../delivery/accounting.ts';
+import { handledOnce, nothingLost, untilChanged } from '../delivery/delivery.ts';
+import { mqttHoldings } from './holdings.ts';
 import { mqtt } from './protocol.ts';
 import type { BrokerState, Content } from './state.ts';
 
-export const mqttMetrics: readonly Metric[] = deliveryMetrics;
+export const mqttAccounting = accounting(mqttHoldings);
 
 function brokerOf(worldView: WorldView, broker: NodeId): BrokerState | null {
   const state = stateOf(mqtt, worldView, broker);
@@ -43,7 +45,11 @@ const inOrder: Invariant<Table<SeenNumbers>> = {
   sense: 'always',
   on: ['broker.deliver'],
   initial: emptyTable<SeenNumbers>(),
-  step(value, { effects }, _worldView, broken) {
+  step(value, event, _worldView, broken) {
+    if (!isEventOf(mqtt, event) || event.input.kind !== 'receive') return value;
+    const { effects, input } = event;
+    // The standard promises the order only among messages of one quality of service.
+    const qos = input.message.kind === 'PUBLISH' ? input.message.qos : 0;
     let had = value;
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'broker.deliver' || effect.args['node'] !== effect.args['group']) {
@@ -52,9 +58,9 @@ const inOrder: Invariant<Table<SeenNumbers>> = {
       const origin = String(effect.args['origin']);
       const group = String(effect.args['group']);
       const number = Number(effect.args['number']);
-      const name = { origin, topic: group, number };
+      const name = { origin, topic: `${qos} ${group}`, number };
       if (hasSeen(had, name)) continue;
-      const before = tableGet(had, streamKey(origin, group));
+      const before = tableGet(had, streamKey(origin, name.topic));
       const newest = before?.after.at(-1) ?? before?.until ?? 0;
       if (number < newest) broken({ node: group, origin, number, newest });
       had = withSeen(had, name);
@@ -120,6 +126,7 @@ const ofQuality: readonly Invariant[] = [
 export const mqttInvariants: readonly Invariant[] = [
   ...ofQuality.map((invariant) => untilChanged(['qos', 'subscriptionQos'], invariant)),
   noWillAfterLeave,
+  mqttAccounting.invariant,
 ];
 
 export const mqttBugs: readonly BugSwitch[] = [

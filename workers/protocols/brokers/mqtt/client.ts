@@ -7,10 +7,10 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import type { SocketCall } from '../../shared/layers/socket.ts';
 import { subscriptionOf } from './filters.ts';
-import { identifierOf, nothingSent, publish, repeat, say } from './flow.ts';
+import { identifierOf, ignore, noteDropped, nothingSent, publish, repeat, say } from './flow.ts';
 import { planPublish } from '../workload.ts';
-import { publishNext, sendWaiting, settle, topicFor, wayOf } from './publishing.ts';
-import { finish, takeMessage, takeRelease } from './receiving.ts';
+import { entryOf, publishNext, sendWaiting, settle, topicFor, wayOf } from './publishing.ts';
+import { finish, isSame, takeMessage, takeRelease } from './receiving.ts';
 import type { ClientState, Config, Message, Process, Will } from './state.ts';
 
 /** The largest number by which a connection is named. */
@@ -21,8 +21,9 @@ export type Disk = Pick<ClientState, 'published' | 'made'> &
   Partial<Pick<ClientState, 'sending' | 'receiving' | 'waiting'>>;
 
 /** What a consumer subscribes to from the start. */
-function filterOf({ id, config: { consumers, subscriptions } }: Process): string | null {
-  return consumers.includes(id) ? subscriptions[Math.min(consumers.indexOf(id), subscriptions.length - 1)]! : null;
+export function filterOf({ id, config }: Pick<Process, 'id' | 'config'>): string | null {
+  const pattern = entryOf(config.subscriptions, config, id);
+  return pattern === undefined ? null : topicFor(pattern, id);
 }
 
 export function startClient(self: Process, config: Config, disk: Disk | undefined): ClientState {
@@ -48,7 +49,7 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
     subscriptions: wanted ? [wanted] : [],
   };
   if (config.producers.includes(self.id)) planPublish(self, state.made);
-  const delay = disk || place < 0 ? 0 : connectFrom[Math.min(place, connectFrom.length - 1)]!;
+  const delay = self.monotonic > 0 ? 0 : (entryOf(connectFrom, config, self.id) ?? 0);
   if (delay === 0) return connect(self, state);
   self.setTimer('connect', delay);
   return state;
@@ -84,7 +85,7 @@ function willOf({ id, config }: Process): Will | null {
     },
     qos: willQos,
     retain: willRetain,
-    delay: willDelayInterval,
+    delay: config.protocolVersion === '5' ? willDelayInterval : 0,
   };
 }
 
@@ -96,6 +97,7 @@ export function connect(self: Process, before: ClientState): ClientState {
     sentAt: self.monotonic,
   };
   const { keepalive, connectTimeout, sessionExpiryInterval: expiry, receiveMaximum, broker } = self.config;
+  self.clearTimer('connect');
   tellTcp(self, 'open', state.connection);
   say(self, wayOf(self, state), {
     kind: 'CONNECT',
@@ -140,12 +142,15 @@ function connected(
     return sendWaiting(self, way, subscribed);
   }
   // The broker has no session. Unconfirmed messages are published again, in the new session.
+  tableForEach(receiving, (message) => {
+    if (!state.line.some((task) => isSame(task, message))) noteDropped(self, message, 'away');
+  });
   let fresh = nothingSent;
   for (const { filter, group, qos } of subscriptions) {
     fresh = { ...fresh, last: fresh.last + 1 };
     say(self, way, {
       kind: 'SUBSCRIBE',
-      id: fresh.last,
+      id: identifierOf(fresh.last),
       filter: group === '' ? filter : `$share/${group}/${filter}`,
       qos,
     });
@@ -241,7 +246,10 @@ export function expireAtClient(self: Process, state: ClientState, timer: string)
 }
 
 export function receiveAtClient(self: Process, state: ClientState, message: Message): ClientState {
-  if (message.connection !== state.connection || state.phase === 'away') return state;
+  if (message.connection !== state.connection || state.phase === 'away') {
+    ignore(self, message);
+    return state;
+  }
   switch (message.kind) {
     case 'CONNACK':
       return connected(self, state, message);

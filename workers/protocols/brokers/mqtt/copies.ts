@@ -1,6 +1,6 @@
 /** A client's copies of messages: under way to it, or waiting (MQTT 4.5, 4.6, 4.9). */
 import { extended } from '../../../core/util/json.ts';
-import { tableRemove, tableSet } from '../../../core/util/table.ts';
+import { tableFirst, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
 import { publish, type Way } from './flow.ts';
 import type { Copy, Process, Session } from './state.ts';
@@ -16,6 +16,12 @@ export function isCounted({ content, retain }: Copy): boolean {
 
 export function aboutOf(self: Process, { content, group }: Copy) {
   return { node: self.id, origin: content.origin, number: content.number, group };
+}
+
+/** What counts against `max_queued_messages`. Against its manual, mosquitto leaves out messages with QoS 0. */
+function lengthOf({ config }: Process, { queue }: Session): number {
+  const isQuirk = config.mosquittoQuirks && config.queue_qos0_messages;
+  return isQuirk ? tableValues(queue).filter(({ qos }) => qos > 0).length : queue.size;
 }
 
 /** Gives a copy to a client: at once, when there is room, or when it is back. */
@@ -39,7 +45,7 @@ export function offer(self: Process, session: Session, copy: Copy): Session {
   }
   const most = config.max_queued_messages;
   // As mosquitto counts: beside those under way, where there can be any.
-  if (most > 0 && queue.size >= most + (isOn ? room : 0)) {
+  if (most > 0 && lengthOf(self, session) >= most + (isOn ? room : 0)) {
     if (isCounted(copy)) self.note('broker.lose', { ...aboutOf(self, copy), form: 'full' });
     return session;
   }
@@ -55,11 +61,13 @@ export function fill(self: Process, session: Session): Session {
   const { connection, room } = session;
   if (connection === null || session.queue.size === 0) return session;
   let { queue, sending } = session;
-  while (queue.size > 0 && sending.flight.size < room) {
+  while (queue.size > 0 && (sending.flight.size < room || tableFirst(queue)!.value.qos === 0)) {
     const { keys, values } = self.bug('mqtt-newest-first') ? queue.chunks.at(-1)! : queue.chunks[0]!;
     const next = self.bug('mqtt-newest-first') ? keys.length - 1 : 0;
-    sending = publish(self, wayOf(session), sending, values[next]!);
+    const copy = values[next]!;
+    sending = publish(self, wayOf(session), sending, copy);
     queue = tableRemove(queue, keys[next]!);
+    if (copy.qos === 0 && isCounted(copy)) self.note('broker.settle', { ...aboutOf(self, copy), waiting: queue.size });
   }
   return { ...session, queue, sending };
 }

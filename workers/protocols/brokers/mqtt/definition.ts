@@ -3,10 +3,11 @@ import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { mqttUnsimulated } from '../unsimulated.ts';
 import { mqttBytes } from './bytes.ts';
 import { mqttDeliveries } from './charts.ts';
-import { mqttBugs, mqttInvariants, mqttMetrics } from './checks.ts';
+import { mqttAccounting, mqttBugs, mqttInvariants } from './checks.ts';
 import { mqttView } from './panels.ts';
 import { mqtt } from './protocol.ts';
 import { mqttRequests, mqttSettings } from './settings.ts';
+import { mqttWarnings } from './warnings.ts';
 
 export const mqttDefinition = defineProtocol({
   protocol: mqtt,
@@ -16,8 +17,9 @@ export const mqttDefinition = defineProtocol({
   unsimulated: mqttUnsimulated,
   requests: mqttRequests,
   invariants: mqttInvariants,
-  metrics: mqttMetrics,
+  metrics: mqttAccounting.metrics,
   charts: [mqttDeliveries, publishedRate, handledRate],
   bugs: mqttBugs,
+  warnings: mqttWarnings,
   limit: { nodes: 500 },
 });

@@ -6,7 +6,7 @@ import { extended } from '../../../core/util/json.ts';
 import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
-import type { Copy, MqttConnection, Packet, Process, Publish, Receiving, Sending, Sent } from './state.ts';
+import type { Copy, Message, MqttConnection, Packet, Process, Publish, Receiving, Sending, Sent } from './state.ts';
 
 /** Packet identifiers are 1 to 65,535, in turn. */
 const IDENTIFIERS = 65_535;
@@ -32,7 +32,7 @@ export function say(self: Process, { peer, connection, version }: Way, packet: P
 function sayPublish(
   self: Process,
   { peer, connection, version }: Way,
-  { content, qos, retain }: Copy,
+  { content, group, qos, retain }: Copy,
   id: number,
   attempt: number,
 ): void {
@@ -43,6 +43,7 @@ function sayPublish(
     qos,
     retain,
     attempt,
+    group,
     topic,
     origin,
     number,
@@ -122,13 +123,29 @@ function known(id: number): string {
   return String(id).padStart(5, '0');
 }
 
-/** A message with QoS 2 has come: it is kept until the sender says that it will not send it again (MQTT-4.3.3-2). */
+/** A message that has arrived goes no further. */
+export function noteDropped(self: Process, { origin, number, group, retain }: Publish, form: 'away' | 'refused'): void {
+  const isCounted = number > 0 && (group === '' || !retain);
+  if (isCounted) self.note('broker.lose', { node: self.id, origin, number, group, form });
+}
+
+/**
+ * A message with QoS 2 has come: it is kept until the sender says that it will not send it again (MQTT-4.3.3-2). A
+ * sender that has forgotten its session may use the identifier for another message, which replaces the old one.
+ */
 export function keep(self: Process, way: Way, receiving: Receiving, message: Publish): Receiving {
   const { id, origin, number, topic } = message;
-  const isKnown = tableGet(receiving, known(id)) !== undefined;
+  const old = tableGet(receiving, known(id));
+  const isKnown = old?.origin === origin && old.number === number;
   if (isKnown) self.note('mqtt.twice', { node: self.id, from: way.peer, id, origin, number, topic });
+  else if (old) noteDropped(self, old, 'away');
   say(self, way, { kind: 'PUBREC', id });
   return isKnown ? receiving : tableSet(receiving, known(id), message);
+}
+
+/** What still comes over a connection that was closed is read by nobody. Only with QoS 0 is that its end. */
+export function ignore(self: Process, message: Message): void {
+  if (message.kind === 'PUBLISH' && message.qos === 0) noteDropped(self, message, 'away');
 }
 
 /** What the sender has released, to be handed on; undefined where that was done before. */

@@ -1,4 +1,4 @@
-// What mosquitto 2.0.11 was seen to do. Each test names the observation that it repeats.
+// What mosquitto 2.0 was seen to do. Each test names the observation that it repeats.
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { at, notes, received } from '../../routing/testing/run.ts';
@@ -207,7 +207,7 @@ test('a small message right after SUBACK waits for the delayed ACK, some 40 ms; 
   expect(took).toEqual([42, 2]);
 });
 
-test('shared subscriptions: each group gets each message once, in turn, and each new member what was retained', () => {
+test('shared subscriptions: each group gets each message once, in turn, and nothing that was retained (2.0.20)', () => {
   const members = {
     w1: '$share/g/job/#',
     w2: '$share/g/job/#',
@@ -226,10 +226,10 @@ test('shared subscriptions: each group gets each message once, in turn, and each
   ]);
   const all = ['j1', 'j2', 'j3', 'j4', 'j5', 'j6', 'j7', 'j8', 'j9'];
   expect(Object.fromEntries(names.map((name) => [name, payloads(done, name)]))).toEqual({
-    w1: ['kept', 'j1', 'j4', 'j7'],
-    w2: ['kept', 'j2', 'j5', 'j8'],
-    w3: ['kept', 'j3', 'j6', 'j9'],
-    other: ['kept', ...all],
+    w1: ['j1', 'j4', 'j7'],
+    w2: ['j2', 'j5', 'j8'],
+    w3: ['j3', 'j6', 'j9'],
+    other: all,
     plain: ['kept', ...all],
   });
 });
@@ -250,4 +250,104 @@ test('client id takeover and QoS of a delivery: the first client is closed, and 
     [100, 'p', { kind: 'publish', topic: 'x', text: '1', qos: 1 }],
   ]);
   expect([got(done, 'low')[0]!.qos, got(done, 'high')[0]!.qos]).toEqual([0, 1]);
+});
+
+test('MQTT 5: overlapping subscriptions bring a copy each', () => {
+  const done = converse({ p: {}, s: { protocolVersion: '5' } }, [
+    ...['a/#', 'a/+'].map((filter) => [50, 's', { kind: 'subscribe', filter }] as const),
+    [100, 'p', { kind: 'publish', topic: 'a/b', text: 'x' }],
+  ]);
+  expect(payloads(done, 's')).toEqual(['x', 'x']);
+});
+
+describe('a broker that starts from its database', () => {
+  const broker = { persistence: true, autosave_interval: SECOND, qos: 1, subscriptionQos: 1 };
+  const jobs = ['1', '2', '3', '4'].map((text) => [9000, 'p', { kind: 'publish', topic: 'job', text }] as const);
+  const outage = [
+    at(1.5 * SECOND, { kind: 'crash', node: 'broker' }),
+    at(3 * SECOND, { kind: 'restart', node: 'broker' }),
+  ];
+  const member = (name: string) => ({ consumers: [name], subscriptions: ['$share/g/job'] });
+  const death = at(1.6 * SECOND, { kind: 'crash', node: 'dead' });
+
+  test('has no member of a shared subscription whose session was not saved', () => {
+    const done = converse({ p: {}, dead: member('dead'), alive: member('alive') }, jobs, {
+      broker,
+      interventions: [...outage, death],
+    });
+    expect(payloads(done, 'alive')).toEqual(['1', '2', '3', '4']);
+  });
+
+  test('lets a saved session expire', () => {
+    const five = { protocolVersion: '5', clean: false, sessionExpiryInterval: 5 * SECOND };
+    const done = converse({ p: {}, dead: { ...member('dead'), ...five }, alive: member('alive') }, jobs, {
+      broker,
+      interventions: [...outage, death],
+    });
+    expect(notes(done, 'mqtt.expired').map(({ time }) => time)).toEqual([6 * SECOND]);
+    expect(payloads(done, 'alive')).toEqual(['1', '2', '3', '4']);
+  });
+});
+
+test('a consumer answers each request on the topic of its origin', () => {
+  const asker = (name: string) => ({ consumers: [name], subscriptions: ['replies/%c'] });
+  const done = converse(
+    {
+      a: asker('a'),
+      b: asker('b'),
+      server: { consumers: ['server'], subscriptions: ['ask'], resultTopics: ['replies/%o'] },
+    },
+    ['a', 'b', 'a'].map((name) => [100, name, { kind: 'publish', topic: 'ask', text: '?' }] as const),
+  );
+  expect(['a', 'b'].map((name) => got(done, name).map(({ topic }) => topic))).toEqual([
+    ['replies/a', 'replies/a'],
+    ['replies/b'],
+  ]);
+});
+
+describe('SIGTERM', () => {
+  const will = { producers: ['c'], publishFrom: 3600 * SECOND, willTopic: 'will', willPayload: 'gone' };
+  const watch = [50, 'w', { kind: 'subscribe', filter: 'will' }] as const;
+
+  test.each([
+    ['c', []],
+    ['broker', ['gone']],
+  ])('to %s: the wills that are published are %j', (node, wills) => {
+    const done = converse({ w: {}, c: will }, [watch], { interventions: [at(SECOND, { kind: 'stop', node })] });
+    expect(payloads(done, 'w')).toEqual(wills);
+  });
+
+  test('a consumer finishes and acknowledges the message at hand, and gets the others again', () => {
+    const s = { consumers: ['s'], clean: false, subscriptionQos: 1, handling: [SECOND] };
+    const asks = ['1', '2'].map((text) => [100, 'p', { kind: 'publish', topic: 'job', text, qos: 1 }] as const);
+    const interventions = [at(SECOND / 2, { kind: 'stop', node: 's' }), at(2 * SECOND, { kind: 'restart', node: 's' })];
+    expect(payloads(converse({ p: {}, s }, asks, { interventions }), 's')).toEqual(['1', '2', '2']);
+  });
+});
+
+describe.each([false, true])('mosquittoQuirks %s', (mosquittoQuirks) => {
+  test('a shared subscription survives a restart only by the standard', () => {
+    const s = { consumers: ['s'], clean: false, subscriptions: ['$share/g/job'] };
+    const done = converse({ p: {}, s }, [[5000, 'p', { kind: 'publish', topic: 'job', text: 'x' }]], {
+      broker: { mosquittoQuirks, persistence: true },
+      interventions: [
+        at(SECOND, { kind: 'stop', node: 'broker' }),
+        at(2 * SECOND, { kind: 'restart', node: 'broker' }),
+      ],
+    });
+    expect(payloads(done, 's')).toEqual(mosquittoQuirks ? [] : ['x']);
+  });
+
+  test('taking over a session that goes on publishes the will only by the standard', () => {
+    const c = { producers: ['c'], clean: false, willTopic: 'will' };
+    const done = converse({ c }, [], {
+      broker: { mosquittoQuirks },
+      interventions: [
+        at(SECOND, { kind: 'crash', node: 'c', disk: 'synced' }),
+        at(2 * SECOND, { kind: 'restart', node: 'c' }),
+      ],
+      until: 3 * SECOND,
+    });
+    expect(notes(done, 'mqtt.will')).toHaveLength(mosquittoQuirks ? 0 : 1);
+  });
 });

@@ -6,8 +6,9 @@
  * 1. `state.ts`: packets, sessions and state.
  * 2. `flow.ts`: the exchanges of QoS 1 and 2, which both sides use.
  * 3. `client.ts`, `publishing.ts`, `receiving.ts`: a client's connection and its two roles.
- * 4. `broker.ts`, `sessions.ts`: what the broker does with each packet, and what it remembers.
+ * 4. `broker.ts`, `sessions.ts`, `persistence.ts`: what the broker does with each packet, and what it remembers.
  * 5. `filters.ts`, `routing.ts`, `copies.ts`: who gets a message, and its delivery to each subscriber.
+ * 6. `stopping.ts`: the graceful stop of both sides.
  */
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
@@ -29,7 +30,13 @@ import {
 } from './client.ts';
 import { publishAt, publishCarried } from './publishing.ts';
 import { sizeOf } from './size.ts';
+import { goOnStopping, stopBroker, stopClient } from './stopping.ts';
 import type { BrokerState, ClientState, Config, Message, Process, Request, State } from './state.ts';
+
+/** The end of each event at a client. */
+function conclude(self: Process, before: ClientState, after: ClientState): ClientState {
+  return goOnStopping(self, remember(self, before, after));
+}
 
 function requested(self: Process, state: ClientState, request: Request): ClientState {
   switch (request.kind) {
@@ -51,7 +58,7 @@ function requested(self: Process, state: ClientState, request: Request): ClientS
 /** Clients that publish and subscribe, and a broker, over simulated TCP. */
 export const mqtt: Protocol<Config, State, Message, string, Request> = {
   name: 'mqtt',
-  behaviour: 2,
+  behaviour: 3,
   header: TCP_HEADERS,
   // Until the broker has noticed that somebody says nothing any more.
   settling: ({ keepalive }) => (keepalive === 0 ? 0 : Math.ceil((keepalive * 3) / 2) + 2 * SWEEP),
@@ -65,23 +72,24 @@ export const mqtt: Protocol<Config, State, Message, string, Request> = {
   receive: (self, state, from, message) =>
     state.role === 'broker'
       ? receiveAtBroker(self, state, from, message)
-      : remember(self, state, receiveAtClient(self, state, message)),
+      : conclude(self, state, receiveAtClient(self, state, message)),
   expire: (self, state, timer) =>
     state.role === 'broker'
       ? expireAtBroker(self, state, timer)
-      : remember(self, state, expireAtClient(self, state, timer)),
+      : conclude(self, state, expireAtClient(self, state, timer)),
   request: (self, state, request) =>
-    state.role === 'broker' ? state : remember(self, state, requested(self, state, request)),
+    state.role === 'broker' ? state : conclude(self, state, requested(self, state, request)),
   told(self, state, layer, data) {
     if (self.config.carries.includes(layer) && state.role !== 'broker') {
-      return remember(self, state, publishCarried(self, state, data as CarriedMessage));
+      return conclude(self, state, publishCarried(self, state, data as CarriedMessage));
     }
-    if (layer === 'config' && state.role !== 'broker') return remember(self, state, followQuality(self, state));
+    if (layer === 'config' && state.role !== 'broker') return conclude(self, state, followQuality(self, state));
     if (layer !== 'tcp') return state;
     const news = data as ConnectionEnded;
     if (state.role === 'broker') return hear(self, state, news);
     return news.connection === state.connection && state.phase !== 'away'
-      ? lose(self, state, state.phase === 'connecting' && !news.closed ? 'refused' : null)
+      ? goOnStopping(self, lose(self, state, state.phase === 'connecting' && !news.closed ? 'refused' : null))
       : state;
   },
+  stop: (self, state) => (state.role === 'broker' ? stopBroker(self, state) : stopClient(self, state)),
 };

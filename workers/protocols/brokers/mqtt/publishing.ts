@@ -2,13 +2,14 @@
 import { tableFirst, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
 import { keyAt, planPublish } from '../workload.ts';
 import { acknowledged, publish, type Way } from './flow.ts';
-import type { ClientState, Content, Copy, PublishFlags, Message, Process } from './state.ts';
+import type { ClientState, Config, Content, Copy, PublishFlags, Message, Process } from './state.ts';
 
 /** Where a program publishes that was given no topics. */
-const TOPIC = 'data/%c';
+export const TOPIC = 'data/%c';
 
 export function wayOf({ config }: Process, { connection }: Pick<ClientState, 'connection'>): Way {
   return { peer: config.broker, connection, version: config.protocolVersion === '5' ? 5 : 4 };
@@ -16,7 +17,7 @@ export function wayOf({ config }: Process, { connection }: Pick<ClientState, 'co
 
 /** `%c` stands for the client's name, as in mosquitto's access lists. */
 export function topicFor(pattern: string, client: string): string {
-  return pattern.replaceAll('%c', client);
+  return pattern.split('%c').join(client);
 }
 
 /** The program makes its next message. */
@@ -25,6 +26,19 @@ export function publishNext(self: Process, state: ClientState): ClientState {
   const made = state.made + 1;
   planPublish(self, made);
   return publishAt(self, { ...state, made }, keyAt(config, made) || TOPIC, config, config.messageBytes);
+}
+
+/** A consumer's entry in a setting that has one for each; the last one also holds for all after it. */
+export function entryOf<Value>(values: readonly Value[], { consumers }: Config, node: NodeId): Value | undefined {
+  return values[Math.min(consumers.indexOf(node), values.length - 1)];
+}
+
+/** A consumer that has a topic for results publishes one for the message that it has handled. */
+export function publishResult(self: Process, state: ClientState, { origin }: Content): ClientState {
+  const { id, config } = self;
+  const pattern = entryOf(config.resultTopics, config, id);
+  if (!pattern) return state;
+  return publishAt(self, state, pattern.split('%o').join(origin), config, config.messageBytes);
 }
 
 /** Publishes a message, or keeps it until there is a connection, and room. */
@@ -47,7 +61,7 @@ export function publishAt(
     return next;
   }
   const waiting = tableSet(state.waiting, numberKey(published), { content, group: '', qos, retain });
-  return sendWaiting(self, wayOf(self, state), { ...next, waiting });
+  return sendWaiting(self, wayOf(self, state), { ...next, waiting }, published);
 }
 
 /** A program above MQTT sends something to one on another node, which has subscribed to its own topic. */
@@ -55,14 +69,21 @@ export function publishCarried(self: Process, state: ClientState, parcel: Carrie
   return publishAt(self, state, `to/${parcel.to}`, { qos: self.config.qos, retain: false }, parcel.bytes, { parcel });
 }
 
-/** Sends what waits, in its order, as far as the broker has room for it (MQTT 5, 4.9). */
-export function sendWaiting(self: Process, way: Way, state: ClientState): ClientState {
+/**
+ * Sends what waits, in its order, as far as the broker has room for it (MQTT 5, 4.9).
+ * @param fresh the number of a message that is published in this event
+ */
+export function sendWaiting(self: Process, way: Way, state: ClientState, fresh = 0): ClientState {
   if (state.phase !== 'connected' || state.waiting.size === 0) return state;
   let { waiting, sending } = state;
   const isFull = ({ qos }: Copy): boolean => qos > 0 && sending.flight.size >= state.room;
   for (let next = tableFirst(waiting); next && !isFull(next.value); next = tableFirst(waiting)) {
     sending = publish(self, way, sending, next.value);
     waiting = tableRemove(waiting, next.key);
+    const { qos, content } = next.value;
+    if (qos === 0 && content.number !== fresh) {
+      self.note('broker.send', { node: self.id, number: content.number, to: way.peer });
+    }
   }
   return { ...state, waiting, sending, sentAt: self.monotonic };
 }

@@ -3,7 +3,7 @@ import { extended } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { timeFor } from '../workload.ts';
 import { forget, keep, released, say } from './flow.ts';
-import { wayOf } from './publishing.ts';
+import { publishResult, wayOf } from './publishing.ts';
 import type { ClientState, Process, Publish } from './state.ts';
 
 /** Only messages that are counted are told one by one; what a topic retained, or a last will, says how things are. */
@@ -11,18 +11,13 @@ function isCounted({ number, retain }: Publish): boolean {
   return number > 0 && !retain;
 }
 
-function aboutOf({ id }: Process, { origin, number, attempt }: Publish, state: ClientState) {
-  return { node: id, origin, number, group: groupOf(state, id), attempt };
+function aboutOf({ id }: Process, { origin, number, group, attempt }: Publish) {
+  return { node: id, origin, number, group, attempt };
 }
 
 /** Whether it is the same delivery: an identifier is used again, but not on the same connection before it is free. */
-function isSame(a: Publish, b: Publish): boolean {
+export function isSame(a: Publish, b: Publish): boolean {
   return a.id === b.id && a.connection === b.connection && a.qos === b.qos;
-}
-
-/** For whom a message is: those who share a subscription are one receiver. */
-function groupOf({ subscriptions }: ClientState, client: string): string {
-  return subscriptions[0]?.group || client;
 }
 
 export function takeMessage(self: Process, state: ClientState, message: Publish): ClientState {
@@ -42,7 +37,7 @@ export function takeMessage(self: Process, state: ClientState, message: Publish)
 function tell(self: Process, state: ClientState, message: Publish): void {
   const { topic, text, origin, retain } = message;
   if (isCounted(message)) {
-    self.note('broker.deliver', extended(aboutOf(self, message, state), { waiting: state.line.length }));
+    self.note('broker.deliver', extended(aboutOf(self, message), { waiting: state.line.length }));
   } else {
     self.note('mqtt.learn', {
       node: self.id,
@@ -65,14 +60,14 @@ export function takeRelease(self: Process, state: ClientState, id: number): Clie
 }
 
 function enqueue(self: Process, state: ClientState, message: Publish): ClientState {
-  if (state.line.length === 0) begin(self, state, message);
+  if (state.line.length === 0 && !state.stopping) begin(self, message);
   return { ...state, line: [...state.line, message] };
 }
 
-function begin(self: Process, state: ClientState, message: Publish): void {
-  const takes = isCounted(message) ? timeFor(self, message.origin, message.number) : 0;
+function begin(self: Process, message: Publish): void {
+  const takes = timeFor(self, message.origin, message.number);
   if (isCounted(message)) {
-    self.note('broker.work', extended(aboutOf(self, message, state), { takes: takes / MILLISECOND }));
+    self.note('broker.work', extended(aboutOf(self, message), { takes: takes / MILLISECOND }));
   }
   self.setTimer('handled', takes);
 }
@@ -81,10 +76,12 @@ function begin(self: Process, state: ClientState, message: Publish): void {
 export function finish(self: Process, state: ClientState): ClientState {
   const [done, ...line] = state.line;
   if (!done) return state;
-  if (isCounted(done)) self.note('broker.handle', extended(aboutOf(self, done, state), { waiting: line.length }));
+  if (isCounted(done)) self.note('broker.handle', extended(aboutOf(self, done), { waiting: line.length }));
   if (done.parcel) self.deliver(done.parcel);
-  if (line[0]) begin(self, state, line[0]);
-  return acknowledge(self, { ...state, line }, done);
+  if (line[0] && !state.stopping) begin(self, line[0]);
+  const after: ClientState = state.stopping ? { ...state, line, stopping: 'flushing' } : { ...state, line };
+  // The result leaves first, so that a crash in between repeats the work instead of losing it.
+  return acknowledge(self, publishResult(self, after, done), done);
 }
 
 /**

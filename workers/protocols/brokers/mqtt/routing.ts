@@ -1,5 +1,5 @@
 /** Who gets a message that was published (MQTT 3.3.1.3, 3.3.4, 4.8.2). */
-import { splitNames } from '../../../core/util/names.ts';
+import { joinNames, splitNames } from '../../../core/util/names.ts';
 import { tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import { offer } from './copies.ts';
 import { isMatch } from './filters.ts';
@@ -9,57 +9,77 @@ function contentOf({ topic, origin, number, bytes, text, parcel }: Content): Con
   return { topic, origin, number, bytes, ...(text !== undefined && { text }), ...(parcel && { parcel }) };
 }
 
+/** A subscription that gets a copy, and whose it is. */
+type Match = Subscription & { readonly session: Session };
+
+/** mosquitto searches level by level: the name, `+`, `#`, the filter that ends there; shared subscriptions last. */
+function searchOrder({ filter, group }: Match): string {
+  const levels = filter.split('/').map((level) => (level === '#' ? 2 : level === '+' ? 1 : 0));
+  return `${levels.join('')}${group === '' ? 3 : 4}`;
+}
+
 /**
- * Gives a message to all who want it: a copy each, with the lower one of both qualities of service, and one to those
- * who share a subscription.
+ * With MQTT 5 mosquitto sends a copy for each of a client's subscriptions, which the standard allows (3.3.4). With 3.1.1
+ * a client gets one copy, with the highest quality of service (MQTT-3.3.5-1); mosquitto takes the first that it finds.
  */
+function withoutOverlaps({ config }: Process, matches: readonly Match[]): readonly Match[] {
+  const isBetter = (a: Match, b: Match): boolean =>
+    config.mosquittoQuirks || a.qos === b.qos ? searchOrder(a) < searchOrder(b) : a.qos > b.qos;
+  const best = new Map<Session, Match>();
+  for (const match of matches) {
+    const known = best.get(match.session);
+    if (!known || isBetter(match, known)) best.set(match.session, match);
+  }
+  return matches.filter((match) => match.session.version === 5 || best.get(match.session) === match);
+}
+
+/** Each shared subscription that wants the topic gives it to the member whose turn it is, connected or not. */
+function sharedMatches(state: BrokerState, topic: string): { matches: Match[]; turns: BrokerState['turns'] } {
+  const matches: Match[] = [];
+  let { turns } = state;
+  tableForEach(state.turns, (turn, key) => {
+    const [group = '', filter = ''] = splitNames(key);
+    if (!isMatch(filter, topic)) return;
+    const session = tableGet(state.sessions, turn[0]!)!;
+    const { qos } = session.subscriptions.find((one) => one.filter === filter && one.group === group)!;
+    matches.push({ session, filter, group, qos });
+    turns = tableSet(turns, key, [...turn.slice(1), session.client]);
+  });
+  return { matches, turns };
+}
+
+/** Gives a message to all who want it, with the lower one of both qualities of service. */
 export function route(self: Process, state: BrokerState, message: Content & PublishFlags): BrokerState {
   const content = contentOf(message);
   const { topic, origin, number } = content;
   const kept = message.retain ? retain(self, state, content, message.qos) : state;
-  let { sessions, turns } = kept;
-  const give = (client: string, group: string, granted: number): void => {
-    const session = tableGet(sessions, client);
-    if (session) {
-      sessions = tableSet(
-        sessions,
-        client,
-        offer(self, session, { content, group, qos: Math.min(message.qos, granted), retain: false }),
-      );
+  const matches: Match[] = [];
+  tableForEach(kept.sessions, (session) => {
+    for (const { filter, group, qos } of session.subscriptions) {
+      if (group === '' && isMatch(filter, topic)) matches.push({ session, filter, group, qos });
     }
-  };
-  let found = false;
-  tableForEach(kept.sessions, ({ client, node, subscriptions }) => {
-    const granted = highest(subscriptions, topic);
-    if (granted < 0) return;
-    found = true;
-    give(client, node, granted);
   });
-  tableForEach(kept.turns, (turn, key) => {
-    const [group = '', filter = ''] = splitNames(key);
-    if (!isMatch(filter, topic)) return;
-    found = true;
-    const next = turn[0]!;
-    turns = tableSet(turns, key, [...turn.slice(1), next]);
-    give(
-      next,
-      group,
-      tableGet(sessions, next)?.subscriptions.find((one) => one.filter === filter && one.group === group)?.qos ?? 0,
-    );
-  });
-  if (!found && number > 0) {
+  const { matches: shared, turns } = sharedMatches(kept, topic);
+  matches.push(...shared);
+  if (matches.length === 0 && number > 0) {
     self.note('broker.lose', { node: self.id, origin, number, group: topic, form: 'unroutable' });
+  }
+  let { sessions } = kept;
+  for (const { session, group, qos } of withoutOverlaps(self, matches)) {
+    const copy = { content, group: group || session.node, qos: Math.min(message.qos, qos), retain: false };
+    sessions = tableSet(sessions, session.client, offer(self, tableGet(sessions, session.client)!, copy));
   }
   return { ...kept, sessions, turns };
 }
 
-/** The highest quality of service with which these subscriptions want the topic (MQTT-3.3.5-1); −1 where none does. */
-function highest(subscriptions: readonly Subscription[], topic: string): number {
-  let granted = -1;
-  for (const { filter, group, qos } of subscriptions) {
-    if (group === '' && qos > granted && isMatch(filter, topic)) granted = qos;
-  }
-  return granted;
+/** A new member of a shared subscription has its turn after all others. */
+export function withMember(
+  turns: BrokerState['turns'],
+  client: string,
+  { filter, group }: Subscription,
+): BrokerState['turns'] {
+  const key = joinNames([group, filter]);
+  return group === '' ? turns : tableSet(turns, key, [...(tableGet(turns, key) ?? []), client]);
 }
 
 /** The last message of a topic stays; an empty one takes it away (MQTT-3.3.1-5, 3.3.1-10). */
@@ -76,16 +96,14 @@ function retain(self: Process, state: BrokerState, content: Content, qos: number
   };
 }
 
-/**
- * What was retained for the topics of a new subscription. Who joins a shared one gets it, too: the standard says no
- * (MQTT 5, 4.8.2), mosquitto 2.0 does it.
- */
+/** What was retained for the topics of a new subscription. A shared one gets none of it (MQTT 5, 4.8.2). */
 export function retainedFor(
   self: Process,
   { retained }: BrokerState,
   before: Session,
-  { filter, qos }: Subscription,
+  { filter, group, qos }: Subscription,
 ): Session {
+  if (group !== '') return before;
   let session = before;
   tableForEach(retained, (message, topic) => {
     if (isMatch(filter, topic)) {

@@ -4,7 +4,7 @@ import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { SocketCall } from '../../shared/layers/socket.ts';
 import { aboutOf, fill, isCounted, wayOf } from './copies.ts';
-import { nothingSent, repeat, say } from './flow.ts';
+import { noteDropped, nothingSent, repeat, say } from './flow.ts';
 import { route } from './routing.ts';
 import type { BrokerState, Message, Process, Session } from './state.ts';
 
@@ -20,15 +20,14 @@ function expiryOf({ version, clean, expiry }: Extract<Message, { kind: 'CONNECT'
   return clean ? 0 : null;
 }
 
-/** How many messages may be in flight to a client: the lower of both sides' limits. */
+/** How many messages may be in flight to a client: what the client asks for replaces the broker's limit. */
 function roomFor({ config }: Process, { version, receiveMaximum }: Extract<Message, { kind: 'CONNECT' }>): number {
-  const own = config.max_inflight_messages || 65_535;
-  return version === 5 ? Math.min(own, receiveMaximum) : own;
+  return version === 5 && receiveMaximum < 65_535 ? receiveMaximum : config.max_inflight_messages || 65_535;
 }
 
 function newSession(
   node: NodeId,
-  { client, connection, version, keepalive, will }: Extract<Message, { kind: 'CONNECT' }>,
+  { client, connection, version, clean, keepalive, will }: Extract<Message, { kind: 'CONNECT' }>,
 ): Session {
   return {
     client,
@@ -36,6 +35,8 @@ function newSession(
     connection,
     version,
     expiry: 0,
+    endedAt: 0,
+    clean,
     keepalive,
     heardAt: 0,
     room: 0,
@@ -48,6 +49,18 @@ function newSession(
   };
 }
 
+/**
+ * Ends the connection that a client identifier still has, which makes its will due (MQTT 5, 3.1.4). mosquitto drops
+ * the will if the session goes on, or if the will has a delay.
+ */
+function takeOver(self: Process, state: BrokerState, client: string, clean: boolean): BrokerState {
+  const known = tableGet(state.sessions, client);
+  if (!known) return state;
+  const isDropped = self.config.mosquittoQuirks && ((!clean && known.expiry !== 0) || known.will?.delay !== 0);
+  const after = isDropped ? { ...state, sessions: tableSet(state.sessions, client, { ...known, will: null }) } : state;
+  return known.connection === null ? after : endConnection(self, after, client, 'replaced');
+}
+
 /** A client has a new connection. Its session goes on, or a new one begins (MQTT-3.1.2-4 to 3.1.2-6, 3.1.4-2). */
 export function connect(
   self: Process,
@@ -56,12 +69,9 @@ export function connect(
   message: Extract<Message, { kind: 'CONNECT' }>,
 ): BrokerState {
   const { client, connection, version, clean, keepalive, will } = message;
-  const isKept = (session: Session | undefined): boolean => !clean && session !== undefined && session.expiry !== 0;
-  const known = tableGet(state.sessions, client);
-  const before =
-    known && known.connection !== null ? endConnection(self, state, client, 'replaced', isKept(known)) : state;
+  const before = takeOver(self, state, client, clean);
   const old = tableGet(before.sessions, client);
-  const present = old !== undefined && isKept(old);
+  const present = old !== undefined && !clean;
   const fresh = present || !old ? before : endSession(self, before, client);
   for (const timer of ['will', 'expiry']) self.clearTimer(`${timer}:${client}`);
   const base = present ? old : newSession(node, message);
@@ -71,6 +81,7 @@ export function connect(
     connection,
     version,
     expiry: expiryOf(message),
+    clean,
     keepalive,
     heardAt: self.monotonic,
     room: roomFor(self, message),
@@ -89,17 +100,8 @@ export function connect(
   return { ...fresh, sessions: tableSet(fresh.sessions, client, after) };
 }
 
-/**
- * A connection has ended: the client's last will is due, and its session goes on without it, or ends as well.
- * @param isKept whether a new connection goes on with the session at once
- */
-export function endConnection(
-  self: Process,
-  before: BrokerState,
-  client: string,
-  ending: Ending,
-  isKept = false,
-): BrokerState {
+/** A connection has ended: the client's last will is due, and its session goes on without it, or ends as well. */
+export function endConnection(self: Process, before: BrokerState, client: string, ending: Ending): BrokerState {
   const session = tableGet(before.sessions, client)!;
   const { node, connection, expiry, will, sending } = session;
   if (ending !== 'lost' && ending !== 'left' && connection !== null) {
@@ -109,13 +111,12 @@ export function endConnection(
   self.note('mqtt.gone', { node: self.id, client: node, unfinished: sending.flight.size, form: ending });
   const state: BrokerState = {
     ...before,
-    sessions: tableSet(before.sessions, client, { ...session, connection: null }),
+    sessions: tableSet(before.sessions, client, { ...session, connection: null, endedAt: self.now }),
   };
   if (expiry === 0) return endSession(self, state, client);
   tableForEach(sending.flight, (sent) => {
     if (isCounted(sent)) self.note('broker.return', { ...aboutOf(self, sent), from: node, attempt: sent.attempts });
   });
-  if (isKept) return state;
   if (expiry !== null) self.setTimer(`expiry:${client}`, expiry);
   if (!will || will.delay === 0) return publishWill(self, state, client);
   self.setTimer(`will:${client}`, will.delay);
@@ -142,6 +143,13 @@ export function endSession(self: Process, before: BrokerState, client: string): 
   const session = tableGet(state.sessions, client)!;
   const waiting = [...tableValues(session.sending.flight), ...tableValues(session.queue)].filter(isCounted);
   for (const copy of waiting) self.note('broker.lose', { ...aboutOf(self, copy), form: 'away' });
+  tableForEach(session.receiving, (message) => noteDropped(self, message, 'away'));
+  for (const timer of ['will', 'expiry']) self.clearTimer(`${timer}:${client}`);
+  return withoutSession(state, client);
+}
+
+/** The client is no member of any shared subscription afterwards. */
+function withoutSession(state: BrokerState, client: string): BrokerState {
   let { turns } = state;
   tableForEach(state.turns, (turn, key) => {
     const left = turn.filter((one) => one !== client);

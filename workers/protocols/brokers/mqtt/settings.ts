@@ -8,7 +8,7 @@ const LONG = 4 * DAY;
 
 /**
  * What can be set of MQTT and of the programs that use it. Options of clients have the names and defaults of MQTT.js,
- * those of the broker the names and defaults of `mosquitto.conf`. `%c` in a topic is the client's own name.
+ * those of the broker the names and defaults of `mosquitto.conf`. `%c` in a topic or a filter is the client's own name.
  */
 export const mqttSettings = {
   ...workloadSettings,
@@ -36,6 +36,11 @@ export const mqttSettings = {
   retain: { type: 'boolean', default: false, group: 'mqtt', live: { at: 'producers' } },
   /** What each consumer subscribes to, in their order; the last one also holds for all after it. */
   subscriptions: { type: 'text', list: true, filled: true, default: ['#'], fixed: true, group: 'mqtt' },
+  /**
+   * The topic on which each consumer publishes a result for every message that it has handled, in the same way; empty:
+   * none. `%o` is the name of the program that published the handled message, so `replies/%o` answers a request.
+   */
+  resultTopics: { type: 'text', list: true, filled: true, default: [''], fixed: true },
   /** When each consumer connects for the first time, in the same way. */
   connectFrom: { type: 'duration', list: true, filled: true, default: [0], maximum: DAY, fixed: true },
   /** How long after its start a producer disconnects properly; 0: never. */
@@ -67,6 +72,11 @@ export const mqttSettings = {
   willRetain: { type: 'boolean', default: false, fixed: true },
   willDelayInterval: { type: 'duration', default: 0, maximum: LONG, fixed: true },
 
+  /**
+   * Where mosquitto 2.0.20 departs from the standard or from its manual, the broker does as mosquitto does;
+   * docs/families.md lists the places.
+   */
+  mosquittoQuirks: { type: 'boolean', default: false, fixed: true, group: 'mosquitto' },
   max_inflight_messages: { type: 'integer', default: 20, minimum: 0, maximum: 65_535, group: 'mosquitto' },
   max_queued_messages: {
     type: 'integer',
@@ -77,12 +87,13 @@ export const mqttSettings = {
     live: { at: 'broker', step: 'double' },
   },
   queue_qos0_messages: { type: 'boolean', default: false, group: 'mosquitto' },
-  /** The broker writes sessions and retained messages to its disk, every `autosave_interval`. */
+  /** The broker writes sessions and retained messages to its disk when it stops, and every `autosave_interval`. */
   persistence: { type: 'boolean', default: false, fixed: true, group: 'mosquitto' },
+  /** 0: only when the broker stops. */
   autosave_interval: {
     type: 'duration',
     default: 1800 * SECOND,
-    minimum: MILLISECOND,
+    least: MILLISECOND,
     maximum: DAY,
     fixed: true,
     group: 'mosquitto',

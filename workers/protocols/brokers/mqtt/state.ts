@@ -50,6 +50,8 @@ export type Packet =
       readonly id: number;
       /** From the second on it has the flag DUP. */
       readonly attempt: number;
+      /** As in `Copy`. It is not on the wire. */
+      readonly group: string;
     } & Content &
       PublishFlags)
   | { readonly kind: 'PUBACK' | 'PUBREC' | 'PUBREL' | 'PUBCOMP' | 'UNSUBACK'; readonly id: number }
@@ -111,6 +113,8 @@ export type ClientState = {
   readonly line: readonly Publish[];
   readonly sentAt: Nanoseconds;
   readonly clean: boolean;
+  /** It was asked to stop: it finishes the message at hand (`working`), and then only waits for acknowledgements. */
+  readonly stopping?: 'working' | 'flushing';
 };
 
 /** `group`: of those who share the subscription (4.8.2); empty where nobody does. */
@@ -126,6 +130,10 @@ export type Session = {
   readonly version: number;
   /** How long it outlives its connection; null: for good. */
   readonly expiry: Nanoseconds | null;
+  /** When the last connection ended, by the wall clock, which goes on while the broker is down. */
+  readonly endedAt: Nanoseconds;
+  /** Whether the last connection asked for a clean start. */
+  readonly clean: boolean;
   readonly keepalive: Nanoseconds;
   readonly heardAt: Nanoseconds;
   readonly room: number;

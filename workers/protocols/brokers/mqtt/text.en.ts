@@ -46,6 +46,9 @@ export const texts = {
     '<n>{node}</n> recognises a duplicate from <n>{origin}</n> by its packet identifier, and does not deliver it again.',
   'mqtt.twice.why':
     '<v>packet identifier</v>= <b>{id}</b> from <n>{from}</n>; message <b>{number}</b> on <b>{topic}</b>',
+  'mqtt.shutdown.sentence': '<n>{node}</n> shuts down without persistence, and forgets all sessions and messages.',
+  'mqtt.shutdown.sentence_saves': '<n>{node}</n> saves its database and shuts down.',
+  'mqtt.shutdown.why': '<v>messages in sessions</v>= <b>{messages}</b>',
   'mqtt.save.sentence': '<n>{node}</n> writes its sessions and retained messages to its disk.',
   'mqtt.save.why':
     '<v>sessions</v>= <b>{sessions}</b>; <v>messages in them</v>= <b>{messages}</b>; <v>retained</v>= <b>{retained}</b>',
@@ -118,6 +121,7 @@ export const texts = {
   'setting.max_inflight_messages': 'unacknowledged per client (max_inflight_messages)',
   'setting.max_queued_messages': 'queued per client (max_queued_messages)',
   'setting.queue_qos0_messages': 'queue QoS 0 for offline clients (queue_qos0_messages)',
+  'setting.mosquittoQuirks': 'follow mosquitto 2.0.20 where it departs from the standard',
   'setting.persistence': 'persistence',
   'setting.autosave_interval': 'time between saves (autosave_interval)',
 } as const;

@@ -35,6 +35,9 @@ export const texts = {
   'mqtt.learn.why': '<v>主题</v>= <b>{topic}</b>',
   'mqtt.twice.sentence': '<n>{node}</n> 根据报文标识符发现 <n>{origin}</n> 的这条消息是重复的，不再投递。',
   'mqtt.twice.why': '<n>{from}</n> 的<v>报文标识符</v>= <b>{id}</b>；<b>{topic}</b> 上的第 <b>{number}</b> 条消息',
+  'mqtt.shutdown.sentence': '<n>{node}</n> 没有开启持久化，关闭后所有会话和消息都会丢失。',
+  'mqtt.shutdown.sentence_saves': '<n>{node}</n> 保存数据库后关闭。',
+  'mqtt.shutdown.why': '<v>会话中的消息</v>= <b>{messages}</b>',
   'mqtt.save.sentence': '<n>{node}</n> 把会话和保留消息写入磁盘。',
   'mqtt.save.why':
     '<v>会话</v>= <b>{sessions}</b>；<v>其中的消息</v>= <b>{messages}</b>；<v>保留消息</v>= <b>{retained}</b>',
@@ -106,6 +109,7 @@ export const texts = {
   'setting.max_inflight_messages': '传送中消息上限 max_inflight_messages',
   'setting.max_queued_messages': '排队消息上限 max_queued_messages',
   'setting.queue_qos0_messages': '排队 QoS 0 消息 queue_qos0_messages',
+  'setting.mosquittoQuirks': '与标准不一致时按 mosquitto 2.0.20 的行为',
   'setting.persistence': '持久化 persistence',
   'setting.autosave_interval': '自动保存间隔 autosave_interval',
 } as const;

@@ -9,6 +9,7 @@ const server = ['node', 'broker'];
 export const mqttAppearance: ProtocolAppearance<Message, Request> = {
   spelling: 'MQTT',
   title: { en: 'MQTT', zh: 'MQTT 协议' },
+  models: 'mosquitto 2.0.20',
   nodes: {
     producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
     broker: { name: 'broker.node.broker', outline: 'frame', column: 1, setting: 'broker' },
@@ -79,6 +80,7 @@ export const mqttAppearance: ProtocolAppearance<Message, Request> = {
     'mqtt.retain': { weight: 42, slots: ['node', 'topic', 'origin', 'text'], forms: { cleared: [] } },
     'mqtt.learn': { weight: 85, slots: ['node', 'topic', 'text', 'origin', 'number'], forms: { retained: [] } },
     'mqtt.twice': { weight: 84, slots: ['node', 'from', 'id', 'origin', 'number', 'topic'] },
+    'mqtt.shutdown': { weight: 87, slots: ['node', 'messages'], forms: { saves: [] } },
     'mqtt.save': { weight: 50, slots: ['node', 'sessions', 'messages', 'retained'] },
   },
 };

@@ -37,6 +37,7 @@ const slowReader = zeromqScenario({
     handling: [20 * MILLISECOND, 200 * MILLISECOND],
     SNDHWM: 10,
     RCVHWM: 10,
+    SNDBUF: 8192,
   },
   tcp: { receiveBuffer: 65_536 },
   parameters: ['pattern', 'SNDHWM', 'RCVHWM', 'publishRate', 'handling', 'messageBytes'],
@@ -129,4 +130,77 @@ const unstuck = zeromqScenario({
   opening: { time: 2.15 * SECOND, speed: 0.05, select: 'shop' },
 });
 
-export const zeromqScenarios: readonly Scenario[] = [slowReader, slowJoiner, stuck, unstuck];
+const workers = ['w1', 'w2'];
+
+/** The workers stand where brokers would, but are not linked to each other. */
+const meshed = brokerScenario({
+  id: 'broker-zeromq-pipeline',
+  text: {
+    en: {
+      title: 'ZeroMQ pipeline: a slow worker takes its backlog along',
+      watch:
+        'The source pushes jobs to two workers in turn, which push their results to the sink. w2 is slow, and still gets every second job. It is stopped at 4 s and finishes the job at hand. The jobs that wait in its socket are lost, and neither source nor sink is told.',
+      try: 'Make w2 as fast as w1. How many results does the sink get now?',
+    },
+    zh: {
+      title: 'ZeroMQ 流水线：慢的工作进程带走了积压的任务',
+      watch:
+        '任务源 source 把任务轮流推给两个工作进程，它们再把结果推给汇总端 sink。w2 很慢，却照样分到一半任务。4 s 时它被正常停止，只做完手头的任务。套接字里排队的任务全部丢失，两端都不知情。',
+      try: '让 w2 和 w1 一样快。sink 现在能收到多少个结果？',
+    },
+  },
+  system: 'ZeroMQ',
+  protocol: 'zeromq',
+  settings: zeromqSettings,
+  producers: ['source'],
+  brokers: workers,
+  consumers: ['sink'],
+  config: {
+    workers,
+    consumers: [...workers, 'sink'],
+    binds: 'ends',
+    publishRate: 6,
+    messages: 36,
+    publishFrom: 100 * MILLISECOND,
+    handling: [150 * MILLISECOND, 700 * MILLISECOND, 50 * MILLISECOND],
+  },
+  parameters: ['handling', 'publishRate'],
+  horizon: 20 * SECOND,
+  interventions: [happens('stop', 4 * SECOND, { kind: 'stop', node: 'w2' })],
+  opening: { time: 3.5 * SECOND, speed: 0.2 },
+});
+
+const pipeline: Scenario = {
+  ...meshed,
+  topology: {
+    ...meshed.topology,
+    links: meshed.topology.links.filter(({ ends }) => !ends.every((end) => workers.includes(end))),
+  },
+};
+
+const linger = zeromqScenario({
+  id: 'broker-zeromq-linger',
+  text: {
+    en: {
+      title: 'ZeroMQ LINGER: a program exits before its messages have left',
+      watch:
+        'The job sends 10 reports and exits at 2 s. Every send has succeeded, but the collector starts only at 4 s, so the reports still wait in the job’s socket. With LINGER 0, closing the socket drops them.',
+      try: 'Set LINGER to -1, the default: the job waits for the collector. Then try 1000 ms.',
+    },
+    zh: {
+      title: 'ZeroMQ LINGER：消息还没发出，程序就退出了',
+      watch:
+        '作业 job 发出 10 份报告，2 s 时退出。每次发送都成功了，但收集器 4 s 才启动，报告其实还在 job 的套接字里排队。LINGER 为 0 时，一关闭套接字它们就被丢弃。',
+      try: '把 LINGER 设为默认值 -1：job 会一直等到收集器启动。再试试 1000 ms。',
+    },
+  },
+  producers: ['job'],
+  consumers: ['collector'],
+  config: { binds: 'consumers', publishRate: 6, messages: 10, connectFrom: [4 * SECOND], LINGER: 0 },
+  parameters: ['LINGER', 'connectFrom'],
+  horizon: 15 * SECOND,
+  interventions: [happens('stop', 2 * SECOND, { kind: 'stop', node: 'job' })],
+  opening: { time: 1.2 * SECOND, speed: 0.2, select: 'job' },
+});
+
+export const zeromqScenarios: readonly Scenario[] = [slowReader, slowJoiner, stuck, unstuck, pipeline, linger];

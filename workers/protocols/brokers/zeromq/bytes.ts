@@ -7,6 +7,9 @@ import type { Carried, Message } from './state.ts';
 /** What a frame with a length of one byte can hold. */
 export const SHORT_MAX = 255;
 
+/** Bytes of the frame with which REQ_CORRELATE numbers a request. */
+export const REQUEST_ID = 4;
+
 /** A message is at least as long as the key with which it begins. */
 export function bodyLength({ bytes, key }: Carried): number {
   return Math.max(bytes, bytesOf(key).length);
@@ -21,7 +24,9 @@ function messageFrames(message: Carried): readonly JsonObject[] {
   const length = bodyLength(message);
   const body = message.key + '\0'.repeat(length - bytesOf(message.key).length);
   const frame = { flags: { more: false, long: length > SHORT_MAX, command: false }, body };
-  return message.envelope ? [{ flags: { more: true, long: false, command: false }, body: '' }, frame] : [frame];
+  const requestId = String(message.number).padStart(REQUEST_ID, '0').slice(-REQUEST_ID);
+  const envelope = [...(message.correlated ? [requestId] : []), ...(message.envelope ? [''] : [])];
+  return [...envelope.map((part) => ({ flags: { more: true, long: false, command: false }, body: part })), frame];
 }
 
 export const zeromqBytes: MessageBytes<Message> = {

@@ -2,10 +2,23 @@ import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
-import { deliveryMetrics, handledOnce } from '../delivery/delivery.ts';
+import { accounting } from '../delivery/accounting.ts';
+import { handledOnce } from '../delivery/delivery.ts';
+import { zeromqHoldings } from './holdings.ts';
 import { zeromq } from './protocol.ts';
 
-export const zeromqMetrics: readonly Metric[] = deliveryMetrics;
+export const zeromqAccounting = accounting(zeromqHoldings);
+
+/** Answers that a REQ took for those of later requests. */
+const answersMismatched: Metric<number> = {
+  name: 'answersMismatched',
+  on: ['zeromq.mismatched'],
+  initial: 0,
+  step: (count) => count + 1,
+  read: (count) => count,
+};
+
+export const zeromqMetrics: readonly Metric[] = [...zeromqAccounting.metrics, answersMismatched];
 
 /** A REQ socket that waits for a reply sends no further request. */
 const lockstep: Invariant<readonly NodeId[]> = {
@@ -13,17 +26,17 @@ const lockstep: Invariant<readonly NodeId[]> = {
   source:
     'ZeroMQ RFC 28/REQREP: a REQ socket shall not accept another request before it has received the reply to the last one',
   sense: 'always',
-  on: ['broker.publish', 'zeromq.answered', 'start'],
+  on: ['broker.publish', 'zeromq.answered', 'zeromq.mismatched', 'start'],
   initial: [],
   step(value, { node, input, effects }, worldView, broken) {
     let waiting = value;
     if (input.kind === 'start') waiting = waiting.filter((other) => other !== node);
     for (const effect of effects) {
-      if (effect.kind !== 'note' || (effect.key !== 'broker.publish' && effect.key !== 'zeromq.answered')) continue;
+      if (effect.kind !== 'note' || !lockstep.on.includes(effect.key)) continue;
       const name = String(effect.args['node']);
       const config = configOf(zeromq, worldView, name);
       if (config?.pattern !== 'REQ/REP' || config.REQ_RELAXED) continue;
-      if (effect.key === 'zeromq.answered') waiting = waiting.filter((other) => other !== name);
+      if (effect.key !== 'broker.publish') waiting = waiting.filter((other) => other !== name);
       else if (waiting.includes(name)) broken({ node: name, number: Number(effect.args['number']) });
       else waiting = [...waiting, name];
     }
@@ -77,6 +90,7 @@ export const zeromqInvariants: readonly Invariant[] = [
   lockstep,
   pushWaits,
   filtered,
+  zeromqAccounting.invariant,
 ];
 
 export const zeromqBugs: readonly BugSwitch[] = [

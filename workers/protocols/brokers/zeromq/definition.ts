@@ -1,12 +1,12 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
-import { deliveries } from '../delivery/deliveries.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { zeromqUnsimulated } from '../unsimulated.ts';
 import { zeromqBytes } from './bytes.ts';
-import { zeromqBugs, zeromqInvariants, zeromqMetrics } from './checks.ts';
+import { zeromqAccounting, zeromqBugs, zeromqInvariants, zeromqMetrics } from './checks.ts';
 import { zeromqView } from './panels.ts';
 import { zeromq } from './protocol.ts';
 import { zeromqRequests, zeromqSettings } from './settings.ts';
+import { zeromqWarnings } from './warnings.ts';
 
 export const zeromqDefinition = defineProtocol({
   protocol: zeromq,
@@ -17,7 +17,8 @@ export const zeromqDefinition = defineProtocol({
   requests: zeromqRequests,
   invariants: zeromqInvariants,
   metrics: zeromqMetrics,
-  charts: [deliveries, publishedRate, handledRate],
+  charts: [zeromqAccounting.deliveries, publishedRate, handledRate],
   bugs: zeromqBugs,
+  warnings: zeromqWarnings,
   limit: { nodes: 200 },
 });

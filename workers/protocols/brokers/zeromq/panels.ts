@@ -79,7 +79,7 @@ export const zeromqView: ProtocolView<State, Message> = {
         .map(({ number }, at) => ({ text: String(number), state: at === 0 ? 'works' : 'waits' })),
       length: line.length,
     };
-    const queues = role === 'consumer' ? [places] : pipes.slice(0, QUEUES_MAX).map(rowOf);
+    const queues = role === 'producer' ? pipes.slice(0, QUEUES_MAX).map(rowOf) : [places];
     return {
       glyph: role,
       badge: state.socket,
@@ -89,5 +89,5 @@ export const zeromqView: ProtocolView<State, Message> = {
     };
   },
   ring: ({ line }) => (line.length > 0 ? 'handled' : null),
-  panels: (state) => [pipesPanel(state), ...(state.role === 'consumer' ? [linePanel(state)] : [])],
+  panels: (state) => [pipesPanel(state), ...(state.role === 'producer' ? [] : [linePanel(state)])],
 };

@@ -1,27 +1,28 @@
-/** The programs on both sides: one sends messages, the other works on one after the other. */
+/** The programs: a producer sends messages, a consumer works on one after the other, and a worker does both. */
 import { extended } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { keyAt, planPublish, timeFor } from '../workload.ts';
-import { answer, groupOf, isWanted, pipeAt, publish, readFrom, sendInTurn } from './socket.ts';
-import type { Carried, Content, Process, State, Task } from './state.ts';
+import { timeFor } from '../workload.ts';
+import { groupOf } from './layout.ts';
+import { isFull, noteDropped } from './pipe.ts';
+import { joined, nextIn } from './rotation.ts';
+import { answer, isWanted, pipeAt, pipeWith, publish, readFrom, sendInTurn } from './socket.ts';
+import type { Carried, Content, Pipe, Process, State } from './state.ts';
 
-/** The program has its next message. */
-export function make(self: Process, state: State): State {
-  const made = state.made + 1;
-  const content: Content = {
-    origin: self.id,
-    number: made,
-    bytes: self.config.messageBytes,
-    key: keyAt(self.config, made),
-  };
-  planPublish(self, made);
+/** The program has a message to send. */
+export function send(self: Process, before: State, key: string): State {
+  const made = before.made + 1;
+  const content: Content = { origin: self.id, number: made, bytes: self.config.messageBytes, key };
   self.persist({ made });
-  if (state.socket === 'PUB') {
+  if (self.config.pattern === 'PUB/SUB') {
     note(self, content);
-    return publish(self, { ...state, made }, content);
+    return sent(self, publish(self, { ...before, made }, content));
   }
-  return sendBlocked(self, { ...state, made, blocked: [...state.blocked, content] });
+  const state = sendBlocked(self, { ...before, made, blocked: [...before.blocked, content] });
+  if (state.blocked[0] === content) {
+    self.note('zeromq.blocked', { node: self.id, number: made, form: isLocked(self, state) ? 'answer' : null });
+  }
+  return state;
 }
 
 /** @param to none: a PUB sends to whoever has subscribed */
@@ -30,112 +31,111 @@ function note(self: Process, { number, bytes }: Content, to?: NodeId): void {
   self.note('broker.publish', to === undefined ? extended(args, { form: 'subscribers' }) : args);
 }
 
+/** A worker is done with a message only when its result has left, so a full queue holds up the stages before it. */
+function sent(self: Process, state: State): State {
+  return state.role === 'worker' ? complete(self, state) : state;
+}
+
+function isLocked(self: Process, { awaits }: State): boolean {
+  return awaits !== null && !self.config.REQ_RELAXED && !self.bug('zeromq-no-lockstep');
+}
+
 /** Sends what the program could not send before, as far as it can now. */
 export function sendBlocked(self: Process, before: State): State {
   let state = before;
-  while (state.blocked.length > 0) {
-    const [next, ...others] = state.blocked;
-    const isLocked =
-      state.socket === 'REQ' && state.awaits !== null && !self.config.REQ_RELAXED && !self.bug('zeromq-no-lockstep');
-    const sent = isLocked ? null : sendInTurn(self, state, next!);
-    if (!sent) {
-      if (state === before && state.blocked.length === 1) {
-        self.note('zeromq.blocked', { node: self.id, number: next!.number, form: isLocked ? 'answer' : null });
-      }
-      if (!isLocked && self.bug('zeromq-push-drops')) {
-        self.note('broker.lose', {
-          node: self.id,
-          origin: self.id,
-          number: next!.number,
-          group: groupOf(state, self.id),
-          form: 'full',
-        });
-        state = { ...state, blocked: others };
-        continue;
-      }
-      return state;
-    }
-    note(self, next!, sent.to);
-    state = {
-      ...sent.state,
-      blocked: others,
-      awaits: state.socket === 'REQ' ? { number: next!.number, from: sent.to, since: self.monotonic } : null,
-    };
+  while (state.blocked.length > 0 && !isLocked(self, state)) {
+    const next = state.blocked[0]!;
+    const { origin, number } = next;
+    const { state: turned, pipe } = sendInTurn(self, state, next);
+    if (pipe) note(self, next, pipe.peer);
+    else if (self.bug('zeromq-push-drops')) {
+      self.note('broker.lose', { node: self.id, origin, number, group: groupOf(self.config, self.id), form: 'full' });
+    } else return turned;
+    const awaits = pipe?.socket === 'REQ' ? { number, from: pipe.peer, pipe: pipe.id, since: self.monotonic } : null;
+    state = sent(self, { ...turned, blocked: state.blocked.slice(1), awaits });
   }
   return state;
 }
 
 /** A message is in the socket, and waits until the program reads it. */
 export function arrive(self: Process, state: State, from: NodeId, message: Carried): State {
-  const { connection, origin, number } = message;
-  if (!pipeAt(state, from, connection)) return state;
-  if (message.kind === 'Answer') return answered(self, state, from, message);
+  const { connection, origin, number, group } = message;
+  const pipe = pipeAt(state, from, connection);
+  if (!pipe || state.phase === 'lingering') {
+    noteDropped(self, message);
+    return state;
+  }
+  if (message.kind === 'Answer') return answered(self, readFrom(self, state, pipe.id), pipe, number);
   // What was sent before the publisher heard of an unsubscription, SUB filters out itself.
   if (state.socket === 'SUB' && !isWanted(self, state.subscriptions, message.key)) {
-    self.note('broker.lose', { node: self.id, origin, number, group: self.id, form: 'unroutable' });
-    return readFrom(self, state, from, connection);
+    self.note('broker.lose', { node: self.id, origin, number, group, form: 'unroutable' });
+    return readFrom(self, state, pipe.id);
   }
-  self.note('broker.deliver', {
-    node: self.id,
-    origin,
-    number,
-    group: groupOf(state, self.id),
-    attempt: 1,
-    waiting: state.line.length,
-  });
-  const line = [...state.line, extended(message, { from })];
-  if (line.length === 1) begin(self, state, line[0]!);
-  return { ...state, line };
+  self.note('broker.deliver', { node: self.id, origin, number, group, attempt: 1, waiting: state.line.length });
+  const line = [...state.line, extended(message, { from, pipe: pipe.id })];
+  const after = { ...state, line, reading: joined(state.reading, pipe.id) };
+  return line.length === 1 ? readNext(self, after) : after;
 }
 
-function answered(self: Process, state: State, from: NodeId, { number, connection }: Carried): State {
-  const isAwaited = state.socket !== 'REQ' || state.awaits?.number === number;
-  // A REQ has no use for an answer that it does not wait for.
-  if (!isAwaited) return readFrom(self, state, from, connection);
-  const took = state.awaits ? (self.monotonic - state.awaits.since) / MILLISECOND : null;
-  self.note('zeromq.answered', { node: self.id, from, number, took, form: took === null ? 'unawaited' : null });
-  return sendBlocked(self, readFrom(self, { ...state, awaits: null, answered: state.answered + 1 }, from, connection));
+/**
+ * A REQ takes the next answer from the peer that it asked last. Only with REQ_CORRELATE does it know which request that
+ * answers.
+ */
+function answered(self: Process, state: State, { id, peer: from }: Pipe, number: number): State {
+  const { socket, awaits } = state;
+  const about = { node: self.id, from, number };
+  const after = { ...state, awaits: null, answered: state.answered + 1 };
+  if (socket === 'DEALER') {
+    self.note('zeromq.answered', { ...about, took: null, form: 'unawaited' });
+    return after;
+  }
+  const isAsked = awaits !== null && (awaits.pipe === id || !pipeWith(state, awaits.pipe));
+  if (!isAsked || (awaits.number !== number && self.config.REQ_CORRELATE)) {
+    self.note('zeromq.stale', about);
+    return state;
+  }
+  const took = (self.monotonic - awaits.since) / MILLISECOND;
+  if (awaits.number === number) self.note('zeromq.answered', { ...about, took, form: null });
+  else self.note('zeromq.mismatched', { ...about, awaited: awaits.number });
+  return sendBlocked(self, after);
 }
 
-function begin(self: Process, state: State, { origin, number }: Task): void {
+/** Begins with the next message. A socket reads from its peers in turn (fair queuing, RFC 28 to 30). */
+function readNext(self: Process, state: State): State {
+  const { rotation, pipe } = nextIn(state.reading, (id) => state.line.some((task) => task.pipe === id));
+  if (pipe === null) return { ...state, reading: rotation };
+  const at = state.line.findIndex((task) => task.pipe === pipe);
+  const task = state.line[at]!;
+  const { origin, number, group } = task;
   const takes = timeFor(self, origin, number);
-  self.note('broker.work', {
-    node: self.id,
-    origin,
-    number,
-    group: groupOf(state, self.id),
-    attempt: 1,
-    takes: takes / MILLISECOND,
-  });
+  self.note('broker.work', { node: self.id, origin, number, group, attempt: 1, takes: takes / MILLISECOND });
   self.setTimer('handled', takes);
+  const line = at === 0 ? state.line : [task, ...state.line.toSpliced(at, 1)];
+  return readFrom(self, { ...state, line, reading: rotation }, pipe);
 }
 
-/** A socket reads from its peers in turn, however many messages one of them has sent (fair queuing, RFC 28 to 30). */
-function fairlyQueued({ pipes }: State, line: readonly Task[], last: NodeId): readonly Task[] {
-  const first = pipes.findIndex(({ peer }) => peer === last) + 1;
-  for (let step = 0; step < pipes.length; step++) {
-    const { peer } = pipes[(first + step) % pipes.length]!;
-    const at = line.findIndex(({ from }) => from === peer);
-    if (at >= 0) return at === 0 ? line : [line[at]!, ...line.toSpliced(at, 1)];
-  }
-  return line;
-}
-
-/** It is done with a message, answers where it was asked, and reads the next one. */
+/** The work on a message is done. A worker's result begins with the same key. */
 export function finish(self: Process, state: State): State {
-  const [done, ...rest] = state.line;
-  if (!done) return state;
-  const { from, connection, origin, number } = done;
-  const line = fairlyQueued(state, rest, from);
-  self.note('broker.handle', {
-    node: self.id,
-    origin,
-    number,
-    group: groupOf(state, self.id),
-    attempt: 1,
-    waiting: line.length,
-  });
-  const after = readFrom(self, { ...state, line }, from, connection);
-  if (line[0]) begin(self, after, line[0]);
-  return state.socket === 'REP' || state.socket === 'ROUTER' ? answer(self, after, done) : after;
+  return state.role === 'worker' ? send(self, state, state.line[0]!.key) : complete(self, state);
+}
+
+/** The program answers where it was asked, and reads the next message unless it is to stop. */
+function complete(self: Process, state: State): State {
+  const done = state.line[0]!;
+  const line = state.line.slice(1);
+  const { origin, number, group } = done;
+  self.note('broker.handle', { node: self.id, origin, number, group, attempt: 1, waiting: line.length });
+  const after = done.envelope ? answer(self, { ...state, line }, done) : { ...state, line };
+  return state.phase === 'stopping'
+    ? { ...after, phase: 'lingering' }
+    : withMuteness(self, state, readNext(self, after));
+}
+
+/** A REP reads its next request before the last answer has left the queue, which may then be full. */
+function withMuteness(self: Process, before: State, state: State): State {
+  const [next, ...rest] = state.line;
+  if (state.socket !== 'REP' || !next) return state;
+  const [old, pipe] = [pipeWith(before, next.pipe), pipeWith(state, next.pipe)];
+  const isMute = old && pipe && isFull(self, { ...pipe, read: old.read });
+  return isMute ? { ...state, line: [{ ...next, isMute }, ...rest] } : state;
 }

@@ -18,8 +18,16 @@ export const zeromqSettings = {
     fixed: true,
     ...socket,
   },
-  /** Who has an address to which the others connect. */
-  binds: { type: 'text', choices: ['producers', 'consumers'], default: 'producers', fixed: true, ...socket },
+  /**
+   * Consumers that stand between the producers and the other consumers, and send a result on for each message that they
+   * have handled (PUSH/PULL and PUB/SUB).
+   */
+  workers: { type: 'node', list: true, default: [], fixed: true },
+  /**
+   * Who has an address to which the others connect: the sending side of each connection, the reading side, or both ends
+   * of a pipeline, to which its workers connect.
+   */
+  binds: { type: 'text', choices: ['producers', 'consumers', 'ends'], default: 'producers', fixed: true, ...socket },
   /** With which characters a message must begin, for each SUB in turn; the last one also holds for all after it. */
   SUBSCRIBE: { type: 'text', list: true, filled: true, default: [''], fixed: true, ...socket },
   /** When each consumer opens its socket, in the same way. */
@@ -27,8 +35,11 @@ export const zeromqSettings = {
   /** Messages that a socket keeps for each peer, on their way out and in; 0: no limit. */
   SNDHWM: { type: 'integer', default: 1000, minimum: 0, maximum: 1_000_000_000, fixed: true, ...socket },
   RCVHWM: { type: 'integer', default: 1000, minimum: 0, maximum: 1_000_000_000, fixed: true, ...socket },
-  /** Bytes that the operating system takes for each connection before they are acknowledged. */
-  SNDBUF: { type: 'integer', default: 16_384, minimum: 1, maximum: 1_000_000_000, fixed: true, ...socket },
+  /** The send buffer of each connection in bytes, which Linux doubles; −1: Linux sizes it as the connection needs. */
+  SNDBUF: { type: 'integer', default: -1, minimum: -1, maximum: 1_000_000_000, fixed: true, ...socket },
+  /** Milliseconds for which a program that stops waits for its queued messages to leave; −1: without end. */
+  LINGER: { type: 'integer', default: -1, minimum: -1, maximum: DAY / MILLISECOND, ...socket },
+  /** A socket connects again after between one and two times as long. */
   RECONNECT_IVL: { type: 'duration', default: 100 * MILLISECOND, minimum: MILLISECOND, maximum: DAY, fixed: true },
   /** Messages wait only for peers that are connected. */
   IMMEDIATE: { type: 'boolean', default: false, fixed: true, ...socket },
@@ -36,10 +47,13 @@ export const zeromqSettings = {
   ROUTER_MANDATORY: { type: 'boolean', default: false, ...socket },
   /** REQ may send again before it has its answer. */
   REQ_RELAXED: { type: 'boolean', default: false, ...socket },
+  /** REQ numbers its requests, and takes only the answer to the last one. */
+  REQ_CORRELATE: { type: 'boolean', default: false, fixed: true, ...socket },
 } as const satisfies Settings;
 
-/** What a person may ask of a SUB. */
+/** What a person may ask of a producer, and of a SUB. */
 export const zeromqRequests = {
+  send: { key: { type: 'text' } },
   subscribe: { prefix: { type: 'text' } },
   unsubscribe: { prefix: { type: 'text' } },
 } as const satisfies Requests;

@@ -1,6 +1,6 @@
 /** Exact lengths of ZMTP 3.1 (ZeroMQ RFC 37), as `workers/wire` writes it. */
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
-import { bodyLength, SHORT_MAX } from './bytes.ts';
+import { bodyLength, REQUEST_ID, SHORT_MAX } from './bytes.ts';
 import type { Message } from './state.ts';
 
 /** A frame: a byte of flags, its length in one byte or in eight, and what it says. */
@@ -20,6 +20,8 @@ export function sizeOf(message: Message): number {
       return frame(1 + message.kind.length + bytesOf(message.prefix).length);
     case 'Message':
     case 'Answer':
-      return (message.envelope ? frame(0) : 0) + frame(bodyLength(message));
+      return (
+        (message.correlated ? frame(REQUEST_ID) : 0) + (message.envelope ? frame(0) : 0) + frame(bodyLength(message))
+      );
   }
 }

@@ -1,24 +1,61 @@
 /** A socket: its connections (ZMTP 3.1), and to whom it sends (ZeroMQ RFC 28 to 31). */
-import { tableValues } from '../../../core/util/table.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { ConnectionEnded, SocketWritable } from '../../shared/layers/socket.ts';
-import { flush, isFull, lowWaterOf, newPipe, tellTcp, write } from './pipe.ts';
+import { tableForEach } from '../../../core/util/table.ts';
+import type { ConnectionEnded, SocketInfo, SocketWritable } from '../../shared/layers/socket.ts';
+import { flush, grown, isFull, lowWaterOf, newBuffer, newPipe, noteDropped, tellTcp, write } from './pipe.ts';
+import { joined, left, nextIn } from './rotation.ts';
 import type { Carried, Content, Message, Pipe, Process, Request, State, Task } from './state.ts';
 
 /** The largest number by which a connection is named. */
 const CONNECTIONS = 2_000_000_000;
 
-/** The group of receivers that a message is for: each SUB is a group of its own, other sockets share messages. */
-export function groupOf({ socket }: State, peer: NodeId): string {
-  if (socket === 'PUB' || socket === 'SUB') return peer;
-  return socket === 'PUSH' || socket === 'PULL' ? 'PULL' : socket === 'REQ' || socket === 'REP' ? 'REP' : 'ROUTER';
+export function pipeAt({ pipes }: State, peer: NodeId, connection: number): Pipe | undefined {
+  return pipes.find((pipe) => pipe.peer === peer && pipe.connection === connection);
 }
 
-function withPipe(state: State, pipe: Pipe): State {
-  return {
-    ...state,
-    pipes: state.pipes.map((other) => (other.peer === pipe.peer && other.connects === pipe.connects ? pipe : other)),
-  };
+export function pipeWith({ pipes }: State, id: number | null): Pipe | undefined {
+  return pipes.find((pipe) => pipe.id === id);
+}
+
+/** A pipe that is new to its socket, or has room again, takes its turn after the others. */
+function withPipe(self: Process, state: State, pipe: Pipe): State {
+  const { id, socket, isOpen, connects } = pipe;
+  const isKnown = pipeWith(state, id) !== undefined;
+  const pipes = isKnown ? state.pipes.map((other) => (other.id === id ? pipe : other)) : [...state.pipes, pipe];
+  const sendsInTurn = socket === 'PUSH' || socket === 'REQ' || socket === 'DEALER';
+  const isWritable = sendsInTurn && (isOpen || (connects && !self.config.IMMEDIATE)) && !isFull(self, pipe);
+  return { ...state, pipes, sending: isWritable ? joined(state.sending, id) : state.sending };
+}
+
+export function withoutPipe(self: Process, state: State, pipe: Pipe): State {
+  tableForEach(pipe.queue, (message) => noteDropped(self, message));
+  return { ...state, pipes: state.pipes.filter(({ id }) => id !== pipe.id), sending: left(state.sending, pipe.id) };
+}
+
+/**
+ * Drops what the program has not read of a pipe whose connection has ended. A pipe that is full learns of the end only
+ * when the program has made room in it.
+ */
+function withoutUnread(self: Process, state: State, { id, taken }: Pipe): State {
+  const { RCVHWM } = self.config;
+  const unread = state.line.slice(1).filter((task) => task.pipe === id);
+  const isPaused = RCVHWM > 0 && unread.length + taken > RCVHWM;
+  const dropped = unread.slice(isPaused ? lowWaterOf(RCVHWM) - taken : 0);
+  for (const task of dropped) noteDropped(self, task);
+  return { ...state, line: state.line.filter((task) => !dropped.includes(task)) };
+}
+
+/**
+ * Tells TCP how much a new connection may bring: what fits under RCVHWM, and the message that is being decoded.
+ * @param commands how many of the handshake are still to come
+ */
+function limitReading(self: Process, { line }: State, pipe: Pipe, commands: number): void {
+  const { RCVHWM } = self.config;
+  const { id, socket, peer, connection, taken } = pipe;
+  if (RCVHWM === 0 || socket === 'PUB' || socket === 'PUSH') return;
+  const unread = line.slice(1).filter((task) => task.pipe === id).length;
+  tellTcp(self, { kind: 'take', peer, connection, messages: commands + Math.max(0, RCVHWM + 1 - unread - taken) });
 }
 
 /** Connects to a peer, which gets a pipe at once: messages for it can wait there before it exists. */
@@ -28,40 +65,38 @@ export function connect(self: Process, state: State, peer: NodeId): State {
   self.send(peer, { kind: 'Greeting', connection });
   const known = state.pipes.find((pipe) => pipe.peer === peer && pipe.connects);
   if (!known) self.note('zeromq.connect', { node: self.id, peer });
-  const pipe = known
-    ? { ...known, connection, credit: self.config.SNDBUF, asked: false, taken: 0 }
-    : newPipe(self, peer, connection, true);
-  return known ? withPipe(state, pipe) : { ...state, pipes: [...state.pipes, pipe] };
+  const pipe = known ? { ...known, connection, ...newBuffer(self) } : newPipe(self, peer, connection, true);
+  limitReading(self, state, pipe, 2);
+  return withPipe(self, state, pipe);
+}
+
+/** The pipe of an earlier connection from the same peer stays until TCP finds that connection broken. */
+function accept(self: Process, state: State, peer: NodeId, connection: number): State {
+  const pipe = newPipe(self, peer, connection, false);
+  self.send(peer, { kind: 'Greeting', connection });
+  self.send(peer, { kind: 'READY', socket: pipe.socket, connection });
+  limitReading(self, state, pipe, 1);
+  return withPipe(self, state, pipe);
 }
 
 /** What belongs to the connection itself, and not to a program. */
 export function receiveCommand(self: Process, state: State, from: NodeId, message: Exclude<Message, Carried>): State {
   const { connection } = message;
   const pipe = pipeAt(state, from, connection);
+  if (!pipe) return message.kind === 'Greeting' ? accept(self, state, from, connection) : state;
   switch (message.kind) {
-    case 'Greeting': {
-      if (!pipe) self.send(from, message);
-      self.send(from, { kind: 'READY', socket: state.socket, connection });
-      if (pipe) return state;
-      // A peer whose last connection broke without a word may be back.
-      const others = dropPipe(self, state, from);
-      return { ...others, pipes: [...others.pipes, newPipe(self, from, connection, false)] };
-    }
+    case 'Greeting':
+      self.send(from, { kind: 'READY', socket: pipe.socket, connection });
+      return state;
     case 'READY':
-      return pipe ? withRoutingId(self, open(self, state, pipe), pipe) : state;
-    case 'SUBSCRIBE':
-      if (!pipe) return state;
-      self.note('zeromq.subscribed', {
-        node: self.id,
-        peer: from,
-        prefix: message.prefix,
-        form: message.prefix === '' ? 'all' : null,
-      });
-      return withPipe(state, { ...pipe, filters: [...pipe.filters, message.prefix] });
+      return withRoutingId(self, open(self, state, pipe), pipe);
+    case 'SUBSCRIBE': {
+      const { prefix } = message;
+      self.note('zeromq.subscribed', { node: self.id, peer: from, prefix, form: prefix === '' ? 'all' : null });
+      return withPipe(self, state, { ...pipe, filters: [...new Set([...pipe.filters, prefix])] });
+    }
     case 'CANCEL':
-      return pipe
-        ? withPipe(state, { ...pipe, filters: pipe.filters.filter((prefix) => prefix !== message.prefix) })
-        : state;
+      return withPipe(self, state, { ...pipe, filters: pipe.filters.filter((prefix) => prefix !== message.prefix) });
   }
 }
 
@@ -75,92 +110,76 @@ function withRoutingId(self: Process, state: State, { peer, connection }: Pipe):
   if (state.socket !== 'ROUTER' || pipe.routingId !== undefined) return state;
   const { routed = 0 } = state;
   const counter = self.draw(['routing id'], CONNECTIONS) + routed;
-  return withPipe({ ...state, routed: routed + 1 }, { ...pipe, routingId: counter.toString(16).padStart(10, '0') });
+  return withPipe(
+    self,
+    { ...state, routed: routed + 1 },
+    { ...pipe, routingId: counter.toString(16).padStart(10, '0') },
+  );
 }
 
 /**
  * A SUB counts its subscriptions: publishers hear of the first one to a prefix, and of the end of the last one (RFC
  * 29).
  */
-export function subscribe(self: Process, state: State, { kind, prefix }: Request): State {
+export function subscribe(self: Process, state: State, { kind, prefix }: Exclude<Request, { kind: 'send' }>): State {
   const known = state.subscriptions.indexOf(prefix);
   const subscriptions =
     kind === 'subscribe' ? [...state.subscriptions, prefix] : state.subscriptions.filter((_prefix, at) => at !== known);
   if (subscriptions.includes(prefix) !== known >= 0) {
-    for (const { peer, connection, isOpen } of state.pipes) {
-      if (isOpen) self.send(peer, { kind: kind === 'subscribe' ? 'SUBSCRIBE' : 'CANCEL', prefix, connection });
+    for (const { peer, connection, isOpen, socket } of state.pipes) {
+      if (isOpen && socket === 'SUB') {
+        self.send(peer, { kind: kind === 'subscribe' ? 'SUBSCRIBE' : 'CANCEL', prefix, connection });
+      }
     }
   }
   return { ...state, subscriptions };
 }
 
-export function pipeAt({ pipes }: State, peer: NodeId, connection: number): Pipe | undefined {
-  return pipes.find((pipe) => pipe.peer === peer && pipe.connection === connection);
-}
-
-/** Both sides are ready: what waits may go, and so much may come. */
+/** Both sides are ready: what waits may go. */
 function open(self: Process, state: State, pipe: Pipe): State {
   const { peer, connection } = pipe;
-  const { RCVHWM } = self.config;
   self.note('zeromq.open', { node: self.id, peer, waiting: pipe.queue.size });
-  if (RCVHWM > 0) tellTcp(self, { kind: 'take', peer, connection, messages: RCVHWM });
-  for (const prefix of new Set(state.subscriptions)) self.send(peer, { kind: 'SUBSCRIBE', prefix, connection });
-  return withPipe(state, flush(self, { ...pipe, isOpen: true }, groupOf(state, peer)));
-}
-
-/** The pipe of a peer that has connected goes with its connection, and what waits in it is lost. */
-function dropPipe(self: Process, state: State, peer: NodeId): State {
-  const pipe = state.pipes.find((other) => other.peer === peer && !other.connects);
-  if (!pipe) return state;
-  discard(self, state, pipe);
-  return { ...state, pipes: state.pipes.filter((other) => other !== pipe) };
-}
-
-function discard(self: Process, state: State, { peer, queue }: Pipe): void {
-  for (const { kind, origin, number } of tableValues(queue)) {
-    if (kind === 'Message') {
-      self.note('broker.lose', { node: self.id, origin, number, group: groupOf(state, peer), form: 'away' });
-    }
+  if (pipe.socket === 'SUB') {
+    for (const prefix of new Set(state.subscriptions)) self.send(peer, { kind: 'SUBSCRIBE', prefix, connection });
   }
+  return withPipe(self, state, flush(self, { ...pipe, isOpen: true }));
 }
 
-export function hear(self: Process, state: State, news: ConnectionEnded | SocketWritable): State {
-  const { peer, connection } = news;
-  const pipe = pipeAt(state, peer, connection);
+export function hear(self: Process, state: State, news: ConnectionEnded | SocketWritable | SocketInfo): State {
+  const pipe = pipeAt(state, news.peer, news.connection);
   if (!pipe) return state;
-  if (news.kind === 'room') {
-    return withPipe(
-      state,
-      flush(self, { ...pipe, asked: false, credit: self.config.SNDBUF - news.left }, groupOf(state, peer)),
-    );
-  }
-  self.note('zeromq.lost', {
-    node: self.id,
-    peer,
-    waiting: pipe.queue.size,
-    form: pipe.connects && !self.config.IMMEDIATE ? 'reconnects' : null,
-  });
-  if (!pipe.connects) return dropPipe(self, state, peer);
-  self.setTimer(`connect:${peer}`, self.config.RECONNECT_IVL);
-  if (!self.config.IMMEDIATE) return withPipe(state, { ...pipe, isOpen: false, filters: [] });
-  discard(self, state, pipe);
-  return withPipe(state, newPipe(self, peer, connection, true));
+  if (news.kind === 'ended') return disconnected(self, state, pipe);
+  const freed =
+    news.kind === 'info' ? grown(pipe, news.window) : { ...pipe, asked: false, credit: pipe.buffer - news.left };
+  return withPipe(self, state, flush(self, freed));
 }
 
-/** The program has read a message of this peer: now and then TCP is told that more may come. */
-export function readFrom(self: Process, state: State, peer: NodeId, connection: number): State {
-  const pipe = pipeAt(state, peer, connection);
+/**
+ * The pipe of a peer that has connected goes with its connection. The side that connects keeps its pipe, with what
+ * waits in it and, at a PUB, the peer's subscriptions; with IMMEDIATE it drops even the messages that it has not read.
+ */
+function disconnected(self: Process, state: State, pipe: Pipe): State {
+  const { IMMEDIATE, RECONNECT_IVL } = self.config;
+  const { peer, connects, queue } = pipe;
+  const isKept = connects && !IMMEDIATE;
+  self.note('zeromq.lost', { node: self.id, peer, waiting: queue.size, form: isKept ? 'reconnects' : null });
+  if (!connects) return withoutPipe(self, state, pipe);
+  self.setTimer(`connect:${peer}`, RECONNECT_IVL + self.random(Math.ceil(RECONNECT_IVL / MILLISECOND)) * MILLISECOND);
+  if (isKept || !pipe.isOpen) return withPipe(self, state, { ...pipe, isOpen: false });
+  const emptied = withoutUnread(self, withoutPipe(self, state, pipe), pipe);
+  return withPipe(self, emptied, newPipe(self, peer, 1 + self.random(CONNECTIONS), true));
+}
+
+/** The program has read a message from a pipe: now and then TCP is told that more may come. */
+export function readFrom(self: Process, state: State, id: number): State {
+  const pipe = pipeWith(state, id);
   const { RCVHWM } = self.config;
   if (!pipe || RCVHWM === 0) return state;
-  const taken = pipe.taken + 1;
-  if (taken < lowWaterOf(RCVHWM)) return withPipe(state, { ...pipe, taken });
-  tellTcp(self, {
-    kind: 'take',
-    peer,
-    connection,
-    messages: Math.max(1, RCVHWM - state.line.filter(({ from }) => from === peer).length),
-  });
-  return withPipe(state, { ...pipe, taken: 0 });
+  const taken = (pipe.taken + 1) % lowWaterOf(RCVHWM);
+  if (taken === 0) {
+    tellTcp(self, { kind: 'take', peer: pipe.peer, connection: pipe.connection, messages: lowWaterOf(RCVHWM) });
+  }
+  return withPipe(self, state, { ...pipe, taken });
 }
 
 export function isWanted(self: Process, prefixes: readonly string[], key: string): boolean {
@@ -171,9 +190,9 @@ export function isWanted(self: Process, prefixes: readonly string[], key: string
 export function publish(self: Process, state: State, content: Content): State {
   let found = false;
   const pipes = state.pipes.map((pipe) => {
-    if (!isWanted(self, pipe.filters, content.key)) return pipe;
+    if (pipe.socket !== 'PUB' || !isWanted(self, pipe.filters, content.key)) return pipe;
     found = true;
-    if (!isFull(self, pipe)) return write(self, pipe, { kind: 'Message', ...content }, pipe.peer);
+    if (!isFull(self, pipe)) return write(self, pipe, 'Message', content);
     self.note('broker.lose', {
       node: self.id,
       origin: content.origin,
@@ -197,32 +216,28 @@ export function publish(self: Process, state: State, content: Content): State {
 
 /**
  * PUSH, REQ and DEALER: the next peer that has room, in turn.
- * @returns null where there is none: then the program waits (RFC 28, RFC 30)
+ * @returns no pipe where there is none: then the program waits (RFC 28, RFC 30)
  */
 export function sendInTurn(
   self: Process,
   state: State,
   content: Content,
-): { readonly state: State; readonly to: NodeId } | null {
-  const { pipes, turn } = state;
-  for (let step = 0; step < pipes.length; step++) {
-    const at = (turn + step) % pipes.length;
-    const pipe = pipes[at]!;
-    if (isFull(self, pipe) || (self.config.IMMEDIATE && !pipe.isOpen)) continue;
-    const after = write(self, pipe, { kind: 'Message', ...content }, groupOf(state, pipe.peer));
-    return { state: { ...state, pipes: pipes.with(at, after), turn: (at + 1) % pipes.length }, to: pipe.peer };
-  }
-  return null;
+): { readonly state: State; readonly pipe: Pipe | undefined } {
+  const next = nextIn(state.sending, (id) => !isFull(self, pipeWith(state, id)!));
+  const turned = { ...state, sending: next.rotation };
+  const pipe = pipeWith(state, next.pipe);
+  return { state: pipe ? withPipe(self, turned, write(self, pipe, 'Message', content)) : turned, pipe };
 }
 
 /**
- * REP and ROUTER answer over the connection that brought the request. Where that is gone or has no room, the answer is
+ * REP and ROUTER answer through the pipe that brought the request. Where that is gone or has no room, the answer is
  * dropped (RFC 28).
  */
-export function answer(self: Process, state: State, { from, connection, origin, number, bytes, key }: Task): State {
-  const pipe = pipeAt(state, from, connection);
-  if (pipe && !isFull(self, pipe)) {
-    return withPipe(state, write(self, pipe, { kind: 'Answer', origin, number, bytes, key }, ''));
+export function answer(self: Process, state: State, task: Task): State {
+  const { from, number } = task;
+  const pipe = pipeWith(state, task.pipe);
+  if (pipe && !task.isMute && !isFull(self, pipe)) {
+    return withPipe(self, state, write(self, pipe, 'Answer', task));
   }
   if (state.socket === 'ROUTER' && self.config.ROUTER_MANDATORY) {
     const error = pipe ? 'EAGAIN' : 'EHOSTUNREACH';

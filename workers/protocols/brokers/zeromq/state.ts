@@ -18,22 +18,30 @@ export type Content = {
   readonly key: string;
 };
 
+export type SocketType = 'PUB' | 'SUB' | 'PUSH' | 'PULL' | 'REQ' | 'REP' | 'DEALER' | 'ROUTER';
+
 type Line = { readonly connection: number };
-/** ZMTP 3.1. Before a message of REQ, REP, DEALER and ROUTER stands an empty frame (`envelope`). */
+/**
+ * ZMTP 3.1. Before a message of REQ, REP, DEALER and ROUTER stands an empty frame (`envelope`), and before that, with
+ * REQ_CORRELATE, the number of the request.
+ */
 export type Message =
   | ({ readonly kind: 'Greeting' } & Line)
   | ({ readonly kind: 'READY'; readonly socket: string } & Line)
   | ({ readonly kind: 'SUBSCRIBE'; readonly prefix: string } & Line)
   | ({ readonly kind: 'CANCEL'; readonly prefix: string } & Line)
   | Carried;
-export type Carried = ({ readonly kind: 'Message' } | { readonly kind: 'Answer' }) & {
-  readonly envelope: boolean;
-} & Content &
-  Line;
-export type Outgoing = Content & { readonly kind: 'Message' | 'Answer' };
+/** `group`: the receivers that it is for, which is not on the wire. */
+export type Outgoing = ({ readonly kind: 'Message' } | { readonly kind: 'Answer' }) &
+  Content & { readonly group: string };
+export type Carried = Outgoing & Line & { readonly envelope: boolean; readonly correlated?: true };
 
 /** What a socket has of one peer. */
 export type Pipe = {
+  /** The connection with which the pipe began. */
+  readonly id: number;
+  /** The socket at this end. A worker has two. */
+  readonly socket: SocketType;
   readonly peer: NodeId;
   readonly connection: number;
   /** Whether this side connects: then the pipe outlives its connection. */
@@ -50,6 +58,8 @@ export type Pipe = {
   readonly queue: Table<Outgoing>;
   readonly written: number;
   readonly read: number;
+  /** The size of TCP's send buffer. */
+  readonly buffer: number;
   /** Bytes that TCP still takes; whether it was asked to tell when it takes more. */
   readonly credit: number;
   readonly asked: boolean;
@@ -58,27 +68,46 @@ export type Pipe = {
 };
 
 /** A message that a program has not read yet, or works on. */
-export type Task = Carried & { readonly from: NodeId };
+export type Task = Carried & {
+  readonly from: NodeId;
+  readonly pipe: number;
+  /** A REP looks for room for the answer when it reads the request, and found none. */
+  readonly isMute?: true;
+};
+
+/** The pipes that take turns, by their ids, and the place of the next one. */
+export type Rotation = { readonly pipes: readonly number[]; readonly turn: number };
 
 export type State = {
-  readonly role: 'producer' | 'consumer';
-  readonly socket: 'PUB' | 'SUB' | 'PUSH' | 'PULL' | 'REQ' | 'REP' | 'DEALER' | 'ROUTER';
-  /** Until its program has opened the socket, nobody can connect to it. */
-  readonly isOpen: boolean;
+  readonly role: 'producer' | 'worker' | 'consumer';
+  /** Of a worker: the socket from which it reads. */
+  readonly socket: SocketType;
+  /**
+   * Before its program has opened the socket (`starting`) and once it has closed it (`lingering`), nobody can connect.
+   * A program that is `stopping` finishes the message at hand first.
+   */
+  readonly phase: 'starting' | 'open' | 'stopping' | 'lingering';
   /** In the order in which they came to be. */
   readonly pipes: readonly Pipe[];
   /** What this SUB has subscribed to. */
   readonly subscriptions: readonly string[];
-  /** Whose turn it is. */
-  readonly turn: number;
+  /** The pipes that are thought to have room, and those that are thought to have a message. */
+  readonly sending: Rotation;
+  readonly reading: Rotation;
   /** How many routing ids a ROUTER has made up. */
   readonly routed?: number;
   readonly made: number;
   /** Messages that the program wants to send and cannot yet, the first one first. */
   readonly blocked: readonly Content[];
   /** The request for whose answer a REQ waits. */
-  readonly awaits: { readonly number: number; readonly from: NodeId; readonly since: Nanoseconds } | null;
+  readonly awaits: {
+    readonly number: number;
+    readonly from: NodeId;
+    readonly pipe: number;
+    readonly since: Nanoseconds;
+  } | null;
   readonly answered: number;
+  /** The program works on the first. */
   readonly line: readonly Task[];
 };
 

@@ -25,6 +25,21 @@ export const texts = {
     '<n>{node}</n> silently drops its answer to request <b>{number}</b>: the queue for <n>{peer}</n> is full.',
   'zeromq.unanswered.sentence_mandatory':
     '<n>{node}</n> cannot answer request <b>{number}</b> from <n>{peer}</n>, and gets the error {error}.',
+  'zeromq.stale.sentence':
+    '<n>{node}</n> drops the answer to request <b>{number}</b> from <n>{from}</n>, for which it no longer waits.',
+  'zeromq.mismatched.sentence':
+    '<n>{node}</n> takes the answer to request <b>{number}</b> from <n>{from}</n> for the answer to request <b>{awaited}</b>.',
+  'zeromq.mismatched.why': '<v>REQ_CORRELATE</v>is off, so nothing tells the two apart',
+  'zeromq.close.sentence': '<n>{node}</n> closes its socket, in which nothing waits to be sent, and exits.',
+  'zeromq.close.sentence_endless':
+    '<n>{node}</n> closes its socket, and exits only when its queued messages have left.',
+  'zeromq.close.sentence_limited':
+    '<n>{node}</n> closes its socket, and waits up to <b>{linger}</b> ms for its queued messages to leave.',
+  'zeromq.close.sentence_drops': '<n>{node}</n> closes its socket and drops its queued messages, because LINGER is 0.',
+  'zeromq.close.why': '<v>queued</v>= <b>{waiting}</b>; <v>received and never handled</v>= <b>{unread}</b>',
+  'zeromq.node.worker': 'Worker',
+  'metric.answersMismatched': 'Answers taken for the wrong request',
+  'zeromq.timer.linger.next': '{node} stops waiting for its queued messages',
   'zeromq.timer.publish.next': '{node} has its next message',
   'zeromq.timer.handled.next': '{node} is done with a message',
   'zeromq.timer.connect.next': '{node} connects again',
@@ -57,11 +72,14 @@ export const texts = {
   'setting.binds': 'who binds (the others connect)',
   'setting.binds.producers': 'producers',
   'setting.binds.consumers': 'consumers',
+  'setting.binds.ends': 'both ends (workers connect)',
+  'setting.LINGER': 'LINGER: ms to wait for queued messages on exit (−1: no limit)',
+  'setting.REQ_CORRELATE': 'REQ_CORRELATE: match answers to requests',
   'setting.SUBSCRIBE': 'SUBSCRIBE: prefix of each subscriber',
   'setting.zeromq.connectFrom': 'when each consumer starts',
   'setting.SNDHWM': 'SNDHWM: messages that wait for a peer',
   'setting.RCVHWM': 'RCVHWM: messages that a program has not read',
-  'setting.SNDBUF': 'SNDBUF: bytes in the sender’s TCP',
+  'setting.SNDBUF': 'SNDBUF: send buffer in bytes (−1: sized by Linux)',
   'setting.zeromq.RECONNECT_IVL': 'time before connecting again',
   'ask.zeromq-subscribe': 'Subscribe',
   'ask.zeromq-unsubscribe': 'Unsubscribe',

@@ -9,9 +9,11 @@ const ends = ['node', 'peer'];
 export const zeromqAppearance: ProtocolAppearance<Message> = {
   spelling: 'ZeroMQ',
   title: { en: 'ZeroMQ', zh: 'ZeroMQ 套接字' },
+  models: 'libzmq 4.3.5',
   nodes: {
     producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
-    consumer: { name: 'broker.node.consumer', outline: 'tag', column: 1, setting: 'consumers' },
+    worker: { name: 'zeromq.node.worker', outline: 'tag', column: 1, setting: 'workers' },
+    consumer: { name: 'broker.node.consumer', outline: 'tag', column: 2, setting: 'consumers' },
   },
   glyphs: {
     Message: { shape: 'square', hue: 'blue' },
@@ -40,5 +42,12 @@ export const zeromqAppearance: ProtocolAppearance<Message> = {
     'zeromq.blocked': { weight: 83, slots: ['node', 'number'], forms: { answer: [] } },
     'zeromq.unanswered': { weight: 83, slots: [...ends, 'number'], forms: { full: [], mandatory: ['error'] } },
     'zeromq.answered': { weight: 60, slots: ['node', 'from', 'number', 'took'], forms: { unawaited: [] } },
+    'zeromq.stale': { weight: 70, slots: ['node', 'from', 'number'] },
+    'zeromq.mismatched': { weight: 86, slots: ['node', 'from', 'number', 'awaited'] },
+    'zeromq.close': {
+      weight: 85,
+      slots: ['node', 'waiting', 'unread', 'linger'],
+      forms: { endless: [], limited: [], drops: [] },
+    },
   },
 };

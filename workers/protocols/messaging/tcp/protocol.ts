@@ -36,7 +36,7 @@ import { noteWindow } from './notes.ts';
 import { roomIn, takeReadable } from './receiving.ts';
 import { emitAcknowledgement, write } from './sending.ts';
 import { sizeOf } from './size.ts';
-import type { SocketCall } from '../../shared/layers/socket.ts';
+import type { SocketCall, SocketInfo } from '../../shared/layers/socket.ts';
 import type { Config, Connection, Draft, Piece, Request, Segment, State } from './state.ts';
 
 /** The first of the ports from which connections are made (RFC 6335). */
@@ -162,10 +162,20 @@ function obey(self: Process, state: State, program: string, call: SocketCall): S
   if (call.kind === 'open') return speakTo(self, known, call.peer, false, socket);
   const key = tableGet(known.speaking, socket);
   if (key === undefined) return known;
+  if (call.kind === 'info') {
+    const connection = tableGet(known.connections, key);
+    if (connection) {
+      self.tell(program, {
+        ...call,
+        window: windowOf(connection.congestion) * connection.sending.segmentBytes,
+      } satisfies SocketInfo);
+    }
+    return known;
+  }
   if (call.kind === 'take' || call.kind === 'room') {
     return change(self, known, key, ({ sending, receiving }) => {
       if (call.kind === 'room') sending.below = call.below;
-      else receiving.appetite = call.messages;
+      else receiving.appetite = (receiving.appetite ?? 0) + call.messages;
     });
   }
   // The program has ended the connection itself, so its socket is removed first and gets no event.

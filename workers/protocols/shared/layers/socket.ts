@@ -24,7 +24,9 @@ export type SocketCall =
    */
   | ({ readonly kind: 'take'; readonly messages: number } & SocketId)
   /** Asks for a `room` event when fewer than `below` bytes are unacknowledged. */
-  | ({ readonly kind: 'room'; readonly below: number } & SocketId);
+  | ({ readonly kind: 'room'; readonly below: number } & SocketId)
+  /** Asks for an `info` event, like Linux's `TCP_INFO`. */
+  | ({ readonly kind: 'info' } & SocketId);
 
 /** A connection has ended: the peer closed it (`closed`), or it was refused, reset or timed out. */
 export type ConnectionEnded = {
@@ -36,3 +38,6 @@ export type ConnectionEnded = {
 
 /** The answer to a `room` call: only `left` bytes are still unacknowledged. */
 export type SocketWritable = { readonly kind: 'room'; readonly left: number } & SocketId;
+
+/** The answer to an `info` call: the congestion window in bytes. */
+export type SocketInfo = { readonly kind: 'info'; readonly window: number } & SocketId;
