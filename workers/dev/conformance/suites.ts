@@ -2,9 +2,11 @@ import { haproxySuite } from './balancing/haproxy.ts';
 import { nginxSuite } from './balancing/nginx.ts';
 import { flowControlSuite } from './http2/flow-control.ts';
 import { tlsErrorsSuite } from './http2/tls-errors.ts';
+import { mqttSuite } from './mqtt/suite.ts';
 import { routingSuite } from './routing/suite.ts';
 import type { Suite } from './suite.ts';
 import { tcpSuite } from './tcp/suite.ts';
+import { zeromqSuite } from './zeromq/suite.ts';
 
 /** In the order of docs/fidelity.md. */
 export const suites: readonly Suite[] = [
@@ -14,4 +16,6 @@ export const suites: readonly Suite[] = [
   haproxySuite,
   flowControlSuite,
   tlsErrorsSuite,
+  mqttSuite,
+  zeromqSuite,
 ];
