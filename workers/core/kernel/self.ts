@@ -16,6 +16,7 @@ import { drawBelow, Purpose, type DrawWords } from './draws.ts';
 import { isDirectionUsable, leaving, routeFrom, scheduleDrop, transmit, type Way } from './network.ts';
 import { forgetTimer, setTimer } from './timers.ts';
 import {
+  findNode,
   atOnce,
   findLink,
   processNamed,
@@ -281,6 +282,13 @@ export class ProcessSelf implements Self<Json, Json, string> {
   sync(): void {
     sync(this.#process);
     this.#effects.push({ kind: 'sync' });
+  }
+
+  peerConfig(id: NodeId): Json | undefined {
+    const world = this.#world;
+    const node = world.nodes[findNode(world, id)];
+    const process = node && processNamed(world, node, this.#process.entry.protocol.name);
+    return process === undefined ? undefined : world.processes[process]!.config;
   }
 
   exit(): void {

@@ -46,6 +46,8 @@ export interface Self<Config, Message, Timer extends string> {
   readonly links: readonly Interface[];
   /** Ids of all nodes that run this protocol, including this node, in a deterministic order. */
   readonly peers: readonly NodeId[];
+  /** The configuration of one of `peers`. A real program cannot know it, so it serves notes only; exploring lacks it. */
+  peerConfig?(node: NodeId): Config | undefined;
   /** The node's wall clock: virtual time plus the clock's error. Only an intervention can set this clock back. */
   readonly now: Nanoseconds;
   /** The node's monotonic clock, for timers and durations. Setting `now` does not change this clock. */

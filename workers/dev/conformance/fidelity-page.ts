@@ -32,4 +32,9 @@ namespaces of its own. The exit status is 1 if a case differs and its run gives 
 Run \`tcp\` on an idle machine: Linux's CUBIC reacts to the delays that other load causes. About one TCP case in 300 (3 of seeds 1 to 400 and 50001 to 50500) differs
 without a warning. After losses, the window may differ from Linux's by one segment, which can add a round trip. Without SACK, three duplicate ACKs for the first segment
 may not cause a fast retransmit on Linux.
+
+## Kafka
+
+No Kafka broker is run, because neither Debian nor conda-forge has one. The model takes its rules and defaults from the source and tests of Kafka 4.0 and from the KIPs.
+The tests in \`workers/protocols/brokers/kafka/\` name the class or KIP of each rule. So they show that the model does what those say, not that a real cluster gives the same times.
 `;

@@ -98,6 +98,69 @@ const plain = {
     'With segments of {segmentBytes} bytes, the first receive window limits the sender. Linux opens that window faster, and may finish a round trip earlier.',
   'warning.too-few-replicas':
     'Viewstamped Replication needs three replicas to survive a crash, and has {count}: a replica that crashes waits for ever for a majority of the others, and nothing is committed any more.',
+  'warning.kafka-too-low':
+    'Kafka refuses {name} = {value}: it must be at least {limit} ({because}). The run uses the value all the same.',
+  'warning.kafka-too-high':
+    'Kafka refuses {name} = {value}: it must be at most {limit} ({because}). The run uses the value all the same.',
+  'warning.kafka-topic-name':
+    'Kafka refuses the topic name "{topic}": a name has 1 to 249 ASCII letters, digits, dots, underscores and hyphens.',
+  'warning.kafka-topic-twice': '"topics" lists {topic} twice; the run uses the first entry.',
+  'warning.kafka-replication-factor':
+    'Kafka cannot create {topic} with {name} = {replicas} when the number of brokers is {brokers} (INVALID_REPLICATION_FACTOR). The run puts one replica on each broker.',
+  'warning.kafka-min-insync-replicas':
+    '{topic} is set to need {needed} in-sync replicas, but its number of replicas is {replicas}. Like Kafka 4.0, the run needs only that many; older versions refuse every write with acks=all.',
+  'warning.kafka-idempotence':
+    'Kafka refuses enable.idempotence = true together with {setting}. The run goes on without idempotence.',
+  'warning.kafka-transactions-need-idempotence':
+    'Kafka refuses a transactional.id on a producer that is not idempotent. In the run its records are written outside its transactions.',
+  'warning.kafka-delivery-timeout-raised':
+    'delivery.timeout.ms is raised from its default to {limit} (linger.ms + request.timeout.ms), as in Kafka.',
+  'warning.kafka-backoff-capped':
+    'A producer waits 1000 ms between retries (retry.backoff.max.ms), not the {value} ms of retry.backoff.ms.',
+  'warning.kafka-record-too-large':
+    'A record for {topic} takes {bytes} bytes, more than {name} = {limit}: it fails with RecordTooLargeException.',
+  'warning.kafka-record-over-segment':
+    'A record for {topic} takes {bytes} bytes, more than a segment of {limit}. Kafka refuses it (RECORD_LIST_TOO_LARGE); the run accepts it.',
+  'warning.kafka-no-key': '{topic} is compacted and refuses messages without a key. Set "messageKeys".',
+  'warning.kafka-other-protocol': 'Kafka refuses {name} with group.protocol = {protocol}. The run ignores the setting.',
+  'warning.kafka-no-broker': 'No node runs a Kafka broker, so nothing is delivered. List the brokers in "brokers".',
+  'warning.kafka-no-raft':
+    'Kafka has no controller: no node runs raft with "stateMachine": "kafka". No leader is ever replaced, and a broker that restarts never serves again.',
+  'warning.kafka-outside-raft':
+    'Kafka’s metadata log does not reach {nodes}. Run raft on every broker and controller, and list each in its "voters" or "learners".',
+  'warning.kafka-voter-no-controller':
+    'Kafka has no controller while its Raft is led by {nodes}. Run kafka on every voter, and list it in "controllers" or "brokers".',
+  'warning.kafka-controller-no-voter':
+    'Listed in "controllers" but not in raft’s "voters", and so never active: {nodes}.',
+  'warning.kafka-not-running':
+    'Named in a role of Kafka, but without a kafka process whose own settings name that role: {nodes}.',
+  'warning.kafka-broker-and-client':
+    'A node that is a Kafka broker or controller neither produces nor consumes: {nodes}. Give the client a node of its own.',
+  'warning.kafka-no-bootstrap': '"brokers" is empty in the settings of {nodes}: such a client finds no cluster.',
+  'warning.kafka-unread-topic': 'No consumer reads the topic {topic}: its messages are stored and never handled.',
+  'warning.kafka-unwritten-topic': 'No program writes to the topic {topic}: its consumers get nothing.',
+  'warning.kafka-unknown-topic':
+    'The topic {topic} does not exist, and auto.create.topics.enable is false. Add it to the brokers’ "topics".',
+  'warning.kafka-reads-own-output':
+    '"output" is a topic that the same program reads, so every message causes another without end: {nodes}.',
+  'warning.kafka-shared-id':
+    '{nodes} have the same {name} "{value}" and fence each other. Give each its own; {placeholder} in the value stands for the node.',
+  'warning.kafka-no-group':
+    'Kafka refuses to subscribe with an empty group.id. The run treats it as the name of a group.',
+  'warning.kafka-mixed-protocols':
+    'The group {group} mixes both values of group.protocol. Kafka migrates such a group online; that is not simulated, and members of the protocol that comes second fail.',
+  'warning.kafka-mixed-strategies':
+    'The members of {group} differ in partition.assignment.strategy. Kafka refuses those that come later (INCONSISTENT_GROUP_PROTOCOL); the run uses the strategy of the group’s leader.',
+  'warning.kafka-unused-transactional-id':
+    'transactional.id has no effect: transactions are simulated only for consumers with an "output".',
+  'warning.kafka-not-on-broker':
+    '{name} is a setting of Kafka’s brokers: the value that only clients are given has no effect.',
+  'warning.kafka-not-on-producer':
+    '{name} is a setting of Kafka’s producers: the value that only other nodes are given has no effect.',
+  'warning.kafka-not-on-consumer':
+    '{name} is a setting of Kafka’s consumers: the value that only other nodes are given has no effect.',
+  'warning.kafka-servers-differ':
+    'Kafka’s brokers and controllers differ in {name}, so they disagree about the cluster and the run’s results mean nothing. Give all the same value.',
   'warning.link-in-no-area':
     'OSPF does not use the link between {a} and {b}, because no area has both ends (such links: {count}). A router or a segment’s switch that "areas" does not name is in area 0.',
   'warning.beyond-infinity':
@@ -278,7 +341,7 @@ const plain = {
   'settings.node-nearest': '{name} is {found}, and the scenario has no such node (did you mean "{nearest}"?).',
   'settings.minimum': '{name} is {found}; at least {minimum} is expected.',
   'settings.maximum': '{name} is {found}; at most {maximum} is expected.',
-  'settings.not-simulated': '{name} is known, but not simulated: it would change nothing here. Leave it out.',
+  'settings.not-simulated': '{name} is known, but not simulated, so a run cannot show its effect. Leave it out.',
   'settings.fixed': '{name} cannot be changed while a run plays; it is part of the scenario.',
   'settings.least': '{name} is {found}; 0, or at least {minimum}, is expected.',
   'settings.minimum-with': '{name} is {found}; with {because} = {value}, at least {minimum} is expected.',

@@ -88,6 +88,58 @@ const plain: Plain = {
     '报文段长 {segmentBytes} 字节时，发送方会受初始接收窗口的限制。Linux 扩大这个窗口更快，可能提前一个往返传完。',
   'warning.too-few-replicas':
     'Viewstamped Replication 至少要三个副本才能承受一次崩溃，这里只有 {count} 个：崩溃的副本永远等不到多数副本的答复，此后再也无法提交。',
+  'warning.kafka-too-low': 'Kafka 不接受 {name} = {value}：最小为 {limit}（{because}）。本次运行仍使用这个值。',
+  'warning.kafka-too-high': 'Kafka 不接受 {name} = {value}：最大为 {limit}（{because}）。本次运行仍使用这个值。',
+  'warning.kafka-topic-name':
+    'Kafka 不接受主题名“{topic}”：名称由 1 到 249 个 ASCII 字母、数字、点、下划线或连字符组成。',
+  'warning.kafka-topic-twice': '“topics”里 {topic} 出现了两次，本次运行使用第一项。',
+  'warning.kafka-replication-factor':
+    '只有 {brokers} 个 broker，Kafka 无法按 {name} = {replicas} 创建 {topic}（INVALID_REPLICATION_FACTOR）。本次运行在每个 broker 上各放一个副本。',
+  'warning.kafka-min-insync-replicas':
+    '{topic} 要求 {needed} 个同步副本，却只有 {replicas} 个副本。本次运行与 Kafka 4.0 一样按实际副本数计算；更早的版本会拒绝所有 acks=all 的写入。',
+  'warning.kafka-idempotence': 'Kafka 不允许 enable.idempotence = true 与 {setting} 同时使用。本次运行不启用幂等。',
+  'warning.kafka-transactions-need-idempotence':
+    '未启用幂等的生产者不能设置 transactional.id，Kafka 会拒绝。本次运行中，它的记录写在事务之外。',
+  'warning.kafka-delivery-timeout-raised':
+    '与 Kafka 一样，delivery.timeout.ms 从默认值提高到 {limit}（linger.ms + request.timeout.ms）。',
+  'warning.kafka-backoff-capped':
+    '生产者的重试间隔上限是 1000 ms（retry.backoff.max.ms），达不到 retry.backoff.ms 设定的 {value} ms。',
+  'warning.kafka-record-too-large':
+    '发往 {topic} 的记录有 {bytes} 字节，超过 {name} = {limit}，会因 RecordTooLargeException 而失败。',
+  'warning.kafka-record-over-segment':
+    '发往 {topic} 的记录有 {bytes} 字节，超过日志段的 {limit} 字节。Kafka 会拒绝（RECORD_LIST_TOO_LARGE），本次运行仍然接受。',
+  'warning.kafka-no-key': '{topic} 启用了压实，不接受没有键的消息。请设置“messageKeys”。',
+  'warning.kafka-other-protocol': 'group.protocol = {protocol} 时，Kafka 不允许设置 {name}。本次运行忽略这项设置。',
+  'warning.kafka-no-broker': '没有节点运行 Kafka broker，消息无法投递。请在“brokers”里列出 broker。',
+  'warning.kafka-no-raft':
+    'Kafka 没有控制器：没有节点运行 "stateMachine": "kafka" 的 raft。领导者永远不会更换，重启的 broker 也无法恢复服务。',
+  'warning.kafka-outside-raft':
+    '{nodes} 收不到 Kafka 的元数据日志。每个 broker 和控制器都要运行 raft，并列入它的“voters”或“learners”。',
+  'warning.kafka-voter-no-controller':
+    'Raft 由 {nodes} 领导时，Kafka 没有控制器。每个投票节点都要运行 kafka，并列入“controllers”或“brokers”。',
+  'warning.kafka-controller-no-voter':
+    '{nodes} 列在“controllers”里，却不在 raft 的“voters”里，永远不会成为活跃控制器。',
+  'warning.kafka-not-running': '{nodes} 被指定了 Kafka 角色，但没有运行 kafka，或它自己的设置里没有这个角色。',
+  'warning.kafka-broker-and-client': '{nodes} 是 Kafka 的 broker 或控制器，不会生产或消费消息。请给客户端单独的节点。',
+  'warning.kafka-no-bootstrap': '{nodes} 的设置里“brokers”为空，客户端找不到集群。',
+  'warning.kafka-unread-topic': '没有消费者读取主题 {topic}：消息只会存下来，不会被处理。',
+  'warning.kafka-unwritten-topic': '没有程序写入主题 {topic}：它的消费者收不到消息。',
+  'warning.kafka-unknown-topic':
+    '主题 {topic} 不存在，而 auto.create.topics.enable 为 false。请把它加入 broker 的“topics”。',
+  'warning.kafka-reads-own-output': '{nodes} 的“output”正是它自己读取的主题，每条消息都会引出下一条，永不停止。',
+  'warning.kafka-shared-id':
+    '{nodes} 的 {name} 都是“{value}”，会互相隔离。请各用一个；值里的 {placeholder} 代表所在节点。',
+  'warning.kafka-no-group': 'group.id 为空时，Kafka 不允许订阅。本次运行把它当作一个组名。',
+  'warning.kafka-mixed-protocols':
+    '消费者组 {group} 混用了两种 group.protocol。Kafka 会在线迁移这样的组，这里没有模拟：后加入的那种协议的成员会失败。',
+  'warning.kafka-mixed-strategies':
+    '{group} 的成员使用不同的 partition.assignment.strategy。Kafka 会拒绝后加入的成员（INCONSISTENT_GROUP_PROTOCOL）；本次运行采用组内领导者的策略。',
+  'warning.kafka-unused-transactional-id': 'transactional.id 没有生效：只有设置了“output”的消费者才模拟事务。',
+  'warning.kafka-not-on-broker': '{name} 是 Kafka broker 的设置，只设在客户端上的值不会生效。',
+  'warning.kafka-not-on-producer': '{name} 是 Kafka 生产者的设置，只设在其他节点上的值不会生效。',
+  'warning.kafka-not-on-consumer': '{name} 是 Kafka 消费者的设置，只设在其他节点上的值不会生效。',
+  'warning.kafka-servers-differ':
+    'Kafka 的各个 broker 和控制器的 {name} 不一致，对集群的认识也就不同，运行结果没有意义。请使用相同的值。',
   'warning.link-in-no-area':
     '{a} 和 {b} 不同属任何区域，OSPF 不会使用它们之间的链路（这样的链路共 {count} 条）。没有写进“areas”的路由器或网段交换机属于区域 0。',
   'warning.beyond-infinity':
@@ -247,7 +299,7 @@ const plain: Plain = {
   'settings.node-nearest': '{name} 是 {found}，场景里没有这个节点（你是想写 "{nearest}" 吗？）。',
   'settings.minimum': '{name} 是 {found}，不能小于 {minimum}。',
   'settings.maximum': '{name} 是 {found}，不能大于 {maximum}。',
-  'settings.not-simulated': '{name} 是真实系统的设置，但这里没有模拟它，设了也不起作用。请去掉。',
+  'settings.not-simulated': '{name} 是真实系统的设置，但这里没有模拟它，运行结果体现不出它的作用。请去掉。',
   'settings.fixed': '{name} 不能在运行中更改，它属于场景本身。',
   'settings.least': '{name} 是 {found}，应当是 0，或者不小于 {minimum}。',
   'settings.minimum-with': '{name} 是 {found}；{because} = {value} 时，不能小于 {minimum}。',

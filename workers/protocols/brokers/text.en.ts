@@ -52,6 +52,8 @@ export const texts = {
   'broker.lose.sentence_crash': 'Message <b>{number}</b> from <n>{origin}</n> was lost when <n>{node}</n> crashed.',
   'broker.lose.sentence_truncated':
     '<n>{node}</n> truncates its log and loses message <b>{number}</b> from <n>{origin}</n>: the new leader does not have it.',
+  'broker.lose.sentence_aborted':
+    'The transaction of message <b>{number}</b> from <n>{origin}</n> is aborted: <b>{group}</b> will skip the message.',
   'broker.lose.sentence_abandoned': '<n>{node}</n> gives up on message <b>{number}</b>: no broker has confirmed it.',
   'broker.lose.sentence_misdirected':
     '<n>{node}</n> is not the leader of that partition, so it drops message <b>{number}</b> from <n>{origin}</n>.',

@@ -42,6 +42,7 @@ export const texts = {
   'broker.lose.sentence_crash': '<n>{node}</n> 崩溃时丢失了 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.lose.sentence_truncated':
     '<n>{node}</n> 截断日志，<n>{origin}</n> 的消息 <b>{number}</b> 随之丢失：新领导者没有这条消息。',
+  'broker.lose.sentence_aborted': '<n>{origin}</n> 的消息 <b>{number}</b> 所在的事务已中止，<b>{group}</b> 会跳过它。',
   'broker.lose.sentence_abandoned': '<n>{node}</n> 一直没有收到确认，放弃发送消息 <b>{number}</b>。',
   'broker.lose.sentence_misdirected':
     '<n>{node}</n> 不是该分区的领导者，因此丢弃 <n>{origin}</n> 的消息 <b>{number}</b>。',

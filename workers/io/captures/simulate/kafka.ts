@@ -96,6 +96,7 @@ export function kafkaSetting(messages: readonly Message[]): Simulated | null {
       ),
       'default.replication.factor': Math.min(brokers.length, replicas),
       'offsets.topic.num.partitions': 1,
+      'offsets.topic.replication.factor': Math.min(brokers.length, 3),
       'auto.offset.reset': 'earliest',
       handling: [MILLISECOND],
       ...producing(topic, produced),

@@ -17,6 +17,7 @@ const reasons = {
   unconnected: [],
   truncated: [],
   abandoned: [],
+  aborted: [],
   misdirected: [],
 } as const;
 

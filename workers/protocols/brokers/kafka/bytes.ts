@@ -10,7 +10,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { alikeByTopic, assignment, hexOf, numbersByTopic, recordsOf, subscription, topics } from './compound-fields.ts';
 import { CORRELATIONS } from './connections.ts';
 import { CLIENT, hostOf } from './size.ts';
-import type { ResponseBody, RequestBody, ErrorName, Message } from './messages.ts';
+import type { ResponseBody, RequestBody, ErrorName, GroupMember, Message } from './messages.ts';
 import type { Config, State } from './state.ts';
 
 type Api = RequestBody['kind'];
@@ -35,8 +35,11 @@ const apis: { readonly [kind in Api]: readonly [key: number, version: number] } 
   WriteTxnMarkers: [27, 0],
   TxnOffsetCommit: [28, 2],
   AlterPartition: [56, 0],
+  // A broker forwards it to the controller in an Envelope.
+  CreateTopics: [58, 0],
   BrokerRegistration: [62, 0],
   BrokerHeartbeat: [63, 0],
+  ConsumerGroupHeartbeat: [68, 0],
 };
 
 const errors: { readonly [name in ErrorName]: number } = {
@@ -44,11 +47,14 @@ const errors: { readonly [name in ErrorName]: number } = {
   OFFSET_OUT_OF_RANGE: 1,
   NOT_LEADER_OR_FOLLOWER: 6,
   REQUEST_TIMED_OUT: 7,
+  MESSAGE_TOO_LARGE: 10,
   COORDINATOR_LOAD_IN_PROGRESS: 14,
+  COORDINATOR_NOT_AVAILABLE: 15,
   NOT_COORDINATOR: 16,
   NOT_ENOUGH_REPLICAS: 19,
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: 20,
   ILLEGAL_GENERATION: 22,
+  INCONSISTENT_GROUP_PROTOCOL: 23,
   UNKNOWN_MEMBER_ID: 25,
   REBALANCE_IN_PROGRESS: 27,
   OUT_OF_ORDER_SEQUENCE_NUMBER: 45,
@@ -58,16 +64,17 @@ const errors: { readonly [name in ErrorName]: number } = {
   FENCED_LEADER_EPOCH: 74,
   UNKNOWN_LEADER_EPOCH: 75,
   MEMBER_ID_REQUIRED: 79,
+  FENCED_INSTANCE_ID: 82,
+  UNSTABLE_OFFSET_COMMIT: 88,
+  UNRELEASED_INSTANCE_ID: 111,
 };
 
 const NULL = '[ Null ]';
 const PORT = 9092;
 
-const textOrNull = (text: string): string => (text === '' ? NULL : text);
+const textOrNull = (text = ''): string => (text === '' ? NULL : text);
 
-type MemberOfGroup = { readonly group: string; readonly generation: number; readonly member: string };
-
-function member({ group, generation, member: id }: MemberOfGroup): JsonObject {
+function member({ group, generation, member: id }: GroupMember): JsonObject {
   return { consumer_group: group, generation_id: generation, member_id: id };
 }
 
@@ -93,7 +100,7 @@ function requestFields(message: RequestBody, config: Config, bytes: number): Jso
     case 'ListOffsets':
       return {
         replica_id: -1,
-        isolation_level: 0,
+        isolation_level: message.committed ? 1 : 0,
         Topic: alikeByTopic(message.partitions, { offset_time: message.at === 'latest' ? -1 : -2 }),
       };
     case 'Metadata':
@@ -105,7 +112,7 @@ function requestFields(message: RequestBody, config: Config, bytes: number): Jso
     case 'SyncGroup':
       return {
         ...member(message),
-        consumer_group_instance: NULL,
+        consumer_group_instance: textOrNull(message.instance),
         'Group Assignments': {
           'Group Assignment': message.assignments.map(({ member: id, partitions }) => ({
             member_id: id,
@@ -114,7 +121,7 @@ function requestFields(message: RequestBody, config: Config, bytes: number): Jso
         },
       };
     case 'Heartbeat':
-      return { ...member(message), consumer_group_instance: NULL };
+      return { ...member(message), consumer_group_instance: textOrNull(message.instance) };
     case 'LeaveGroup':
       return { consumer_group: message.group, member_id: message.member };
     case 'OffsetCommit':
@@ -148,7 +155,7 @@ function requestFields(message: RequestBody, config: Config, bytes: number): Jso
           },
         ],
       };
-    // What brokers tell their controller is not described byte by byte.
+    // What brokers tell their controller, and the consumer protocol, is not described byte by byte.
     default:
       return { data: { hex: hexOf(0, bytes) } };
   }
@@ -178,14 +185,14 @@ function fetchRequest(message: Of<'Fetch'>, config: Config): JsonObject {
 function joinGroupRequest(message: Of<'JoinGroup'>): JsonObject {
   const protocol = {
     protocol_name: message.strategy,
-    'protocol_metadata (own decoder)': subscription(message.topic, message.owned),
+    'protocol_metadata (own decoder)': subscription(message.topics, message.owned),
   };
   return {
     consumer_group: message.group,
     session_timeout: milliseconds(message.session),
     rebalance_timeout: milliseconds(message.patience),
     member_id: message.member,
-    consumer_group_instance: NULL,
+    consumer_group_instance: textOrNull(message.instance),
     protocol_type: 'consumer',
     'Group Protocols': { 'Group Protocol': [protocol] },
   };
@@ -230,7 +237,7 @@ function metadata(
   };
 }
 
-function responseFields(message: ResponseBody, config: Config, state: State): JsonObject {
+function responseFields(message: ResponseBody, config: Config, state: State, bytes: number): JsonObject {
   const error = 'error' in message ? errors[message.error] : 0;
   const head = { throttle_time: 0, error };
   switch (message.kind) {
@@ -259,6 +266,8 @@ function responseFields(message: ResponseBody, config: Config, state: State): Js
       return joinGroupResponse(message, head);
     case 'SyncGroupResponse':
       return { ...head, 'member_assignment (own decoder)': assignment(message.partitions) };
+    case 'ConsumerGroupHeartbeatResponse':
+      return { data: { hex: hexOf(0, bytes) } };
     case 'OffsetFetchResponse':
       return {
         throttle_time: 0,
@@ -302,10 +311,10 @@ function findCoordinatorResponse(message: Of<'FindCoordinatorResponse'>, head: J
 }
 
 function joinGroupResponse(message: Of<'JoinGroupResponse'>, head: JsonObject): JsonObject {
-  const Member = message.members.map(({ id, owned }) => ({
+  const Member = message.members.map(({ id, instance, topics: names, owned }) => ({
     member_id: id,
-    consumer_group_instance: NULL,
-    'member_metadata (own decoder)': subscription(message.topic, owned),
+    consumer_group_instance: textOrNull(instance),
+    'member_metadata (own decoder)': subscription(names, owned),
   }));
   return {
     ...head,
@@ -329,7 +338,7 @@ export const kafkaBytes: MessageBytes<Message, State, Config> = {
     const correlation_id = message.id % CORRELATIONS;
     if (isAnswer(message)) {
       const [api_key, version] = apis[message.kind.slice(0, -'Response'.length) as Api];
-      return { correlation_id, api_key, version, ...responseFields(message, config, state) };
+      return { correlation_id, api_key, version, ...responseFields(message, config, state, bytes - 8) };
     }
     const [api_key, api_version] = apis[message.kind];
     return {

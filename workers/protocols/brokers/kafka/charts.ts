@@ -7,8 +7,8 @@ import type { Nanoseconds } from '../../../core/model/time.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { listIn } from '../../shared/folds/notes.ts';
 import { offsetKey } from './broker/offsets.ts';
-import { brokerAt } from './checks.ts';
-import { isInternal } from './metadata.ts';
+import { brokerAt, committedOffset } from './checks.ts';
+import { isInternal } from './topics.ts';
 import type { Partition } from './state.ts';
 
 /** `ends` and `groups` by partition, `committed` by line. */
@@ -33,15 +33,11 @@ function offsetsOf(worldView: WorldView): Chart {
       holders.find(({ id, metadata }) => tableGet(metadata.partitions, name)?.leader === id) ?? holders[0]!;
     return { name, log: tableGet(holder.replicas, name)!.log };
   });
-  const committed = (reader: string, name: string): number | null => {
-    const known = brokers.flatMap(({ offsets }) => tableGet(offsets, offsetKey(reader, name)) ?? []);
-    return known.length === 0 ? null : Math.max(...known);
-  };
   const logs = leading.map(({ name, log: { start, end } }) => ({
     name,
     start,
     end,
-    read: readers.map((reader) => committed(reader, name)),
+    read: readers.map((reader) => committedOffset(brokers, reader, name)),
   }));
   return {
     kind: 'readers',
@@ -58,7 +54,7 @@ function partitionsOf(worldView: WorldView): readonly Partition[] {
   const names = brokers[0] ? tableKeys(brokers[0].metadata.partitions).filter((name) => !isInternal(name)) : [];
   return names.map((name) =>
     brokers
-      .map(({ metadata }) => tableGet(metadata.partitions, name)!)
+      .flatMap(({ metadata }) => tableGet(metadata.partitions, name) ?? [])
       .reduce((a, b) => (b.version > a.version ? b : a)),
   );
 }

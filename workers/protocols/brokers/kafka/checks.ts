@@ -2,14 +2,17 @@
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
+import { joinNames } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
-import { deliveryMetrics, untilChanged } from '../delivery/delivery.ts';
+import { untilChanged } from '../delivery/delivery.ts';
 import { read, type Log, type Batch } from './log.ts';
-import { topicPartitions } from './metadata.ts';
+import { offsetKey } from './broker/offsets.ts';
+import { partitionsIn } from './metadata.ts';
+import { subscriptionOf, topicOf, topicSetting } from './topics.ts';
 import type { Message } from './messages.ts';
 import { kafka } from './protocol.ts';
-import type { BrokerState, Config } from './state.ts';
+import type { BrokerState } from './state.ts';
 
 export function brokerAt(worldView: WorldView, node: NodeId): BrokerState | undefined {
   const state = stateOf(kafka, worldView, node);
@@ -70,6 +73,10 @@ function missingAt(marks: Table<Mark>, { node, effects }: TapeEvent, worldView: 
   return null;
 }
 
+function mayElectUncleanly(worldView: WorldView, node: NodeId, partition: string): boolean {
+  return topicSetting(configOf(kafka, worldView, node)!, topicOf(partition), 'unclean.leader.election.enable');
+}
+
 /** @param told what a message tells its receiver to be written for good */
 function staysWritten(
   name: string,
@@ -87,7 +94,7 @@ function staysWritten(
       const message = messageOf(event);
       if (message) return told(marks, message, event, worldView);
       const missing = event.process === 'kafka' ? missingAt(marks, event, worldView) : null;
-      if (missing && !configOf(kafka, worldView, event.node!)?.['unclean.leader.election.enable']) broken(missing);
+      if (missing && !mayElectUncleanly(worldView, event.node!, String(missing['partition']))) broken(missing);
       return marks;
     },
   };
@@ -191,14 +198,12 @@ const once: Invariant<Table<string>> = {
   step(value, { node, effects }, worldView, broken) {
     let places = value;
     const reader = node === null ? undefined : configOf(kafka, worldView, node);
-    const writer = reader?.brokers[0] === undefined ? undefined : configOf(kafka, worldView, reader.brokers[0]);
-    if (!reader || !writer) return value;
-    const readsTransactions = writer['transactional.id'] !== '' && writer.output === reader.topic;
-    if (!readsTransactions || reader['isolation.level'] !== 'read_committed') return value;
+    if (reader?.['isolation.level'] !== 'read_committed') return value;
     for (const effect of effects) {
-      if (effect.kind !== 'note' || effect.key !== 'broker.deliver') continue;
-      const { origin, number, partition, offset } = effect.args;
-      const name = `${String(number).padStart(12, '0')} ${String(origin)}`;
+      if (effect.kind !== 'note' || effect.key !== 'broker.deliver' || !('causeNumber' in effect.args)) continue;
+      const { causeOrigin: origin, causeNumber: number, causeGroup, partition, offset } = effect.args;
+      if (configOf(kafka, worldView, String(effect.args['origin']))?.['transactional.id'] === '') continue;
+      const name = `${String(number).padStart(12, '0')} ${joinNames([String(origin), String(causeGroup)], ' ')}`;
       const place = `${String(partition)} ${String(offset)}`;
       const known = tableGet(places, name);
       if (known !== undefined && known !== place) broken({ node, origin: String(origin), number: Number(number) });
@@ -219,11 +224,31 @@ export const kafkaInvariants: readonly Invariant[] = [
 
 // ── Numbers ──
 
-/**
- * Messages that are committed in the log and not yet by the group: the log end less the committed offset, over all
- * partitions.
- */
-const lag: Metric = {
+/** What a group has committed, by its coordinator; while it has none, by what any broker remembers. */
+export function committedOffset(brokers: readonly BrokerState[], group: string, partition: string): number | null {
+  const coordinators = brokers.filter(({ groups }) => tableGet(groups, group));
+  const known = (coordinators.length > 0 ? coordinators : brokers).flatMap(
+    ({ offsets }) => tableGet(offsets, offsetKey(group, partition))?.offset ?? [],
+  );
+  return known.length === 0 ? null : Math.max(...known);
+}
+
+/** The topics that each group reads. Without consumers, the brokers' own settings name a group and its topic. */
+function subscriptions(worldView: WorldView, broker: NodeId): ReadonlyMap<string, readonly string[]> {
+  const own = configOf(kafka, worldView, broker)!;
+  const readers = worldView.nodes.flatMap((node) => {
+    const config = configOf(kafka, worldView, node);
+    return config?.consumers.includes(node) ? [config] : [];
+  });
+  const groups = new Map<string, readonly string[]>();
+  for (const config of readers.length > 0 ? readers : [own]) {
+    groups.set(config['group.id'], [...(groups.get(config['group.id']) ?? []), ...subscriptionOf(config)]);
+  }
+  return groups;
+}
+
+/** The high watermark less the committed offset, over all groups and the partitions that they read. */
+export const consumerLag: Metric = {
   name: 'consumerLag',
   on: [],
   initial: null,
@@ -231,20 +256,16 @@ const lag: Metric = {
   read(_value, worldView) {
     const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
     const [any] = brokers;
-    const config = any && configOf(kafka, worldView, any.id);
-    if (!config) return null;
-    return topicPartitions(config).reduce((sum, partition) => sum + lagOf(brokers, config, partition), 0);
+    if (!any) return null;
+    return [...subscriptions(worldView, any.id)]
+      .flatMap(([group, topics]) => partitionsIn(any.metadata, topics).map((each) => lagOf(brokers, group, each)))
+      .reduce((sum, each) => sum + each, 0);
   },
 };
 
-function lagOf(brokers: readonly BrokerState[], config: Config, partition: string): number {
+function lagOf(brokers: readonly BrokerState[], group: string, partition: string): number {
   const leading = brokers.findLast(({ metadata, id }) => tableGet(metadata.partitions, partition)?.leader === id);
   const replica = leading && tableGet(leading.replicas, partition);
-  const committed = Math.max(
-    0,
-    ...brokers.map(({ offsets }) => tableGet(offsets, `${config['group.id']} ${partition}`) ?? 0),
-  );
+  const committed = committedOffset(brokers, group, partition) ?? 0;
   return replica ? Math.max(0, replica.highWatermark - Math.max(committed, replica.log.start)) : 0;
 }
-
-export const kafkaMetrics: readonly Metric[] = [...deliveryMetrics, lag];

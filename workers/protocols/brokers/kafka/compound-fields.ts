@@ -3,6 +3,7 @@ import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { bytesOf, lengthOf } from '../../../wire/kinds/utf8.ts';
 import { valueBytesOf } from './records.ts';
+import { topicOf } from './topics.ts';
 import type { Batch, Entry } from './log.ts';
 
 /** A text, padded with spaces to a length in bytes. */
@@ -15,8 +16,8 @@ function byTopic<Item>(
   items: readonly Item[],
   nameOf: (item: Item) => string,
 ): readonly (readonly [topic: string, items: readonly Item[]])[] {
-  const topicOf = (item: Item): string => nameOf(item).slice(0, nameOf(item).lastIndexOf('-'));
-  return [...new Set(items.map(topicOf))].map((topic) => [topic, items.filter((item) => topicOf(item) === topic)]);
+  const topicAt = (item: Item): string => topicOf(nameOf(item));
+  return [...new Set(items.map(topicAt))].map((topic) => [topic, items.filter((item) => topicAt(item) === topic)]);
 }
 
 export function topics<Item extends { readonly partition: string }>(
@@ -89,13 +90,13 @@ export const recordsOf = (batches: readonly Batch[]): JsonObject =>
 const hexOfText = (text: string): string =>
   hexOf(lengthOf(text), 2) + Array.from(bytesOf(text), (byte) => hexOf(byte, 1)).join('');
 
-/** A member's topic, followed by the partitions that it owns. */
-export function subscription(topic: string, owned: readonly string[]): JsonObject {
+/** A member's topics, followed by the partitions that it owns. */
+export function subscription(names: readonly string[], owned: readonly string[]): JsonObject {
   const had = byTopic(owned, (name) => name);
   const partitionsHex = (of: readonly string[]) => of.map((each) => hexOf(numberOf(each), 4)).join('');
   const topicsHex = had.map(([name, of]) => hexOfText(name) + hexOf(of.length, 4) + partitionsHex(of));
   const rest = hexOf(had.length, 4) + topicsHex.join('');
-  return { version: 1, topics: [topic], user_data: '', rest: { hex: rest } };
+  return { version: 1, topics: names, user_data: '', rest: { hex: rest } };
 }
 
 export function assignment(partitions: readonly string[]): JsonObject {

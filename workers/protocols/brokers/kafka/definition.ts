@@ -1,14 +1,19 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
-import { deliveries } from '../delivery/deliveries.ts';
+import { accounting } from '../delivery/accounting.ts';
 import { handledRate } from '../delivery/throughput.ts';
 import { kafkaUnsimulated } from '../unsimulated.ts';
 import { kafkaBytes } from './bytes.ts';
 import { kafkaBugs } from './bugs.ts';
 import { kafkaLag, leaderless, underReplicated } from './charts.ts';
-import { kafkaInvariants, kafkaMetrics } from './checks.ts';
+import { consumerLag, kafkaInvariants } from './checks.ts';
+import { kafkaHoldings } from './holdings.ts';
 import { kafkaView } from './panels.ts';
 import { kafka } from './protocol.ts';
 import { kafkaRequests, kafkaSettings } from './settings.ts';
+import { surpriseMetrics, surpriseWarnings } from './surprises.ts';
+import { kafkaWarnings } from './warnings/warnings.ts';
+
+const accounts = accounting(kafkaHoldings);
 
 export const kafkaDefinition = defineProtocol({
   protocol: kafka,
@@ -17,9 +22,10 @@ export const kafkaDefinition = defineProtocol({
   settings: kafkaSettings,
   unsimulated: kafkaUnsimulated,
   requests: kafkaRequests,
-  invariants: kafkaInvariants,
-  metrics: kafkaMetrics,
-  charts: [leaderless, kafkaLag, handledRate, deliveries, underReplicated],
+  warnings: kafkaWarnings,
+  invariants: [...kafkaInvariants, accounts.invariant],
+  metrics: [...accounts.metrics, consumerLag, ...surpriseMetrics],
+  charts: [leaderless, kafkaLag, handledRate, accounts.deliveries, ...surpriseWarnings, underReplicated],
   bugs: kafkaBugs,
   limit: { nodes: 200 },
 });

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { huntSeed } from '../../../analysis/hunt/hunt.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { survivableFaults } from '../../../core/model/fault.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
 import type { Intervention } from '../../../core/model/intervention.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
@@ -13,32 +12,7 @@ import { exactlyOnce } from '../scenarios/kafka/exactly-once.ts';
 import { allBatches } from './log.ts';
 import type { Message } from './messages.ts';
 import type { BrokerState } from './state.ts';
-import { clusterOf } from './testing/cluster.ts';
-
-const usual = {
-  publishRate: 10,
-  handling: [5 * MILLISECOND],
-  'group.initial.rebalance.delay.ms': 100,
-  'auto.commit.interval.ms': 1000,
-};
-
-function play(
-  seconds: number,
-  config: JsonObject = {},
-  actions: readonly (readonly [seconds: number, action: Intervention])[] = [],
-  bugs: readonly string[] = [],
-): Run {
-  return run(
-    clusterOf({ ...usual, ...config }, { bugs }),
-    seconds * SECOND,
-    actions.map(([time, action], order) => at(time * SECOND, action, order)),
-  );
-}
-
-const numbersHandled = (done: Run, node?: string) =>
-  notes(done, 'broker.handle')
-    .filter((note) => node === undefined || note.node === node)
-    .map(({ args }) => Number(args['number']));
+import { clusterOf, numbersHandled, play, upTo, usual } from './testing/cluster.ts';
 
 describe('a consumer dies (Design, "Consumer Position")', () => {
   const died = play(
@@ -251,7 +225,7 @@ test('delivery.timeout.ms also ends the wait of a batch that finds no leader', (
   const done = play(8, { messages: 30, 'num.partitions': 1, 'delivery.timeout.ms': 2000 }, [
     [1.95, { kind: 'crash', node: 'b1' }],
   ]);
-  expect([metric(done, 'messagesConfirmed'), metric(done, 'messagesLost')]).toEqual([20, 10]);
+  expect([metric(done, 'messagesConfirmed'), metric(done, 'messagesRefused')]).toEqual([20, 10]);
 });
 
 test('delivery.timeout.ms fails a batch in flight when it passes, not when its request times out (KIP-91)', () => {
@@ -289,7 +263,8 @@ test('a transaction whose batch is given up is aborted, and its input read again
     patient('billing', 2 * SECOND),
   ]);
   expect(notes(done, 'kafka.give-up').length).toBeGreaterThan(0);
-  expect(numbersHandled(done, 'books')).toEqual(Array.from({ length: 30 }, (_item, index) => index + 1));
+  const bills = notes(done, 'broker.handle').filter(({ node }) => node === 'books');
+  expect(bills.map(({ args }) => args['causeNumber'])).toEqual(upTo(30));
 });
 
 test('a compacted topic refuses messages without a key, and the producer does not try again', () => {

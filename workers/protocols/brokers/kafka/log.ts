@@ -14,6 +14,8 @@ export type Entry = {
   /** `origin` and `number` name a message of the workload. */
   readonly origin?: NodeId;
   readonly number?: number;
+  /** Of what a program writes to its `output`: the message that it was written for, and the group that handled that. */
+  readonly cause?: { readonly origin: NodeId; readonly number: number; readonly group: string };
   /** What Kafka itself writes into its own topics. */
   readonly data?: Json;
   /** A record without a value, which deletes its key in a compacted topic. */

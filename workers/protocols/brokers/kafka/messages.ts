@@ -13,6 +13,12 @@ export type ErrorName =
   | 'OFFSET_OUT_OF_RANGE'
   | 'NOT_LEADER_OR_FOLLOWER'
   | 'REQUEST_TIMED_OUT'
+  | 'MESSAGE_TOO_LARGE'
+  | 'COORDINATOR_NOT_AVAILABLE'
+  | 'INCONSISTENT_GROUP_PROTOCOL'
+  | 'FENCED_INSTANCE_ID'
+  | 'UNRELEASED_INSTANCE_ID'
+  | 'UNSTABLE_OFFSET_COMMIT'
   | 'COORDINATOR_LOAD_IN_PROGRESS'
   | 'NOT_COORDINATOR'
   | 'NOT_ENOUGH_REPLICAS'
@@ -40,7 +46,7 @@ export type FetchOf = {
   readonly partition: string;
   readonly epoch: number;
   readonly offset: number;
-  /** Epoch of the last batch that a follower has. */
+  /** Epoch of the last batch that the follower or consumer has; −1: unknown. */
   readonly lastEpoch: number;
 };
 export type Fetched = {
@@ -49,7 +55,7 @@ export type Fetched = {
   readonly highWatermark: number;
   readonly lastStable: number;
   readonly start: number;
-  /** Where the follower's log and the leader's part (KIP-595). */
+  /** Where the reader's log and the leader's part (KIP-595, KIP-320). */
   readonly diverging: { readonly epoch: number; readonly end: number } | null;
   readonly batches: readonly Batch[];
   /** Transactions that were aborted, so that the reader leaves them out: whose, and from which offset on. */
@@ -60,11 +66,29 @@ export type Fetched = {
    */
   readonly markers?: { readonly earliest: number; readonly latest: number };
 };
-export type Member = { readonly id: string; readonly owned: readonly string[] };
+export type Member = {
+  readonly id: string;
+  readonly instance?: string;
+  readonly topics: readonly string[];
+  readonly owned: readonly string[];
+};
 export type Assignment = { readonly member: string; readonly partitions: readonly string[] };
-export type OffsetOf = { readonly partition: string; readonly offset: number };
+/** `epoch` is the leader epoch of the record before the offset, where that is known (KIP-320). */
+export type OffsetOf = { readonly partition: string; readonly offset: number; readonly epoch?: number };
 
-type GroupMember = { readonly group: string; readonly generation: number; readonly member: string };
+/** `instance` is the `group.instance.id` of a static member. In the consumer protocol `generation` is its epoch. */
+export type GroupMember = {
+  readonly group: string;
+  readonly generation: number;
+  readonly member: string;
+  readonly instance?: string;
+};
+
+/** Member epochs with a meaning of their own (KIP-848). A static member leaves for now, and keeps its partitions. */
+export const JOINS = 0;
+export const LEAVES = -1;
+export const LEAVES_FOR_NOW = -2;
+
 type ByProducer = { readonly transactional: string; readonly producer: number; readonly epoch: number };
 
 /** What is asked. `id` is the correlation id: the answer has the same. */
@@ -86,13 +110,19 @@ export type RequestBody =
       readonly committed: boolean;
       readonly partitions: readonly FetchOf[];
     }
-  | { readonly kind: 'ListOffsets'; readonly at: 'earliest' | 'latest'; readonly partitions: readonly string[] }
+  | {
+      readonly kind: 'ListOffsets';
+      readonly at: 'earliest' | 'latest';
+      readonly committed?: true;
+      readonly partitions: readonly string[];
+    }
   | { readonly kind: 'FindCoordinator'; readonly key: string; readonly of: 'group' | 'transaction' }
   | {
       readonly kind: 'JoinGroup';
       readonly group: string;
       readonly member: string;
-      readonly topic: string;
+      readonly instance: string;
+      readonly topics: readonly string[];
       readonly strategy: Config['partition.assignment.strategy'];
       readonly owned: readonly string[];
       readonly session: Nanoseconds;
@@ -100,6 +130,12 @@ export type RequestBody =
     }
   | ({ readonly kind: 'SyncGroup'; readonly assignments: readonly Assignment[] } & GroupMember)
   | ({ readonly kind: 'Heartbeat' } & GroupMember)
+  | ({
+      readonly kind: 'ConsumerGroupHeartbeat';
+      readonly topics: readonly string[];
+      readonly assignor: Config['group.remote.assignor'];
+      readonly owned: readonly string[];
+    } & GroupMember)
   | { readonly kind: 'LeaveGroup'; readonly group: string; readonly member: string }
   | ({ readonly kind: 'OffsetCommit'; readonly offsets: readonly OffsetOf[] } & GroupMember)
   | { readonly kind: 'OffsetFetch'; readonly group: string; readonly partitions: readonly string[] }
@@ -116,7 +152,8 @@ export type RequestBody =
     }
   // Between brokers and their controller
   | { readonly kind: 'BrokerRegistration'; readonly incarnation: number }
-  | { readonly kind: 'BrokerHeartbeat'; readonly incarnation: number }
+  | { readonly kind: 'BrokerHeartbeat'; readonly incarnation: number; readonly stopping: boolean }
+  | { readonly kind: 'CreateTopics'; readonly topic: string }
   | {
       readonly kind: 'AlterPartition';
       readonly partition: string;
@@ -144,11 +181,19 @@ export type ResponseBody =
       readonly generation: number;
       readonly member: string;
       readonly leader: string;
-      readonly topic: string;
       readonly strategy: Config['partition.assignment.strategy'];
       readonly members: readonly Member[];
+      /** Not on the wire: the partitions of the members' topics, which a real leader takes from its metadata. */
+      readonly partitions: readonly string[];
     }
   | { readonly kind: 'SyncGroupResponse'; readonly error: ErrorName; readonly partitions: readonly string[] }
+  | {
+      readonly kind: 'ConsumerGroupHeartbeatResponse';
+      readonly error: ErrorName;
+      readonly generation: number;
+      readonly interval: Nanoseconds;
+      readonly partitions: readonly string[];
+    }
   | { readonly kind: 'HeartbeatResponse' | 'LeaveGroupResponse' | 'EndTxnResponse'; readonly error: ErrorName }
   | {
       readonly kind: 'OffsetCommitResponse' | 'TxnOffsetCommitResponse' | 'AddPartitionsToTxnResponse';

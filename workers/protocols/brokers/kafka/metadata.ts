@@ -4,62 +4,56 @@
  */
 import { emptyTable, tableForEach, tableGet, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { partitionOfGroup } from './clients/murmur2.ts';
+import { declaredTopics, OFFSETS, partitionName, topicOf, topicSetting, TRANSACTIONS } from './topics.ts';
 import type { Config, Metadata, MetadataRecord, Partition, Registration } from './state.ts';
 
-export const OFFSETS = '__consumer_offsets';
-const TRANSACTIONS = '__transaction_state';
-
-export function partitionName(topic: string, number: number): string {
-  return `${topic}-${number}`;
-}
-
-/** Whether a partition is one of this topic's. */
-export function isOf(topic: string, partition: string): boolean {
-  return partition.lastIndexOf('-') === topic.length && partition.startsWith(topic);
-}
-
-export function topicPartitions({ topic: own, 'num.partitions': count }: Config, topic = own): readonly string[] {
-  return Array.from({ length: count }, (_item, number) => partitionName(topic, number));
-}
-
-/**
- * Kafka keeps what it says about groups and transactions in partitions of its own; whoever leads one coordinates those
- * that fall into it.
- */
-export function coordinatorPartition(of: 'group' | 'transaction', key: string, config: Config): string {
-  return partitionName(
-    of === 'group' ? OFFSETS : TRANSACTIONS,
-    partitionOfGroup(key, config['offsets.topic.num.partitions']),
+/** A topic whose partitions are spread over the brokers in turn. */
+export function topicRecord(config: Config, topic: string, brokers: readonly NodeId[]): MetadataRecord {
+  const copies = Math.min(brokers.length, topicSetting(config, topic, 'replication.factor'));
+  const replicas = Array.from({ length: topicSetting(config, topic, 'partitions') }, (_item, number) =>
+    Array.from({ length: copies }, (_copy, at) => brokers[(number + at) % brokers.length]!),
   );
+  return { kind: 'topic', topic, replicas };
 }
 
-/** Whether Kafka's own records are in it, which are compacted whatever the topics' policy is. */
-export function isInternal(partition: string): boolean {
-  return isOf(OFFSETS, partition) || isOf(TRANSACTIONS, partition);
-}
-
-/** What a cluster begins with: all topics are there, and each partition's first replica leads it. */
+/** What a cluster begins with: the declared topics are there, and each partition's first replica leads it. */
 export function firstMetadata(config: Config): Metadata {
   const { brokers } = config;
-  const copies = Math.min(brokers.length, config['default.replication.factor']);
-  const spread = (count: number, topic: string, replicas: number): readonly (readonly [string, Partition])[] =>
-    Array.from({ length: count }, (_item, number) => {
-      const on = Array.from({ length: replicas }, (_copy, at) => brokers[(number + at) % brokers.length]!);
-      return [partitionName(topic, number), { replicas: on, isr: on, leader: on[0] ?? null, epoch: 0, version: 0 }];
+  const topics = [...declaredTopics(config), OFFSETS, ...(config['transactional.id'] === '' ? [] : [TRANSACTIONS])];
+  return topics
+    .map((topic) => topicRecord(config, topic, brokers))
+    .reduce(applyRecord, {
+      brokers: brokers.map((node) => ({ node, incarnation: 0, fenced: false })),
+      partitions: emptyTable<Partition>(),
     });
-  const own = config['offsets.topic.num.partitions'];
-  const topics = config.output === '' ? [config.topic] : [config.topic, config.output];
-  const all = [
-    ...topics.flatMap((topic) => spread(config['num.partitions'], topic, copies)),
-    ...spread(own, OFFSETS, copies),
-    ...(config['transactional.id'] === '' ? [] : spread(own, TRANSACTIONS, copies)),
-  ];
-  const partitions = all.reduce(
-    (table, [name, partition]) => tableSet(table, name, partition),
-    emptyTable<Partition>(),
-  );
-  return { brokers: brokers.map((node) => ({ node, incarnation: 0, fenced: false })), partitions };
+}
+
+export function hasTopic({ partitions }: Metadata, topic: string): boolean {
+  return tableGet(partitions, partitionName(topic, 0)) !== undefined;
+}
+
+/** The partitions of those of these topics that exist, in the order of their numbers. */
+export function partitionsIn({ partitions }: Metadata, topics: readonly string[]): readonly string[] {
+  const names: string[] = [];
+  for (const topic of new Set(topics)) {
+    for (let number = 0; tableGet(partitions, partitionName(topic, number)); number++) {
+      names.push(partitionName(topic, number));
+    }
+  }
+  return names;
+}
+
+export function liveBrokers({ brokers }: Metadata): readonly NodeId[] {
+  return brokers.filter(({ fenced }) => !fenced).map(({ node }) => node);
+}
+
+/** A broker that has started again does nothing until the metadata log knows of it. */
+export function isRegistered(broker: {
+  readonly metadata: Metadata;
+  readonly id: NodeId;
+  readonly incarnation: number;
+}): boolean {
+  return registrationOf(broker.metadata, broker.id)?.incarnation === broker.incarnation;
 }
 
 export function registrationOf({ brokers }: Metadata, node: NodeId): Registration | undefined {
@@ -79,13 +73,21 @@ export function applyRecord(metadata: Metadata, record: MetadataRecord): Metadat
       // Its log may be shorter than it was. So it leads nothing any more, from the moment at which it is known to be
       // back (KIP-966).
       const known = withRegistration(metadata, record.node, { incarnation: record.incarnation, fenced: true });
-      return changes(known, { unclean: false, anybody: false }).reduce(applyRecord, known);
+      return changes(known, { unclean: () => false, anybody: false }).reduce(applyRecord, known);
     }
     case 'fence':
     case 'unfence':
       // What was said of a broker before it started again means nothing now.
       if (registrationOf(metadata, record.node)?.incarnation !== record.incarnation) return metadata;
       return withRegistration(metadata, record.node, { fenced: record.kind === 'fence' });
+    case 'topic': {
+      if (hasTopic(metadata, record.topic)) return metadata;
+      const partitions = record.replicas.reduce((table, replicas, number) => {
+        const partition = { replicas, isr: replicas, leader: replicas[0] ?? null, epoch: 0, version: 0 };
+        return tableSet(table, partitionName(record.topic, number), partition);
+      }, metadata.partitions);
+      return { ...metadata, partitions };
+    }
     case 'partition': {
       const was = tableGet(metadata.partitions, record.partition);
       if (!was || was.version !== record.version) return metadata;
@@ -111,17 +113,17 @@ export function applyRecord(metadata: Metadata, record: MetadataRecord): Metadat
  * may, if that is allowed: what it lacks is lost.
  */
 export function changes(
-  { brokers, partitions }: Metadata,
-  { unclean, anybody }: { readonly unclean: boolean; readonly anybody: boolean },
+  metadata: Metadata,
+  { unclean, anybody }: { readonly unclean: (topic: string) => boolean; readonly anybody: boolean },
 ): readonly MetadataRecord[] {
-  const live = new Set(brokers.filter(({ fenced }) => !fenced).map(({ node }) => node));
+  const live = new Set(liveBrokers(metadata));
   const records: MetadataRecord[] = [];
-  tableForEach(partitions, (was, partition) => {
+  tableForEach(metadata.partitions, (was, partition) => {
     const isr = remaining(was, live);
     const isLed = was.leader !== null && live.has(was.leader);
     const able = was.replicas.filter((node) => live.has(node));
     const clean = anybody ? able.at(-1) : able.find((node) => isr.includes(node));
-    const leader = isLed ? was.leader : (clean ?? (unclean ? able[0] : undefined) ?? null);
+    const leader = isLed ? was.leader : (clean ?? (unclean(topicOf(partition)) ? able[0] : undefined) ?? null);
     const isUnclean = leader !== null && !isr.includes(leader);
     if (leader === was.leader && isr.length === was.isr.length) return;
     records.push({
@@ -132,6 +134,19 @@ export function changes(
       isr: isUnclean ? [leader] : isr,
       unclean: isUnclean,
     });
+  });
+  return records;
+}
+
+/** The changes that give each partition back to its first replica, the preferred leader, where that is in sync. */
+export function preferredElections(metadata: Metadata): readonly MetadataRecord[] {
+  const live = liveBrokers(metadata);
+  const records: MetadataRecord[] = [];
+  tableForEach(metadata.partitions, ({ replicas: [preferred], leader, isr, version }, partition) => {
+    if (preferred === undefined || preferred === leader || !isr.includes(preferred)) return;
+    if (live.includes(preferred)) {
+      records.push({ kind: 'partition', partition, version, leader: preferred, isr, unclean: false });
+    }
   });
   return records;
 }

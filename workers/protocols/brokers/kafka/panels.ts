@@ -3,7 +3,8 @@ import { tableForEach, tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
-import { isInternal } from './metadata.ts';
+import { registrationOf } from './metadata.ts';
+import { isInternal, topicOf } from './topics.ts';
 import type { Message } from './messages.ts';
 import type { BrokerState, ClientState, ConsumerState, Partition, State, Taken } from './state.ts';
 import { kafkaAppearance } from './view.ts';
@@ -17,6 +18,15 @@ const OPEN_MAX = 3;
 /** `orders-2` is shown as `P2`. */
 function shortName(partition: string): string {
   return `P${partition.slice(partition.lastIndexOf('-') + 1)}`;
+}
+
+function hasSeveralTopics(partitions: readonly string[]): boolean {
+  return new Set(partitions.filter((name) => !isInternal(name)).map(topicOf)).size > 1;
+}
+
+/** Names the partitions that a consumer reads: short names, unless they are of several topics. */
+function namesFor(reading: ConsumerState['reading']): (partition: string) => string {
+  return hasSeveralTopics(reading.map(({ partition }) => partition)) ? (partition) => partition : shortName;
 }
 
 function standing(id: string, { leader, isr }: Partition): 'leads' | 'in-sync' | 'out' {
@@ -35,7 +45,7 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
     rows.push({ name, cells: [], length: replica.log.end, look: looks[how], says: { key: `kafka.says.${how}` } });
   });
   // Partitions of several topics need their whole names.
-  return new Set(rows.map(({ name }) => shortName(name))).size < rows.length
+  return hasSeveralTopics(tableKeys(state.metadata.partitions))
     ? rows
     : rows.map((row) => ({ ...row, name: shortName(row.name) }));
 }
@@ -100,6 +110,7 @@ function countOf(records: readonly Taken[], of: string): number {
 }
 
 function consumerPanel({ reading, fetched, polled, uncommitted }: ConsumerState): Panel {
+  const nameOf = namesFor(reading);
   return {
     kind: 'table',
     id: 'reading',
@@ -113,7 +124,7 @@ function consumerPanel({ reading, fetched, polled, uncommitted }: ConsumerState)
     ],
     rows: reading.map(({ partition, committed, end }) => ({
       cells: [
-        { value: shortName(partition) },
+        { value: nameOf(partition) },
         { value: committed < 0 ? '–' : committed },
         { value: countOf(uncommitted, partition) },
         { value: countOf([...polled, ...fetched], partition) },
@@ -144,6 +155,7 @@ function producerPanel({ produces }: ClientState): Panel | null {
 
 /** What a consumer has of each partition: records that it is done with and has not committed, and those that wait. */
 function readingOf({ reading, uncommitted, polled, fetched }: ConsumerState): readonly Queue[] {
+  const nameOf = namesFor(reading);
   return reading.map(({ partition }) => {
     const of = (records: readonly Taken[], state: QueueCell['state']): readonly QueueCell[] =>
       records.flatMap((record) =>
@@ -154,13 +166,13 @@ function readingOf({ reading, uncommitted, polled, fetched }: ConsumerState): re
     const says = {
       key: 'kafka.says.reading',
       args: {
-        partition: shortName(partition),
+        partition: nameOf(partition),
         uncommitted: countOf(uncommitted, partition),
         fetched: countOf([...polled, ...fetched], partition),
       },
     };
     return {
-      name: shortName(partition),
+      name: nameOf(partition),
       cells: [...done, ...open.slice(0, OPEN_MAX)].slice(-CELLS_MAX),
       length: done.length + open.length,
       says,
@@ -192,12 +204,16 @@ function projectClient(state: ClientState): View {
   return { glyph: 'consumer', numbers, queues: readingOf(consumes) };
 }
 
+function projectServer(state: BrokerState): View {
+  const isActive = state.sessions.length > 0;
+  const numbers = { controller: isActive ? 1 : 0 };
+  if (registrationOf(state.metadata, state.id)) return { glyph: 'broker', queues: partitionsOf(state), numbers };
+  return { glyph: 'controller', numbers, says: { key: isActive ? 'kafka.says.active' : 'kafka.says.standby' } };
+}
+
 export const kafkaView: ProtocolView<State, Message> = {
   ...kafkaAppearance,
-  project: (state) =>
-    state.role === 'broker'
-      ? { glyph: 'broker', queues: partitionsOf(state), numbers: { controller: state.sessions.length > 0 ? 1 : 0 } }
-      : projectClient(state),
+  project: (state) => (state.role === 'broker' ? projectServer(state) : projectClient(state)),
   ring: (state) => (state.role !== 'broker' && state.consumes && state.consumes.polled.length > 0 ? 'handled' : null),
   panels(state) {
     if (state.role === 'broker') return brokerPanels(state);

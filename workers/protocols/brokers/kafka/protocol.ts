@@ -1,26 +1,39 @@
 /**
  * Kafka: a topic is split into partitions, and each partition is a log that its leader appends to and its followers
  * fetch. Producers write batches; the consumers of a group share the partitions and commit their offsets. The
- * controller is the broker that leads Raft, which runs as a separate process.
+ * controller is the node that leads Raft, which runs as a separate process.
  *
  * Reading order:
  * 1. `messages.ts`, `state.ts`, `log.ts`: requests and responses, state, and the log of a partition.
  * 2. `clients/producer.ts`, `broker/producing.ts`: a record's way into a partition.
  * 3. `broker/fetching.ts`, `broker/replicating.ts`, `clients/consumer.ts`: its way out, to followers and consumers.
- * 4. `clients/membership.ts`, `broker/coordinator.ts`, `broker/offsets.ts`: consumer groups.
+ * 4. `clients/polling.ts`, `clients/membership.ts`, `broker/coordinator.ts`, `broker/consumer-protocol.ts`,
+ *    `broker/offsets.ts`: consumer groups.
  * 5. `metadata.ts`, `broker/controller.ts`: who leads each partition.
  * 6. `clients/transacting.ts`, `broker/transactions.ts`: transactions.
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
-import { MILLISECOND } from '../../../core/model/time.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireAtBroker, receiveAtBroker, startBroker, toldAtBroker } from './broker/broker.ts';
-import { answeredBy, disconnected, learn, look, overdue, refresh, refreshLater } from './clients/client.ts';
-import { beginAt, fetchedFrom, fetchMore, newConsumer, noteCommitted, seek, workedOn } from './clients/consumer.ts';
+import { stopBroker } from './broker/stopping.ts';
+import { answeredBy, disconnected, isAsking, learn, look, overdue, refresh, refreshLater } from './clients/client.ts';
+import { commitFailed, noteCommitted } from './clients/committing.ts';
+import { beginAt, fetchedFrom, fetchMore, newConsumer, seek, withConsumer } from './clients/consumer.ts';
 import { connectionOf, lostBy } from './connections.ts';
-import { found, goOn, heartbeat, joined, leaveGroup, offsetsKnown, refused, synced } from './clients/membership.ts';
+import {
+  assignedByHeartbeat,
+  found,
+  heartbeat,
+  joined,
+  offsetsKnown,
+  refused,
+  refusedAs,
+  synced,
+  tooSlow,
+} from './clients/membership.ts';
+import { proceed, workedOn } from './clients/polling.ts';
 import {
   beginProducing,
   confirm,
@@ -29,10 +42,12 @@ import {
   newProducer,
   produceNext,
   publish,
+  repartition,
   unanswered,
   withProducer,
 } from './clients/producer.ts';
 import { foundForTransactions, interrupted, transact, transacted } from './clients/transacting.ts';
+import { settlingOf } from './settling.ts';
 import { sizeOf } from './size.ts';
 import type { Message } from './messages.ts';
 import type { BrokerDisk, ClientState, Config, Pending, Process, Request, State } from './state.ts';
@@ -44,7 +59,8 @@ function startClient(self: Process, { producers, consumers }: Config, disk: Json
     writes || producers.includes(self.id) ? { ...newProducer, sent: typeof disk === 'number' ? disk : 0 } : null;
   const state: ClientState = {
     role: consumes ? 'consumer' : 'producer',
-    leaders: [],
+    leaders: null,
+    stopping: false,
     lines: [],
     pending: [],
     silent: [],
@@ -52,8 +68,7 @@ function startClient(self: Process, { producers, consumers }: Config, disk: Json
     consumes,
   };
   const known = refresh(self, state);
-  const producing = produces && !writes ? beginProducing(self, known) : known;
-  return consumes ? goOn(self, producing) : producing;
+  return proceed(self, producers.includes(self.id) ? beginProducing(self, known) : known);
 }
 
 function receiveAtClient(self: Process, before: ClientState, message: Message): ClientState {
@@ -63,7 +78,7 @@ function receiveAtClient(self: Process, before: ClientState, message: Message): 
   switch (message.kind) {
     case 'MetadataResponse': {
       const known = learn(self, state, message.leaders);
-      const producing = known.produces ? drain(self, known) : known;
+      const producing = known.produces ? drain(self, repartition(self, state, known)) : known;
       return producing.consumes ? fetchMore(self, producing) : producing;
     }
     case 'InitProducerIdResponse':
@@ -76,7 +91,7 @@ function receiveAtClient(self: Process, before: ClientState, message: Message): 
     case 'ListOffsetsResponse':
       return message.offsets.some(({ error }) => error !== 'NONE')
         ? refresh(self, state)
-        : beginAt(self, state, message.offsets);
+        : beginAt(self, state, message.offsets, 'reset');
     case 'FindCoordinatorResponse':
       return message.of === 'group'
         ? found(self, state, message.node)
@@ -92,9 +107,13 @@ function receiveAtClient(self: Process, before: ClientState, message: Message): 
     case 'OffsetFetchResponse':
       return offsetsKnown(self, state, message);
     case 'HeartbeatResponse':
-      return message.error === 'NONE' ? state : refused(self, state, message.error);
+      return refusedAs(self, state, request, message.error);
+    case 'ConsumerGroupHeartbeatResponse':
+      return assignedByHeartbeat(self, state, message);
     case 'OffsetCommitResponse':
-      return message.error === 'NONE' && request.kind === 'OffsetCommit' ? noteCommitted(self, state, request) : state;
+      return message.error === 'NONE' && request.kind === 'OffsetCommit'
+        ? noteCommitted(self, state, request)
+        : refusedAs(self, commitFailed(state), request, message.error);
     default:
       return state;
   }
@@ -114,8 +133,12 @@ function lose(self: Process, rest: ClientState, lost: readonly Pending[]): Clien
     );
   }
   if (!state.consumes) return state;
-  if (lost.some(({ request, to }) => to === state.consumes!.coordinator || request.kind === 'FindCoordinator')) {
-    state = refused(self, state, 'NOT_COORDINATOR');
+  const { coordinator } = state.consumes;
+  if (
+    (coordinator !== null && state.silent.includes(coordinator)) ||
+    lost.some(({ request }) => request.kind === 'FindCoordinator')
+  ) {
+    state = refused(self, commitFailed(state), 'NOT_COORDINATOR');
   }
   return fetchMore(self, state);
 }
@@ -125,9 +148,24 @@ function toldAtClient(self: Process, state: ClientState, news: ConnectionEnded):
   return broker === null ? state : lose(self, ...disconnected(state, broker));
 }
 
-/** A program that is done with what it had taken calls `poll`, and with that joins its group again where it has to. */
-function goOnIfAsked(self: Process, state: ClientState): ClientState {
-  return state.consumes!.rejoins && state.consumes!.polled.length === 0 ? goOn(self, state) : state;
+/** What follows from any input of a client. */
+function goOn(self: Process, before: ClientState): ClientState {
+  const state = transact(self, proceed(self, before));
+  if (state.stopping && isClosed(state)) self.exit();
+  return state;
+}
+
+/** On SIGTERM a program publishes no more, finishes its batch, and calls `close` on its producer and consumer. */
+function stopClient(self: Process, before: ClientState): ClientState {
+  self.clearTimer('next');
+  const state = withConsumer({ ...before, stopping: true }, { closing: true });
+  return goOn(self, state.produces ? drain(self, state) : state);
+}
+
+function isClosed(state: ClientState): boolean {
+  const { produces, consumes } = state;
+  const hasLeft = !consumes || (consumes.phase === 'left' && !isAsking(state, 'OffsetCommit', 'LeaveGroup'));
+  return hasLeft && (!produces || produces.queue.length === 0);
 }
 
 function expireAtClient(self: Process, state: ClientState, timer: string): ClientState {
@@ -138,11 +176,12 @@ function expireAtClient(self: Process, state: ClientState, timer: string): Clien
     case 'delivery':
       return drain(self, state);
     case 'handled':
-      return goOnIfAsked(self, workedOn(self, state));
+      return workedOn(self, state);
+    case 'poll':
+      return tooSlow(self, state);
     case 'heartbeat':
       return heartbeat(self, state);
     case 'join':
-      return goOn(self, state);
     case 'transact':
       return state;
     case 'patience':
@@ -156,31 +195,32 @@ function requestAtClient(self: Process, state: ClientState, request: Request): C
   if (request.kind === 'send') return state.produces ? publish(self, state, request.key ?? '') : state;
   if (request.kind === 'delete') return state.produces ? publish(self, state, request.key, null) : state;
   if (!state.consumes) return state;
-  return request.kind === 'seek' ? seek(self, state, request.offset) : leaveGroup(self, state);
+  return request.kind === 'seek' ? seek(self, state, request.offset) : withConsumer(state, { closing: true });
 }
 
 /** A topic in partitions, kept by brokers, and the programs that write and read it. */
 export const kafka: Protocol<Config, State, Message, string, Request> = {
   name: 'kafka',
-  behaviour: 4,
+  behaviour: 5,
   header: TCP_HEADERS - FRAME_CHECK,
-  // So long nobody may notice that somebody is gone.
-  settling: (config) => Math.max(config['session.timeout.ms'], config['broker.session.timeout.ms']) * MILLISECOND,
+  settling: settlingOf,
   size: sizeOf,
   start: (self, config, disk) =>
-    config.brokers.includes(self.id)
+    config.brokers.includes(self.id) || config.controllers.includes(self.id)
       ? startBroker(self, config, disk as BrokerDisk | undefined)
       : startClient(self, config, disk),
   receive: (self, state, from, message) =>
     state.role === 'broker'
       ? receiveAtBroker(self, state, from, message)
-      : transact(self, receiveAtClient(self, state, message)),
+      : goOn(self, receiveAtClient(self, state, message)),
   expire: (self, state, timer) =>
-    state.role === 'broker' ? expireAtBroker(self, state, timer) : transact(self, expireAtClient(self, state, timer)),
-  request: (self, state, request) => (state.role === 'broker' ? state : requestAtClient(self, state, request)),
+    state.role === 'broker' ? expireAtBroker(self, state, timer) : goOn(self, expireAtClient(self, state, timer)),
+  request: (self, state, request) =>
+    state.role === 'broker' ? state : goOn(self, requestAtClient(self, state, request)),
+  stop: (self, state) => (state.role === 'broker' ? stopBroker(self, state) : stopClient(self, state)),
   connection: connectionOf,
   told(self, state, layer, data) {
     if (state.role === 'broker') return toldAtBroker(self, state, layer, data);
-    return layer === 'tcp' ? toldAtClient(self, state, data as ConnectionEnded) : state;
+    return layer === 'tcp' ? goOn(self, toldAtClient(self, state, data as ConnectionEnded)) : state;
   },
 };

@@ -1,10 +1,10 @@
 /** Records and batches as they are made, with their true lengths (kafka.apache.org/documentation, "Message Format"). */
-import type { Json } from '../../../core/util/json.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { lengthOf } from '../../../wire/kinds/utf8.ts';
 import type { Batch, Entry } from './log.ts';
-import type { Process } from './state.ts';
+import type { Committed, Process } from './state.ts';
 
 /** The head of a batch, its offset and length included. */
 export const BATCH_HEAD = 61;
@@ -33,6 +33,15 @@ export function recordBytes(delta: number, later: Nanoseconds, keyBytes: number,
     valueBytes +
     1;
   return varintBytes(body) + body;
+}
+
+/** The most that a record's length, attributes, time and place take (`DefaultRecord.MAX_RECORD_OVERHEAD`). */
+const RECORD_OVERHEAD_MAX = 21;
+
+/** What a producer holds against `max.request.size` (`AbstractRecords.estimateSizeInBytesUpperBound`). */
+export function estimatedBytes(key: string, valueBytes: number): number {
+  const keyBytes = lengthOf(key);
+  return BATCH_HEAD + RECORD_OVERHEAD_MAX + varintBytes(keyBytes) + keyBytes + varintBytes(valueBytes) + valueBytes + 1;
 }
 
 /** How long key and value of a record are that was made here, by its length. */
@@ -72,6 +81,10 @@ export function batchOf(at: Nanoseconds, entries: readonly Entry[], more: Partia
 const OFFSET_VALUE = 24;
 const OFFSET_KEY = 10;
 
+export function isCommitted(data: Json | undefined): data is Committed {
+  return data !== undefined && isObject(data) && 'offset' in data;
+}
+
 /** What a coordinator writes down. */
 export function ownBatch(
   self: Process,
@@ -79,7 +92,7 @@ export function ownBatch(
   more: Partial<Batch> = {},
 ): Batch {
   const entries = items.map(({ key, data }, delta): Entry => {
-    const valueBytes = typeof data === 'number' ? OFFSET_VALUE : lengthOf(JSON.stringify(data));
+    const valueBytes = isCommitted(data) ? OFFSET_VALUE : lengthOf(JSON.stringify(data));
     return { delta, key, data, bytes: recordBytes(delta, 0, OFFSET_KEY + lengthOf(key), valueBytes) };
   });
   return batchOf(self.now, entries, more);

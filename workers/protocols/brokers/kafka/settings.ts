@@ -14,14 +14,39 @@ const producing = { group: 'producer' } as const;
 const consuming = { group: 'consumer' } as const;
 const keeping = { group: 'broker' } as const;
 
+const count = { type: 'integer', minimum: 1, maximum: 64 } as const;
+const optional = { optional: true } as const;
+
+/** A topic as `kafka-topics.sh --create` makes it. What it leaves out is the broker's default (`topics.ts`). */
+const topicFields = {
+  name: { type: 'text' },
+  partitions: { ...count, ...optional },
+  'replication.factor': { ...count, ...optional },
+  'min.insync.replicas': { ...count, ...optional },
+  'unclean.leader.election.enable': { type: 'boolean', ...optional },
+  'max.message.bytes': { type: 'integer', minimum: 0, maximum: INT_MAX, ...optional },
+  'cleanup.policy': { type: 'text', choices: ['delete', 'compact', 'compact,delete'], ...optional },
+  'segment.bytes': { type: 'integer', minimum: 14, maximum: INT_MAX, ...optional },
+  'retention.bytes': { type: 'integer', minimum: -1, maximum: Number.MAX_SAFE_INTEGER, ...optional },
+  'retention.ms': { type: 'integer', minimum: -1, maximum: AGE_MAX, ...optional },
+  'delete.retention.ms': { type: 'integer', minimum: 0, maximum: AGE_MAX, ...optional },
+  'min.cleanable.dirty.ratio': { type: 'number', minimum: 0, maximum: 1, ...optional },
+} as const;
+
 /**
  * Names, units and defaults of Kafka 4.0 (kafka.apache.org/40/documentation, "Configuration"): what ends in `.ms` is a
- * number of milliseconds. All partitions are those of one topic, which exists before a run begins.
+ * number of milliseconds. `${HOSTNAME}` in `group.instance.id` and `transactional.id` stands for the node's id.
  */
 export const kafkaSettings = {
   ...workloadSettings,
   brokers: { type: 'node', list: true, default: [], fixed: true },
+  /** Dedicated controllers (`process.roles=controller`). Without any, the brokers are controllers too. */
+  controllers: { type: 'node', list: true, default: [], fixed: true },
+  /** The topics that exist before a run begins. Empty: those that the brokers' own settings name. */
+  topics: { type: 'object', list: true, fields: topicFields, default: [], fixed: true },
+  /** Producers write to it, and consumers read it unless `subscribe` names others. */
   topic: { type: 'text', default: 'orders', fixed: true },
+  subscribe: { type: 'text', list: true, default: [], fixed: true },
   /** Another topic: into it consumers write a message for each one that they are done with. Empty: they write none. */
   output: { type: 'text', default: '', fixed: true },
 
@@ -42,8 +67,36 @@ export const kafkaSettings = {
   'broker.heartbeat.interval.ms': { ...interval, default: 2_000, fixed: true, ...keeping },
   'broker.session.timeout.ms': { ...interval, default: 9_000, ...keeping },
   'offsets.topic.num.partitions': { type: 'integer', default: 50, minimum: 1, maximum: 64, fixed: true, ...keeping },
+  'offsets.topic.replication.factor': { ...count, default: 3, fixed: true, ...keeping },
+  'transaction.state.log.replication.factor': { ...count, default: 3, fixed: true, ...keeping },
+  'transaction.state.log.min.isr': { ...count, default: 2, fixed: true, ...keeping },
+  'auto.create.topics.enable': { type: 'boolean', default: true, fixed: true, ...keeping },
+  'auto.leader.rebalance.enable': { type: 'boolean', default: true, fixed: true, ...keeping },
+  'leader.imbalance.check.interval.seconds': {
+    type: 'integer',
+    default: 300,
+    minimum: 1,
+    maximum: AGE_MAX / 1000,
+    fixed: true,
+    ...keeping,
+  },
+  'controlled.shutdown.enable': { type: 'boolean', default: true, ...keeping },
+  'message.max.bytes': { type: 'integer', default: 1_048_588, minimum: 0, maximum: INT_MAX, ...keeping },
+  'group.min.session.timeout.ms': { ...time, default: 6_000, fixed: true, ...keeping },
+  'group.max.session.timeout.ms': { ...time, default: 1_800_000, fixed: true, ...keeping },
+  'group.consumer.session.timeout.ms': { ...interval, default: 45_000, fixed: true, ...keeping },
+  'group.consumer.min.session.timeout.ms': { ...interval, default: 45_000, fixed: true },
+  'group.consumer.max.session.timeout.ms': { ...interval, default: 60_000, fixed: true },
+  'group.consumer.heartbeat.interval.ms': { ...interval, default: 5_000, fixed: true, ...keeping },
+  'group.consumer.min.heartbeat.interval.ms': { ...interval, default: 5_000, fixed: true },
+  'group.consumer.max.heartbeat.interval.ms': { ...interval, default: 15_000, fixed: true },
   'group.initial.rebalance.delay.ms': { ...time, default: 3_000, ...keeping },
-  'log.cleanup.policy': { type: 'text', choices: ['delete', 'compact'], default: 'delete', ...keeping },
+  'log.cleanup.policy': {
+    type: 'text',
+    choices: ['delete', 'compact', 'compact,delete'],
+    default: 'delete',
+    ...keeping,
+  },
   'log.segment.bytes': { type: 'integer', default: 1_073_741_824, minimum: 14, maximum: INT_MAX, ...keeping },
   /** −1: no limit. */
   'log.retention.bytes': { type: 'integer', default: -1, minimum: -1, maximum: Number.MAX_SAFE_INTEGER, ...keeping },
@@ -70,6 +123,7 @@ export const kafkaSettings = {
     ...producing,
     live: { at: 'producers', step: 'double' },
   },
+  'max.request.size': { type: 'integer', default: 1_048_576, minimum: 0, maximum: INT_MAX, ...producing },
   'max.in.flight.requests.per.connection': { type: 'integer', default: 5, minimum: 1, maximum: 1_000, ...producing },
   retries: { type: 'integer', default: INT_MAX, minimum: 0, maximum: INT_MAX, ...producing },
   'retry.backoff.ms': { ...interval, default: 100, ...producing },
@@ -79,6 +133,15 @@ export const kafkaSettings = {
 
   // Consumers
   'group.id': { type: 'text', default: 'billing', fixed: true, ...consuming },
+  'group.instance.id': { type: 'text', default: '', fixed: true, ...consuming },
+  'group.protocol': { type: 'text', choices: ['classic', 'consumer'], default: 'classic', fixed: true, ...consuming },
+  'group.remote.assignor': {
+    type: 'text',
+    choices: ['uniform', 'range'],
+    default: 'uniform',
+    fixed: true,
+    ...consuming,
+  },
   'partition.assignment.strategy': {
     type: 'text',
     choices: ['range', 'roundrobin', 'sticky', 'cooperative-sticky'],

@@ -5,6 +5,7 @@
  */
 import { lengthOf } from '../../../wire/kinds/utf8.ts';
 import type { Batch } from './log.ts';
+import { topicOf } from './topics.ts';
 import type { Message } from './messages.ts';
 
 export const CLIENT = 'shop';
@@ -22,14 +23,14 @@ function text(value: string): number {
   return 2 + lengthOf(value);
 }
 
-function topicOf(partition: string): string {
-  return partition.slice(0, partition.lastIndexOf('-'));
-}
-
 /** A list of topics, each with a list of its partitions, which take so many bytes each. */
 function topics(partitions: readonly string[], each: number): number {
   const names = new Set(partitions.map(topicOf));
   return [...names].reduce((bytes, name) => bytes + text(name) + 4, 4 + partitions.length * each);
+}
+
+function topicIds(partitions: readonly string[]): number {
+  return 1 + new Set(partitions.map(topicOf)).size * (16 + 1 + 1) + 4 * partitions.length;
 }
 
 function named(items: readonly { readonly partition: string }[], each: number): number {
@@ -44,8 +45,8 @@ function batches(carried: readonly Batch[]): number {
 }
 
 /** What a member says of itself (ConsumerProtocol, version 1): its topics, and what it owns. */
-function subscription(topic: string, owned: readonly string[]): number {
-  return 4 + 2 + 4 + text(topic) + 4 + topics(owned, 4);
+function subscription(names: readonly string[], owned: readonly string[]): number {
+  return 4 + 2 + names.reduce((bytes, name) => bytes + text(name), 4) + 4 + topics(owned, 4);
 }
 
 function assignment(partitions: readonly string[]): number {
@@ -115,11 +116,11 @@ function bodyOf(message: Message): number {
         4 +
         4 +
         text(message.member) +
-        2 +
+        text(message.instance) +
         text('consumer') +
         4 +
         text(message.strategy) +
-        subscription(message.topic, message.owned)
+        subscription(message.topics, message.owned)
       );
     case 'JoinGroupResponse':
       return (
@@ -129,21 +130,32 @@ function bodyOf(message: Message): number {
         text(message.leader) +
         text(message.member) +
         4 +
-        message.members.reduce((bytes, { id, owned }) => bytes + text(id) + 2 + subscription(message.topic, owned), 0)
+        message.members.reduce(
+          (bytes, { id, instance = '', topics: names, owned }) =>
+            bytes + text(id) + text(instance) + subscription(names, owned),
+          0,
+        )
       );
     case 'SyncGroup':
       return (
         text(message.group) +
         4 +
         text(message.member) +
-        2 +
+        text(message.instance ?? '') +
         4 +
         message.assignments.reduce((bytes, { member, partitions }) => bytes + text(member) + assignment(partitions), 0)
       );
     case 'SyncGroupResponse':
       return THROTTLE_AND_ERROR + assignment(message.partitions);
     case 'Heartbeat':
-      return text(message.group) + 4 + text(message.member) + 2;
+      return text(message.group) + 4 + text(message.member) + text(message.instance ?? '');
+    // These two exist in flexible versions only, where a length takes one byte and a topic is its id of 16.
+    case 'ConsumerGroupHeartbeat': {
+      const texts = [message.group, message.member, message.instance ?? '', '', message.assignor, ...message.topics];
+      return texts.reduce((bytes, each) => bytes + 1 + lengthOf(each), 1 + 4 + 4 + 1 + 1) + topicIds(message.owned);
+    }
+    case 'ConsumerGroupHeartbeatResponse':
+      return 1 + THROTTLE_AND_ERROR + 1 + 1 + 4 + 4 + 1 + topicIds(message.partitions) + 1 + 1;
     case 'LeaveGroup':
       return text(message.group) + text(message.member);
     case 'OffsetCommit':
@@ -179,6 +191,8 @@ function bodyOf(message: Message): number {
       return 4 + text('x'.repeat(22)) + 16 + 4 + text(hostOf(1)) + 2 + 2;
     case 'BrokerHeartbeat':
       return 4 + 8 + 8 + 1 + 1;
+    case 'CreateTopics':
+      return 4 + text(message.topic) + 4 + 2 + 4 + 4 + 4 + 1;
     case 'AlterPartition':
       return 4 + 8 + topics([message.partition], 4 + 4 + 4 + 4 * message.isr.length + 4);
   }

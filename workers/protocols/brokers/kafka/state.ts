@@ -38,6 +38,8 @@ export type Metadata = {
 export type MetadataRecord =
   | { readonly kind: 'register'; readonly node: NodeId; readonly incarnation: number }
   | { readonly kind: 'fence' | 'unfence'; readonly node: NodeId; readonly incarnation: number }
+  /** A new topic, with the replicas of each partition. */
+  | { readonly kind: 'topic'; readonly topic: string; readonly replicas: readonly (readonly NodeId[])[] }
   /** It holds only for the `version` of the partition from which it was made. */
   | {
       readonly kind: 'partition';
@@ -108,11 +110,15 @@ export type WaitingFetch = {
   readonly request: Extract<RequestBody, { kind: 'Fetch' }>;
 };
 
-export type GroupPhase = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable';
+export type GroupPhase = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Reconciling' | 'Stable';
 
 export type Joined = {
   readonly id: string;
   readonly node: NodeId;
+  /** The `group.instance.id` of a static member (KIP-345); empty otherwise. */
+  readonly instance: string;
+  readonly topics: readonly string[];
+  readonly strategy: Config['partition.assignment.strategy'];
   readonly owned: readonly string[];
   readonly session: Nanoseconds;
   readonly patience: Nanoseconds;
@@ -121,11 +127,18 @@ export type Joined = {
   readonly joining: number | null;
   readonly syncing: number | null;
   readonly partitions: readonly string[];
+  /** In the consumer protocol: the member's epoch, what it shall have, and what it has yet to give up. */
+  readonly epoch: number;
+  readonly target: readonly string[];
+  readonly revoking: readonly string[];
 };
 
 export type Group = {
+  readonly protocol: Config['group.protocol'];
   readonly phase: GroupPhase;
+  /** In the consumer protocol: the group's epoch, and the one for which the members' targets were computed. */
   readonly generation: number;
+  readonly assignmentEpoch: number;
   readonly leader: string;
   readonly members: readonly Joined[];
   /** Ids that were given to members who have not joined with them yet (KIP-394). */
@@ -135,6 +148,9 @@ export type Group = {
   /** When it stops waiting for members that have not joined again. */
   readonly until: Nanoseconds;
 };
+
+/** A committed offset, with the leader epoch of the record before it. */
+export type Committed = { readonly offset: number; readonly epoch: number };
 
 /** A transaction as its coordinator knows it (`__transaction_state`). */
 export type Transaction = {
@@ -167,12 +183,15 @@ export type BrokerState = {
   readonly lines: readonly BrokerConnection[];
   readonly groups: Table<Group>;
   /** Committed offsets of the groups that it coordinates, by `GROUP PARTITION`. */
-  readonly offsets: Table<number>;
+  readonly offsets: Table<Committed>;
   /** Ids that it has given to producers. */
   readonly producers: number;
   readonly transactions: Table<Transaction>;
   /** Of the active controller: when each broker was last heard of. Empty on all others. */
   readonly sessions: readonly { readonly node: NodeId; readonly at: Nanoseconds }[];
+  readonly activeSince: Nanoseconds;
+  /** After SIGTERM it gives up its partitions, and then the lead of the controllers' quorum. */
+  readonly stopping: 'no' | 'partitions' | 'quorum';
   /** Metadata records that it has proposed and not yet seen. */
   readonly proposed: number;
 };
@@ -212,7 +231,7 @@ export type ProducerState = {
   readonly sequences: Table<number>;
   readonly queue: readonly Queued[];
   /** Messages without a key go to one partition until a batch is full (KIP-794). */
-  readonly sticky: { readonly partition: number; readonly bytes: number } | null;
+  readonly sticky: { readonly partition: string; readonly bytes: number } | null;
   /** A numbered batch was given up: what follows gets new numbers, once nothing is under way (KIP-360). */
   readonly renumbers: boolean;
   /** Who coordinates its transactions, and the partitions that belong to the open one. */
@@ -229,17 +248,27 @@ export type Reading = {
   readonly partition: string;
   /** The next offset to ask for; null until it is known where to begin. */
   readonly next: number | null;
-  /**
-   * The next offset after what the program has taken and is done with, and what is committed of that; −1: nothing yet.
-   */
+  /** The leader epoch of the record before `next`; −1: unknown. */
+  readonly epoch: number;
+  /** There is no committed offset to begin at, so `auto.offset.reset` decides. */
+  readonly resets: boolean;
+  /** The next offset after what the program has taken, with its epoch; −1: nothing yet. */
   readonly position: number;
+  readonly positionEpoch: number;
+  /** The position of the last commit that was sent, and of the last one that was confirmed. */
+  readonly offered: number;
   readonly committed: number;
   /** The high watermark by the last answer. */
   readonly end: number;
 };
 
 /** A record on its way through a consumer. */
-export type Taken = { readonly partition: string; readonly offset: number; readonly entry: Entry };
+export type Taken = {
+  readonly partition: string;
+  readonly offset: number;
+  readonly epoch: number;
+  readonly entry: Entry;
+};
 
 export type ConsumerState = {
   readonly phase: 'unjoined' | 'joining' | 'syncing' | 'stable' | 'left';
@@ -260,11 +289,23 @@ export type ConsumerState = {
   readonly committedAt: Nanoseconds;
   /** It has heard that the group shares out anew, and joins again with its next `poll`. */
   readonly rejoins: boolean;
+  /** The partitions that it was last given, and whether the next `poll` has yet to take them on. */
+  readonly assigned: readonly string[];
+  readonly reconciles: boolean;
+  /** Between two heartbeats of the consumer protocol, as the coordinator has said. */
+  readonly interval: Nanoseconds;
+  /** It asks nothing of a coordinator before this. */
+  readonly retryAt: Nanoseconds;
+  /** It leaves its group in the place of the next `poll`. */
+  readonly closing: boolean;
 };
 
 export type ClientState = {
   readonly role: 'producer' | 'consumer' | 'processor';
-  readonly leaders: readonly LeaderOf[];
+  /** Null until a broker has answered. */
+  readonly leaders: readonly LeaderOf[] | null;
+  /** After SIGTERM it closes its producer and consumer, and exits. */
+  readonly stopping: boolean;
   readonly lines: readonly BrokerConnection[];
   readonly pending: readonly Pending[];
   /** Brokers to which the connection was lost. Nothing is sent to them until one has answered again. */

@@ -76,6 +76,28 @@ export const texts = {
   'kafka.fenced.why': '<v>done but not committed</v>= <b>{uncommitted}</b>: the others handle these again',
   'kafka.too-slow.sentence': '<n>{node}</n> has not polled within max.poll.interval.ms, and leaves <b>{group}</b>.',
   'kafka.too-slow.why': '<v>since the last poll</v> <b>{waited}</b> ms; messages it still has <b>{records}</b>',
+  'kafka.preferred.sentence': 'The controller <n>{node}</n> gives partitions back to their preferred leaders.',
+  'kafka.preferred.why': '<v>partitions</v>= <b>{count}</b>; the first replica of each is in sync again',
+  'kafka.shutdown.sentence':
+    '<n>{node}</n> begins a controlled shutdown: it asks the controller to move its partitions to other leaders.',
+  'kafka.shutdown.why': '<v>partitions that it leads</v>= <b>{count}</b>',
+  'kafka.too-large.sentence': '<n>{node}</n> does not send message <b>{number}</b>: RecordTooLargeException.',
+  'kafka.too-large.why': '<v>bytes</v>= <b>{bytes}</b> &gt; max.request.size = <b>{limit}</b>',
+  'kafka.diverged.sentence':
+    'The leader of <b>{partition}</b> lacks records that <n>{node}</n> has read: it goes back to offset <b>{offset}</b>, where the logs diverge.',
+  'kafka.diverged.why': '<v>its position was</v> <b>{was}</b>',
+  'kafka.static.sentence':
+    '<n>{member}</n> is back in <b>{group}</b> within its session, and gets its partitions again without a rebalance.',
+  'kafka.static.why': '<v>group.instance.id</v>= <b>{instance}</b>',
+  'kafka.group-epoch.sentence':
+    '<n>{member}</n> joins <b>{group}</b>: the coordinator <n>{node}</n> computes a new assignment, and the others keep reading.',
+  'kafka.group-epoch.sentence_left':
+    '<n>{member}</n> has left <b>{group}</b>: the others get its partitions with their next heartbeats.',
+  'kafka.group-epoch.sentence_silent':
+    'The session of <n>{member}</n> in <b>{group}</b> has timed out: the others get its partitions with their next heartbeats.',
+  'kafka.group-epoch.why': '<v>group epoch</v>= <b>{generation}</b>; members <b>{members}</b>',
+  'kafka.failed.sentence':
+    '<b>{group}</b> refuses <n>{node}</n> with <b>{error}</b>. The error is fatal: it reads nothing until it is restarted.',
   'kafka.timeout.sentence': '<n>{node}</n> gets no answer from <n>{broker}</n> in time, and closes the connection.',
   'kafka.timeout.why': '<v>{request}</v> sent <b>{waited}</b> ms ago; requests under way <b>{requests}</b>',
 
@@ -223,6 +245,45 @@ export const texts = {
   'setting.isolation.level': 'which transactions a consumer reads (isolation.level)',
   'kafka.timer.transact.next': '{node} goes on with its transaction',
   'kafka.timer.transactions.next': '{node} looks for transactions that take too long',
+  'kafka.node.controller': 'controller',
+  'kafka.says.active': 'active controller',
+  'kafka.says.standby': 'standby controller',
+  'kafka.timer.poll.next': 'max.poll.interval.ms of {node} expires',
+  'kafka.timer.balance.next': '{node} looks for preferred leaders',
+  'kafka.timer.exit.next': '{node} exits',
+  'kafka.warning.missing_one': '{count} confirmed message is missing from the leader’s log',
+  'kafka.warning.missing_other': '{count} confirmed messages are missing from the leader’s log',
+  'metric.messagesMissingFromLog': 'Confirmed messages that a new leader lacked',
+  'setting.offsets.topic.replication.factor': 'replicas of __consumer_offsets (offsets.topic.replication.factor)',
+  'setting.transaction.state.log.replication.factor':
+    'replicas of __transaction_state (transaction.state.log.replication.factor)',
+  'setting.transaction.state.log.min.isr':
+    'in-sync replicas that __transaction_state needs (transaction.state.log.min.isr)',
+  'setting.auto.create.topics.enable': 'create a topic when a client names it (auto.create.topics.enable)',
+  'setting.auto.leader.rebalance.enable': 'preferred leaders take their partitions back (auto.leader.rebalance.enable)',
+  'setting.leader.imbalance.check.interval.seconds':
+    'seconds between two checks for preferred leaders (leader.imbalance.check.interval.seconds)',
+  'setting.controlled.shutdown.enable':
+    'a broker hands over its partitions before it stops (controlled.shutdown.enable)',
+  'setting.message.max.bytes': 'bytes of the largest batch that a broker takes (message.max.bytes)',
+  'setting.group.min.session.timeout.ms': 'shortest session that a consumer may ask for (group.min.session.timeout.ms)',
+  'setting.group.max.session.timeout.ms': 'longest session that a consumer may ask for (group.max.session.timeout.ms)',
+  'setting.group.consumer.session.timeout.ms':
+    'milliseconds of a session in the consumer protocol (group.consumer.session.timeout.ms)',
+  'setting.group.consumer.heartbeat.interval.ms':
+    'milliseconds between heartbeats in the consumer protocol (group.consumer.heartbeat.interval.ms)',
+  'setting.max.request.size': 'bytes of the largest record that a producer sends (max.request.size)',
+  'setting.group.instance.id': 'id of a static member (group.instance.id)',
+  'setting.group.protocol': 'rebalance protocol (group.protocol)',
+  'setting.group.remote.assignor': 'assignor in the consumer protocol (group.remote.assignor)',
+  'kafka.latest.sentence':
+    '<b>{group}</b> has no offset for <b>{partition}</b>, so <n>{node}</n> begins at the end and skips all before offset <b>{offset}</b>.',
+  'kafka.latest.why': '<v>auto.offset.reset</v>= latest',
+  'kafka.warning.latest_one': 'auto.offset.reset=latest skipped messages in {count} partition',
+  'kafka.warning.latest_other': 'auto.offset.reset=latest skipped messages in {count} partitions',
+  'kafka.warning.duplicated_one': '{count} handled output is a duplicate',
+  'kafka.warning.duplicated_other': '{count} handled outputs are duplicates',
+  'metric.outputsDuplicated': 'Duplicate outputs that were handled',
   'ask.seek': 'Read from an offset',
   'ask.field.offset': 'offset',
   'ask.send': 'Send a message',

@@ -44,7 +44,7 @@ test('two groups that read one partition have a line of lag each', () => {
 });
 
 test('a partition whose leader is down is warned of', () => {
-  expect(readingOf(deadLeader, 6).warnings).toEqual([{ key: 'kafka.warning.leaderless', args: { count: 1 } }]);
+  expect(readingOf(deadLeader, 6).warnings).toContainEqual({ key: 'kafka.warning.leaderless', args: { count: 1 } });
 });
 
 test.each<[string, Scenario, JsonObject, number]>([

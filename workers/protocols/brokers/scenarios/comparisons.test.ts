@@ -4,7 +4,7 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { notes, run, type Run } from '../../routing/testing/run.ts';
+import { metric, notes, run, type Run } from '../../routing/testing/run.ts';
 import { exactlyOnce } from './kafka/exactly-once.ts';
 import { rebalance } from './kafka/rebalance.ts';
 
@@ -19,9 +19,10 @@ const handledBy = (done: Run, consumer: string) => notes(done, 'broker.handle').
 test('the books get bills twice without a transaction; with one, it is aborted and they get none twice', () => {
   const runs = bothOf(exactlyOnce, 14);
   const twice = runs
-    .map((done) => handledBy(done, 'books').map(({ args }) => args['number']))
+    .map((done) => handledBy(done, 'books').map(({ args }) => args['causeNumber']))
     .map((numbers) => numbers.length - new Set(numbers).size);
   expect(twice).toEqual([15, 0]);
+  expect(runs.map((done) => metric(done, 'outputsDuplicated'))).toEqual(twice);
   expect(notes(runs[1]!, 'kafka.decide').filter(({ args }) => args['form'] === 'abort')).toHaveLength(1);
 });
 

@@ -8,6 +8,12 @@ import { partitions } from './kafka/partitions.ts';
 import { rebalance } from './kafka/rebalance.ts';
 import { replay } from './kafka/replay.ts';
 import { sameJob } from './same-job.ts';
+import { topics } from './kafka/topics.ts';
+import { staticMembership } from './kafka/static-membership.ts';
+import { consumerProtocol } from './kafka/consumer-protocol.ts';
+import { controllers } from './kafka/controllers.ts';
+import { pipeline } from './kafka/pipeline.ts';
+import { rollingRestart } from './kafka/rolling-restart.ts';
 import { unclean } from './kafka/unclean.ts';
 
 export const kafkaScenarios: readonly Scenario[] = [
@@ -20,5 +26,11 @@ export const kafkaScenarios: readonly Scenario[] = [
   exactlyOnce,
   replay,
   compaction,
+  topics,
+  staticMembership,
+  consumerProtocol,
+  controllers,
+  pipeline,
+  rollingRestart,
   sameJob,
 ];

@@ -6,24 +6,16 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
 import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
 import { clean } from './cleaning.ts';
-import { dropSilent, endWaiting, heartbeat, join, leave, sync } from './coordinator.ts';
-import { answeredByRaft, beat, decide, hear, isMetadataRecord } from './controller.ts';
+import { dropSilent, endWaiting, heartbeat, join, leave, resign, sync } from './coordinator.ts';
+import { answeredByRaft, balanceLeaders, beat, createTopic, decide, hear, isMetadataRecord } from './controller.ts';
 import { answerFetches, giveRecords, heardOf } from './fetching.ts';
-import { listen, lostBy, turnAway } from '../connections.ts';
-import {
-  applyRecord,
-  coordinatorPartition,
-  firstMetadata,
-  isInternal,
-  isOf,
-  OFFSETS,
-  leads,
-  registrationOf,
-  topicPartitions,
-} from '../metadata.ts';
+import { listen, lostBy } from '../connections.ts';
+import { applyRecord, firstMetadata, hasTopic, isRegistered, leads, partitionsIn } from '../metadata.ts';
+import { coordinatorPartition, isInternal, isOf, OFFSETS, TRANSACTIONS } from '../topics.ts';
+import { consumerGroupHeartbeat } from './consumer-protocol.ts';
 import { commitOffsets, fetchOffsets, load } from './offsets.ts';
-import { produce, progressed, settle } from './producing.ts';
-import { emptyReplica } from './replica.ts';
+import { produce, progressed, refuseEarly, settle } from './producing.ts';
+import { emptyReplica, lastStable } from './replica.ts';
 import {
   abortLate,
   addPartitions,
@@ -35,6 +27,7 @@ import {
   nextProducerId,
   writeMarkers,
 } from './transactions.ts';
+import { goOnStopping } from './stopping.ts';
 import { follow, replicate, updateIsr } from './replicating.ts';
 import type { RequestBody, LeaderOf, Message } from '../messages.ts';
 import type { BrokerDisk, BrokerState, Config, MetadataRecord, Partition, Process, Replica } from '../state.ts';
@@ -63,6 +56,8 @@ export function startBroker(self: Process, config: Config, disk: BrokerDisk | un
     producers: 0,
     transactions: emptyTable(),
     sessions: [],
+    activeSince: 0,
+    stopping: 'no',
     proposed: 0,
   };
   self.persist({ incarnation, replicas });
@@ -71,7 +66,7 @@ export function startBroker(self: Process, config: Config, disk: BrokerDisk | un
   self.setTimer('lag', (config['replica.lag.time.max.ms'] * MILLISECOND) / 2, true);
   self.setTimer('retention', config['log.retention.check.interval.ms'] * MILLISECOND, true);
   self.setTimer('compact', config['log.cleaner.backoff.ms'] * MILLISECOND, true);
-  if (config['transactional.id'] !== '') self.setTimer('transactions', LATE, true);
+  self.setTimer('transactions', LATE, true);
   return follow(self, settled(self, { ...state, metadata: { ...metadata, partitions: emptyTable() } }, metadata));
 }
 
@@ -79,22 +74,26 @@ export function startBroker(self: Process, config: Config, disk: BrokerDisk | un
 function settled(self: Process, state: BrokerState, metadata: BrokerState['metadata']): BrokerState {
   let { replicas } = state;
   const led: string[] = [];
+  const resigned: string[] = [];
   tableDifferences(state.metadata.partitions, metadata.partitions, (partition, was, is) => {
     if (!is?.replicas.includes(self.id)) return;
     const replica = tableGet(replicas, partition) ?? emptyReplica;
     if (is.leader === self.id) led.push(partition);
+    else if (was?.leader === self.id && isOf(OFFSETS, partition)) resigned.push(partition);
     replicas = tableSet(
       replicas,
       partition,
       is.leader === self.id && is.epoch !== was?.epoch ? asLeader(self, replica, is) : { ...replica, asked: null },
     );
   });
+  // A broker that has started again reads old records, which give it nothing to lead.
+  if (!isRegistered({ ...state, metadata })) return { ...state, metadata, replicas };
   const taken = led.filter(
     (partition) => isInternal(partition) && tableGet(state.metadata.partitions, partition)?.leader !== self.id,
   );
   const after = taken.reduce(
     (before, partition) => (isOf(OFFSETS, partition) ? load : loadTransactions)(self, before, partition),
-    { ...state, metadata, replicas },
+    resigned.reduce((before, partition) => resign(self, before, partition), { ...state, metadata, replicas }),
   );
   return led.length > 0 ? progressed(self, after, led) : answerFetches(self, settle(self, after));
 }
@@ -108,20 +107,16 @@ function asLeader(self: Process, replica: Replica, { replicas }: Partition): Rep
   return { ...replica, followers, epochStart: replica.log.end, asked: null };
 }
 
-/** A broker that has started again does nothing until the metadata log knows of it. */
-function isRegistered({ metadata, incarnation, id }: BrokerState): boolean {
-  return registrationOf(metadata, id)?.incarnation === incarnation;
-}
-
 export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId, message: Message): BrokerState {
   switch (message.kind) {
     case 'BrokerRegistration':
     case 'BrokerHeartbeat':
     case 'AlterPartition':
+    case 'CreateTopics':
       return hear(self, state, from, message);
     default:
       if (isRegistered(state)) return serve(self, state, from, message);
-      if (!message.kind.endsWith('Response')) turnAway(self, from, message);
+      if (!message.kind.endsWith('Response')) refuseEarly(self, from, message);
       return state;
   }
 }
@@ -147,6 +142,8 @@ function serve(self: Process, state: BrokerState, from: NodeId, message: Message
       return sync(self, state, from, id, message);
     case 'Heartbeat':
       return heartbeat(self, state, from, id, message);
+    case 'ConsumerGroupHeartbeat':
+      return consumerGroupHeartbeat(self, state, from, id, message);
     case 'LeaveGroup':
       return leave(self, state, from, id, message);
     case 'OffsetCommit':
@@ -179,18 +176,17 @@ function giveMetadata(
   topics: readonly string[],
 ): BrokerState {
   const brokers = state.metadata.brokers.length;
-  const leaders = leadersIn(self, state, topics);
+  const leaders = leadersIn(state, topics);
   self.send(from, { kind: 'MetadataResponse', id, brokers, leaders }, undefined, true);
-  return state;
+  if (!self.config['auto.create.topics.enable']) return state;
+  const missing = topics.filter((topic) => !hasTopic(state.metadata, topic));
+  return missing.reduce((before, topic) => createTopic(self, before, topic), state);
 }
 
-function leadersIn({ config }: Process, { metadata }: BrokerState, topics: readonly string[]): readonly LeaderOf[] {
-  const asked = topics.flatMap((topic) => topicPartitions(config, topic));
-  return asked.flatMap((partition) => {
-    const known = tableGet(metadata.partitions, partition);
-    if (!known) return [];
-    const { leader, epoch, replicas, isr } = known;
-    return [{ partition, leader, epoch, replicas: replicas.length, inSync: isr.length }];
+function leadersIn({ metadata }: BrokerState, topics: readonly string[]): readonly LeaderOf[] {
+  return partitionsIn(metadata, topics).map((partition) => {
+    const { leader, epoch, replicas, isr } = tableGet(metadata.partitions, partition)!;
+    return { partition, leader, epoch, replicas: replicas.length, inSync: isr.length };
   });
 }
 
@@ -203,7 +199,7 @@ function fetchHere(
 ): BrokerState {
   const { replica, partitions } = request;
   if (replica === null) return giveRecords(self, state, from, id, request);
-  const heard = partitions.reduce((before, asked) => heardOf(before, replica, asked, self.monotonic), state);
+  const heard = partitions.reduce((before, asked) => heardOf(self, before, replica, asked), state);
   const names = partitions.map(({ partition }) => partition);
   const advanced = updateIsr(self, progressed(self, heard, names), false);
   return giveRecords(self, advanced, from, id, request);
@@ -214,13 +210,14 @@ function listOffsets(
   state: BrokerState,
   from: NodeId,
   id: number,
-  { at, partitions }: Extract<RequestBody, { kind: 'ListOffsets' }>,
+  { at, committed, partitions }: Extract<RequestBody, { kind: 'ListOffsets' }>,
 ): BrokerState {
   const offsets = partitions.map((partition) => {
     const replica = tableGet(state.replicas, partition) ?? emptyReplica;
+    const latest = committed ? lastStable(replica) : replica.highWatermark;
     return {
       partition,
-      offset: at === 'earliest' ? replica.log.start : replica.highWatermark,
+      offset: at === 'earliest' ? replica.log.start : latest,
       error: leads(state, partition) ? ('NONE' as const) : ('NOT_LEADER_OR_FOLLOWER' as const),
     };
   });
@@ -242,7 +239,9 @@ function findCoordinator(
     undefined,
     true,
   );
-  return state;
+  return of === 'transaction' && !hasTopic(state.metadata, TRANSACTIONS)
+    ? createTopic(self, state, TRANSACTIONS)
+    : state;
 }
 
 function giveProducerId(self: Process, state: BrokerState, from: NodeId, id: number): BrokerState {
@@ -260,6 +259,11 @@ export function expireAtBroker(self: Process, state: BrokerState, timer: string)
   switch (timer) {
     case 'beat':
       return follow(self, beat(self, state));
+    case 'balance':
+      return balanceLeaders(self, state);
+    case 'exit':
+      self.exit();
+      return state;
     case 'follow':
       return follow(self, state);
     case 'lag':
@@ -322,7 +326,7 @@ function heardOfRaft(self: Process, state: BrokerState, told: LogNotification): 
 
 function applied(self: Process, state: BrokerState, record: MetadataRecord): BrokerState {
   const metadata = applyRecord(state.metadata, record);
-  say(self, state, metadata, record.kind === 'partition' && record.unclean);
+  if (isRegistered(state)) say(self, state, metadata, record.kind === 'partition' && record.unclean);
   const after = settled(self, { ...state, proposed: Math.max(0, state.proposed - 1) }, metadata);
   return decide(self, follow(self, after));
 }
@@ -330,18 +334,19 @@ function applied(self: Process, state: BrokerState, record: MetadataRecord): Bro
 /** Notes changes of the metadata. All brokers apply them, so only the broker concerned writes the note. */
 function say(
   self: Process,
-  { metadata: was }: BrokerState,
+  { metadata: was, replicas }: BrokerState,
   metadata: BrokerState['metadata'],
   isUnclean: boolean,
 ): void {
   tableDifferences(was.partitions, metadata.partitions, (partition, before, is) => {
-    if (is?.leader !== self.id || is.epoch === before?.epoch) return;
+    if (is?.leader !== self.id || !before || is.epoch === before.epoch) return;
     self.note('kafka.lead', {
       node: self.id,
       partition,
-      was: before?.leader ?? null,
+      was: before.leader,
       epoch: is.epoch,
       inSync: is.isr.length,
+      end: (tableGet(replicas, partition) ?? emptyReplica).log.end,
       ...(isUnclean && { form: 'unclean' }),
     });
   });
@@ -351,5 +356,5 @@ function say(
 export function toldAtBroker(self: Process, state: BrokerState, layer: string, data: Json): BrokerState {
   if (typeof data !== 'object' || data === null || !('kind' in data)) return state;
   if (layer === 'tcp') return hungUp(self, state, data as ConnectionEnded);
-  return layer === 'raft' ? heardOfRaft(self, state, data as LogNotification) : state;
+  return layer === 'raft' ? goOnStopping(self, heardOfRaft(self, state, data as LogNotification)) : state;
 }

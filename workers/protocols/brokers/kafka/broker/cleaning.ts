@@ -2,7 +2,7 @@
 import { tableForEach, tableSet } from '../../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { allBatches, dropSegments, replaceCleaned, type Batch, type Log, type Segment } from '../log.ts';
-import { isInternal } from '../metadata.ts';
+import { isInternal, topicOf, topicSetting } from '../topics.ts';
 import type { BrokerState, Process, Replica } from '../state.ts';
 
 /** Every broker cleans its own copies, without asking anybody. */
@@ -14,9 +14,10 @@ export function clean(self: Process, state: BrokerState, what: 'retention' | 'co
   );
   let { replicas } = state;
   tableForEach(state.replicas, (replica, partition) => {
-    const isCompacted = isInternal(partition) || self.config['log.cleanup.policy'] === 'compact';
-    if (isCompacted !== (what === 'compact')) return;
-    const log = isCompacted ? compacted(self, replica) : retained(self, replica);
+    const topic = topicOf(partition);
+    const policies = topicSetting(self.config, topic, 'cleanup.policy');
+    if (!policies.includes(what === 'compact' ? 'compact' : 'delete')) return;
+    const log = (what === 'compact' ? compacted : retained)(self, topic, replica);
     if (log === replica.log) return;
     if (!isInternal(partition)) noteCleaned(self, partition, replica.log, log, what);
     replicas = tableSet(replicas, partition, { ...replica, log });
@@ -45,8 +46,9 @@ function noteCleaned(self: Process, partition: string, was: Log, is: Log, what: 
  * Deletes whole segments: those whose newest record is too old, and the oldest while the rest is too large. Nothing
  * that is not committed goes.
  */
-function retained({ config, now }: Process, { log: before, highWatermark }: Replica): Log {
-  const { 'log.retention.bytes': bytesMax, 'log.retention.ms': ageMax } = config;
+function retained({ config, now }: Process, topic: string, { log: before, highWatermark }: Replica): Log {
+  const bytesMax = topicSetting(config, topic, 'retention.bytes');
+  const ageMax = topicSetting(config, topic, 'retention.ms');
   const isOld = ({ newest }: Segment): boolean => ageMax >= 0 && now - newest > ageMax * MILLISECOND;
   // An active segment that is too old is closed, so that it can go as well.
   const active = before.segments.at(-1)!;
@@ -67,16 +69,17 @@ function retained({ config, now }: Process, { log: before, highWatermark }: Repl
 }
 
 /** In closed segments only the newest record of each key stays, at its offset; once enough of them is not clean. */
-function compacted({ config, now }: Process, { log, highWatermark }: Replica): Log {
+function compacted({ config, now }: Process, topic: string, { log, highWatermark }: Replica): Log {
   const active = log.segments.at(-1)!.base;
   const end = Math.min(active, highWatermark);
   const dirty = log.segments.slice(0, -1).reduce((sum, { base, bytes }) => sum + (base >= log.cleaned ? bytes : 0), 0);
   const whole = log.bytes - log.segments.at(-1)!.bytes;
-  if (end <= log.cleaned || whole === 0 || dirty / whole < config['log.cleaner.min.cleanable.ratio']) return log;
+  const ratio = topicSetting(config, topic, 'min.cleanable.dirty.ratio');
+  if (end <= log.cleaned || whole === 0 || dirty / whole < ratio) return log;
   const batches = allBatches(log).filter(({ base }) => base < end);
   const newest = new Map<string, number>();
   for (const { base, entries } of batches) for (const { key, delta } of entries) newest.set(key, base + delta);
-  const horizon = now + config['log.cleaner.delete.retention.ms'] * MILLISECOND;
+  const horizon = now + topicSetting(config, topic, 'delete.retention.ms') * MILLISECOND;
   return replaceCleaned(
     log,
     batches.flatMap((batch) => kept(batch, newest, now)).map((batch) => withHorizon(batch, horizon)),

@@ -1,15 +1,24 @@
 /**
- * The active controller: the broker whose Raft leads. It hears from all brokers, takes leadership from those that are
+ * The active controller: the node whose Raft leads. It hears from all brokers, takes leadership from those that are
  * silent, and decides who is in sync. Whatever it decides is a record of the metadata log, and holds once Raft has
  * committed it (KIP-595, KIP-631).
  */
 import type { Json } from '../../../../core/util/json.ts';
 import { tableGet } from '../../../../core/util/table.ts';
-import { MILLISECOND } from '../../../../core/model/time.ts';
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
 import { nextRequest } from '../connections.ts';
-import { changes, registrationOf } from '../metadata.ts';
+import {
+  changes,
+  hasTopic,
+  isRegistered,
+  liveBrokers,
+  preferredElections,
+  registrationOf,
+  topicRecord,
+} from '../metadata.ts';
+import { topicSetting } from '../topics.ts';
 import type { RequestBody } from '../messages.ts';
 import type { BrokerState, MetadataRecord, Process } from '../state.ts';
 
@@ -31,7 +40,7 @@ export function beat(self: Process, state: BrokerState): BrokerState {
   return state.sessions.length > 0 ? decide(self, dropSilent(self, state)) : state;
 }
 
-function isActive({ sessions }: BrokerState): boolean {
+export function isActive({ sessions }: BrokerState): boolean {
   return sessions.length > 0;
 }
 
@@ -62,19 +71,34 @@ function begin(self: Process, state: BrokerState): BrokerState {
     ...state,
     controller: self.id,
     proposed: 0,
+    activeSince: self.monotonic,
     sessions: self.config.brokers.map((node) => ({ node, at: self.monotonic })),
   };
 }
 
 /** Tells the controller that this broker lives; one that has started again registers first. */
 function speak(self: Process, state: BrokerState): BrokerState {
-  const { controller, incarnation } = state;
-  if (controller === null) return state;
-  const isKnown = registrationOf(state.metadata, self.id)?.incarnation === incarnation;
-  const asked: RequestBody = { kind: isKnown ? 'BrokerHeartbeat' : 'BrokerRegistration', incarnation };
-  const [lines, id] = nextRequest(self, state.lines, controller);
-  self.send(controller, { ...asked, id }, undefined, true);
+  const { incarnation } = state;
+  if (!self.config.brokers.includes(self.id)) return state;
+  return tellController(
+    self,
+    state,
+    isRegistered(state)
+      ? { kind: 'BrokerHeartbeat', incarnation, stopping: state.stopping !== 'no' }
+      : { kind: 'BrokerRegistration', incarnation },
+  );
+}
+
+function tellController(self: Process, state: BrokerState, asked: RequestBody): BrokerState {
+  if (state.controller === null) return state;
+  const [lines, id] = nextRequest(self, state.lines, state.controller);
+  self.send(state.controller, { ...asked, id }, undefined, true);
   return { ...state, lines };
+}
+
+/** Asks for a topic that a client has named and that does not exist (`AutoTopicCreationManager`). */
+export function createTopic(self: Process, state: BrokerState, topic: string): BrokerState {
+  return tellController(self, state, { kind: 'CreateTopics', topic });
 }
 
 /**
@@ -91,12 +115,13 @@ export function hear(self: Process, state: BrokerState, from: NodeId, asked: Req
     case 'BrokerHeartbeat': {
       const known = registrationOf(state.metadata, from);
       if (known?.incarnation !== asked.incarnation) return state;
-      return propose(
-        self,
-        heard(self, state, from),
-        known.fenced ? [{ kind: 'unfence', node: from, incarnation: asked.incarnation }] : [],
-      );
+      // A broker that shuts down is fenced at once, so that others lead its partitions before it is gone.
+      const kind = asked.stopping ? 'fence' : 'unfence';
+      const records = [{ kind, node: from, incarnation: asked.incarnation }] as const;
+      return propose(self, heard(self, state, from), known.fenced === asked.stopping ? [] : records);
     }
+    case 'CreateTopics':
+      return created(self, state, asked.topic);
     case 'AlterPartition': {
       const was = tableGet(state.metadata.partitions, asked.partition);
       const isLive = (node: NodeId): boolean => registrationOf(state.metadata, node)?.fenced === false;
@@ -115,6 +140,15 @@ export function hear(self: Process, state: BrokerState, from: NodeId, asked: Req
     default:
       return state;
   }
+}
+
+/** A topic is not created while fewer brokers live than it needs replicas (`StripedReplicaPlacer`). */
+function created(self: Process, state: BrokerState, topic: string): BrokerState {
+  const { config } = self;
+  const live = liveBrokers(state.metadata);
+  const needed = Math.min(config.brokers.length, topicSetting(config, topic, 'replication.factor'));
+  if (hasTopic(state.metadata, topic) || live.length < needed) return state;
+  return propose(self, state, [topicRecord(config, topic, live)]);
 }
 
 function heard(self: Process, state: BrokerState, from: NodeId): BrokerState {
@@ -139,8 +173,23 @@ function dropSilent(self: Process, state: BrokerState): BrokerState {
 /** Proposes what has to change in the partitions, once nothing else is under way. */
 export function decide(self: Process, state: BrokerState): BrokerState {
   if (!isActive(state) || state.proposed > 0) return state;
-  const eligible = { unclean: self.config['unclean.leader.election.enable'], anybody: self.bug('leader-out-of-sync') };
-  return propose(self, state, changes(state.metadata, eligible));
+  const unclean = (topic: string) => topicSetting(self.config, topic, 'unclean.leader.election.enable');
+  planBalancing(self, state);
+  return propose(self, state, changes(state.metadata, { unclean, anybody: self.bug('leader-out-of-sync') }));
+}
+
+/** The check for preferred leaders is periodic, and needs a timer only when it would find one. */
+function planBalancing(self: Process, { metadata, activeSince }: BrokerState): void {
+  if (!self.config['auto.leader.rebalance.enable'] || preferredElections(metadata).length === 0) return;
+  const interval = self.config['leader.imbalance.check.interval.seconds'] * SECOND;
+  self.setTimer('balance', interval - ((self.monotonic - activeSince - 1) % interval) - 1);
+}
+
+/** Preferred leaders take their partitions back (`ReplicationControlManager.maybeBalancePartitionLeaders`). */
+export function balanceLeaders(self: Process, state: BrokerState): BrokerState {
+  const records = isActive(state) ? preferredElections(state.metadata) : [];
+  if (records.length > 0) self.note('kafka.preferred', { node: self.id, count: records.length });
+  return propose(self, state, records);
 }
 
 export function isMetadataRecord(data: Json): data is MetadataRecord {
@@ -149,6 +198,6 @@ export function isMetadataRecord(data: Json): data is MetadataRecord {
     data !== null &&
     'kind' in data &&
     typeof data.kind === 'string' &&
-    ['register', 'fence', 'unfence', 'partition'].includes(data.kind)
+    ['register', 'fence', 'unfence', 'topic', 'partition'].includes(data.kind)
   );
 }

@@ -4,18 +4,21 @@
  * SyncGroup, Heartbeat).
  */
 import type { Json } from '../../../../core/util/json.ts';
-import { tableGet, tableSet } from '../../../../core/util/table.ts';
+import { tableForEach, tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { coordinatorPartition, leads } from '../metadata.ts';
-import { appendTo, wrote } from './producing.ts';
+import { hasTopic, leads, partitionsIn } from '../metadata.ts';
+import { coordinatorPartition } from '../topics.ts';
+import { appendTo, isUnderMinIsr, wrote } from './producing.ts';
 import { ownBatch } from '../records.ts';
-import type { ErrorName, Message, RequestBody } from '../messages.ts';
+import type { ErrorName, GroupMember, RequestBody, ResponseBody } from '../messages.ts';
 import type { BrokerState, Group, Joined, Process } from '../state.ts';
 
-const noGroup: Group = {
+export const noGroup: Group = {
+  protocol: 'classic',
   phase: 'Empty',
   generation: 0,
+  assignmentEpoch: 0,
   leader: '',
   members: [],
   expected: [],
@@ -25,11 +28,11 @@ const noGroup: Group = {
 
 type Of<Kind extends RequestBody['kind']> = Extract<RequestBody, { kind: Kind }>;
 
-function groupOf(state: BrokerState, group: string): Group {
+export function groupOf(state: BrokerState, group: string): Group {
   return tableGet(state.groups, group) ?? noGroup;
 }
 
-function withGroup(state: BrokerState, name: string, group: Group): BrokerState {
+export function withGroup(state: BrokerState, name: string, group: Group): BrokerState {
   return { ...state, groups: tableSet(state.groups, name, group) };
 }
 
@@ -38,51 +41,135 @@ export function coordinates(self: Process, state: BrokerState, group: string): b
   return leads(state, coordinatorPartition('group', group, self.config));
 }
 
+/** Below `min.insync.replicas` the coordinator cannot commit its own records. */
+export function isWritable(self: Process, state: BrokerState, group: string): boolean {
+  return !isUnderMinIsr(self, state, coordinatorPartition('group', group, self.config));
+}
+
+/** This broker no longer leads a partition of `__consumer_offsets`: members that wait have to look elsewhere. */
+export function resign(self: Process, state: BrokerState, partition: string): BrokerState {
+  let { groups } = state;
+  tableForEach(state.groups, ({ members }, name) => {
+    if (coordinatorPartition('group', name, self.config) !== partition) return;
+    for (const member of members) refuseWaiting(self, member, 'NOT_COORDINATOR');
+    groups = tableRemove(groups, name);
+  });
+  return { ...state, groups };
+}
+
 // ── Joining ──
 
+type JoinAnswer = Pick<Group, 'generation' | 'leader'> & Partial<Extract<ResponseBody, { kind: 'JoinGroupResponse' }>>;
+
+function answerJoin(
+  self: Process,
+  { id: member, node, joining, strategy }: Pick<Joined, 'id' | 'node' | 'joining' | 'strategy'>,
+  answer: JoinAnswer,
+): void {
+  const usual = { error: 'NONE', member, strategy, members: [], partitions: [] } as const;
+  self.send(node, { ...usual, ...answer, kind: 'JoinGroupResponse', id: joining! }, undefined, true);
+}
+
+function refuseWaiting(self: Process, member: Joined, error: ErrorName): void {
+  const { node, joining, syncing } = member;
+  if (joining !== null) answerJoin(self, member, { error, generation: -1, leader: '' });
+  if (syncing !== null) {
+    self.send(node, { kind: 'SyncGroupResponse', id: syncing, error, partitions: [] }, undefined, true);
+  }
+}
+
+/** Why nobody can join with this protocol and these topics now; null if there is no such reason. */
+export function joinRefusal(
+  self: Process,
+  state: BrokerState,
+  name: string,
+  protocol: Group['protocol'],
+  topics: readonly string[],
+): ErrorName | null {
+  if (!coordinates(self, state, name)) return 'NOT_COORDINATOR';
+  const group = groupOf(state, name);
+  if (group.members.length > 0 && group.protocol !== protocol) return 'INCONSISTENT_GROUP_PROTOCOL';
+  // Waiting for a topic that is being created spares the group a second rebalance.
+  const isCreating = self.config['auto.create.topics.enable'] && topics.some((each) => !hasTopic(state.metadata, each));
+  return isCreating ? 'COORDINATOR_LOAD_IN_PROGRESS' : null;
+}
+
+function isInstanceTaken({ members }: Group, member: string, instance = ''): boolean {
+  return instance !== '' && members.some((each) => each.instance === instance && each.id !== member);
+}
+
 /**
- * A member wants to be in the next generation. Whoever comes for the first time only gets an id, so that a lost answer
- * leaves nobody behind.
+ * A member wants to be in the next generation. A dynamic member that comes for the first time only gets an id, so that
+ * a lost answer leaves nobody behind (KIP-394).
  */
 export function join(self: Process, state: BrokerState, from: NodeId, id: number, asked: Of<'JoinGroup'>): BrokerState {
-  const { group: name, member, owned, session, patience, topic, strategy } = asked;
-  const refuse = (error: ErrorName, as = member): void =>
-    self.send(
-      from,
-      { kind: 'JoinGroupResponse', id, error, generation: -1, member: as, leader: '', topic, strategy, members: [] },
-      undefined,
-      true,
-    );
-  if (!coordinates(self, state, name)) {
-    refuse('NOT_COORDINATOR');
-    return state;
-  }
+  const { group: name, member, instance, topics, strategy } = asked;
   const group = groupOf(state, name);
-  if (member === '') {
-    const given = `${from}-${self.random(1_000_000)}`;
-    refuse('MEMBER_ID_REQUIRED', given);
+  const given = member === '' ? `${from}-${self.random(1_000_000)}` : member;
+  const error = joinRefusal(self, state, name, 'classic', topics) ?? idRefusal(group, asked);
+  if (error !== 'NONE') {
+    answerJoin(self, { id: given, node: from, joining: id, strategy }, { error, generation: -1, leader: '' });
+    if (error !== 'MEMBER_ID_REQUIRED') return state;
     return withGroup(state, name, { ...group, expected: [...group.expected, given] });
   }
-  const known = group.members.find((each) => each.id === member);
-  if (!known && !group.expected.includes(member)) {
-    refuse('UNKNOWN_MEMBER_ID');
-    return state;
+  const known = group.members.find((each) => each.id === member || (instance !== '' && each.instance === instance));
+  const joined = { ...newMember(self, asked), id: given, node: from, joining: id, partitions: known?.partitions ?? [] };
+  const members = known ? group.members.map((each) => (each === known ? joined : each)) : [...group.members, joined];
+  const expected = group.expected.filter((each) => each !== member);
+  const next: Group = { ...group, protocol: 'classic', members, expected };
+  watchSessions(self, name, next);
+  if (known && known.id !== given) {
+    refuseWaiting(self, known, 'FENCED_INSTANCE_ID');
+    if (group.phase === 'Stable') return replaceStatic(self, state, name, next, known, joined);
   }
-  const joined: Joined = {
-    id: member,
-    node: from,
+  return rebalance(self, state, name, next, given, known ? 'again' : 'new');
+}
+
+function idRefusal(group: Group, { member, instance }: Of<'JoinGroup'>): ErrorName {
+  if (member === '') return instance === '' ? 'MEMBER_ID_REQUIRED' : 'NONE';
+  if (isInstanceTaken(group, member, instance)) return 'FENCED_INSTANCE_ID';
+  const isKnown = group.members.some(({ id }) => id === member) || group.expected.includes(member);
+  return isKnown ? 'NONE' : 'UNKNOWN_MEMBER_ID';
+}
+
+function newMember(
+  self: Process,
+  { instance, topics, strategy, owned, session, patience }: Of<'JoinGroup'>,
+): Omit<Joined, 'id' | 'node' | 'joining' | 'partitions'> {
+  const until = self.monotonic + session;
+  return {
+    instance,
+    topics,
+    strategy,
     owned,
     session,
     patience,
-    until: self.monotonic + session,
-    joining: id,
+    until,
     syncing: null,
-    partitions: known?.partitions ?? [],
+    epoch: 0,
+    target: [],
+    revoking: [],
   };
-  const members = known ? group.members.map((each) => (each === known ? joined : each)) : [...group.members, joined];
-  const next = { ...group, members, expected: group.expected.filter((each) => each !== member) };
-  watchSessions(self, name, next);
-  return rebalance(self, state, name, next, member, known ? 'again' : 'new');
+}
+
+/**
+ * A static member that is back within its session gets its partitions again, and nobody else notices
+ * (KIP-345; `GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin`).
+ */
+function replaceStatic(
+  self: Process,
+  state: BrokerState,
+  name: string,
+  group: Group,
+  old: Joined,
+  joined: Joined,
+): BrokerState {
+  self.note('kafka.static', { node: self.id, group: name, member: joined.node, instance: joined.instance });
+  // The answer names the leader's old id, so that a returning leader computes no assignment.
+  answerJoin(self, joined, { generation: group.generation, leader: group.leader });
+  const members = group.members.map((each) => (each === joined ? { ...joined, joining: null } : each));
+  const leader = group.leader === old.id ? joined.id : group.leader;
+  return remember(self, withGroup(state, name, { ...group, members, leader }), name);
 }
 
 type RebalanceCause = 'new' | 'again' | 'left' | 'silent';
@@ -106,9 +193,13 @@ function prepare(self: Process, name: string, group: Group, because: string, for
   const wait = isNew
     ? self.config['group.initial.rebalance.delay.ms'] * MILLISECOND
     : Math.max(...group.members.map(({ patience }) => patience), 0);
-  self.setTimer(`rebalance:${name}`, wait, true);
+  self.setTimer(`rebalance:${name}`, wait);
   self.note('kafka.rebalance', { node: self.id, group: name, member: because, members: group.members.length, form });
-  return { ...group, phase: 'PreparingRebalance', gathers: isNew, until: self.monotonic + wait };
+  const members = group.members.map((each) => {
+    refuseWaiting(self, { ...each, joining: null }, 'REBALANCE_IN_PROGRESS');
+    return { ...each, syncing: null };
+  });
+  return { ...group, members, phase: 'PreparingRebalance', gathers: isNew, until: self.monotonic + wait };
 }
 
 /** Begins the next generation once all members have joined or the time is over. Its leader gets the member list. */
@@ -118,26 +209,25 @@ function completeJoin(self: Process, state: BrokerState, name: string): BrokerSt
   const isOver = self.monotonic >= group.until;
   if (!isOver && (group.gathers || group.members.some(({ joining }) => joining === null))) return state;
   self.clearTimer(`rebalance:${name}`);
-  const members = group.members.filter(({ joining }) => joining !== null);
-  const [first] = members;
+  // A static member stays until its session ends, also if it has not joined again.
+  const members = group.members.filter(({ joining, instance }) => joining !== null || instance !== '');
+  const present = members.filter(({ joining }) => joining !== null);
   const generation = group.generation + 1;
-  if (!first) return withGroup(state, name, { ...group, phase: 'Empty', generation, members: [], leader: '' });
-  const leader = members.some(({ id }) => id === group.leader) ? group.leader : first.id;
-  const { topic, 'partition.assignment.strategy': strategy } = self.config;
-  for (const { node, joining, id } of members) {
-    const told = id === leader ? members.map(({ id: each, owned }) => ({ id: each, owned })) : [];
-    const response: Message = {
-      kind: 'JoinGroupResponse',
-      id: joining!,
-      error: 'NONE',
-      generation,
-      member: id,
-      leader,
-      topic,
-      strategy,
-      members: told,
-    };
-    self.send(node, response, undefined, true);
+  if (members.length === 0) {
+    return remember(self, withGroup(state, name, { ...group, phase: 'Empty', generation, members, leader: '' }), name);
+  }
+  const first = present.find(({ id }) => id === group.leader) ?? present[0];
+  if (!first) return withGroup(state, name, { ...group, members });
+  const { id: leader, strategy } = first;
+  const forLeader = {
+    members: members.map(({ id, instance, topics, owned }) => ({ id, instance, topics, owned })),
+    partitions: partitionsIn(
+      state.metadata,
+      members.flatMap(({ topics }) => topics),
+    ),
+  };
+  for (const each of present) {
+    answerJoin(self, each, { generation, leader, strategy, ...(each === first && forLeader) });
   }
   self.note('kafka.generation', { node: self.id, group: name, generation, members: members.length });
   return withGroup(state, name, {
@@ -145,7 +235,9 @@ function completeJoin(self: Process, state: BrokerState, name: string): BrokerSt
     phase: 'CompletingRebalance',
     generation,
     leader,
-    members: members.map((each) => ({ ...each, joining: null, until: self.monotonic + each.session })),
+    members: members.map((each) =>
+      each.joining === null ? each : { ...each, joining: null, until: self.monotonic + each.session },
+    ),
   });
 }
 
@@ -155,12 +247,14 @@ function completeJoin(self: Process, state: BrokerState, name: string): BrokerSt
 export function refusal(
   self: Process,
   state: BrokerState,
-  { group: name, member, generation }: { readonly group: string; readonly member: string; readonly generation: number },
+  { group: name, member, generation, instance }: GroupMember,
 ): ErrorName {
   if (!coordinates(self, state, name)) return 'NOT_COORDINATOR';
   const group = groupOf(state, name);
+  if (isInstanceTaken(group, member, instance)) return 'FENCED_INSTANCE_ID';
   if (!group.members.some(({ id }) => id === member)) return 'UNKNOWN_MEMBER_ID';
-  return generation === group.generation ? 'NONE' : 'ILLEGAL_GENERATION';
+  // In the consumer protocol, a commit with a stale epoch would be repeated with the new one.
+  return generation === group.generation || group.protocol === 'consumer' ? 'NONE' : 'ILLEGAL_GENERATION';
 }
 
 function orRebalancing(error: ErrorName, { phase }: Group): ErrorName {
@@ -171,7 +265,8 @@ function orRebalancing(error: ErrorName, { phase }: Group): ErrorName {
 export function sync(self: Process, state: BrokerState, from: NodeId, id: number, asked: Of<'SyncGroup'>): BrokerState {
   const { group: name, member, assignments } = asked;
   const group = groupOf(state, name);
-  const refused = orRebalancing(refusal(self, state, asked), group);
+  const error = orRebalancing(refusal(self, state, asked), group);
+  const refused = error === 'NONE' && !isWritable(self, state, name) ? 'COORDINATOR_NOT_AVAILABLE' : error;
   if (refused !== 'NONE') {
     self.send(from, { kind: 'SyncGroupResponse', id, error: refused, partitions: [] }, undefined, true);
     return state;
@@ -235,7 +330,7 @@ export function leave(
   return error === 'NONE' ? without(self, state, name, [member], 'left') : state;
 }
 
-function without(
+export function without(
   self: Process,
   state: BrokerState,
   name: string,
@@ -244,7 +339,13 @@ function without(
 ): BrokerState {
   const group = groupOf(state, name);
   const rest = { ...group, members: group.members.filter(({ id }) => !gone.includes(id)) };
-  return rebalance(self, state, name, rest, gone[0]!, form);
+  if (group.protocol === 'classic') return rebalance(self, state, name, rest, gone[0]!, form);
+  const generation = group.generation + 1;
+  const member = group.members.find(({ id }) => id === gone[0])!.node;
+  const members = rest.members.length;
+  self.note('kafka.group-epoch', { node: self.id, group: name, member, members, generation, form });
+  const phase = members > 0 ? 'Reconciling' : 'Empty';
+  return remember(self, withGroup(state, name, { ...rest, generation, phase }), name);
 }
 
 /** Wakes when the first session could be over. */
@@ -277,10 +378,10 @@ export function endWaiting(self: Process, state: BrokerState, name: string): Bro
 }
 
 /** Writes the group to `__consumer_offsets`, where the next coordinator finds it. */
-function remember(self: Process, state: BrokerState, name: string): BrokerState {
-  const { generation, leader, members } = groupOf(state, name);
+export function remember(self: Process, state: BrokerState, name: string): BrokerState {
+  const { protocol, generation, assignmentEpoch, leader, members } = groupOf(state, name);
   const partition = coordinatorPartition('group', name, self.config);
-  const data: Json = { generation, leader, members };
+  const data: Json = { protocol, generation, assignmentEpoch, leader, members };
   const [after] = appendTo(self, state, partition, ownBatch(self, [{ key: name, data }]), false);
   return wrote(self, after, [partition], null);
 }

@@ -25,18 +25,16 @@ export function giveRecords(self: Process, state: BrokerState, from: NodeId, id:
  * A follower that asks for an offset has everything before it. It is in sync as long as it asks for the log end again
  * and again (`replica.lag.time.max.ms`).
  */
-export function heardOf(
-  state: BrokerState,
-  node: NodeId,
-  { partition, offset, epoch }: FetchOf,
-  now: Nanoseconds,
-): BrokerState {
+export function heardOf(self: Process, state: BrokerState, node: NodeId, asked: FetchOf): BrokerState {
+  const { partition, offset, epoch } = asked;
   const replica = tableGet(state.replicas, partition);
   if (!replica || !leads(state, partition) || tableGet(state.metadata.partitions, partition)!.epoch !== epoch) {
     return state;
   }
+  // Records that the follower will have to cut off do not count as copies.
+  if (divergence(self, replica, asked)) return state;
   const followers = replica.followers.map((follower) =>
-    follower.node === node ? seen(follower, offset, replica.log.end, now) : follower,
+    follower.node === node ? seen(follower, offset, replica.log.end, self.monotonic) : follower,
   );
   return { ...state, replicas: tableSet(state.replicas, partition, { ...replica, followers }) };
 }
@@ -81,9 +79,10 @@ function fetchFrom(
   self: Process,
   state: BrokerState,
   { replica: follower, committed }: Fetch,
-  { partition, offset, epoch, lastEpoch }: FetchOf,
+  asked: FetchOf,
   bytesMax: number,
 ): Fetched {
+  const { partition, offset, epoch } = asked;
   const replica = tableGet(state.replicas, partition);
   const known = tableGet(state.metadata.partitions, partition);
   const nothing = {
@@ -97,12 +96,8 @@ function fetchFrom(
   };
   const error = refusal(state, partition, epoch, known?.epoch ?? 0);
   if (!replica || error !== 'NONE') return { ...nothing, error };
-  if (follower !== null) {
-    const { epoch: last, end } = endOfEpoch(replica.log, lastEpoch);
-    if (lastEpoch >= 0 && (last < lastEpoch || end < offset) && !self.bug('epoch-ignored')) {
-      return { ...nothing, error, diverging: { epoch: last, end } };
-    }
-  }
+  const diverging = divergence(self, replica, asked);
+  if (diverging) return { ...nothing, error, diverging };
   if (offset < replica.log.start || offset > replica.log.end) {
     return { ...nothing, error: 'OFFSET_OUT_OF_RANGE', ...markersAfter(replica, offset) };
   }
@@ -118,6 +113,14 @@ function fetchFrom(
     aborted,
     error,
   };
+}
+
+/** Where the reader's last epoch ends in this log, if the reader is beyond that. */
+function divergence(self: Process, { log }: Replica, { offset, lastEpoch }: FetchOf): Fetched['diverging'] {
+  if (lastEpoch < 0 || offset < log.start || self.bug('epoch-ignored')) return null;
+  const known = endOfEpoch(log, lastEpoch);
+  const isDeleted = known.epoch < 0 && offset === log.start;
+  return !isDeleted && (known.epoch < lastEpoch || known.end < offset) ? known : null;
 }
 
 function markersAfter({ log, highWatermark }: Replica, offset: number): Pick<Fetched, 'markers'> {

@@ -1,14 +1,14 @@
 /** Committed offsets: the group coordinator writes them to `__consumer_offsets`, and its successor loads them. */
-import { tableForEach, tableGet, tableSet } from '../../../../core/util/table.ts';
+import { tableForEach, tableGet, tableKeys, tableSet } from '../../../../core/util/table.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { allBatches, read, type Batch } from '../log.ts';
-import { coordinatorPartition } from '../metadata.ts';
-import { coordinates, refusal, watchSessions } from './coordinator.ts';
+import { coordinatorPartition } from '../topics.ts';
+import { coordinates, groupOf, isWritable, noGroup, refusal, watchSessions } from './coordinator.ts';
 import { appendTo, wrote } from './producing.ts';
-import { ownBatch } from '../records.ts';
-import type { OffsetOf, RequestBody } from '../messages.ts';
-import type { BrokerState, Group, Process } from '../state.ts';
+import { isCommitted, ownBatch } from '../records.ts';
+import type { ErrorName, OffsetOf, RequestBody } from '../messages.ts';
+import type { BrokerState, Group, Process, Replica } from '../state.ts';
 
 type Of<Kind extends RequestBody['kind']> = Extract<RequestBody, { kind: Kind }>;
 
@@ -31,7 +31,7 @@ export function commitOffsets(
   const { group, offsets } = asked;
   const about = offsets.map(({ partition }) => partition);
   const kind = asked.kind === 'OffsetCommit' ? 'OffsetCommitResponse' : 'TxnOffsetCommitResponse';
-  const error = refusal(self, state, asked);
+  const error = commitRefusal(self, state, asked);
   if (error !== 'NONE') {
     self.send(from, { kind, id, error, partitions: about }, undefined, true);
     return state;
@@ -39,7 +39,10 @@ export function commitOffsets(
   const partition = coordinatorPartition('group', group, self.config);
   const by =
     asked.kind === 'OffsetCommit' ? {} : { producer: asked.producer, producerEpoch: asked.epoch, transactional: true };
-  const records = offsets.map((each) => ({ key: offsetKey(group, each.partition), data: each.offset }));
+  const records = offsets.map(({ partition: of, offset, epoch = -1 }) => ({
+    key: offsetKey(group, of),
+    data: { offset, epoch },
+  }));
   const [after, result] = appendTo(self, state, partition, ownBatch(self, records, by), false);
   const until = self.monotonic + self.config['request.timeout.ms'] * MILLISECOND;
   const known =
@@ -55,6 +58,19 @@ export function commitOffsets(
   });
 }
 
+/** `ClassicGroup.validateOffsetCommit`. */
+function commitRefusal(
+  self: Process,
+  state: BrokerState,
+  asked: Of<'OffsetCommit'> | Of<'TxnOffsetCommit'>,
+): ErrorName {
+  const error = refusal(self, state, asked);
+  if (error !== 'NONE') return error;
+  if (!isWritable(self, state, asked.group)) return 'COORDINATOR_NOT_AVAILABLE';
+  const isCompleting = groupOf(state, asked.group).phase === 'CompletingRebalance';
+  return isCompleting && asked.kind === 'OffsetCommit' ? 'REBALANCE_IN_PROGRESS' : 'NONE';
+}
+
 /** A producer's transaction is committed: the offsets that it has written since then count now. */
 export function applyTransaction(state: BrokerState, partition: string, producer: number, first: number): BrokerState {
   const log = tableGet(state.replicas, partition)!.log;
@@ -65,10 +81,7 @@ export function applyTransaction(state: BrokerState, partition: string, producer
 }
 
 function withOffsets(offsets: BrokerState['offsets'], { entries }: Batch): BrokerState['offsets'] {
-  return entries.reduce(
-    (table, { key, data }) => (typeof data === 'number' ? tableSet(table, key, data) : table),
-    offsets,
-  );
+  return entries.reduce((table, { key, data }) => (isCommitted(data) ? tableSet(table, key, data) : table), offsets);
 }
 
 export function fetchOffsets(
@@ -78,13 +91,27 @@ export function fetchOffsets(
   id: number,
   { group, partitions }: Of<'OffsetFetch'>,
 ): BrokerState {
-  const error = coordinates(self, state, group) ? 'NONE' : 'NOT_COORDINATOR';
-  const offsets = partitions.map((partition): OffsetOf => ({
+  const keys = partitions.map((partition) => offsetKey(group, partition));
+  const replica = tableGet(state.replicas, coordinatorPartition('group', group, self.config));
+  const unstable = replica && isInOpenTransaction(replica, keys) ? 'UNSTABLE_OFFSET_COMMIT' : 'NONE';
+  const error = coordinates(self, state, group) ? unstable : 'NOT_COORDINATOR';
+  const offsets = partitions.map((partition, at): OffsetOf => ({
     partition,
-    offset: tableGet(state.offsets, offsetKey(group, partition)) ?? -1,
+    ...(tableGet(state.offsets, keys[at]!) ?? { offset: -1 }),
   }));
   self.send(from, { kind: 'OffsetFetchResponse', id, error, offsets }, undefined, true);
   return state;
+}
+
+/** A new owner of a partition waits for the transaction in which the old one has committed its offset (KIP-447). */
+function isInOpenTransaction({ log, written }: Replica, keys: readonly string[]): boolean {
+  return tableKeys(written).some((producer) => {
+    const { first } = tableGet(written, producer)!;
+    const batches = first === null ? [] : read(log, first, log.end, Infinity);
+    return batches.some(
+      (batch) => String(batch.producer) === producer && batch.entries.some(({ key }) => keys.includes(key)),
+    );
+  });
 }
 
 /** A new coordinator reads what its predecessor has written. Members have a whole session to be heard of. */
@@ -100,26 +127,21 @@ export function load(self: Process, state: BrokerState, partition: string): Brok
     } else if (batch.transactional) open.set(batch.producer, [...(open.get(batch.producer) ?? []), batch]);
     else offsets = withOffsets(offsets, batch);
     for (const { key, data } of batch.entries) {
-      if (typeof data === 'object') {
-        groups = tableSet(groups, key, restored(self, data as Pick<Group, 'generation' | 'leader' | 'members'>));
-      }
+      if (data !== undefined && !isCommitted(data)) groups = tableSet(groups, key, restored(self, data as Group));
     }
   }
   tableForEach(groups, (group, name) => watchSessions(self, name, group));
   return { ...state, offsets, groups };
 }
 
-function restored(
-  self: Process,
-  { generation, leader, members }: Pick<Group, 'generation' | 'leader' | 'members'>,
-): Group {
+function restored(self: Process, { protocol, generation, assignmentEpoch, leader, members }: Group): Group {
   return {
-    phase: 'Stable',
+    ...noGroup,
+    protocol,
+    phase: members.length > 0 ? 'Stable' : 'Empty',
     generation,
+    assignmentEpoch,
     leader,
-    expected: [],
-    gathers: false,
-    until: 0,
     members: members.map((each) => ({ ...each, until: self.monotonic + each.session, joining: null, syncing: null })),
   };
 }

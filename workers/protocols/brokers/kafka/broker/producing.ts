@@ -7,7 +7,9 @@ import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { answerFetches } from './fetching.ts';
 import { turnAway } from '../connections.ts';
-import { isInternal, leads } from '../metadata.ts';
+import { leads } from '../metadata.ts';
+import { topicOf, topicSetting } from '../topics.ts';
+import { noteLost, readersOf } from '../readers.ts';
 import { judge, withBatch } from './replica.ts';
 import type { Batch } from '../log.ts';
 import type { ErrorName, Message } from '../messages.ts';
@@ -22,8 +24,21 @@ function refused(partition: string, error: ErrorName): Result {
 }
 
 /** A partition with fewer replicas than `min.insync.replicas` needs all that it has. */
-function neededOf({ config }: Process, { replicas }: Partition): number {
-  return Math.min(config['min.insync.replicas'], replicas.length);
+function neededOf({ config }: Process, partition: string, { replicas }: Partition): number {
+  return Math.min(topicSetting(config, topicOf(partition), 'min.insync.replicas'), replicas.length);
+}
+
+export function isUnderMinIsr(self: Process, { metadata }: BrokerState, partition: string): boolean {
+  const known = tableGet(metadata.partitions, partition);
+  return known !== undefined && known.isr.length < neededOf(self, partition, known);
+}
+
+/** Why a topic takes no such batch (`UnifiedLog.analyzeAndValidateRecords`, `LogValidator.validateKey`). */
+function invalidity({ config }: Process, topic: string, { bytes, entries }: Batch): ErrorName {
+  if (entries[0]?.origin === undefined) return 'NONE';
+  if (bytes > topicSetting(config, topic, 'max.message.bytes')) return 'MESSAGE_TOO_LARGE';
+  const needsKeys = topicSetting(config, topic, 'cleanup.policy') !== 'delete';
+  return needsKeys && entries.some(({ key }) => key === '') ? 'INVALID_RECORD' : 'NONE';
 }
 
 /** Appends a batch where this broker leads. */
@@ -37,17 +52,14 @@ export function appendTo(
   const replica = tableGet(state.replicas, partition);
   const known = tableGet(state.metadata.partitions, partition);
   if (!replica || !known || !leads(state, partition)) return [state, refused(partition, 'NOT_LEADER_OR_FOLLOWER')];
-  if (isForAll && known.isr.length < neededOf(self, known)) {
-    self.note('kafka.too-few', { node: self.id, partition, inSync: known.isr.length, needed: neededOf(self, known) });
+  if (isForAll && isUnderMinIsr(self, state, partition)) {
+    const needed = neededOf(self, partition, known);
+    self.note('kafka.too-few', { node: self.id, partition, inSync: known.isr.length, needed });
     return [state, refused(partition, 'NOT_ENOUGH_REPLICAS')];
   }
-  // A compacted topic takes no message without a key.
-  if (
-    self.config['log.cleanup.policy'] === 'compact' &&
-    batch.entries.some(({ key, origin }) => key === '' && origin !== undefined)
-  ) {
-    return [state, refused(partition, 'INVALID_RECORD')];
-  }
+  const topic = topicOf(partition);
+  const invalid = invalidity(self, topic, batch);
+  if (invalid !== 'NONE') return [state, refused(partition, invalid)];
   const judged =
     batch.control || self.bug('sequence-unchecked') ? ({ is: 'next' } as const) : judge(replica.written, batch);
   const end = replica.log.end + batch.span;
@@ -64,7 +76,8 @@ export function appendTo(
       ];
     case 'next': {
       const own: Batch = { ...batch, base: replica.log.end, epoch: known.epoch };
-      const replicas = tableSet(state.replicas, partition, withBatch(replica, own, self.config['log.segment.bytes']));
+      const segmentBytes = topicSetting(self.config, topic, 'segment.bytes');
+      const replicas = tableSet(state.replicas, partition, withBatch(replica, own, segmentBytes));
       return [
         { ...state, replicas },
         { partition, error: 'NONE', offset: own.base, end, epoch: known.epoch },
@@ -84,7 +97,7 @@ export function produce(
   const results = batches.map(({ partition, batch }) => {
     const [next, result] = appendTo(self, after, partition, batch, acks === 'all');
     if (next !== after) noteAppended(self, next, from, partition, batch, result.offset);
-    if (acks === '0') noteUnconfirmed(self, from, batch, result);
+    if (acks === '0') noteUnconfirmed(self, batch, result);
     after = next;
     return result;
   });
@@ -109,12 +122,21 @@ export function produce(
 }
 
 /** Nobody tells the producer, so the tape says what has become of its messages. */
-function noteUnconfirmed(self: Process, from: NodeId, { entries }: Batch, { error, offset }: Result): void {
-  for (const { number, delta } of entries.filter(({ origin }) => origin === from)) {
-    const named = { node: self.id, origin: from, number: number!, group: self.config['group.id'] };
-    if (error === 'NONE') self.note('broker.store', { ...named, offset: offset + delta, form: 'log' });
-    else self.note('broker.lose', { ...named, form: error === 'NOT_LEADER_OR_FOLLOWER' ? 'misdirected' : null });
+function noteUnconfirmed(self: Process, { entries }: Batch, { partition, error, offset }: Result): void {
+  const form = error === 'NOT_LEADER_OR_FOLLOWER' ? 'misdirected' : null;
+  if (error !== 'NONE') return noteLost(self, entries, readersOf(self, topicOf(partition)), form);
+  for (const { origin, number, delta } of entries) {
+    const named = { node: self.id, origin: origin!, number: number!, group: '' };
+    self.note('broker.store', { ...named, offset: offset + delta, form: 'log' });
   }
+}
+
+/** A broker that serves nobody yet closes the connection, of which a producer with `acks=0` learns too late. */
+export function refuseEarly(self: Process, from: NodeId, message: Message): void {
+  for (const { partition, batch } of message.kind === 'Produce' && message.acks === '0' ? message.batches : []) {
+    noteUnconfirmed(self, batch, refused(partition, 'NOT_LEADER_OR_FOLLOWER'));
+  }
+  turnAway(self, from, message);
 }
 
 function noteAppended(
@@ -157,7 +179,7 @@ function advance(self: Process, state: BrokerState, partitions: readonly string[
     const known = tableGet(state.metadata.partitions, partition);
     if (!replica || !known || known.leader !== self.id) continue;
     // Below `min.insync.replicas` nothing is committed, whatever `acks` is (KIP-966).
-    if (known.isr.length < neededOf(self, known) && !isInternal(partition)) continue;
+    if (isUnderMinIsr(self, state, partition)) continue;
     // Whoever is about to be in sync counts already: the controller may have decided so.
     const isr = new Set([...known.isr, ...(replica.asked?.isr ?? [])]);
     let least = replica.log.end;
@@ -191,7 +213,9 @@ function outcome(self: Process, state: BrokerState, { until }: WaitingProduce, r
   const known = tableGet(state.metadata.partitions, result.partition);
   if (known?.leader !== self.id || known.epoch !== result.epoch) return { ...result, error: 'NOT_LEADER_OR_FOLLOWER' };
   if ((tableGet(state.replicas, result.partition)?.highWatermark ?? 0) >= result.end) {
-    return known.isr.length < neededOf(self, known) ? { ...result, error: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' } : result;
+    return isUnderMinIsr(self, state, result.partition)
+      ? { ...result, error: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND' }
+      : result;
   }
   return self.monotonic >= until ? { ...result, error: 'REQUEST_TIMED_OUT' } : null;
 }

@@ -4,7 +4,9 @@ import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { emptyLog, lastEpoch, read } from '../log.ts';
 import { hangUp, nextRequest } from '../connections.ts';
-import { registrationOf } from '../metadata.ts';
+import { isRegistered, registrationOf } from '../metadata.ts';
+import { topicOf, topicSetting } from '../topics.ts';
+import { noteLost, readersOf } from '../readers.ts';
 import { emptyReplica, truncated, withBatch } from './replica.ts';
 import type { ResponseBody, Fetched, FetchOf } from '../messages.ts';
 import type { BrokerState, Process, Replica } from '../state.ts';
@@ -28,7 +30,7 @@ function followed({ metadata, replicas, id }: BrokerState): ReadonlyMap<NodeId, 
 
 /** Asks every leader of whom it is not waiting for an answer. */
 export function follow(self: Process, state: BrokerState): BrokerState {
-  if (registrationOf(state.metadata, self.id)?.incarnation !== state.incarnation) return state;
+  if (!isRegistered(state)) return state;
   const leaders = followed(state);
   let { lines } = state;
   for (const { leader, until } of state.fetchers) if (until <= self.monotonic) lines = hangUp(self, lines, leader);
@@ -86,34 +88,33 @@ function copied(
       records: was.log.end - end,
       highWatermark: was.highWatermark,
     });
+    const readers = readersOf(self, topicOf(partition));
     // A producer that numbers its batches sends them again until they are committed; others have long been told that
     // all is well.
     for (const { entries, producer, base } of read(was.log, end, was.log.end, Infinity)) {
-      for (const { origin, number } of producer < 0 || base < was.highWatermark ? entries : []) {
-        if (origin !== undefined) {
-          self.note('broker.lose', {
-            node: self.id,
-            origin,
-            number: number!,
-            group: self.config['group.id'],
-            form: 'truncated',
-          });
-        }
-      }
+      if (producer < 0 || base < was.highWatermark) noteLost(self, entries, readers, 'truncated');
     }
     return truncated(was, end);
   }
   // What it would have to begin with is deleted at the leader: it begins where that does.
   if (error === 'OFFSET_OUT_OF_RANGE') {
+    const { start: from, end } = was.log;
+    self.note('kafka.truncate', {
+      node: self.id,
+      partition,
+      from,
+      records: end - from,
+      highWatermark: was.highWatermark,
+    });
     return {
       ...emptyReplica,
       log: { ...emptyLog, start, end: start, segments: [{ base: start, bytes: 0, newest: 0 }] },
     };
   }
   if (error !== 'NONE') return was;
+  const segmentBytes = batches.length > 0 ? topicSetting(self.config, topicOf(partition), 'segment.bytes') : 0;
   const next = batches.reduce(
-    (replica, batch) =>
-      batch.base >= replica.log.end ? withBatch(replica, batch, self.config['log.segment.bytes']) : replica,
+    (replica, batch) => (batch.base >= replica.log.end ? withBatch(replica, batch, segmentBytes) : replica),
     was,
   );
   const committed = Math.min(highWatermark, next.log.end);

@@ -8,10 +8,12 @@ import { tableForEach, tableGet, tableSet } from '../../../../core/util/table.ts
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { nextRequest } from '../connections.ts';
-import { allBatches } from '../log.ts';
-import { coordinatorPartition, isOf, leads, OFFSETS } from '../metadata.ts';
+import { allBatches, read } from '../log.ts';
+import { leads } from '../metadata.ts';
+import { coordinatorPartition, isOf, OFFSETS, topicOf } from '../topics.ts';
+import { noteLost, readersOf } from '../readers.ts';
 import { applyTransaction } from './offsets.ts';
-import { appendTo, wrote } from './producing.ts';
+import { appendTo, isUnderMinIsr, wrote } from './producing.ts';
 import { batchOf, ownBatch, recordBytes } from '../records.ts';
 import type { ResponseBody, RequestBody, ErrorName } from '../messages.ts';
 import type { BrokerState, Process, Transaction } from '../state.ts';
@@ -45,8 +47,10 @@ function remember(self: Process, before: BrokerState, name: string, transaction:
   return wrote(self, state, [partition], null);
 }
 
+/** A coordinator that cannot commit its own records (`transaction.state.log.min.isr`) decides nothing. */
 function coordinates(self: Process, state: BrokerState, name: string): boolean {
-  return leads(state, coordinatorPartition('transaction', name, self.config));
+  const partition = coordinatorPartition('transaction', name, self.config);
+  return leads(state, partition) && !isUnderMinIsr(self, state, partition);
 }
 
 /**
@@ -198,6 +202,7 @@ export function writeMarkers(
       control,
     });
     const [after, result] = appendTo(self, state, partition, marker, false);
+    if (!commit && first !== null && result.error === 'NONE') noteAborted(self, after, partition, producer, first);
     state =
       isOf(OFFSETS, partition) && commit && first !== null && result.error === 'NONE'
         ? applyTransaction(after, partition, producer, first)
@@ -211,6 +216,16 @@ export function writeMarkers(
     results,
     instead: { kind: 'WriteTxnMarkersResponse', partitions, producer },
   });
+}
+
+function noteAborted(self: Process, state: BrokerState, partition: string, producer: number, first: number): void {
+  const { log } = tableGet(state.replicas, partition)!;
+  const readers = readersOf(self, topicOf(partition));
+  const skipping = readers.filter(({ committedOnly }) => committedOnly);
+  if (skipping.length === 0 && readers.length > 0) return;
+  for (const batch of read(log, first, log.end, Infinity)) {
+    if (batch.producer === producer) noteLost(self, batch.entries, skipping, 'aborted');
+  }
 }
 
 /** One more partition has written its marker. After the last one the transaction is complete. */
@@ -264,8 +279,10 @@ export function loadTransactions(self: Process, state: BrokerState, partition: s
     }
   }
   let after: BrokerState = { ...state, transactions };
-  tableForEach(transactions, (transaction) => {
-    if (transaction.phase.startsWith('Prepare')) after = mark(self, after, transaction);
+  tableForEach(transactions, (transaction, name) => {
+    if (transaction.phase.startsWith('Prepare') && coordinates(self, state, name)) {
+      after = mark(self, after, transaction);
+    }
   });
   return after;
 }

@@ -14,7 +14,7 @@ function assigned(
   return assign(
     strategy,
     [...first, ...second],
-    owners.map((owned, at) => ({ id: `C${at + 1}`, owned })),
+    owners.map((owned, at) => ({ id: `C${at + 1}`, topics: ['t1', 't2'], owned })),
   ).map(({ partitions }) => partitions.join(' '));
 }
 

@@ -1,6 +1,7 @@
 /**
  * How a group's leader shares the partitions out among the members (kafka.apache.org, `partition.assignment.strategy`).
  */
+import { topicOf } from '../topics.ts';
 import type { Assignment, Member } from '../messages.ts';
 import type { Config } from '../state.ts';
 
@@ -15,39 +16,75 @@ export function assign(
   const sorted = members.toSorted((a, b) => (a.id < b.id ? -1 : 1));
   switch (strategy) {
     case 'range':
-      return range(partitions, sorted);
+      return topicByTopic(range, partitions, sorted);
     case 'roundrobin':
-      return sorted.map(({ id }, at) => ({
-        member: id,
-        partitions: partitions.filter((_partition, number) => number % sorted.length === at),
-      }));
+      return roundRobin(partitions, sorted);
     case 'sticky':
-      return sticky(partitions, sorted);
+      return stickyBySubscription(partitions, sorted);
     case 'cooperative-sticky':
-      return withoutMoving(sticky(partitions, sorted), sorted);
+      return withoutMoving(stickyBySubscription(partitions, sorted), sorted);
   }
 }
 
-/** Neighbouring partitions together, topic by topic; the first members get one more where it does not come out even. */
-function range(partitions: readonly string[], members: readonly Member[]): readonly Assignment[] {
-  const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
-  const topics = [...new Set(partitions.map(topicOf))].map((topic) =>
-    partitions.filter((partition) => topicOf(partition) === topic),
+function subscribes({ topics }: Member, partition: string): boolean {
+  return topics.includes(topicOf(partition));
+}
+
+/** Shares out each topic by itself, among those who subscribe to it. */
+function topicByTopic(
+  share: typeof range,
+  partitions: readonly string[],
+  members: readonly Member[],
+): readonly Assignment[] {
+  const shares = [...new Set(partitions.map(topicOf))].flatMap((topic) =>
+    share(
+      partitions.filter((partition) => topicOf(partition) === topic),
+      members.filter(({ topics }) => topics.includes(topic)),
+    ),
   );
-  const firstOf = (at: number, { length }: readonly string[]): number =>
-    Math.floor(length / members.length) * at + Math.min(at, length % members.length);
-  return members.map(({ id }, at) => ({
+  return members.map(({ id }) => ({
     member: id,
-    partitions: topics.flatMap((topic) => topic.slice(firstOf(at, topic), firstOf(at + 1, topic))),
+    partitions: shares.flatMap((each) => (each.member === id ? each.partitions : [])),
   }));
+}
+
+/** Neighbouring partitions together; the first members get one more where it does not come out even. */
+function range(partitions: readonly string[], members: readonly Member[]): readonly Assignment[] {
+  const { length } = partitions;
+  const firstOf = (at: number): number =>
+    Math.floor(length / members.length) * at + Math.min(at, length % members.length);
+  return members.map(({ id }, at) => ({ member: id, partitions: partitions.slice(firstOf(at), firstOf(at + 1)) }));
+}
+
+/** Each partition goes to the next member that subscribes to its topic. */
+function roundRobin(partitions: readonly string[], members: readonly Member[]): readonly Assignment[] {
+  let turn = 0;
+  const owners = partitions.map((partition) => {
+    while (!subscribes(members[turn % members.length]!, partition)) turn++;
+    return members[turn++ % members.length]!;
+  });
+  return members.map((member) => ({
+    member: member.id,
+    partitions: partitions.filter((_partition, at) => owners[at] === member),
+  }));
+}
+
+/** Members with different subscriptions are balanced within each topic only. */
+function stickyBySubscription(partitions: readonly string[], members: readonly Member[]): readonly Assignment[] {
+  const isUniform = members.every((member) => partitions.every((partition) => subscribes(member, partition)));
+  return isUniform ? sticky(partitions, members) : topicByTopic(sticky, partitions, members);
+}
+
+function ownerOf(members: readonly Member[], partition: string): string | undefined {
+  return members.find(({ owned }) => owned.includes(partition))?.id;
 }
 
 /** As even as can be, and everybody keeps as much as that allows. */
 function sticky(partitions: readonly string[], members: readonly Member[]): readonly Assignment[] {
   const least = Math.floor(partitions.length / members.length);
   let larger = partitions.length % members.length;
-  const kept = members.map(({ id, owned }) => {
-    const own = partitions.filter((partition) => owned.includes(partition));
+  const kept = members.map(({ id }) => {
+    const own = partitions.filter((partition) => ownerOf(members, partition) === id);
     const keepsMore = own.length > least && larger > 0;
     if (keepsMore) larger--;
     return { member: id, partitions: own.slice(0, least + (keepsMore ? 1 : 0)) };
@@ -68,9 +105,8 @@ function sticky(partitions: readonly string[], members: readonly Member[]): read
  * again (KIP-429).
  */
 function withoutMoving(wanted: readonly Assignment[], members: readonly Member[]): readonly Assignment[] {
-  const ownerOf = (partition: string): string | undefined => members.find(({ owned }) => owned.includes(partition))?.id;
   return wanted.map(({ member, partitions }) => ({
     member,
-    partitions: partitions.filter((partition) => (ownerOf(partition) ?? member) === member),
+    partitions: partitions.filter((partition) => (ownerOf(members, partition) ?? member) === member),
   }));
 }

@@ -3,7 +3,8 @@ import { extended } from '../../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { hangUp, nextRequest } from '../connections.ts';
-import type { RequestBody, LeaderOf } from '../messages.ts';
+import { isOf, subscriptionOf } from '../topics.ts';
+import type { GroupMember, RequestBody, LeaderOf } from '../messages.ts';
 import type { ClientState, Pending, Process } from '../state.ts';
 
 type RequestOptions = {
@@ -94,8 +95,32 @@ export function anyBroker(self: Process, { pending, silent }: ClientState): Node
   return order.toSorted((a, b) => burden(a) - burden(b))[0];
 }
 
-function topicsOf({ config: { topic, output } }: Process): readonly string[] {
-  return output === '' ? [topic] : [topic, output];
+/** In an id, this stands for the node, as in a template for Kubernetes. */
+export const HOSTNAME = '${HOSTNAME}';
+
+export function expanded(id: string, node: NodeId): string {
+  return id.split(HOSTNAME).join(node);
+}
+
+export function instanceOf({ config, id }: Process): string {
+  return expanded(config['group.instance.id'], id);
+}
+
+/** How a consumer names itself to its coordinator. */
+export function memberOf(self: Process, { consumes }: ClientState): GroupMember {
+  const { generation, member } = consumes!;
+  return { group: self.config['group.id'], generation, member, instance: instanceOf(self) };
+}
+
+export function isAsking({ pending }: ClientState, ...kinds: readonly RequestBody['kind'][]): boolean {
+  return pending.some(({ request }) => kinds.includes(request.kind));
+}
+
+/** The topics that a client writes or reads. */
+export function topicsOf({ id, config }: Pick<Process, 'id' | 'config'>): readonly string[] {
+  const written = config.producers.includes(id) ? [config.topic] : [];
+  const consumed = config.consumers.includes(id) ? [...subscriptionOf(config), config.output] : [];
+  return [...new Set([...written, ...consumed])].filter((topic) => topic !== '');
 }
 
 /** Asks who leads, unless it has asked already. */
@@ -134,10 +159,11 @@ export function look(self: Process, before: ClientState): ClientState {
 /** Takes what is newer than what it knows (KIP-320). */
 export function learn(self: Process, state: ClientState, leaders: readonly LeaderOf[]): ClientState {
   const next = leaders.map((told) => {
-    const known = state.leaders.find(({ partition }) => partition === told.partition);
+    const known = state.leaders?.find(({ partition }) => partition === told.partition);
     return known && known.epoch > told.epoch ? known : told;
   });
-  if (next.some(({ leader }) => leader === null)) refreshLater(self);
+  const lacksTopic = topicsOf(self).some((topic) => !next.some(({ partition }) => isOf(topic, partition)));
+  if (lacksTopic || next.some(({ leader }) => leader === null)) refreshLater(self);
   return { ...state, leaders: next };
 }
 
@@ -148,10 +174,10 @@ export function reachableLeader(state: ClientState, partition: string): NodeId |
 }
 
 export function leaderOf({ leaders }: ClientState, partition: string): LeaderOf | undefined {
-  return leaders.find((known) => known.partition === partition);
+  return leaders?.find((known) => known.partition === partition);
 }
 
-/** Nobody who can be reached leads the partition: where nobody is known, it asks; otherwise the timer is running. */
-export function seekLeader(self: Process, state: ClientState, partition: string): ClientState {
-  return leaderOf(state, partition) ? state : refresh(self, state);
+/** Nobody who can be reached leads a partition: the client asks if it knows nothing, otherwise the timer is running. */
+export function seekLeader(self: Process, state: ClientState): ClientState {
+  return state.leaders ? state : refresh(self, state);
 }

@@ -1,13 +1,9 @@
-/**
- * A consumer: it fetches records ahead, its program takes some with each `poll` and works on them, and now and then it
- * commits how far it has got.
- */
+/** A consumer fetches records ahead of its program, and knows where to go on in each partition. */
+import type { NoteArgs } from '../../../../core/model/event.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { timeFor } from '../../workload.ts';
 import { ask, leaderOf, reachableLeader, refresh, seekLeader } from './client.ts';
-import { endOf } from '../log.ts';
-import { drain, enqueue, isTransactional } from './producer.ts';
+import { endOf, type Entry } from '../log.ts';
 import type { ResponseBody, RequestBody, Fetched, FetchOf, OffsetOf } from '../messages.ts';
 import type { ClientState, ConsumerState, Process, Reading, Taken } from '../state.ts';
 
@@ -24,7 +20,17 @@ export const newConsumer: ConsumerState = {
   polledAt: 0,
   committedAt: 0,
   rejoins: false,
+  assigned: [],
+  reconciles: false,
+  interval: 0,
+  retryAt: 0,
+  closing: false,
 };
+
+export function newReading(partition: string): Reading {
+  const unknown = { epoch: -1, position: -1, positionEpoch: -1, offered: -1, committed: -1 };
+  return { partition, next: null, resets: false, end: 0, ...unknown };
+}
 
 /** The most that one answer brings (`fetch.max.bytes`). */
 const RESPONSE_MAX = 52_428_800;
@@ -33,21 +39,19 @@ export function withConsumer(state: ClientState, change: Partial<ConsumerState>)
   return state.consumes ? { ...state, consumes: { ...state.consumes, ...change } } : state;
 }
 
-// ── Fetching ──
-
 /** Asks every leader for more of those partitions of which nothing waits here. */
 export function fetchMore(self: Process, before: ClientState): ClientState {
-  let state = before;
+  let state = resetPositions(self, before);
   const { reading, fetched } = state.consumes!;
   const byLeader = new Map<NodeId, FetchOf[]>();
-  for (const { partition, next } of reading) {
+  for (const { partition, next, epoch } of reading) {
     if (next === null || fetched.some((taken) => taken.partition === partition)) continue;
     const leader = reachableLeader(state, partition);
-    if (leader === null) state = seekLeader(self, state, partition);
+    if (leader === null) state = seekLeader(self, state);
     else {
       byLeader.set(leader, [
         ...(byLeader.get(leader) ?? []),
-        { partition, epoch: leaderOf(state, partition)!.epoch, offset: next, lastEpoch: -1 },
+        { partition, epoch: leaderOf(state, partition)!.epoch, offset: next, lastEpoch: epoch },
       ]);
     }
   }
@@ -83,7 +87,6 @@ export function fetchedFrom(
 ): ClientState {
   let state = before;
   const arrived: Taken[] = [];
-  const lost: string[] = [];
   let isStale = false;
   const reading = state.consumes!.reading.map((was) => {
     const answer = partitions.find(({ partition }) => partition === was.partition);
@@ -93,15 +96,16 @@ export function fetchedFrom(
     }
     if (answer.error === 'OFFSET_OUT_OF_RANGE') {
       noteSkipped(self, answer, was.next);
-      lost.push(was.partition);
-      return { ...was, next: null };
+      return { ...was, next: null, resets: true };
     }
     isStale ||= answer.error !== 'NONE';
     if (answer.error !== 'NONE') return was;
+    if (answer.diverging) return rewound(self, was, answer.diverging.end);
     const records = recordsIn(answer, was.next, self.bug('aborted-read'));
     arrived.push(...records);
     const last = answer.batches.at(-1);
-    return { ...was, next: last ? endOf(last) : was.next, end: Math.max(was.end, answer.highWatermark) };
+    const end = Math.max(was.end, answer.highWatermark);
+    return last ? { ...was, next: endOf(last), epoch: last.epoch, end } : { ...was, end };
   });
   for (const { partition, offset, entry } of arrived) {
     if (entry.origin !== undefined) {
@@ -113,14 +117,29 @@ export function fetchedFrom(
         keeper: from,
         partition,
         offset,
+        ...causeOf(entry),
         form: 'log',
       });
     }
   }
   state = withConsumer(state, { reading, fetched: [...state.consumes!.fetched, ...arrived] });
-  if (isStale) state = refresh(self, state);
-  if (lost.length > 0) state = askWhereToBegin(self, state, lost);
-  return poll(self, isStale ? state : fetchMore(self, state));
+  return isStale ? refresh(self, state) : fetchMore(self, state);
+}
+
+/**
+ * The leader lacks records that this consumer has read. It goes on at the first offset that differs, whatever
+ * `auto.offset.reset` says (KIP-320; `SubscriptionState.maybeCompleteValidation`).
+ */
+function rewound(self: Process, was: Reading, end: number): Reading {
+  const offset = Math.min(was.next!, end);
+  const { partition } = was;
+  if (offset < was.next!) self.note('kafka.diverged', { node: self.id, partition, offset, was: was.next });
+  return { ...newReading(partition), next: offset, position: offset, end: offset };
+}
+
+/** What a note says of the input that a message was written for. */
+export function causeOf({ cause }: Entry): NoteArgs {
+  return cause ? { causeOrigin: cause.origin, causeNumber: cause.number, causeGroup: cause.group } : {};
 }
 
 /** Retention may have deleted the offset that it wanted. */
@@ -148,180 +167,50 @@ function recordsIn({ partition, batches, aborted }: Fetched, from: number, ignor
     }
     if (batch.transactional && bad.has(batch.producer)) return [];
     return batch.entries.flatMap((entry) =>
-      batch.base + entry.delta >= from ? [{ partition, offset: batch.base + entry.delta, entry }] : [],
+      batch.base + entry.delta >= from
+        ? [{ partition, offset: batch.base + entry.delta, epoch: batch.epoch, entry }]
+        : [],
     );
   });
 }
 
 /** Where nothing is committed, or what was committed is no longer there, `auto.offset.reset` says where to begin. */
-export function askWhereToBegin(self: Process, before: ClientState, partitions: readonly string[]): ClientState {
+function resetPositions(self: Process, before: ClientState): ClientState {
+  const lacking = before.consumes!.reading.filter(({ resets }) => resets).map(({ partition }) => partition);
+  if (lacking.length === 0) return before;
+  const { 'auto.offset.reset': at, 'isolation.level': isolation } = self.config;
   let state = before;
-  const leaders = new Set(partitions.map((partition) => leaderOf(state, partition)?.leader ?? null));
-  for (const leader of leaders) {
-    if (leader === null) state = refresh(self, state);
-    else {
-      state = ask(self, state, leader, {
-        kind: 'ListOffsets',
-        at: self.config['auto.offset.reset'],
-        partitions: partitions.filter((partition) => leaderOf(state, partition)?.leader === leader),
-      });
+  for (const leader of new Set(lacking.map((partition) => reachableLeader(before, partition)))) {
+    if (leader === null) state = seekLeader(self, state);
+    else if (!state.pending.some(({ to, request }) => to === leader && request.kind === 'ListOffsets')) {
+      const partitions = lacking.filter((partition) => reachableLeader(before, partition) === leader);
+      const committed = isolation === 'read_committed' && { committed: true as const };
+      state = ask(self, state, leader, { kind: 'ListOffsets', at, partitions, ...committed });
     }
   }
   return state;
 }
 
+/** Sets the positions that were not known. An offset of −1 leaves the position to `auto.offset.reset`. */
 export function beginAt(
   self: Process,
   state: ClientState,
-  offsets: readonly { readonly partition: string; readonly offset: number }[],
+  offsets: readonly OffsetOf[],
+  source: 'committed' | 'reset',
 ): ClientState {
   const reading = state.consumes!.reading.map((was): Reading => {
     const told = offsets.find(({ partition }) => partition === was.partition);
-    return told && was.next === null
-      ? { ...was, next: told.offset, position: told.offset, end: Math.max(was.end, told.offset) }
-      : was;
+    if (!told || was.next !== null) return was;
+    const { offset, epoch = -1 } = told;
+    if (offset < 0) return { ...was, resets: true };
+    if (source === 'reset' && was.position < 0 && offset > 0 && self.config['auto.offset.reset'] === 'latest') {
+      self.note('kafka.latest', { node: self.id, group: self.config['group.id'], partition: was.partition, offset });
+    }
+    const committed = source === 'committed' ? offset : -1;
+    const position = { next: offset, epoch, position: offset, positionEpoch: epoch };
+    return { ...newReading(was.partition), ...position, committed, end: Math.max(was.end, offset) };
   });
   return fetchMore(self, withConsumer(state, { reading }));
-}
-
-// ── Working ──
-
-/**
- * The program takes what is there, up to `max.poll.records`. With the same call it commits what it is done with, when
- * it is time for that.
- */
-export function poll(self: Process, before: ClientState): ClientState {
-  const { config } = self;
-  const { polled: taken, phase, uncommitted } = before.consumes!;
-  // A transaction ends before the next one begins.
-  if (taken.length > 0 || phase === 'left' || (isTransactional(self) && uncommitted.length > 0)) return before;
-  const state = commitIfDue(self, withConsumer(before, { polledAt: self.monotonic }));
-  const { fetched } = state.consumes!;
-  const polled = fetched.slice(0, config['max.poll.records']);
-  if (polled.length === 0 || state.consumes!.rejoins) return state;
-  return work(self, withConsumer(state, { polled, fetched: fetched.slice(polled.length) }));
-}
-
-/** Works on the first record of those that it has taken. What takes no time is done at once. */
-export function work(self: Process, before: ClientState): ClientState {
-  let state = before;
-  for (;;) {
-    const [next] = state.consumes!.polled;
-    if (!next) return state.consumes!.phase === 'stable' ? poll(self, fetchMore(self, state)) : state;
-    const takes = next.entry.origin === undefined ? 0 : timeFor(self, next.entry.origin, next.entry.number!);
-    if (takes > 0) {
-      self.note('broker.work', {
-        node: self.id,
-        origin: next.entry.origin!,
-        number: next.entry.number!,
-        group: self.config['group.id'],
-        takes: takes / MILLISECOND,
-        form: 'log',
-      });
-      self.setTimer('handled', takes);
-      return state;
-    }
-    state = done(self, state, next);
-  }
-}
-
-function done(self: Process, state: ClientState, taken: Taken): ClientState {
-  const { partition, offset, entry } = taken;
-  const { polled, reading, uncommitted, handled } = state.consumes!;
-  if (entry.origin !== undefined) {
-    self.note('broker.handle', {
-      node: self.id,
-      origin: entry.origin,
-      number: entry.number!,
-      group: self.config['group.id'],
-      waiting: polled.length - 1 + state.consumes!.fetched.length,
-      uncommitted: uncommitted.length + 1,
-      form: 'log',
-    });
-  }
-  const { output } = self.config;
-  const written =
-    output === '' || entry.origin === undefined
-      ? state
-      : drain(self, enqueue(self, state, output, { key: entry.key, origin: entry.origin, number: entry.number! }));
-  return withConsumer(written, {
-    polled: polled.slice(1),
-    handled: handled + 1,
-    uncommitted: [...uncommitted, taken],
-    reading: reading.map((was) => (was.partition === partition ? { ...was, position: offset + 1 } : was)),
-  });
-}
-
-export function workedOn(self: Process, state: ClientState): ClientState {
-  const [first] = state.consumes!.polled;
-  return first ? work(self, done(self, state, first)) : poll(self, state);
-}
-
-// ── Committing ──
-
-function commitIfDue(self: Process, state: ClientState): ClientState {
-  const { 'enable.auto.commit': isAutomatic, 'auto.commit.interval.ms': interval } = self.config;
-  const { committedAt } = state.consumes!;
-  return isAutomatic && self.monotonic - committedAt < interval * MILLISECOND ? state : commit(self, state);
-}
-
-/** From where somebody else would have to go on, where that has changed. */
-export function offsetsDone({ reading }: ConsumerState): readonly OffsetOf[] {
-  return reading.flatMap(({ partition, position, committed, next }) =>
-    next !== null && position > committed ? [{ partition, offset: position }] : [],
-  );
-}
-
-/** Tells the coordinator from where somebody else would have to go on. */
-export function commit(self: Process, state: ClientState): ClientState {
-  const { phase, coordinator, generation, member } = state.consumes!;
-  const offsets = offsetsDone(state.consumes!);
-  if (isTransactional(self) || coordinator === null || generation < 0 || phase === 'left') return state;
-  const after = withConsumer(state, { committedAt: self.monotonic });
-  if (offsets.length === 0) return after;
-  noteCommit(self, state, offsets);
-  return ask(
-    self,
-    after,
-    coordinator,
-    { kind: 'OffsetCommit', group: self.config['group.id'], generation, member, offsets },
-    { foreground: true },
-  );
-}
-
-export function noteCommit(self: Process, state: ClientState, offsets: readonly OffsetOf[]): void {
-  self.note('kafka.commit', {
-    node: self.id,
-    group: self.config['group.id'],
-    partitions: offsets.map(({ partition }) => partition),
-    offsets: offsets.map(({ offset }) => String(offset)),
-    records: state.consumes!.uncommitted.length,
-  });
-}
-
-export function noteCommitted(
-  self: Process,
-  state: ClientState,
-  { offsets }: { readonly offsets: readonly OffsetOf[] },
-): ClientState {
-  const told = (partition: string): number => offsets.find((each) => each.partition === partition)?.offset ?? -1;
-  const { reading, uncommitted } = state.consumes!;
-  for (const { partition, offset, entry } of uncommitted) {
-    if (offset < told(partition) && entry.origin !== undefined) {
-      self.note('broker.settle', {
-        node: self.id,
-        form: 'log',
-        origin: entry.origin,
-        number: entry.number!,
-        group: self.config['group.id'],
-        offset,
-      });
-    }
-  }
-  return withConsumer(state, {
-    reading: reading.map((was) => ({ ...was, committed: Math.max(was.committed, told(was.partition)) })),
-    uncommitted: uncommitted.filter(({ partition, offset }) => offset >= told(partition)),
-  });
 }
 
 /** Reads on from another offset, in every partition (`seek`). */
@@ -329,14 +218,46 @@ export function seek(self: Process, state: ClientState, offset: number): ClientS
   const { reading } = state.consumes!;
   self.note('kafka.seek', { node: self.id, group: self.config['group.id'], offset, partitions: reading.length });
   self.clearTimer('handled');
+  self.clearTimer('poll');
   const next = reading.map((was) =>
     was.next === null
       ? was
-      : { ...was, next: Math.min(offset, was.end), position: Math.min(offset, was.end), committed: -1 },
+      : {
+          ...newReading(was.partition),
+          next: Math.min(offset, was.end),
+          position: Math.min(offset, was.end),
+          end: was.end,
+        },
   );
   const pending = state.pending.filter(({ request }) => request.kind !== 'Fetch');
   return fetchMore(
     self,
     withConsumer({ ...state, pending }, { reading: next, fetched: [], polled: [], uncommitted: [] }),
   );
+}
+
+/** Reads only these partitions on. */
+export function letGo(self: Process, state: ClientState, keeps: readonly string[]): ClientState {
+  const { reading, fetched, uncommitted } = state.consumes!;
+  const gone = reading.map(({ partition }) => partition).filter((partition) => !keeps.includes(partition));
+  if (gone.length === 0) return state;
+  self.note('kafka.revoke', {
+    node: self.id,
+    group: self.config['group.id'],
+    partitions: gone,
+    fetched: fetched.filter(({ partition }) => gone.includes(partition)).length,
+  });
+  const stays = ({ partition }: { readonly partition: string }): boolean => keeps.includes(partition);
+  return withConsumer(state, {
+    reading: reading.filter(stays),
+    fetched: fetched.filter(stays),
+    uncommitted: uncommitted.filter(stays),
+  });
+}
+
+/** After a failed transaction the program drops its batch, joins again, and reads on from the last commit. */
+export function forgetWork(self: Process, state: ClientState): ClientState {
+  self.clearTimer('handled');
+  self.clearTimer('poll');
+  return withConsumer(letGo(self, state, []), { polled: [], uncommitted: [], rejoins: true, reconciles: false });
 }

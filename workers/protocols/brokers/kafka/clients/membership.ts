@@ -1,115 +1,144 @@
 /**
  * How a consumer is a member of its group: it finds the coordinator, joins, gets its partitions, and says again and
- * again that it lives.
+ * again that it lives. In the classic protocol that takes JoinGroup, SyncGroup and Heartbeat; in the consumer protocol
+ * (KIP-848) ConsumerGroupHeartbeat does it all.
  */
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { assign } from './assigning.ts';
-import { anyBroker, ask } from './client.ts';
-import { askWhereToBegin, beginAt, commit, fetchMore, poll, withConsumer, work } from './consumer.ts';
-import { topicPartitions } from '../metadata.ts';
-import type { ResponseBody, ErrorName } from '../messages.ts';
-import type { ClientState, Process, Reading } from '../state.ts';
+import { anyBroker, ask, instanceOf, isAsking, memberOf } from './client.ts';
+import { commit } from './committing.ts';
+import { beginAt, letGo, newReading, withConsumer } from './consumer.ts';
+import { subscriptionOf } from '../topics.ts';
+import { JOINS, LEAVES, LEAVES_FOR_NOW, type ErrorName, type RequestBody, type ResponseBody } from '../messages.ts';
+import type { ClientState, Process } from '../state.ts';
+
+type Answer<Kind extends ResponseBody['kind']> = Extract<ResponseBody, { kind: Kind }>;
+
+/** Requests whose answers make the consumer a member. */
+const joining: readonly RequestBody['kind'][] = ['JoinGroup', 'SyncGroup', 'ConsumerGroupHeartbeat'];
+
+function isClassic({ config }: Process): boolean {
+  return config['group.protocol'] === 'classic';
+}
 
 /** Eager strategies let go of everything before they share out; the cooperative one only of what moves (KIP-429). */
 function isCooperative(self: Process): boolean {
-  return self.config['partition.assignment.strategy'] === 'cooperative-sticky';
+  return isClassic(self) && self.config['partition.assignment.strategy'] === 'cooperative-sticky';
 }
 
 function ownedBy({ consumes }: ClientState): readonly string[] {
   return consumes!.reading.map(({ partition }) => partition);
 }
 
-/**
- * Goes on from wherever the member stands: it finds the coordinator, and joins unless it belongs to the present
- * generation.
- */
-export function goOn(self: Process, state: ClientState): ClientState {
-  const { coordinator, phase, rejoins, polled } = state.consumes!;
-  const isAsking = state.pending.some(
-    ({ request }) =>
-      (request.kind === 'FindCoordinator' && request.of === 'group') ||
-      request.kind === 'JoinGroup' ||
-      request.kind === 'SyncGroup',
-  );
-  if (phase === 'left' || isAsking) return state;
-  if (coordinator === null) {
-    const node = anyBroker(self, state);
-    return node === undefined
-      ? state
-      : ask(self, state, node, { kind: 'FindCoordinator', key: self.config['group.id'], of: 'group' });
-  }
-  if (phase !== 'stable') return joinGroup(self, state, coordinator);
-  // Until the program calls `poll`, it goes on with what it has taken.
-  if (rejoins) return polled.length > 0 ? state : joinGroup(self, state, coordinator);
-  return askForOffsets(self, state);
+function later(self: Process, state: ClientState): ClientState {
+  const wait = self.config['retry.backoff.ms'] * MILLISECOND;
+  self.setTimer('join', wait, true);
+  return withConsumer(state, { retryAt: self.monotonic + wait });
+}
+
+export function findCoordinator(self: Process, state: ClientState): ClientState {
+  const { coordinator, phase, retryAt } = state.consumes!;
+  if (coordinator !== null || phase === 'left' || self.monotonic < retryAt) return state;
+  if (state.pending.some(({ request }) => request.kind === 'FindCoordinator' && request.of === 'group')) return state;
+  const node = anyBroker(self, state);
+  const request = { kind: 'FindCoordinator', key: self.config['group.id'], of: 'group' } as const;
+  return node === undefined ? state : ask(self, state, node, request);
+}
+
+export function found(self: Process, state: ClientState, node: NodeId | null): ClientState {
+  return node === null || state.silent.includes(node) ? later(self, state) : withConsumer(state, { coordinator: node });
+}
+
+// ── What `poll` does ──
+
+/** Takes on a new assignment, joins the group where that is due, and asks where to begin in new partitions. */
+export function updateAssignment(self: Process, before: ClientState): ClientState {
+  const state = before.consumes!.reconciles ? reconcile(self, before) : before;
+  const { coordinator, phase, rejoins, retryAt } = state.consumes!;
+  if (coordinator === null || self.monotonic < retryAt) return state;
+  if (phase === 'stable' && !rejoins) return askForOffsets(self, state, coordinator);
+  return isAsking(state, ...joining) ? state : joinGroup(self, state, coordinator);
 }
 
 function joinGroup(self: Process, state: ClientState, coordinator: NodeId): ClientState {
   const { config } = self;
-  const { member } = state.consumes!;
-  const freed = isCooperative(self) ? state : letGo(self, state, []);
+  const { member, generation, assigned } = state.consumes!;
+  const committed = commit(self, state);
+  // A member without a generation has lost its partitions, whatever the assignor (`ConsumerCoordinator.onJoinPrepare`).
+  const freed = isCooperative(self) && generation >= 0 ? committed : letGo(self, committed, []);
+  const after = withConsumer(freed, { phase: 'joining', rejoins: false });
+  if (!isClassic(self)) {
+    const id = member === '' ? `${self.id}-${self.random(1_000_000)}` : member;
+    return sendHeartbeat(self, withConsumer(after, { member: id, assigned: [] }), JOINS, true);
+  }
   const patience = config['max.poll.interval.ms'] * MILLISECOND;
-  const session = config['session.timeout.ms'] * MILLISECOND;
-  const { topic, 'group.id': group, 'partition.assignment.strategy': strategy } = config;
-  const asked = ask(
-    self,
-    withConsumer(freed, { phase: 'joining', rejoins: false }),
-    coordinator,
-    { kind: 'JoinGroup', group, member, topic, strategy, owned: ownedBy(freed), session, patience },
-    { patience },
-  );
-  // During the rebalance the consumer goes on reading the partitions that it keeps.
-  return poll(self, asked);
+  const strategy = config['partition.assignment.strategy'];
+  const request: RequestBody = {
+    kind: 'JoinGroup',
+    group: config['group.id'],
+    member,
+    instance: instanceOf(self),
+    topics: subscriptionOf(config),
+    strategy,
+    // The eager sticky assignor owns nothing now, and names what it had.
+    owned: strategy === 'sticky' ? assigned : ownedBy(freed),
+    session: config['session.timeout.ms'] * MILLISECOND,
+    patience,
+  };
+  return ask(self, after, coordinator, request, { patience, foreground: true });
 }
 
-/** Commits how far it has got, and reads only these partitions on. */
-function letGo(self: Process, state: ClientState, keeps: readonly string[]): ClientState {
-  const { reading, fetched, polled, uncommitted } = state.consumes!;
-  const gone = reading.filter(({ partition }) => !keeps.includes(partition)).map(({ partition }) => partition);
-  if (gone.length === 0) return state;
-  const after = self.config['enable.auto.commit'] ? commit(self, state) : state;
-  self.note('kafka.revoke', {
+/** Gives up the partitions that the assignment lacks, and adds its new ones. */
+function reconcile(self: Process, state: ClientState): ClientState {
+  const { assigned: partitions, generation, rejoins } = state.consumes!;
+  const owned = ownedBy(state);
+  const revokes = owned.some((partition) => !partitions.includes(partition));
+  // The cooperative assignor revokes without an automatic commit (`ConsumerCoordinator.onJoinComplete`).
+  const commits = revokes && !(isCooperative(self) && self.config['enable.auto.commit']);
+  const kept = letGo(self, commits ? commit(self, state) : state, partitions);
+  const added = partitions.filter((partition) => !owned.includes(partition));
+  self.note('kafka.assigned', {
     node: self.id,
     group: self.config['group.id'],
-    partitions: gone,
-    fetched: fetched.filter(({ partition }) => gone.includes(partition)).length,
+    partitions,
+    added: added.length,
+    generation,
+    form: partitions.length === 0 ? 'none' : null,
   });
-  const stays = ({ partition }: { readonly partition: string }): boolean => keeps.includes(partition);
-  const left = withConsumer(after, {
-    reading: reading.filter(stays),
-    fetched: fetched.filter(stays),
-    polled: polled.filter(stays),
-    uncommitted: uncommitted.filter(stays),
+  const after = withConsumer(kept, {
+    reconciles: false,
+    // A second rebalance hands out the partitions that this consumer has just revoked.
+    rejoins: rejoins || (revokes && isCooperative(self)),
+    reading: [...kept.consumes!.reading, ...added.map(newReading)],
   });
-  if (polled.length === 0 || stays(polled[0]!)) return left;
-  self.clearTimer('handled');
-  return work(self, left);
+  return isClassic(self) ? after : sendHeartbeat(self, after, generation, true);
 }
 
-export function found(self: Process, state: ClientState, node: NodeId | null): ClientState {
-  if (node === null || state.silent.includes(node)) {
-    retryJoining(self);
-    return state;
-  }
-  return goOn(self, withConsumer(state, { coordinator: node }));
+/** Fetches the committed offsets of the partitions that have no position yet. */
+function askForOffsets(self: Process, state: ClientState, coordinator: NodeId): ClientState {
+  const lacking = state.consumes!.reading.filter(({ next, resets }) => next === null && !resets);
+  if (lacking.length === 0 || isAsking(state, 'OffsetFetch')) return state;
+  const partitions = lacking.map(({ partition }) => partition);
+  return ask(self, state, coordinator, { kind: 'OffsetFetch', group: self.config['group.id'], partitions });
 }
 
-function retryJoining(self: Process): void {
-  self.setTimer('join', self.config['retry.backoff.ms'] * MILLISECOND, true);
+/** Commits finished work, and leaves so that the group need not wait for a session timeout (`KafkaConsumer.close`). */
+export function close(self: Process, state: ClientState): ClientState {
+  return withConsumer(leave(self, letGo(self, commit(self, state), [])), { phase: 'left' });
 }
+
+// ── What the coordinator answers ──
 
 export function joined(
   self: Process,
   state: ClientState,
   coordinator: NodeId,
-  answer: Extract<ResponseBody, { kind: 'JoinGroupResponse' }>,
+  { error, member, generation, leader, members, strategy, partitions: all }: Answer<'JoinGroupResponse'>,
 ): ClientState {
-  const { error, member, generation, leader, members, strategy } = answer;
-  if (error !== 'NONE') {
-    return error === 'MEMBER_ID_REQUIRED' ? goOn(self, withConsumer(state, { member })) : refused(self, state, error);
-  }
-  const assignments = member === leader ? assign(strategy, topicPartitions(self.config), members) : [];
+  if (error === 'MEMBER_ID_REQUIRED') return withConsumer(state, { member });
+  if (error !== 'NONE') return refused(self, state, error);
+  const assignments = member === leader ? assign(strategy, all, members) : [];
   for (const { member: who, partitions } of assignments) {
     self.note('kafka.assign', {
       node: self.id,
@@ -121,154 +150,148 @@ export function joined(
     });
   }
   const after = withConsumer(state, { phase: 'syncing', coordinator, generation, member });
-  beat(self);
-  return ask(self, after, coordinator, {
-    kind: 'SyncGroup',
-    group: self.config['group.id'],
-    generation,
-    member,
-    assignments,
-  });
-}
-
-function beat(self: Process): void {
   self.setTimer('heartbeat', self.config['heartbeat.interval.ms'] * MILLISECOND, true);
+  return ask(self, after, coordinator, { kind: 'SyncGroup', ...memberOf(self, after), assignments });
 }
 
-/** The consumer has its assignment, and continues at the group's committed offsets. */
 export function synced(
   self: Process,
   state: ClientState,
-  { error, partitions }: Extract<ResponseBody, { kind: 'SyncGroupResponse' }>,
+  { error, partitions }: Answer<'SyncGroupResponse'>,
 ): ClientState {
   if (error !== 'NONE') return refused(self, state, error);
-  const owned = ownedBy(state);
-  const isTaken = owned.some((partition) => !partitions.includes(partition));
-  const kept = letGo(self, state, partitions);
-  const added = partitions.filter((partition) => !owned.includes(partition));
-  const fresh = added.map((partition): Reading => ({ partition, next: null, position: -1, committed: -1, end: 0 }));
-  const after = withConsumer(kept, { phase: 'stable', rejoins: false, reading: [...kept.consumes!.reading, ...fresh] });
-  self.note('kafka.assigned', {
-    node: self.id,
-    group: self.config['group.id'],
-    partitions,
-    added: added.length,
-    generation: state.consumes!.generation,
-    form: partitions.length === 0 ? 'none' : null,
-  });
-  // A second rebalance hands out the partitions that this consumer has just revoked.
-  if (isTaken && isCooperative(self)) return goOn(self, withConsumer(after, { rejoins: true }));
-  return askForOffsets(self, after);
+  return withConsumer(state, { phase: 'stable', rejoins: false, assigned: partitions, reconciles: true });
 }
 
-/** Fetches the committed offsets of the partitions that have no position yet. */
-function askForOffsets(self: Process, state: ClientState): ClientState {
-  const { coordinator, reading } = state.consumes!;
-  const partitions = reading.filter(({ next }) => next === null).map(({ partition }) => partition);
-  const isAsking = state.pending.some(({ request }) => request.kind === 'OffsetFetch');
-  if (coordinator === null || partitions.length === 0 || isAsking) {
-    return poll(self, fetchMore(self, state));
-  }
-  return ask(self, state, coordinator, { kind: 'OffsetFetch', group: self.config['group.id'], partitions });
+export function assignedByHeartbeat(
+  self: Process,
+  state: ClientState,
+  { error, generation, interval, partitions }: Answer<'ConsumerGroupHeartbeatResponse'>,
+): ClientState {
+  const { assigned, reconciles, phase } = state.consumes!;
+  if (phase === 'left' || phase === 'unjoined') return state;
+  self.setTimer('heartbeat', interval, true);
+  if (error !== 'NONE') return refused(self, withConsumer(state, { interval }), error);
+  const isSame = assigned.length === partitions.length && assigned.every((each) => partitions.includes(each));
+  return withConsumer(state, {
+    phase: 'stable',
+    generation,
+    interval,
+    assigned: partitions,
+    reconciles: reconciles || !isSame,
+  });
 }
 
 export function offsetsKnown(
   self: Process,
   state: ClientState,
-  { error, offsets }: Extract<ResponseBody, { kind: 'OffsetFetchResponse' }>,
+  { error, offsets }: Answer<'OffsetFetchResponse'>,
 ): ClientState {
   if (error !== 'NONE') return refused(self, state, error);
-  const known = offsets.filter(({ offset }) => offset >= 0);
-  const unknown = offsets.filter(({ offset }) => offset < 0).map(({ partition }) => partition);
-  for (const { partition, offset } of known) {
-    self.note('kafka.resume', { node: self.id, group: self.config['group.id'], partition, offset });
+  for (const { partition, offset } of offsets) {
+    if (offset >= 0) self.note('kafka.resume', { node: self.id, group: self.config['group.id'], partition, offset });
   }
-  const after = beginAt(self, state, known);
-  const reading = after.consumes!.reading.map((was) => ({
-    ...was,
-    committed: known.find(({ partition }) => partition === was.partition)?.offset ?? was.committed,
-  }));
-  const next = withConsumer(after, { reading });
-  return unknown.length > 0 ? askWhereToBegin(self, next, unknown) : next;
+  return beginAt(self, state, offsets, 'committed');
+}
+
+/** An error that concerns an earlier generation, or comes during a rebalance, says nothing new. */
+export function refusedAs(self: Process, state: ClientState, request: RequestBody, error: ErrorName): ClientState {
+  const { phase, generation } = state.consumes!;
+  const isCurrent = phase === 'stable' && 'generation' in request && request.generation === generation;
+  return error !== 'NONE' && isCurrent ? refused(self, state, error) : state;
 }
 
 /** The coordinator does not know this member, or not this generation, or is none. */
 export function refused(self: Process, state: ClientState, error: ErrorName): ClientState {
+  const { phase, reading, uncommitted, member } = state.consumes!;
+  if (phase === 'left') return state;
+  const group = self.config['group.id'];
   switch (error) {
     case 'NOT_COORDINATOR':
-      retryJoining(self);
-      return withConsumer(state, { coordinator: null });
+    case 'NOT_LEADER_OR_FOLLOWER':
+    case 'COORDINATOR_NOT_AVAILABLE':
+      return later(self, withConsumer(state, { coordinator: null }));
     case 'REBALANCE_IN_PROGRESS':
-      return goOn(self, withConsumer(state, { rejoins: true }));
+      return withConsumer(state, { rejoins: true });
     case 'UNKNOWN_MEMBER_ID':
     case 'ILLEGAL_GENERATION': {
-      // The partitions may belong to another member by now, so they are dropped without a commit.
-      self.note('kafka.fenced', {
-        node: self.id,
-        group: self.config['group.id'],
-        partitions: state.consumes!.reading.length,
-        uncommitted: state.consumes!.uncommitted.length,
-      });
-      self.clearTimer('handled');
-      const member = error === 'UNKNOWN_MEMBER_ID' ? '' : state.consumes!.member;
-      const expelled = withConsumer(state, {
-        member,
-        generation: -1,
-        reading: [],
-        fetched: [],
-        polled: [],
-        uncommitted: [],
-        phase: 'unjoined',
-      });
-      return goOn(self, expelled);
+      self.note('kafka.fenced', { node: self.id, group, partitions: reading.length, uncommitted: uncommitted.length });
+      const after = withoutGeneration(self, state);
+      return error === 'ILLEGAL_GENERATION' ? withConsumer(after, { member }) : after;
     }
+    case 'FENCED_INSTANCE_ID':
+    case 'UNRELEASED_INSTANCE_ID':
+    case 'INCONSISTENT_GROUP_PROTOCOL':
+      self.note('kafka.failed', { node: self.id, group, error });
+      return withConsumer(withoutGeneration(self, state), { closing: true });
     default:
-      retryJoining(self);
-      return state;
+      return later(self, state);
   }
 }
 
-/** Sends a heartbeat, or leaves the group if the program has not called `poll` for too long. */
+/**
+ * The consumer is no member any more. Its program does not know that: it finishes its batch, cannot commit, and loses
+ * its partitions with the next `poll` (`AbstractCoordinator.resetStateAndRejoin`).
+ */
+function withoutGeneration(self: Process, state: ClientState): ClientState {
+  const pending = state.pending.filter(({ request }) => !joining.includes(request.kind));
+  const member = isClassic(self) ? '' : state.consumes!.member;
+  return withConsumer(
+    { ...state, pending },
+    { phase: 'unjoined', member, generation: -1, rejoins: true, assigned: [], reconciles: false },
+  );
+}
+
+// ── Heartbeats ──
+
 export function heartbeat(self: Process, state: ClientState): ClientState {
-  const { phase, coordinator, generation, member, polled, polledAt } = state.consumes!;
+  const { phase, generation, interval } = state.consumes!;
   if (phase === 'left' || phase === 'unjoined') return state;
-  beat(self);
-  const group = self.config['group.id'];
-  const pollIntervalMax = self.config['max.poll.interval.ms'] * MILLISECOND;
-  const isTooSlow = polled.length > 0 && self.monotonic - polledAt > pollIntervalMax;
-  if (isTooSlow && coordinator !== null && member !== '') {
-    self.note('kafka.too-slow', {
-      node: self.id,
-      group,
-      records: polled.length,
-      waited: Math.round((self.monotonic - polledAt) / MILLISECOND),
-    });
-    return withConsumer(ask(self, state, coordinator, { kind: 'LeaveGroup', group, member }), {
-      member: '',
-      generation: -1,
-      rejoins: true,
-    });
-  }
-  if (coordinator === null || generation < 0 || state.pending.some(({ request }) => request.kind === 'Heartbeat')) {
-    return state;
-  }
-  return ask(self, state, coordinator, { kind: 'Heartbeat', group, generation, member });
+  self.setTimer('heartbeat', isClassic(self) ? self.config['heartbeat.interval.ms'] * MILLISECOND : interval, true);
+  const isDue = generation >= 0 && !isAsking(state, 'Heartbeat', 'ConsumerGroupHeartbeat');
+  return isDue ? sendHeartbeat(self, state, generation, false) : state;
 }
 
-/** Closes the consumer: commits finished work, and leaves so that the group need not wait for a session timeout. */
-export function leaveGroup(self: Process, state: ClientState): ClientState {
-  const { coordinator, member } = state.consumes!;
-  const freed = letGo(self, state, []);
-  self.clearTimer('handled');
-  const after =
-    coordinator === null || member === ''
-      ? freed
-      : ask(
-          self,
-          freed,
-          coordinator,
-          { kind: 'LeaveGroup', group: self.config['group.id'], member },
-          { foreground: true },
-        );
-  return withConsumer(after, { phase: 'left', member: '', generation: -1 });
+function sendHeartbeat(self: Process, state: ClientState, generation: number, foreground: boolean): ClientState {
+  const { config } = self;
+  const { coordinator } = state.consumes!;
+  if (coordinator === null) return state;
+  const member = { ...memberOf(self, state), generation };
+  if (isClassic(self)) {
+    // After a session without an answer the consumer looks for another coordinator (`AbstractCoordinator`).
+    const waits = Math.max(
+      config['session.timeout.ms'] - config['heartbeat.interval.ms'],
+      config['heartbeat.interval.ms'],
+    );
+    const patience = Math.min(0, waits - config['request.timeout.ms']) * MILLISECOND;
+    return ask(self, state, coordinator, { kind: 'Heartbeat', ...member }, { patience });
+  }
+  const wishes = { topics: subscriptionOf(config), assignor: config['group.remote.assignor'], owned: ownedBy(state) };
+  return ask(self, state, coordinator, { kind: 'ConsumerGroupHeartbeat', ...member, ...wishes }, { foreground });
+}
+
+/** The program has not called `poll` for `max.poll.interval.ms`. */
+export function tooSlow(self: Process, state: ClientState): ClientState {
+  const { polled, polledAt, generation } = state.consumes!;
+  if (generation < 0) return state;
+  self.note('kafka.too-slow', {
+    node: self.id,
+    group: self.config['group.id'],
+    records: polled.length,
+    waited: Math.round((self.monotonic - polledAt) / MILLISECOND),
+  });
+  return leave(self, state);
+}
+
+/** A static member keeps its partitions until its session ends (`AbstractCoordinator.maybeLeaveGroup`). */
+function leave(self: Process, state: ClientState): ClientState {
+  const { coordinator, member, phase } = state.consumes!;
+  const isStatic = instanceOf(self) !== '';
+  const after = withoutGeneration(self, state);
+  if (coordinator === null || member === '' || phase === 'unjoined') return after;
+  if (!isClassic(self)) {
+    return withoutGeneration(self, sendHeartbeat(self, after, isStatic ? LEAVES_FOR_NOW : LEAVES, true));
+  }
+  const request = { kind: 'LeaveGroup', group: self.config['group.id'], member } as const;
+  return isStatic ? after : ask(self, after, coordinator, request, { foreground: true });
 }

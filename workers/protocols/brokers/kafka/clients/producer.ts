@@ -5,10 +5,13 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { keyed } from '../../delivery/notes.ts';
 import { gapAfter, keyAt } from '../../workload.ts';
 import type { Entry } from '../log.ts';
-import { anyBroker, ask, reachableLeader, RECONNECT, refresh, seekLeader } from './client.ts';
-import { partitionName } from '../metadata.ts';
+import { anyBroker, ask, expanded, leaderOf, reachableLeader, refresh, seekLeader } from './client.ts';
+import { isOf, partitionName, topicOf, topicSetting } from '../topics.ts';
 import { partitionOfKey } from './murmur2.ts';
-import { batchOf, BATCH_HEAD, messageEntry } from '../records.ts';
+import { batchOf, BATCH_HEAD, estimatedBytes, messageEntry, valueBytesOf } from '../records.ts';
+import { forgetWork } from './consumer.ts';
+import { noteLost, readersOf } from '../readers.ts';
+import { kafkaSettings } from '../settings.ts';
 import type { ResponseBody, ErrorName } from '../messages.ts';
 import type { ClientState, Config, Pending, ProducerState, Process, Queued } from '../state.ts';
 
@@ -30,7 +33,7 @@ export const newProducer: ProducerState = {
  * Whether batches are numbered, so that none is appended twice. Kafka turns that off without `acks=all`, without
  * retries, and with more than five requests in flight.
  */
-function isIdempotent({
+export function isIdempotent({
   'enable.idempotence': wanted,
   acks,
   retries,
@@ -40,7 +43,7 @@ function isIdempotent({
 }
 
 /** Whether this program reads and writes in transactions. */
-export function isTransactional({ id, config }: Process): boolean {
+export function isTransactional({ id, config }: Pick<Process, 'id' | 'config'>): boolean {
   return config['transactional.id'] !== '' && config.output !== '' && config.consumers.includes(id);
 }
 
@@ -77,44 +80,96 @@ export function publish(
   key: string,
   bytes: number | null = self.config.messageBytes,
 ): ClientState {
-  const number = state.produces!.sent + 1;
-  // Message numbers must not repeat after a restart.
-  self.persist(number);
-  const after = enqueue(
-    self,
-    withProducer(state, { sent: number }),
-    self.config.topic,
-    { key, origin: self.id, number },
-    bytes,
-  );
-  const { partition } = after.produces!.queue.findLast(({ entries }) => entries.at(-1)?.number === number)!;
-  self.note('broker.publish', { node: self.id, number, to: partition, bytes: bytes ?? 0, ...keyed(key) });
-  if (bytes === null) self.note('kafka.tombstone', { node: self.id, partition, number, key });
-  return drain(self, after);
+  return send(self, state, self.config.topic, { key }, bytes);
 }
 
-/** A message goes into the open batch of its partition, or begins a new one. */
-export function enqueue(
+/** What a program writes to `output` for a message that it has handled. */
+export function publishOutput(self: Process, state: ClientState, { key, origin, number }: Entry): ClientState {
+  const { output, messageBytes, 'group.id': group } = self.config;
+  return send(self, state, output, { key, cause: { origin: origin!, number: number!, group } }, messageBytes);
+}
+
+/** `KafkaProducer.send`. */
+function send(
   self: Process,
   state: ClientState,
   topic: string,
-  { key, origin, number }: { readonly key: string; readonly origin: NodeId; readonly number: number },
-  bytes: number | null = self.config.messageBytes,
+  content: Pick<Entry, 'key' | 'cause'>,
+  bytes: number | null,
+): ClientState {
+  const { key } = content;
+  const number = state.produces!.sent + 1;
+  // Message numbers must not repeat after a restart.
+  self.persist(number);
+  const counted = withProducer(state, { sent: number });
+  const record = { ...content, origin: self.id, number };
+  const size = estimatedBytes(key, bytes ?? 0);
+  const limit = self.config['max.request.size'];
+  const after = size > limit ? counted : enqueue(self, counted, topic, record, bytes);
+  const to = size > limit ? topic : after.produces!.queue.at(-1)!.partition;
+  const readers = readersOf(self, topic);
+  const groups = readers.map(({ group }) => group);
+  self.note('broker.publish', { node: self.id, number, to, bytes: bytes ?? 0, groups, ...keyed(key) });
+  if (bytes === null) self.note('kafka.tombstone', { node: self.id, partition: to, number, key });
+  if (size > limit) {
+    // `KafkaProducer.ensureValidRecordSize` throws `RecordTooLargeException`.
+    self.note('kafka.too-large', { node: self.id, number, bytes: size, limit });
+    noteLost(self, [record], readers, 'abandoned');
+  }
+  return drain(self, after);
+}
+
+export function noteAbandoned(self: Process, batches: readonly Queued[]): void {
+  for (const { partition, entries } of batches) {
+    noteLost(self, entries, readersOf(self, topicOf(partition)), 'abandoned');
+  }
+}
+
+/** By the metadata, or by the client's own settings until the metadata has the topic. */
+function partitionCount({ config }: Process, { leaders }: ClientState, topic: string): number {
+  const known = leaders?.filter(({ partition }) => isOf(topic, partition)).length ?? 0;
+  return known > 0 ? known : topicSetting(config, topic, 'partitions');
+}
+
+/** Messages that were queued for a wrong number of partitions are queued again. None of them has been sent. */
+export function repartition(self: Process, before: ClientState, state: ClientState): ClientState {
+  const { queue } = state.produces!;
+  const isMisplaced = ({ partition }: Queued): boolean =>
+    partitionCount(self, before, topicOf(partition)) !== partitionCount(self, state, topicOf(partition));
+  const misplaced = queue.filter(isMisplaced);
+  if (misplaced.length === 0) return state;
+  return misplaced
+    .flatMap(({ partition, entries }) => entries.map((entry) => ({ topic: topicOf(partition), entry })))
+    .toSorted((a, b) => a.entry.number! - b.entry.number!)
+    .reduce(
+      (after, { topic, entry }) =>
+        enqueue(self, after, topic, entry, entry.tombstone ? null : valueBytesOf(entry).value),
+      withProducer(state, { queue: queue.filter((batch) => !misplaced.includes(batch)), sticky: null }),
+    );
+}
+
+/** A message goes into the open batch of its partition, or begins a new one. */
+function enqueue(
+  self: Process,
+  state: ClientState,
+  topic: string,
+  { key, origin, number, cause }: Pick<Entry, 'key' | 'origin' | 'number' | 'cause'>,
+  bytes: number | null,
 ): ClientState {
   const { config } = self;
   const produces = state.produces!;
-  const [partitionNumber, sticky] = partitionFor(self, produces, key);
-  const partition = partitionName(topic, partitionNumber);
+  const [partition, sticky] = partitionFor(self, state, topic, key);
   const open = produces.queue.findLast((batch) => batch.partition === partition);
   const entryIn = (batch: Queued | undefined) =>
-    messageEntry(batch?.entries.length ?? 0, batch ? self.monotonic - batch.since : 0, key, origin, number, bytes);
+    messageEntry(batch?.entries.length ?? 0, batch ? self.monotonic - batch.since : 0, key, origin!, number!, bytes);
   const fits =
     open &&
     open.sequence === null &&
     open.attempts === 0 &&
     open.flying === null &&
     open.bytes + entryIn(open).bytes <= config['batch.size'];
-  const entry = entryIn(fits ? open : undefined);
+  const placed = entryIn(fits ? open : undefined);
+  const entry = cause ? { ...placed, cause } : placed;
   const grown = fits
     ? { ...open, entries: [...open.entries, entry], bytes: open.bytes + entry.bytes }
     : newBatch(partition, entry, self.monotonic);
@@ -144,13 +199,21 @@ function newBatch(partition: string, entry: Entry, now: Nanoseconds): Queued {
  */
 function partitionFor(
   self: Process,
-  { sticky, sent }: ProducerState,
+  state: ClientState,
+  topic: string,
   key: string,
-): readonly [number, ProducerState['sticky']] {
-  const { 'num.partitions': count, 'batch.size': full } = self.config;
-  if (key !== '') return [partitionOfKey(key, count), sticky];
-  const stays = sticky && sticky.bytes < full ? sticky : { partition: self.draw(['partition', sent], count), bytes: 0 };
-  return [stays.partition, stays];
+): readonly [string, ProducerState['sticky']] {
+  const { sticky, sent } = state.produces!;
+  if (key !== '') return [partitionName(topic, partitionOfKey(key, partitionCount(self, state, topic))), sticky];
+  if (sticky && sticky.bytes < self.config['batch.size'] && isOf(topic, sticky.partition)) {
+    return [sticky.partition, sticky];
+  }
+  const all = Array.from({ length: partitionCount(self, state, topic) }, (_item, at) => partitionName(topic, at));
+  // Partitions without a leader are passed over (`BuiltInPartitioner.nextPartition`).
+  const available = all.filter((partition) => leaderOf(state, partition)?.leader !== null);
+  const choices = available.length > 0 ? available : all;
+  const partition = choices[self.draw(['partition', sent], choices.length)]!;
+  return [partition, { partition, bytes: 0 }];
 }
 
 // ── Sending ──
@@ -165,10 +228,8 @@ export function drain(self: Process, before: ClientState): ClientState {
       deadlineOf(config, batch) <= self.monotonic ? 'REQUEST_TIMED_OUT' : undefined,
     );
   }
-  // A later deadline needs no timer yet: before it, an answer or the timeout of a request leads here again.
-  if (deadline - self.monotonic <= config['request.timeout.ms'] * MILLISECOND + RECONNECT) {
-    self.setTimer('delivery', deadline - self.monotonic, true);
-  } else self.clearTimer('delivery');
+  if (deadline < Infinity) self.setTimer('delivery', deadline - self.monotonic);
+  else self.clearTimer('delivery');
   const numbered = isIdempotent(config);
   if (numbered && state.produces!.producer === null) return askForId(self, state);
   if (state.produces!.renumbers) {
@@ -185,13 +246,13 @@ export function drain(self: Process, before: ClientState): ClientState {
     if (isTransactional(self) && !state.produces!.partitions.includes(batch.partition)) continue;
     // Later batches of this partition wait behind this one.
     seen.add(batch.partition);
-    const due = dueAt(self, batch, queue);
+    const due = dueAt(self, batch, state);
     if (due > self.monotonic) {
       wake = Math.min(wake, due);
       continue;
     }
     const leader = reachableLeader(state, batch.partition);
-    if (leader === null) state = seekLeader(self, state, batch.partition);
+    if (leader === null) state = seekLeader(self, state);
     else if (mayFollow(state, batch, leader, config)) byLeader.set(leader, [...(byLeader.get(leader) ?? []), batch]);
   }
   if (wake < Infinity) self.setTimer('linger', Math.max(0, wake - self.monotonic));
@@ -203,7 +264,17 @@ export function drain(self: Process, before: ClientState): ClientState {
  * When a batch fails, whether it waits, finds no leader or is in flight (KIP-91; `Sender.getExpiredInflightBatches`).
  */
 function deadlineOf(config: Config, { since }: Queued): Nanoseconds {
-  return since + config['delivery.timeout.ms'] * MILLISECOND;
+  const { 'delivery.timeout.ms': timeout, 'linger.ms': linger, 'request.timeout.ms': request } = config;
+  // The default grows to fit the other two (`KafkaProducer.configureDeliveryTimeout`).
+  const isDefault = timeout === kafkaSettings['delivery.timeout.ms'].default;
+  return since + (isDefault ? Math.max(timeout, linger + request) : timeout) * MILLISECOND;
+}
+
+/** `flush` and `close` send what waits for `linger.ms` at once. A program flushes before it commits by itself. */
+function isFlushing(self: Process, { stopping, consumes }: ClientState): boolean {
+  if (stopping) return true;
+  if (!consumes || self.config.output === '' || consumes.polled.length > 0) return false;
+  return consumes.uncommitted.length > 0 && (isTransactional(self) || !self.config['enable.auto.commit']);
 }
 
 /** A gap in the numbers would never close: the producer goes on in a new epoch, from 0. */
@@ -217,12 +288,11 @@ function renumbered(state: ClientState): ClientState {
   });
 }
 
-function dueAt(
-  { config }: Process,
-  { partition, attempts, after, since, bytes }: Queued,
-  queue: readonly Queued[],
-): number {
+function dueAt(self: Process, { partition, attempts, after, since, bytes }: Queued, state: ClientState): number {
   if (attempts > 0) return after;
+  if (isFlushing(self, state)) return since;
+  const { config } = self;
+  const { queue } = state.produces!;
   const isFull =
     bytes >= config['batch.size'] || queue.findLast((other) => other.partition === partition)!.since !== since;
   return isFull ? since : since + config['linger.ms'] * MILLISECOND;
@@ -248,7 +318,7 @@ function mayFollow({ pending, produces }: ClientState, { partition }: Queued, le
 
 function sendTo(self: Process, state: ClientState, leader: NodeId, batches: readonly Queued[]): ClientState {
   const { acks } = self.config;
-  const transactional = isTransactional(self) ? self.config['transactional.id'] : '';
+  const transactional = isTransactional(self) ? expanded(self.config['transactional.id'], self.id) : '';
   const { producer, epoch, queue } = state.produces!;
   let { sequences } = state.produces!;
   const numbered = isIdempotent(self.config);
@@ -281,8 +351,8 @@ function sendTo(self: Process, state: ClientState, leader: NodeId, batches: read
   );
   // With `acks=0` nobody answers, and nobody asks what has become of it.
   if (acks === '0') {
-    for (const number of sent.flatMap((queued) => ownIn(self, queued))) {
-      self.note('broker.send', { node: self.id, number, to: leader });
+    for (const { number } of sent.flatMap(({ entries }) => entries)) {
+      self.note('broker.send', { node: self.id, number: number!, to: leader });
     }
   }
   const flying = acks === '0' ? [] : sent.map((queued): Queued => ({ ...queued, flying: after.pending.at(-1)!.id }));
@@ -290,11 +360,6 @@ function sendTo(self: Process, state: ClientState, leader: NodeId, batches: read
     batches.includes(queued) ? (flying[batches.indexOf(queued)] ?? []) : [queued],
   );
   return withProducer(after, { sequences, queue: next });
-}
-
-/** The numbers of a batch's messages, unless it is what a consumer writes for messages of others. */
-function ownIn(self: Process, { entries }: Queued): readonly number[] {
-  return entries.flatMap(({ origin, number }) => (origin === self.id ? [number!] : []));
 }
 
 // ── What comes of it ──
@@ -315,14 +380,15 @@ export function confirm(
 ): ClientState {
   const after = results.some(({ error }) => error === 'NOT_LEADER_OR_FOLLOWER') ? refresh(self, state) : state;
   return judged(self, after, (batch) => {
-    const error =
-      batch.flying === id ? results.find(({ partition }) => partition === batch.partition)?.error : undefined;
-    if (error === 'NONE') {
-      for (const { number } of batch.entries) {
-        self.note('broker.confirm', { node: self.id, number: number!, took: (self.monotonic - at) / MILLISECOND });
+    const result = batch.flying === id ? results.find(({ partition }) => partition === batch.partition) : undefined;
+    if (result?.error === 'NONE') {
+      const took = (self.monotonic - at) / MILLISECOND;
+      for (const { number, delta } of batch.entries) {
+        const place = { partition: batch.partition, offset: result.offset + delta };
+        self.note('broker.confirm', { node: self.id, number: number!, took, ...place });
       }
     }
-    return error;
+    return result?.error;
   });
 }
 
@@ -338,7 +404,6 @@ export function unanswered(self: Process, state: ClientState, ids: readonly numb
  * after `retry.backoff.ms`.
  */
 function judged(self: Process, state: ClientState, outcome: (batch: Queued) => ErrorName | undefined): ClientState {
-  const after = self.monotonic + self.config['retry.backoff.ms'] * MILLISECOND;
   let { renumbers } = state.produces!;
   let hasFailed = false;
   const queue = state.produces!.queue.flatMap((batch): readonly Queued[] => {
@@ -349,7 +414,10 @@ function judged(self: Process, state: ClientState, outcome: (batch: Queued) => E
     renumbers ||=
       error === 'OUT_OF_ORDER_SEQUENCE_NUMBER' &&
       batch === state.produces!.queue.find(({ partition }) => partition === batch.partition);
-    if (retriable.has(error) && hasTime(self.config, batch, after)) return [{ ...batch, flying: null, after }];
+    const after = self.monotonic + backoffOf(self.config, batch.attempts);
+    // A batch that is too large is split by `batch.size`, which makes the same batch again (`Sender.completeBatch`).
+    const isRetriable = retriable.has(error) || (error === 'MESSAGE_TOO_LARGE' && batch.entries.length > 1);
+    if (isRetriable && hasTime(self.config, batch, after)) return [{ ...batch, flying: null, after }];
     self.note('kafka.give-up', {
       node: self.id,
       partition: batch.partition,
@@ -357,21 +425,13 @@ function judged(self: Process, state: ClientState, outcome: (batch: Queued) => E
       attempts: batch.attempts,
       error,
     });
-    for (const number of ownIn(self, batch)) {
-      self.note('broker.lose', {
-        node: self.id,
-        origin: self.id,
-        number,
-        group: self.config['group.id'],
-        form: 'abandoned',
-      });
-    }
+    noteAbandoned(self, [batch]);
     hasFailed = true;
     renumbers ||= batch.sequence !== null;
     return [];
   });
   return hasFailed && isTransactional(self)
-    ? startOver(self, state)
+    ? startOver(self, withProducer(state, { queue }))
     : drain(self, withProducer(state, { queue, renumbers }));
 }
 
@@ -380,15 +440,17 @@ function judged(self: Process, state: ClientState, outcome: (batch: Queued) => E
  * reads on from its last commit.
  */
 function startOver(self: Process, state: ClientState): ClientState {
-  self.clearTimer('handled');
-  self.setTimer('join', 0, true);
+  noteAbandoned(self, state.produces!.queue);
   const pending = state.pending.filter(({ request }) => !('transactional' in request));
-  return {
-    ...state,
-    pending,
-    produces: newProducer,
-    consumes: { ...state.consumes!, phase: 'unjoined', reading: [], fetched: [], polled: [], uncommitted: [] },
-  };
+  return forgetWork(self, { ...state, pending, produces: { ...newProducer, sent: state.produces!.sent } });
+}
+
+/** `retry.backoff.max.ms`. */
+const BACKOFF_MAX = 1000;
+
+/** The wait doubles with each attempt (KIP-580). */
+function backoffOf({ 'retry.backoff.ms': first }: Config, attempts: number): Nanoseconds {
+  return Math.min(BACKOFF_MAX, first * (1 << Math.min(Math.max(0, attempts - 1), 10))) * MILLISECOND;
 }
 
 /** A batch is retried until `retries` or `delivery.timeout.ms` is used up. */

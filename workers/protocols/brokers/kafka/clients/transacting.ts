@@ -4,10 +4,11 @@
  */
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { anyBroker, ask } from './client.ts';
-import { noteCommit, noteCommitted, offsetsDone, poll, withConsumer } from './consumer.ts';
-import { coordinatorPartition } from '../metadata.ts';
-import { drain, isTransactional, withProducer } from './producer.ts';
+import { anyBroker, ask, expanded, memberOf } from './client.ts';
+import { noteCommit, noteCommitted, offsetsDone } from './committing.ts';
+import { forgetWork, withConsumer } from './consumer.ts';
+import { coordinatorPartition } from '../topics.ts';
+import { drain, isTransactional, noteAbandoned, withProducer } from './producer.ts';
 import type { RequestBody, ErrorName } from '../messages.ts';
 import type { ClientState, Pending, Process } from '../state.ts';
 
@@ -31,9 +32,9 @@ function isAsking({ pending }: ClientState): boolean {
 export function transact(self: Process, state: ClientState): ClientState {
   const { produces, consumes } = state;
   if (!produces || !consumes || !isTransactional(self) || isAsking(state)) return state;
-  const { 'transactional.id': transactional, 'group.id': group } = self.config;
+  const transactional = expanded(self.config['transactional.id'], self.id);
   const { coordinator, producer, epoch } = produces;
-  if (self.monotonic < produces.waitsUntil) return state;
+  if (consumes.phase === 'left' || self.monotonic < produces.waitsUntil) return state;
   if (coordinator === null) {
     const node = anyBroker(self, state);
     return node === undefined
@@ -50,21 +51,14 @@ export function transact(self: Process, state: ClientState): ClientState {
   }
   const isDone = consumes.polled.length === 0 && produces.queue.length === 0 && consumes.uncommitted.length > 0;
   const wanted = new Set(produces.queue.map(({ partition }) => partition));
-  if (isDone) wanted.add(coordinatorPartition('group', group, self.config));
+  if (isDone) wanted.add(coordinatorPartition('group', self.config['group.id'], self.config));
   const missing = [...wanted].filter((partition) => !produces.partitions.includes(partition));
   if (missing.length > 0) {
     return ask(self, state, coordinator, { kind: 'AddPartitionsToTxn', partitions: missing, ...by }, FOREGROUND);
   }
   if (!isDone || consumes.coordinator === null) return state;
-  const { generation, member } = consumes;
-  const commit: RequestBody = {
-    kind: 'TxnOffsetCommit',
-    group,
-    generation,
-    member,
-    offsets: offsetsDone(consumes),
-    ...by,
-  };
+  const offsets = offsetsDone(consumes);
+  const commit: RequestBody = { kind: 'TxnOffsetCommit', ...memberOf(self, state), offsets, ...by };
   return ask(self, withProducer(state, { ending: 'offsets' }), consumes.coordinator, commit, FOREGROUND);
 }
 
@@ -92,6 +86,8 @@ export function interrupted(self: Process, before: ClientState, lost: readonly P
 
 const retriable: readonly ErrorName[] = [
   'NOT_COORDINATOR',
+  'COORDINATOR_NOT_AVAILABLE',
+  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
   'CONCURRENT_TRANSACTIONS',
   'REQUEST_TIMED_OUT',
   'NOT_LEADER_OR_FOLLOWER',
@@ -132,19 +128,15 @@ export function transacted(self: Process, before: ClientState, request: RequestB
 
 function ended(self: Process, state: ClientState, commit: boolean): ClientState {
   const over = withProducer(state, { ending: 'no', partitions: [] });
-  if (!commit) {
-    return withConsumer(over, { reading: [], fetched: [], polled: [], uncommitted: [], phase: 'unjoined', member: '' });
-  }
+  if (!commit) return forgetWork(self, over);
   const offsets = offsetsDone(over.consumes!);
   noteCommit(self, over, offsets);
-  return poll(self, noteCommitted(self, over, { offsets }));
+  return withConsumer(noteCommitted(self, over, { offsets }), { uncommitted: [] });
 }
 
 /** The producer is fenced: another program uses the same `transactional.id`. */
 function shutOut(self: Process, state: ClientState): ClientState {
-  self.note('kafka.shut-out', { node: self.id, transaction: self.config['transactional.id'] });
-  self.clearTimer('handled');
-  return withProducer(withConsumer(state, { phase: 'left', reading: [], fetched: [], polled: [], uncommitted: [] }), {
-    queue: [],
-  });
+  self.note('kafka.shut-out', { node: self.id, transaction: expanded(self.config['transactional.id'], self.id) });
+  noteAbandoned(self, state.produces!.queue);
+  return withProducer(withConsumer(forgetWork(self, state), { phase: 'left' }), { queue: [], ending: 'no' });
 }

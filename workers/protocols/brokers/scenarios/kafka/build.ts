@@ -2,9 +2,10 @@ import type { JsonObject } from '../../../../core/util/json.ts';
 import { parameterOf, type ParameterDraft } from '../../../../core/model/parameter.ts';
 import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import type { NodeId } from '../../../../core/model/topology.ts';
+import type { NodeId, Topology } from '../../../../core/model/topology.ts';
 import { campaignAt } from '../../../consensus/public.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
+import { linksBetween, meshOf, nodesOf } from '../../../shared/scenarios/topology.ts';
 import { kafkaSettings } from '../../kafka/settings.ts';
 import { rabbitmqSettings } from '../../rabbitmq/settings.ts';
 import { workloadSettings } from '../../workload.ts';
@@ -13,6 +14,8 @@ import { brokerScenario, groupedIn } from '../build.ts';
 type Draft = Omit<Parameters<typeof brokerScenario>[0], 'system' | 'protocol' | 'settings'> & {
   /** What is set otherwise on some nodes: such as the group to which they belong. */
   readonly others?: readonly (readonly [node: NodeId, set: JsonObject])[];
+  /** Dedicated controllers. */
+  readonly controllers?: readonly NodeId[];
   /** When programs start that are not there from the beginning. */
   readonly late?: readonly (readonly [node: NodeId, start: Nanoseconds])[];
   readonly requests?: readonly Omit<WorkloadRequest, 'process'>[];
@@ -23,10 +26,10 @@ type Draft = Omit<Parameters<typeof brokerScenario>[0], 'system' | 'protocol' | 
 const three: readonly NodeId[] = ['b1', 'b2', 'b3'];
 
 /**
- * The controller is the broker whose Raft leads, with the times of KRaft (`controller.quorum.election.timeout.ms`,
+ * The controller is the voter whose Raft leads, with the times of KRaft (`controller.quorum.election.timeout.ms`,
  * `controller.quorum.fetch.timeout.ms`).
  */
-export function controllersOn(brokers: readonly NodeId[]): ProcessSpec {
+export function controllersOn(voters: readonly NodeId[], learners: readonly NodeId[] = []): ProcessSpec {
   const times = {
     electionTimeoutMin: SECOND,
     electionTimeoutMax: 2 * SECOND,
@@ -34,7 +37,15 @@ export function controllersOn(brokers: readonly NodeId[]): ProcessSpec {
     preVote: true,
     checkQuorum: true,
   };
-  return { protocol: 'raft', nodes: brokers, config: { voters: brokers, stateMachine: 'kafka', ...times } };
+  const config = { voters, ...(learners.length > 0 && { learners }), stateMachine: 'kafka', ...times };
+  return { protocol: 'raft', nodes: [...voters, ...learners], config };
+}
+
+/** Controllers are linked to each other and to the brokers. Clients never talk to them. */
+function withControllers(topology: Topology, controllers: readonly NodeId[], brokers: readonly NodeId[]): Topology {
+  const each = { latency: 5 * MILLISECOND, jitter: 0, bandwidth: 1_000_000_000 };
+  const links = [...topology.links, ...meshOf(controllers, each), ...linksBetween(brokers, controllers, each)];
+  return { ...topology, nodes: [...topology.nodes, ...nodesOf(controllers)], links };
 }
 
 /** Which of the two runs, the work that both are given, and what RabbitMQ's programs do. */
@@ -52,6 +63,7 @@ const forBoth: readonly ParameterDraft[] = [
 /** Brokers with a copy of each partition each, unless told otherwise. The first one asks for votes first. */
 export function kafkaScenario({
   brokers = three,
+  controllers = [],
   config,
   others = [],
   late = [],
@@ -63,6 +75,8 @@ export function kafkaScenario({
 }: Draft): Scenario {
   const own: JsonObject = {
     brokers,
+    ...(controllers.length > 0 && { controllers }),
+    ...(brokers.length < 3 && { 'offsets.topic.replication.factor': brokers.length }),
     'num.partitions': 3,
     'default.replication.factor': brokers.length,
     'min.insync.replicas': Math.min(2, brokers.length),
@@ -86,10 +100,11 @@ export function kafkaScenario({
     interventions: [...coming, ...interventions].toSorted((a, b) => a.at.time - b.at.time),
   });
   const [tcp, programs] = scenario.processes;
-  const usual = scenario.topology.nodes.map(({ id }) => id).filter((id) => !others.some(([node]) => node === id));
+  const topology = withControllers(scenario.topology, controllers, brokers);
+  const usual = topology.nodes.map(({ id }) => id).filter((id) => !others.some(([node]) => node === id));
   const processes: readonly ProcessSpec[] = [
     { ...tcp!, config: { carries: instead === undefined ? ['kafka'] : ['kafka', instead], nagle: false } },
-    controllersOn(brokers),
+    controllers.length > 0 ? controllersOn(controllers, brokers) : controllersOn(brokers),
     { ...programs!, nodes: usual },
     ...others.map(([node, set]): ProcessSpec => ({
       protocol: 'kafka',
@@ -99,7 +114,11 @@ export function kafkaScenario({
   ];
   return {
     ...scenario,
+    topology,
     processes,
-    workload: [campaignAt(MILLISECOND, brokers[0]!), ...requests.map((request) => ({ ...request, process: 'kafka' }))],
+    workload: [
+      campaignAt(MILLISECOND, controllers[0] ?? brokers[0]!),
+      ...requests.map((request) => ({ ...request, process: 'kafka' })),
+    ],
   };
 }

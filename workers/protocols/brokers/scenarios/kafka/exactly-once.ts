@@ -10,7 +10,7 @@ export const exactlyOnce = kafkaScenario({
       title: 'One order, one bill',
       watch:
         'The billing program reads orders and writes a bill for each. It crashes after writing some bills, but before committing its offsets. In A it begins again at the last commit, and writes these bills a second time. In B bills and offsets share one transaction: the unfinished transaction is aborted, and the consumer “books” never sees its bills.',
-      try: 'Count how many bills “books” handles twice. Then crash billing at other moments: can you get a duplicate bill in B?',
+      try: 'Count the duplicate bills that “books” handles. Then crash billing at other moments: can you get a duplicate bill in B?',
     },
     zh: {
       title: '一份订单，一张账单',

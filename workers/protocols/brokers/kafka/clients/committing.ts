@@ -1,0 +1,84 @@
+/** A consumer tells its coordinator from where somebody else would have to go on. */
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import { ask, memberOf } from './client.ts';
+import { withConsumer } from './consumer.ts';
+import { isTransactional } from './producer.ts';
+import type { OffsetOf } from '../messages.ts';
+import type { ClientState, ConsumerState, Process } from '../state.ts';
+
+/** Automatic commits come at their interval; otherwise the program commits after each batch. */
+export function commitIfDue(self: Process, state: ClientState): ClientState {
+  const { 'enable.auto.commit': isAutomatic, 'auto.commit.interval.ms': interval } = self.config;
+  const { committedAt, reading } = state.consumes!;
+  const isDue = isAutomatic
+    ? self.monotonic - committedAt >= interval * MILLISECOND
+    : reading.some(({ position, committed, offered }) => position > Math.max(committed, offered));
+  return isDue ? commit(self, state) : state;
+}
+
+/** The positions that are not committed yet. */
+export function offsetsDone({ reading }: ConsumerState): readonly OffsetOf[] {
+  return reading.flatMap(({ partition, position, positionEpoch, committed, next }) =>
+    next !== null && position > committed ? [{ partition, offset: position, epoch: positionEpoch }] : [],
+  );
+}
+
+/** Only a member of the present generation may commit (`ConsumerCoordinator.sendOffsetCommitRequest`). */
+export function commit(self: Process, state: ClientState): ClientState {
+  const { phase, coordinator, generation, reading } = state.consumes!;
+  if (isTransactional(self) || coordinator === null || generation < 0 || phase !== 'stable') return state;
+  const offsets = offsetsDone(state.consumes!);
+  const after = withConsumer(state, {
+    committedAt: self.monotonic,
+    reading: reading.map((was) => ({ ...was, offered: was.position })),
+  });
+  if (offsets.length === 0) return after;
+  noteCommit(self, state, offsets);
+  return ask(
+    self,
+    after,
+    coordinator,
+    { kind: 'OffsetCommit', ...memberOf(self, state), offsets },
+    { foreground: true },
+  );
+}
+
+/** A commit has failed, so the next one includes its offsets again. */
+export function commitFailed(state: ClientState): ClientState {
+  return withConsumer(state, { reading: state.consumes!.reading.map((was) => ({ ...was, offered: -1 })) });
+}
+
+export function noteCommit(self: Process, state: ClientState, offsets: readonly OffsetOf[]): void {
+  self.note('kafka.commit', {
+    node: self.id,
+    group: self.config['group.id'],
+    partitions: offsets.map(({ partition }) => partition),
+    offsets: offsets.map(({ offset }) => String(offset)),
+    records: state.consumes!.uncommitted.length,
+  });
+}
+
+export function noteCommitted(
+  self: Process,
+  state: ClientState,
+  { offsets }: { readonly offsets: readonly OffsetOf[] },
+): ClientState {
+  const told = (partition: string): number => offsets.find((each) => each.partition === partition)?.offset ?? -1;
+  const { reading, uncommitted } = state.consumes!;
+  for (const { partition, offset, entry } of uncommitted) {
+    if (offset < told(partition) && entry.origin !== undefined) {
+      self.note('broker.settle', {
+        node: self.id,
+        form: 'log',
+        origin: entry.origin,
+        number: entry.number!,
+        group: self.config['group.id'],
+        offset,
+      });
+    }
+  }
+  return withConsumer(state, {
+    reading: reading.map((was) => ({ ...was, committed: Math.max(was.committed, told(was.partition)) })),
+    uncommitted: uncommitted.filter(({ partition, offset }) => offset >= told(partition)),
+  });
+}

@@ -1,0 +1,43 @@
+/** The groups that read a topic. Kafka's producers and brokers do not know them; the tape needs them for its counts. */
+import type { NodeId } from '../../../core/model/topology.ts';
+import { subscriptionOf } from './topics.ts';
+import type { Entry } from './log.ts';
+import type { Config, Process } from './state.ts';
+
+type Reader = { readonly group: string; readonly committedOnly: boolean };
+
+export function readersAmong(
+  nodes: readonly NodeId[],
+  configOf: (node: NodeId) => Config | undefined,
+  topic: string,
+): readonly Reader[] {
+  const readers: Reader[] = [];
+  for (const node of nodes) {
+    const config = configOf(node);
+    if (!config?.consumers.includes(node) || !subscriptionOf(config).includes(topic)) continue;
+    const { 'group.id': group, 'isolation.level': isolation } = config;
+    if (readers.every((known) => known.group !== group)) {
+      readers.push({ group, committedOnly: isolation === 'read_committed' });
+    }
+  }
+  return readers;
+}
+
+export function readersOf(self: Process, topic: string): readonly Reader[] {
+  return readersAmong(self.peers, (node) => self.peerConfig?.(node), topic);
+}
+
+/** Notes the end of messages for each of these groups, or for nobody in particular if there is none. */
+export function noteLost(
+  self: Process,
+  entries: readonly Pick<Entry, 'origin' | 'number'>[],
+  readers: readonly Reader[],
+  form: string | null,
+): void {
+  for (const { origin, number } of entries) {
+    if (origin === undefined) continue;
+    for (const { group } of readers.length > 0 ? readers : [{ group: '' }]) {
+      self.note('broker.lose', { node: self.id, origin, number: number!, group, form });
+    }
+  }
+}

@@ -1,0 +1,111 @@
+/** What goes wrong without any message being lost or handled twice, as the shared counts see it. */
+import type { ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Fold, Metric } from '../../../core/model/invariant.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+
+type Counted = JsonObject & { readonly count: number };
+
+/** A fold with one step for each kind of note. */
+function counting<Value extends Counted>(
+  initial: Value,
+  steps: { readonly [note: string]: (value: Value, args: NoteArgs) => Value },
+): Fold<Value> {
+  return {
+    on: Object.keys(steps).sort(),
+    initial,
+    step: (value, { effects }) =>
+      effects.reduce(
+        (before, effect) => (effect.kind === 'note' ? (steps[effect.key]?.(before, effect.args) ?? before) : before),
+        value,
+      ),
+  };
+}
+
+function metricOf<Value extends Counted>(name: string, fold: Fold<Value>): Metric<Value> {
+  return { name, ...fold, read: ({ count }) => count };
+}
+
+function warningOf<Value extends Counted>(key: string, fold: Fold<Value>): ChartFold<Value> {
+  return {
+    name: key,
+    ...fold,
+    read: ({ count }) => ({ charts: [], warnings: count > 0 ? [{ key, args: { count } }] : [] }),
+  };
+}
+
+// ── Confirmed messages that a new leader lacks: a group may have handled them, but no other reader will ──
+
+type Range = readonly [from: number, end: number];
+type Missing = { readonly confirmed: Table<readonly Range[]>; readonly count: number };
+
+/** Ranges of confirmed offsets that are kept for each partition. Only transaction markers and retries split a range. */
+const RANGES_MAX = 256;
+
+function withConfirmed({ confirmed, count }: Missing, args: NoteArgs): Missing {
+  const partition = String(args['partition']);
+  const offset = Number(args['offset']);
+  const ranges = tableGet(confirmed, partition) ?? [];
+  const last = ranges.at(-1);
+  const next: readonly Range[] =
+    last?.[1] === offset
+      ? ranges.with(ranges.length - 1, [last[0], offset + 1])
+      : [...ranges.slice(-RANGES_MAX), [offset, offset + 1]];
+  return { confirmed: tableSet(confirmed, partition, next), count };
+}
+
+function withLeader({ confirmed, count }: Missing, args: NoteArgs): Missing {
+  const partition = String(args['partition']);
+  const logEnd = Number(args['end']);
+  const ranges = tableGet(confirmed, partition) ?? [];
+  const lacking = ranges.reduce((sum, [from, end]) => sum + Math.max(0, end - Math.max(from, logEnd)), 0);
+  const kept = ranges.filter(([from]) => from < logEnd).map(([from, end]): Range => [from, Math.min(end, logEnd)]);
+  return { confirmed: tableSet(confirmed, partition, kept), count: count + lacking };
+}
+
+const missing = counting<Missing>(
+  { confirmed: emptyTable(), count: 0 },
+  {
+    'kafka.lead': withLeader,
+    'broker.confirm': (value, args) => ('partition' in args ? withConfirmed(value, args) : value),
+  },
+);
+
+// ── Output that a program has written twice, because it handled the input twice ──
+
+type Duplicates = { readonly seen: Table<SeenNumbers>; readonly count: number };
+
+const duplicates = counting<Duplicates>(
+  { seen: emptyTable(), count: 0 },
+  {
+    'broker.handle'(value, { origin, number, group, causeOrigin, causeNumber, causeGroup }) {
+      if (causeNumber === undefined) return value;
+      const output = { origin: String(origin), topic: joinNames([String(group)], ' '), number: Number(number) };
+      if (hasSeen(value.seen, output)) return value;
+      const topic = joinNames([String(group), String(causeGroup)], ' ');
+      const input = { origin: String(causeOrigin), topic, number: Number(causeNumber) };
+      const seen = withSeen(value.seen, output);
+      return hasSeen(seen, input)
+        ? { seen, count: value.count + 1 }
+        : { seen: withSeen(seen, input), count: value.count };
+    },
+  },
+);
+
+// ── Partitions in which a new group began behind records that it has never read ──
+
+const skipped = counting({ count: 0 }, { 'kafka.latest': ({ count }) => ({ count: count + 1 }) });
+
+export const surpriseMetrics: readonly Metric[] = [
+  metricOf('messagesMissingFromLog', missing),
+  metricOf('outputsDuplicated', duplicates),
+];
+
+export const surpriseWarnings: readonly ChartFold[] = [
+  warningOf('kafka.warning.missing', missing),
+  warningOf('kafka.warning.duplicated', duplicates),
+  warningOf('kafka.warning.latest', skipped),
+];
