@@ -39,8 +39,8 @@ type Composed =
       readonly of: { readonly [name: string]: Fields };
       readonly list?: true;
     }
-  /** Any JSON value. */
-  | { readonly type: 'json' };
+  /** Any JSON value, or those in which `misfit` finds no error. */
+  | { readonly type: 'json'; readonly misfit?: (value: Json, name: string) => Misfit | null };
 
 export type Shape = Range | Composed;
 /** The fields of an object or a request, by name. */
@@ -285,7 +285,7 @@ function misfitOfVariant(
  * @returns the error, or null if the value is valid
  */
 export function misfitOf(shape: Shape, value: Json, name: string, nodes: Nodes): Misfit | null {
-  if (shape.type === 'json') return null;
+  if (shape.type === 'json') return shape.misfit?.(value, name) ?? null;
   if (shape.type !== 'object' && shape.type !== 'variant') {
     return shape.list ? misfitOfList(shape, value, name, nodes) : misfitOfOne(shape, value, name, nodes);
   }

@@ -3,6 +3,7 @@ import { nginxSuite } from './balancing/nginx.ts';
 import { flowControlSuite } from './http2/flow-control.ts';
 import { tlsErrorsSuite } from './http2/tls-errors.ts';
 import { mqttSuite } from './mqtt/suite.ts';
+import { rabbitmqSuite } from './rabbitmq/suite.ts';
 import { routingSuite } from './routing/suite.ts';
 import type { Suite } from './suite.ts';
 import { tcpSuite } from './tcp/suite.ts';
@@ -18,4 +19,5 @@ export const suites: readonly Suite[] = [
   tlsErrorsSuite,
   mqttSuite,
   zeromqSuite,
+  rabbitmqSuite,
 ];

@@ -96,6 +96,43 @@ const plain = {
     'The receive buffer holds {receiveBuffer} bytes of data. Linux counts the memory that segments take, so while data waits in the buffer it offers a different window.',
   'warning.tcp-large-segments':
     'With segments of {segmentBytes} bytes, the first receive window limits the sender. Linux opens that window faster, and may finish a round trip earlier.',
+  'warning.rabbitmq-refused':
+    'RabbitMQ would refuse {what} (in {where}). The run goes on, and cannot show what RabbitMQ would do.',
+  'warning.rabbitmq-needs': 'RabbitMQ would refuse to declare {where}: one argument needs another ({what}).',
+  'warning.rabbitmq-unsimulated': 'RabbitMQ: {what} (in {where}) is not simulated, and the run goes on without it.',
+  'warning.rabbitmq-pattern':
+    'The {what} of the RabbitMQ policy {where} is invalid or too costly to match, so the policy holds for nothing.',
+  'warning.rabbitmq-policy-skipped':
+    'RabbitMQ skips the whole policy {what} for {where}: that type of queue does not support the key.',
+  'warning.rabbitmq-overflow': 'Quorum queues do not support {what}: {where} drops from the head instead.',
+  'warning.rabbitmq-no-such-exchange': 'RabbitMQ has no exchange {what}, which {where} names.',
+  'warning.rabbitmq-no-such-queue': 'RabbitMQ has no queue {what}, which {where} names.',
+  'warning.rabbitmq-no-such-vhost': 'RabbitMQ has no vhost {what}, so {where} cannot connect.',
+  'warning.rabbitmq-no-such-broker': '{where} names the node {what}, which is not among the "brokers" of RabbitMQ.',
+  'warning.rabbitmq-vhost-guessed':
+    'The vhost / has no queue, so {where} uses {what}. The setting "vhost" chooses another.',
+  'warning.rabbitmq-no-broker':
+    '{where} has no RabbitMQ to connect to: the setting "{what}" names no node that runs one.',
+  'warning.rabbitmq-not-running':
+    '{where} is named as a broker, producer or consumer, but does not run the protocol {what}.',
+  'warning.rabbitmq-broker-as-program':
+    '{where} is among the "{what}" of RabbitMQ, so it neither publishes nor consumes. Give the program a node of its own.',
+  'warning.rabbitmq-no-tcp':
+    'On {where}, no {what} process carries rabbitmq: nothing that is lost is sent again, and no connection ends.',
+  'warning.rabbitmq-no-raft':
+    'The quorum queues of a cluster need a {what} process with "stateMachine": "rabbitmq" on {where}. Without a majority of these, they store and deliver nothing.',
+  'warning.rabbitmq-unread': 'No program reads the queue {what}, for which {where} publishes.',
+  'warning.rabbitmq-unroutable': 'The messages of {where} with the routing key {what} reach no queue, and are dropped.',
+  'warning.rabbitmq-too-large':
+    'The messages of {where} are larger than max_message_size ({what} bytes): RabbitMQ closes the channel instead of storing them.',
+  'warning.rabbitmq-priority-ignored':
+    'The queue {where} ignores the {what} of messages: a classic queue needs x-max-priority, and a quorum queue RabbitMQ 4.',
+  'warning.rabbitmq-priority-clamped': 'The queue {where} treats priorities above its x-max-priority as {what}.',
+  'warning.rabbitmq-no-effect': 'RabbitMQ: in {what}, the first setting has no effect (on {where}).',
+  'warning.rabbitmq-whole-seconds':
+    'AMQP agrees on the {what} in whole seconds, so a real client could not use the value of {where}.',
+  'warning.rabbitmq-consumer-timeout':
+    'RabbitMQ checks consumer_timeout once a minute, so it would close a channel later than {where} does with {what} ms.',
   'warning.too-few-replicas':
     'Viewstamped Replication needs three replicas to survive a crash, and has {count}: a replica that crashes waits for ever for a majority of the others, and nothing is committed any more.',
   'warning.kafka-too-low':

@@ -86,6 +86,35 @@ const plain: Plain = {
     '接收缓冲区按数据量计算，可容纳 {receiveBuffer} 字节。Linux 按报文段占用的内存计算，所以缓冲区里积压数据时，它通告的窗口会有所不同。',
   'warning.tcp-large-segments':
     '报文段长 {segmentBytes} 字节时，发送方会受初始接收窗口的限制。Linux 扩大这个窗口更快，可能提前一个往返传完。',
+  'warning.rabbitmq-refused': 'RabbitMQ 会拒绝 {what}（位于 {where}）。模拟继续进行，但结果不代表 RabbitMQ 的行为。',
+  'warning.rabbitmq-needs': 'RabbitMQ 会拒绝声明 {where}：一个参数缺少它所依赖的另一个参数（{what}）。',
+  'warning.rabbitmq-unsimulated': 'RabbitMQ：{what}（位于 {where}）未被模拟，运行时将忽略它。',
+  'warning.rabbitmq-pattern': 'RabbitMQ 策略 {where} 的 {what} 无效或匹配代价过高，这条策略不会生效。',
+  'warning.rabbitmq-policy-skipped': '对于 {where}，RabbitMQ 会跳过整条策略 {what}：这种队列不支持其中的键。',
+  'warning.rabbitmq-overflow': '仲裁队列不支持 {what}：{where} 改为丢弃队首。',
+  'warning.rabbitmq-no-such-exchange': '{where} 引用了交换机 {what}，但它不存在。',
+  'warning.rabbitmq-no-such-queue': '{where} 引用了队列 {what}，但它不存在。',
+  'warning.rabbitmq-no-such-vhost': '虚拟主机 {what} 不存在，{where} 无法连接。',
+  'warning.rabbitmq-no-such-broker': '{where} 引用的节点 {what} 不在 RabbitMQ 的 "brokers" 之中。',
+  'warning.rabbitmq-vhost-guessed': '虚拟主机 / 中没有队列，因此 {where} 使用 {what}。可用设置 "vhost" 另行指定。',
+  'warning.rabbitmq-no-broker': '{where} 没有可连接的 RabbitMQ：设置 "{what}" 中没有运行它的节点。',
+  'warning.rabbitmq-not-running': '{where} 被列为节点、生产者或消费者，却没有运行协议 {what}。',
+  'warning.rabbitmq-broker-as-program':
+    '{where} 在 RabbitMQ 的 "{what}" 之中，因此既不发布也不消费。请为程序单独安排一个节点。',
+  'warning.rabbitmq-no-tcp': '{where} 上没有承载 rabbitmq 的 {what} 进程：丢失的数据不会重传，连接也不会断开。',
+  'warning.rabbitmq-no-raft':
+    '集群中的仲裁队列需要在 {where} 上运行 {what} 进程，并设置 "stateMachine": "rabbitmq"。这样的节点不过半，队列就无法存储和投递消息。',
+  'warning.rabbitmq-unread': '{where} 的消息会进入队列 {what}，但没有程序读取它。',
+  'warning.rabbitmq-unroutable': '{where} 发布的、路由键为 {what} 的消息到不了任何队列，会被丢弃。',
+  'warning.rabbitmq-too-large':
+    '{where} 的消息超过了 max_message_size（{what} 字节）：RabbitMQ 不会存储它们，而是关闭信道。',
+  'warning.rabbitmq-priority-ignored':
+    '队列 {where} 忽略消息的 {what}：经典队列需要设置 x-max-priority，仲裁队列需要 RabbitMQ 4。',
+  'warning.rabbitmq-priority-clamped': '队列 {where} 把高于 x-max-priority 的优先级都当作 {what}。',
+  'warning.rabbitmq-no-effect': 'RabbitMQ：{what} 同时使用时，前一项不起作用（位于 {where}）。',
+  'warning.rabbitmq-whole-seconds': 'AMQP 以整秒协商 {what}，真实的客户端无法使用 {where} 的取值。',
+  'warning.rabbitmq-consumer-timeout':
+    'RabbitMQ 每分钟才检查一次 consumer_timeout，因此关闭信道会比 {where} 按 {what} ms 模拟的更晚。',
   'warning.too-few-replicas':
     'Viewstamped Replication 至少要三个副本才能承受一次崩溃，这里只有 {count} 个：崩溃的副本永远等不到多数副本的答复，此后再也无法提交。',
   'warning.kafka-too-low': 'Kafka 不接受 {name} = {value}：最小为 {limit}（{because}）。本次运行仍使用这个值。',

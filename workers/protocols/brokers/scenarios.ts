@@ -10,6 +10,12 @@ import { mqttShutdown } from './scenarios/mqtt/shutdown.ts';
 import { brokerRestart } from './scenarios/rabbitmq/restart.ts';
 import { expiry } from './scenarios/rabbitmq/expiry.ts';
 import { fullQueue } from './scenarios/rabbitmq/full.ts';
+import { homeNode } from './scenarios/rabbitmq/home-node.ts';
+import { memoryAlarm } from './scenarios/rabbitmq/memory-alarm.ts';
+import { pipeline } from './scenarios/rabbitmq/pipeline.ts';
+import { rollingRestart } from './scenarios/rabbitmq/rolling-restart.ts';
+import { rpc } from './scenarios/rabbitmq/rpc.ts';
+import { vhosts } from './scenarios/rabbitmq/vhosts.ts';
 import { poison } from './scenarios/rabbitmq/poison.ts';
 import { prefetch } from './scenarios/rabbitmq/prefetch.ts';
 import { quorumQueue } from './scenarios/rabbitmq/quorum.ts';
@@ -33,6 +39,12 @@ export const family: Family = {
     quorumQueue,
     unroutable,
     expiry,
+    pipeline,
+    rpc,
+    homeNode,
+    rollingRestart,
+    vhosts,
+    memoryAlarm,
     ...kafkaScenarios,
     sensors,
     lastWill,

@@ -61,6 +61,8 @@ export const texts = {
     '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: the queue for <b>{group}</b> is full.',
   'broker.lose.sentence_refused':
     '<n>{node}</n> refuses message <b>{number}</b> from <n>{origin}</n>: the queue <b>{group}</b> is full.',
+  'broker.lose.sentence_unavailable':
+    '<n>{node}</n> refuses message <b>{number}</b> from <n>{origin}</n>: it cannot be passed on to <b>{group}</b>.',
   'broker.lose.sentence_expired':
     '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: it has expired in <b>{group}</b>.',
   'broker.lose.sentence_unroutable':

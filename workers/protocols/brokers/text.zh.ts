@@ -49,6 +49,8 @@ export const texts = {
   'broker.lose.sentence_full': '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：<b>{group}</b> 的队列已满。',
   'broker.lose.sentence_refused':
     '<n>{node}</n> 拒收 <n>{origin}</n> 的消息 <b>{number}</b>：队列 <b>{group}</b> 已满。',
+  'broker.lose.sentence_unavailable':
+    '<n>{origin}</n> 的消息 <b>{number}</b> 无法送达 <b>{group}</b>，<n>{node}</n> 拒收。',
   'broker.lose.sentence_expired':
     '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：它在 <b>{group}</b> 中已过期。',
   'broker.lose.sentence_unroutable':

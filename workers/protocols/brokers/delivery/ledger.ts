@@ -324,7 +324,7 @@ function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason:
 }
 
 /** The producer knows of these ends: the broker has refused the message, or the producer has given it up. */
-const refusals: readonly string[] = ['refused', 'abandoned', 'aborted'];
+const refusals: readonly string[] = ['refused', 'unavailable', 'abandoned', 'aborted'];
 
 function ended(ledger: Ledger, name: CopyName, reason: string): Ledger {
   const end = refusals.includes(reason) ? 'refused' : 'lost';

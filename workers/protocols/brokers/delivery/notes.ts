@@ -19,6 +19,7 @@ const reasons = {
   abandoned: [],
   aborted: [],
   misdirected: [],
+  unavailable: [],
 } as const;
 
 /**

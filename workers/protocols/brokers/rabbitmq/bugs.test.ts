@@ -21,6 +21,9 @@ const powerFailure = [
   at(SECOND, { kind: 'restart', node: 'broker' }),
 ];
 
+/** Heartbeats have had their time by then. */
+const AT_REST = 400 * SECOND;
+
 const cases: readonly (readonly [
   bug: string,
   scenario: Scenario,
@@ -38,7 +41,7 @@ test.each(cases.map(([bug, scenario, invariant, more = []]) => ({ bug, scenario,
   '$bug',
   ({ bug, scenario, invariant, more }) => {
     const broken = (bugs: readonly string[]): readonly string[] =>
-      violations(run({ ...scenario, bugs }, scenario.horizon, more)).map((said) => said.slice(0, said.indexOf(' ')));
+      violations(run({ ...scenario, bugs }, AT_REST, more)).map((said) => said.slice(0, said.indexOf(' ')));
     expect(broken([bug])).toContain(invariant);
     expect(broken([])).toEqual([]);
   },

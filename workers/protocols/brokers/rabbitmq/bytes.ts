@@ -4,31 +4,27 @@
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { SECOND } from '../../../core/model/time.ts';
-import { handshake, method } from './handshake.ts';
-import type { Content, Delivery, Message } from './state.ts';
+import { handshake, isClusterFrame, method } from './handshake.ts';
+import { hasHeaders, headersOf } from './headers.ts';
+import type { ClusterFrame, Content, Delivery, Frame, Message, Sent } from './state.ts';
 
 /** Octets around the payload of a frame (4.2.3), and the most that a frame carries. */
 export const FRAME = 8;
 export const PAYLOAD_MAX = 131_072 - FRAME;
 
-const [CHANNEL, QUEUE, BASIC] = [20, 50, 60] as const;
+const [CONNECTION, CHANNEL, QUEUE, BASIC] = [10, 20, 50, 60] as const;
 /** As long as those that RabbitMQ makes up. */
 const CONSUMER_TAG = 'amq.ctag-0123456789012345678901';
 
 const basic = (number: number, fields: JsonObject): JsonObject => method(1, BASIC, number, fields);
 
-function headerOf({ bytes, persistent, priority, expiration, headers, deaths }: Content): JsonObject {
-  const died = deaths?.map(({ queue, reason, count, exchange, key }) => ({
-    count,
-    reason,
-    queue,
-    exchange,
-    'routing-keys': [key],
-  }));
+function headerOf(content: Content): JsonObject {
+  const { bytes, persistent, priority, expiration, replyTo } = content;
   const properties = {
-    ...((headers ?? died) && { headers: { ...headers, ...(died && { 'x-death': died }) } }),
+    ...(hasHeaders(content) && { headers: headersOf(content) }),
     delivery_mode: persistent ? 2 : 1,
     ...(priority !== undefined && { priority }),
+    ...(replyTo !== undefined && { reply_to: replyTo }),
     ...(expiration !== undefined && { expiration }),
   };
   return { type: 2, channel: 1, class: BASIC, weight: 0, 'body-size': bytes, properties };
@@ -51,11 +47,38 @@ function deliveryOf({ tag, redelivered, exchange, key, left }: Delivery): JsonOb
     : basic(71, { ...fields, message_count: left });
 }
 
+/** A short string has at most 255 bytes, and a character at most four. */
+const TEXT_MAX = 255;
+
+/** The codes from 400 to 499 end a channel, the others a connection. */
+function closeOf({ code, text }: Extract<Frame, { kind: 'Close' }>): JsonObject {
+  const shown = Array.from(text)
+    .slice(0, /^[ -~]*$/.test(text) ? TEXT_MAX : TEXT_MAX >> 2)
+    .join('');
+  const fields = { reply_code: code, reply_text: shown, class_id: BASIC, method_id: 0 };
+  return code >= 400 && code < 500 ? method(1, CHANNEL, 40, fields) : method(0, CONNECTION, 50, fields);
+}
+
+/** Replaces an argument of a method that has it. */
+function withArgument(frame: JsonObject, name: string, value: Json | undefined): JsonObject {
+  const said = frame['arguments'];
+  return isObject(said) && name in said && value !== undefined
+    ? { ...frame, arguments: { ...said, [name]: value } }
+    : frame;
+}
+
+/** The bytes of the message's body that a frame between brokers carries. */
+export function bodyBytesOf(frame: ClusterFrame): number {
+  if (frame.kind === 'Reply') return frame.reply.kind === 'delivery' ? frame.reply.item.bytes : 0;
+  const command = frame.kind === 'Command' ? frame.command : frame.kind === 'Forward' ? frame.entry.command : null;
+  return command?.kind === 'enqueue' ? command.content.bytes : 0;
+}
+
 /** The frames of a message, without the body of what it carries. */
-export function headsOf(message: Message): readonly JsonObject[] {
+export function headsOf(message: Sent<Frame>): readonly JsonObject[] {
   switch (message.kind) {
     case 'Handshake':
-      return handshake[message.step]!.frames;
+      return handshake[message.step]!.frames.map((frame) => withArgument(frame, 'virtual_host', message.vhost));
     case 'Consume':
       return [
         basic(10, { prefetch_size: 0, prefetch_count: message.prefetch, global: false }),
@@ -117,10 +140,14 @@ export function headsOf(message: Message): readonly JsonObject[] {
       return [basic(80, { delivery_tag: message.tag, multiple: message.multiple })];
     case 'Nack':
       return [basic(120, { delivery_tag: message.tag, multiple: message.multiple, requeue: message.requeue })];
+    case 'Cancel':
+      return [basic(30, { consumer_tag: CONSUMER_TAG, nowait: true })];
     case 'Close':
-      return [
-        method(1, CHANNEL, 40, { reply_code: message.code, reply_text: message.text, class_id: BASIC, method_id: 0 }),
-      ];
+      return [closeOf(message)];
+    case 'Blocked':
+      return [method(0, CONNECTION, 60, { reason: 'low on memory' })];
+    case 'Unblocked':
+      return [method(0, CONNECTION, 61, {})];
     case 'Heartbeat':
       return [{ type: 8, channel: 0 }];
   }
@@ -129,22 +156,22 @@ export function headsOf(message: Message): readonly JsonObject[] {
 function isAnswer(message: Message): boolean {
   // They take turns, and the program begins.
   if (message.kind === 'Handshake') return message.step % 2 === 1;
-  return ['Deliver', 'Return', 'GetEmpty', 'DeclareOk', 'Close'].includes(message.kind);
+  return ['Deliver', 'Return', 'GetEmpty', 'DeclareOk', 'Close', 'Blocked', 'Unblocked'].includes(message.kind);
 }
 
 /** Both agree on the heartbeat that is set, in whole seconds (0: none). */
 function tuned(frame: JsonObject, heartbeat: Json | undefined): JsonObject {
-  const said = frame['arguments'];
-  return isObject(said) && 'heartbeat' in said && typeof heartbeat === 'number'
-    ? { ...frame, arguments: { ...said, heartbeat: Math.min(0xffff, Math.ceil(heartbeat / SECOND)) } }
-    : frame;
+  return withArgument(frame, 'heartbeat', Math.min(0xffff, Math.ceil(Number(heartbeat) / SECOND)));
 }
 
 export const rabbitmqBytes: MessageBytes<Message> = {
   below: { tcp: 5672 },
   format: 'amqp-0-9-1',
+  // Between brokers JSON stands for Erlang's distribution protocol.
+  formatOf: (message) => (isClusterFrame(message) ? 'json' : 'amqp-0-9-1'),
   isAnswer,
   fields(message, { config }) {
+    if (isClusterFrame(message)) return { ...message, body: '0'.repeat(bodyBytesOf(message)) };
     if (message.kind === 'Handshake') return headsOf(message).map((frame) => tuned(frame, config['heartbeat']));
     return 'bytes' in message ? [...headsOf(message), ...bodyOf(message.bytes)] : headsOf(message);
   },

@@ -1,16 +1,17 @@
 /** What must hold in every run, and which rules can be turned off to see it fail. */
-import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
-import { extended } from '../../../core/util/json.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
 import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
-import { deliveryMetrics, handledOnce, nothingLost } from '../delivery/delivery.ts';
+import { handledOnce, nothingLost } from '../delivery/delivery.ts';
 import type { Copy } from '../delivery/ledger.ts';
 import { rabbitmq } from './protocol.ts';
-import type { Delivery, Item } from './state.ts';
+import { rulesOf } from './broker/placement.ts';
+import { programOf } from './broker/queueing.ts';
+import type { BrokerState, Item, Message } from './state.ts';
 
 export const rabbitmqBugs: readonly BugSwitch[] = [
   {
@@ -35,20 +36,21 @@ export const rabbitmqBugs: readonly BugSwitch[] = [
   },
 ];
 
-/** Messages that a broker has sent to consumers in this event, and to whom. */
-function deliveredIn(event: TapeEvent): readonly (Delivery & { readonly to: string })[] {
-  const deliveries: (Delivery & { readonly to: string })[] = [];
-  if (!isEventOf(rabbitmq, event)) return deliveries;
-  for (const effect of event.effects) {
-    if (effect.kind !== 'send') continue;
-    const { message } = effect;
-    if (message.kind === 'Deliver') deliveries.push(extended(message, { to: effect.to }));
-  }
-  return deliveries;
+/** The message that a queue hands to a consumer, or to the broker of one. */
+function deliveryIn(message: Message): (Omit<Item, 'expiresAt' | 'attempts'> & { readonly queue: string }) | null {
+  if (message.kind === 'Deliver') return message;
+  if (message.kind !== 'Reply' || message.reply.kind !== 'delivery') return null;
+  return { ...message.reply.item, queue: message.reply.queue };
+}
+
+function delivers(event: TapeEvent): boolean {
+  return (
+    isEventOf(rabbitmq, event) && event.effects.some((effect) => effect.kind === 'send' && deliveryIn(effect.message))
+  );
 }
 
 /**
- * The numbers of the requeued messages, by queue, producer and priority. No later number may be delivered before these.
+ * The numbers of the requeued messages, by broker, queue, producer and priority. No later number may be delivered before these.
  */
 type Returned = Table<readonly number[]>;
 
@@ -65,23 +67,30 @@ const inOrder: Invariant<Returned> = {
   sense: 'always',
   on: ['broker.return', 'broker.lose', 'rabbitmq.dead-letter', 'receive', 'told', 'timer', 'start'],
   initial: emptyTable<readonly number[]>(),
-  step(value, event, _worldView, broken) {
+  step(value, event, worldView, broken) {
     let all = value;
     if (!isEventOf(rabbitmq, event)) return all;
+    // The replicas of a quorum queue deliver by themselves, so their leader's events do not show the order.
+    const isWatched = ({ group, goesLast }: NoteArgs): boolean => {
+      const state = stateOf(rabbitmq, worldView, event.node);
+      return !goesLast && state?.role === 'broker' && !(state.peers.size > 0 && rulesOf(state, String(group))?.quorum);
+    };
     if (event.input.kind === 'start') return emptyTable<readonly number[]>();
 
     for (const effect of event.effects) {
-      if (effect.kind === 'send' && effect.message.kind === 'Deliver') {
-        const { queue, origin, number, priority = 0 } = effect.message;
-        const key = joinNames([queue, origin, String(priority)]);
-        const before = (tableGet(all, key) ?? []).find((each) => each < number);
+      const delivery = effect.kind === 'send' ? deliveryIn(effect.message) : null;
+      if (delivery) {
+        const { queue, origin, number, redelivered, priority = 0 } = delivery;
+        const key = joinNames([event.node, queue, origin, String(priority)]);
+        const before = redelivered ? undefined : (tableGet(all, key) ?? []).find((each) => each < number);
         if (before !== undefined) broken({ node: event.node, group: queue, number, before });
         all = without(all, key, number);
-      } else if (effect.kind === 'note' && effect.key === 'broker.return') {
-        const key = joinNames([effect.args['group'], effect.args['origin'], effect.args['priority'] ?? 0].map(String));
+      } else if (effect.kind === 'note' && effect.key === 'broker.return' && isWatched(effect.args)) {
+        const { node, group, origin, priority } = effect.args;
+        const key = joinNames([node, group, origin, priority].map(String));
         all = tableSet(all, key, [...(tableGet(all, key) ?? []), Number(effect.args['number'])]);
       } else if (effect.kind === 'note' && (effect.key === 'broker.lose' || effect.key === 'rabbitmq.dead-letter')) {
-        const stem = joinNames([effect.args['group'], effect.args['origin'], ''].map(String));
+        const stem = joinNames([event.node, effect.args['group'], effect.args['origin'], ''].map(String));
         for (const key of all.chunks.flatMap(({ keys }) => keys)) {
           if (key.startsWith(stem)) all = without(all, key, Number(effect.args['number']));
         }
@@ -103,6 +112,8 @@ const oneCopy: Invariant = {
     const { node, input } = event;
     if (input.kind !== 'receive' || input.message.kind !== 'Publish') return value;
     const { number, origin } = input.message;
+    // A message that is dead-lettered at once may rightly reach a queue a second time.
+    if (notesOf(event, 'rabbitmq.dead-letter').length > 0) return value;
     const groups = notesOf(event, 'broker.store')
       .filter((args) => args['number'] === number && args['origin'] === origin)
       .map((args) => String(args['group']));
@@ -119,13 +130,13 @@ const prefetchKept: Invariant = {
   on: ['receive', 'told', 'timer'],
   initial: null,
   step(value, event, worldView, broken) {
-    if (deliveredIn(event).length === 0) return value;
+    if (!delivers(event)) return value;
     const state = stateOf(rabbitmq, worldView, event.node!);
     if (state?.role !== 'broker') return value;
     for (const { name, consumers } of tableValues(state.queues)) {
       for (const { channel, held, prefetch } of consumers) {
         if (prefetch > 0 && held > prefetch) {
-          broken({ node: event.node, to: channel.slice(0, channel.lastIndexOf(' ')), group: name, held, prefetch });
+          broken({ node: event.node, to: programOf(channel), group: name, held, prefetch });
         }
       }
     }
@@ -133,19 +144,22 @@ const prefetchKept: Invariant = {
   },
 };
 
-/** Whether some broker still has a copy, waiting or handed out. */
-function keeps(worldView: WorldView, { keeper, origin, number, group }: Copy): boolean {
-  const state = keeper === null ? undefined : stateOf(rabbitmq, worldView, keeper);
-  // The disk of a broker that is down cannot be seen, so the broker may have the copy.
-  if (state === undefined) return true;
-  const queue = state.role === 'broker' ? tableGet(state.queues, group) : undefined;
-  if (state.role !== 'broker' || !queue) return false;
-  const isIt = (item: Item | undefined): boolean => item?.origin === origin && item.number === number;
-  // What was handed out counts while there is a channel over which it can be acknowledged.
-  const handedOut = tableValues(state.channels).flatMap(({ unacknowledged }) =>
-    tableValues(unacknowledged).filter((each) => each.queue === group),
-  );
-  return tableValues(queue.ready).some(isIt) || handedOut.some(({ place }) => isIt(tableGet(queue.held, place)));
+/** What was handed out counts while there is a channel over which it can be acknowledged. */
+function hasCopy(node: string, { queues, channels }: BrokerState, { origin, number, group }: Copy): boolean {
+  const queue = tableGet(queues, group);
+  if (!queue) return false;
+  const held = tableValues(queue.held).filter(({ by }) => by.node !== node || tableGet(channels, by.channel));
+  const items = [...tableValues(queue.ready), ...held.map(({ item }) => item)];
+  return items.some((item) => item.origin === origin && item.number === number);
+}
+
+/** Whether some broker still has a copy. A broker that is down may have it on its disk. */
+function keeps(worldView: WorldView, copy: Copy): boolean {
+  if (copy.keeper === null || stateOf(rabbitmq, worldView, copy.keeper) === undefined) return true;
+  return worldView.nodes.some((node) => {
+    const state = stateOf(rabbitmq, worldView, node);
+    return state?.role === 'broker' && hasCopy(node, state, copy);
+  });
 }
 
 function acknowledgesNothing(worldView: WorldView, node: string): boolean {
@@ -169,5 +183,3 @@ export const rabbitmqInvariants: readonly Invariant[] = [
   oneCopy,
   prefetchKept,
 ];
-
-export const rabbitmqMetrics: readonly Metric[] = deliveryMetrics;

@@ -1,12 +1,16 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
-import { deliveries } from '../delivery/deliveries.ts';
+import { accounting } from '../delivery/accounting.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { rabbitmqUnsimulated } from '../unsimulated.ts';
 import { rabbitmqBytes } from './bytes.ts';
-import { rabbitmqBugs, rabbitmqInvariants, rabbitmqMetrics } from './checks.ts';
+import { rabbitmqBugs, rabbitmqInvariants } from './checks.ts';
+import { rabbitmqHoldings } from './holdings.ts';
 import { rabbitmqView } from './panels.ts';
 import { rabbitmq } from './protocol.ts';
 import { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
+import { rabbitmqWarnings } from './warnings/warnings.ts';
+
+const { metrics, invariant, deliveries } = accounting(rabbitmqHoldings);
 
 export const rabbitmqDefinition = defineProtocol({
   protocol: rabbitmq,
@@ -15,9 +19,10 @@ export const rabbitmqDefinition = defineProtocol({
   settings: rabbitmqSettings,
   unsimulated: rabbitmqUnsimulated,
   requests: rabbitmqRequests,
-  invariants: rabbitmqInvariants,
-  metrics: rabbitmqMetrics,
+  invariants: [...rabbitmqInvariants, invariant],
+  metrics,
   charts: [deliveries, publishedRate, handledRate],
   bugs: rabbitmqBugs,
+  warnings: rabbitmqWarnings,
   limit: { nodes: 500 },
 });

@@ -6,9 +6,9 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { at } from '../../routing/testing/run.ts';
 import { noLedger, record } from '../delivery/ledger.ts';
 import { binding, deadLettersTo, queue } from '../scenarios/rabbitmq/build.ts';
-import { definitionsOf } from './definitions.ts';
+import { policiesOf } from './definitions/policies.ts';
 import { route } from './routing.ts';
-import { play, published, timeOf, type Step } from './testing/by-hand.ts';
+import { definitionsOf, play, published, timeOf, type Step } from './testing/by-hand.ts';
 
 const withDead = (says: JsonObject): JsonObject => ({
   queues: [queue('q', { ...says, ...deadLettersTo('dead') }), queue('dead')],
@@ -33,7 +33,7 @@ test.each<[string, string, JsonObject, readonly string[]]>([
       binding('amq.fanout', 'alternate', ''),
     ],
   });
-  expect(route(definitions, { exchange: 'x', key, headers })).toEqual(queues);
+  expect(route(definitions, '/', { exchange: 'x', key, headers })).toEqual(queues);
 });
 
 test('headers that begin with x- count only with all-with-x and any-with-x', () => {
@@ -45,8 +45,8 @@ test('headers that begin with x- count only with all-with-x and any-with-x', () 
       arguments: { 'x-match': name, 'x-a': 1, b: 2 },
     })),
   });
-  expect(route(definitions, { exchange: 'amq.headers', key: '', headers: { 'x-a': 1 } })).toEqual(['any-with-x']);
-  expect(route(definitions, { exchange: 'amq.headers', key: '', headers: { b: 2 } })).toEqual([
+  expect(route(definitions, '/', { exchange: 'amq.headers', key: '', headers: { 'x-a': 1 } })).toEqual(['any-with-x']);
+  expect(route(definitions, '/', { exchange: 'amq.headers', key: '', headers: { b: 2 } })).toEqual([
     'all',
     'any',
     'any-with-x',
@@ -97,7 +97,7 @@ describe('policies', () => {
       bindings: [binding('amq.fanout', 'q', '')],
       policies: [policy('direct', { 'alternate-exchange': 'amq.fanout' }, { 'apply-to': 'exchanges' })],
     };
-    expect(route(definitionsOf(file), { exchange: 'amq.direct', key: 'none' })).toEqual(['q']);
+    expect(route(definitionsOf(file), '/', { exchange: 'amq.direct', key: 'none' })).toEqual(['q']);
   });
 
   test.each(['^(?!amq\\.).*', '.*\\.dlq.*', '^(eu|us|asia)\\.[a-z]+\\.dlq$'])(
@@ -112,12 +112,9 @@ describe('policies', () => {
   test.each(['(a|a)*b', '.*.*.*(|)(|)(|)(|)(|)(|)(|)(|)b', `${'a?'.repeat(40)}b`, `${'((a)|(a))'.repeat(25)}b`])(
     'the pattern %s, on which backtracking would not end, is tried',
     (pattern) => {
-      const { queues, ignored } = definitionsOf({
-        queues: [queue('a'.repeat(255))],
-        policies: [policy(pattern, { 'max-length': 2 })],
-      });
-      expect(ignored).toEqual([]);
-      expect(queues).not.toMatchObject([{ maxLength: 2 }]);
+      const file = { queues: [queue('a'.repeat(255))], policies: [policy(pattern, { 'max-length': 2 })] };
+      expect(policiesOf(file, ['a'.repeat(255)])[0]!.pattern).not.toBeNull();
+      expect(definitionsOf(file).queues).not.toMatchObject([{ maxLength: 2 }]);
     },
   );
 
@@ -128,12 +125,10 @@ describe('policies', () => {
   });
 
   test('many patterns share one limit', () => {
-    const ignored = (count: number) =>
-      definitionsOf({
-        queues: [queue('a'.repeat(255))],
-        policies: Array.from({ length: count }, () => policy('a*b', {})),
-      }).ignored;
-    expect([ignored(1), ignored(5000)]).toEqual([[], ['policies.a*b.pattern']]);
+    const isLastUsable = (count: number) =>
+      policiesOf({ policies: Array.from({ length: count }, () => policy('a*b', {})) }, ['a'.repeat(255)]).at(-1)!
+        .pattern !== null;
+    expect([isLastUsable(1), isLastUsable(5000)]).toEqual([true, false]);
   });
 
   test('a lower max-length drops at once what is too much', () => {
@@ -253,24 +248,4 @@ describe('queue TTL (x-expires)', () => {
         .map(({ kind }) => kind),
     ).toEqual(['Deliver']);
   });
-});
-
-test('what a definitions file says and is not simulated is named', () => {
-  const file = {
-    queues: [{ ...queue('q', { 'x-queue-type': 'stream' }), auto_delete: true }],
-    exchanges: [{ name: 'x', type: 'x-consistent-hash' }],
-    policies: [
-      { name: 'ha', pattern: '', definition: { 'ha-mode': 'all' } },
-      { name: 'slow', pattern: '(a+)\\1' },
-      { name: 'broken', pattern: '(' },
-    ],
-  };
-  expect(definitionsOf(file).ignored).toEqual([
-    'stream',
-    'auto_delete',
-    'x-consistent-hash',
-    'ha-mode',
-    'policies.slow.pattern',
-    'policies.broken.pattern',
-  ]);
 });

@@ -1,5 +1,24 @@
 /** How a connection begins (AMQP 0-9-1, section 2.2.4): what is said in turn, the program first. */
 import type { JsonObject } from '../../../core/util/json.ts';
+import type { ClusterFrame, Message, Process, Sent } from './state.ts';
+
+/** Connection numbers are drawn below this bound, so that a number is unlikely to repeat after a restart. */
+export const CONNECTIONS = 1_000_000_000;
+/** The step that names the vhost. */
+export const OPEN_STEP = 4;
+
+export function isClusterFrame(message: Message): message is Sent<ClusterFrame> {
+  const { kind } = message;
+  return kind === 'Tick' || kind === 'Command' || kind === 'Reply' || kind === 'Forward';
+}
+
+/** Each end sends a heartbeat twice an interval, and checks once an interval whether anything has arrived. */
+export function startHeartbeats(self: Process): void {
+  const { heartbeat } = self.config;
+  if (heartbeat === 0) return;
+  self.setTimer('beat', heartbeat / 2, true);
+  self.setTimer('look', heartbeat, true);
+}
 
 type Step = {
   readonly name: string;

@@ -19,7 +19,7 @@ function firstOf({ ready, held }: Queue, count: number): readonly Placed[] {
     if (placed.length >= count) break;
     keys.forEach((place, at) => placed.push({ place, item: values[at]!, state: 'waits' }));
   }
-  tableForEach(held, (item, place) => placed.push({ place, item, state: 'held' }));
+  tableForEach(held, ({ item }, place) => placed.push({ place, item, state: 'held' }));
   return placed.sort((a, b) => (a.place < b.place ? -1 : 1)).slice(0, count);
 }
 
@@ -41,7 +41,13 @@ function rowOf(queue: Queue, { definitions, leads }: BrokerState): Row {
   const reason = held.size === 0 ? ready.chunks.at(-1)?.values.at(-1)?.deaths?.[0]?.reason : undefined;
   const says = reason
     ? { key: 'rabbitmq.says.dead', args: { ready: ready.size, reason } }
-    : { key: leads ? 'rabbitmq.says.leads' : 'rabbitmq.says.queue', args: { ready: ready.size, held: held.size } };
+    : {
+        key:
+          leads && definitions.queues.some((rules) => rules.name === name && rules.quorum)
+            ? 'rabbitmq.says.leads'
+            : 'rabbitmq.says.queue',
+        args: { ready: ready.size, held: held.size },
+      };
   return {
     name,
     takes,
@@ -157,7 +163,7 @@ function channelPanel({ channels, queues }: BrokerState): Panel {
   };
 }
 
-function clientPanel({ number, unconfirmed, unsent, handled, line }: ClientState): Panel {
+function clientPanel({ part, number, unconfirmed, unsent, handled, line }: ClientState): Panel {
   const published = [
     ['rabbitmq.field.published', number],
     ['rabbitmq.field.unconfirmed', unconfirmed.size],
@@ -171,7 +177,10 @@ function clientPanel({ number, unconfirmed, unsent, handled, line }: ClientState
     kind: 'fields',
     id: 'client',
     title: { key: 'rabbitmq.panel.client' },
-    fields: (number > 0 ? published : delivered).map(([name, value]) => ({ name, value: String(value) })),
+    fields: [...(number > 0 ? published : []), ...(part === 'producer' ? [] : delivered)].map(([name, value]) => ({
+      name,
+      value: String(value),
+    })),
   };
 }
 
@@ -184,6 +193,7 @@ export const rabbitmqView: ProtocolView<State, Message> = {
       );
       return {
         glyph: 'broker',
+        ...(state.memory.alarm && { says: { key: 'rabbitmq.says.alarm' } }),
         queues: queues.map((queue) => rowOf(queue, state)),
         numbers: {
           ready: queues.reduce((sum, { ready }) => sum + ready.size, 0),
@@ -192,14 +202,16 @@ export const rabbitmqView: ProtocolView<State, Message> = {
       };
     }
     const { part, line, number, handled, link, unconfirmed } = state;
+    const blocked = link.isBlocked && link.connection !== 0 && { says: { key: 'rabbitmq.says.blocked' } };
     if (part === 'producer') {
       return {
         glyph: part,
         ...(link.connection === 0 && { says: { key: 'rabbitmq.says.apart' } }),
+        ...blocked,
         numbers: { published: number, unconfirmed: unconfirmed.size },
       };
     }
-    return { glyph: part, queues: [placesOf(state)], numbers: { delivered: line.length, handled } };
+    return { glyph: part, ...blocked, queues: [placesOf(state)], numbers: { delivered: line.length, handled } };
   },
   ring: (state) => (state.role === 'client' && state.until !== null ? 'handled' : null),
   panels: (state) =>

@@ -3,43 +3,78 @@
  * which acknowledge each message.
  *
  * Reading order:
- * 1. `state.ts`, `definitions.ts`: frames and state; exchanges, queues and bindings.
- * 2. `client.ts`, `producer.ts`, `consumer.ts`: the programs.
- * 3. `broker.ts`, `routing.ts`: the broker's handlers, and where a message goes.
- * 4. `queue.ts`, `queueing.ts`: storing, delivering, expiring and dead-lettering.
- * 5. `handshake.ts`, `channels.ts`: how connections begin and end.
- * 6. The extensions, in any order: `policies.ts`, `queue-expiry.ts`, `quorum-queues.ts`.
+ * 1. `state.ts`, `definitions/`: frames and state; vhosts, exchanges, queues, bindings and policies.
+ * 2. `clients/`: the programs.
+ * 3. `broker/methods.ts`, `routing.ts`: what a channel does with a frame, and where a message goes.
+ * 4. `broker/queue.ts`, `broker/queueing.ts`, `broker/dead-letters.ts`: what a queue does with a command.
+ * 5. `broker/dispatch.ts`, `broker/replies.ts`, `broker/broker.ts`: between channels and queues; start and stop.
+ * 6. The rest of `broker/`, in any order: clusters, quorum queues, timeouts, the memory alarm.
  */
 import type { Protocol } from '../../../core/model/protocol.ts';
-import type { LogNotification } from '../../shared/layers/replicated-log.ts';
+import type { LeaderChange, LogNotification } from '../../shared/layers/replicated-log.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
-import { connectionEnded, expireAtBroker, followPolicy, heardOfRaft, receiveAtBroker, startBroker } from './broker.ts';
-import { askClient, endedAtClient, followPrefetch, pulseAtClient, receiveAtClient, startClient } from './client.ts';
-import { finishWork } from './consumer.ts';
-import { publishNext } from './producer.ts';
+import {
+  connectionEnded,
+  expireAtBroker,
+  followPolicy,
+  heardOfRaft,
+  receiveAtBroker,
+  startBroker,
+  stopBroker,
+} from './broker/broker.ts';
+import { overdueInterval } from './broker/timeouts.ts';
+import {
+  askClient,
+  endedAtClient,
+  exitIfDone,
+  followPrefetch,
+  pulseAtClient,
+  receiveAtClient,
+  startClient,
+  stopClient,
+} from './clients/client.ts';
+import { finishWork } from './clients/consumer.ts';
+import { publishNext } from './clients/producer.ts';
 import { sizeOf } from './size.ts';
-import type { Config, Message, Request, State, Timer } from './state.ts';
+import type { BrokerDisk, ClientDisk, Config, Message, Request, State, Timer } from './state.ts';
 
 /** Producers, brokers and consumers, over simulated TCP. */
 export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
   name: 'rabbitmq',
-  behaviour: 3,
+  behaviour: 4,
   header: TCP_HEADERS,
-  settling: () => 0,
+  // A silent program is noticed within three heartbeats and a silent broker within 5/4 of the tick time; the last sign
+  // of life may come half an interval after the last work.
+  settling: (config) =>
+    Math.max(
+      4 * config.heartbeat,
+      2 * overdueInterval(config),
+      config.brokers.length > 1 ? 2 * config.net_ticktime : 0,
+    ),
   size: sizeOf,
   connection: ({ connection }) => connection,
-  start: (self, { brokers }, disk) => (brokers.includes(self.id) ? startBroker(self, disk) : startClient(self, disk)),
+  start: (self, { brokers }, disk, reason) =>
+    brokers.includes(self.id)
+      ? startBroker(self, disk as BrokerDisk | undefined, reason === 'restart')
+      : startClient(self, disk as ClientDisk | undefined),
+  stop: (self, state) =>
+    state.role === 'broker' ? stopBroker(self, state) : exitIfDone(self, stopClient(self, state)),
   receive: (self, state, from, message) =>
-    state.role === 'broker' ? receiveAtBroker(self, state, from, message) : receiveAtClient(self, state, message),
+    state.role === 'broker'
+      ? receiveAtBroker(self, state, from, message)
+      : exitIfDone(self, receiveAtClient(self, state, message)),
   expire(self, state, timer) {
     if (state.role === 'broker') return expireAtBroker(self, state, timer);
     if (timer === 'publish') return publishNext(self, state);
-    return timer === 'handled' ? followPrefetch(self, finishWork(self, state)) : pulseAtClient(self, state, timer);
+    if (timer === 'handled') return exitIfDone(self, followPrefetch(self, finishWork(self, state)));
+    return pulseAtClient(self, state, timer);
   },
   request: (self, state, request) => (state.role === 'client' ? askClient(self, state, request) : state),
   told(self, state, layer, data) {
-    if (layer === 'raft' && state.role === 'broker') return heardOfRaft(self, state, data as LogNotification);
+    if (layer === 'raft' && state.role === 'broker') {
+      return heardOfRaft(self, state, data as LogNotification | LeaderChange);
+    }
     if (layer === 'config') return state.role === 'client' ? followPrefetch(self, state) : followPolicy(self, state);
     if (layer !== 'tcp') return state;
     const { peer, connection } = data as ConnectionEnded;

@@ -5,29 +5,34 @@
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import { matches } from '../../shared/streams/topics.ts';
-import type { Binding, Definitions, Exchange } from './definitions.ts';
+import type { Binding, Definitions, Exchange } from './definitions/definitions.ts';
+import { qualified } from './definitions/names.ts';
 
-/** What of a message decides its way. */
-export type Addressed = { readonly exchange: string; readonly key: string; readonly headers?: JsonObject };
+/** What of a message decides its way. `moreKeys` are those of `CC` and `BCC`. */
+export type Addressed = {
+  readonly exchange: string;
+  readonly key: string;
+  readonly moreKeys?: readonly string[];
+  readonly headers?: JsonObject;
+};
 
 /**
  * The queues that get a copy, each once, however many bindings match.
  * @returns null where there is no such exchange
  */
-export function route(definitions: Definitions, { exchange, ...message }: Addressed): readonly string[] | null {
+export function route(definitions: Definitions, vhost: string, message: Addressed): readonly string[] | null {
+  const { exchange, key, moreKeys = [] } = message;
   // The default exchange knows each queue by its name.
-  if (exchange === '') return definitions.queues.some(({ name }) => name === message.key) ? [message.key] : [];
-  const found = new Set<string>();
-  return follow(definitions, exchange, message, found, new Set())
-    ? definitions.queues.flatMap(({ name }) => (found.has(name) ? [name] : []))
-    : null;
+  const found = new Set(exchange === '' ? [key, ...moreKeys].map((name) => qualified(vhost, name)) : []);
+  if (exchange !== '' && !follow(definitions, qualified(vhost, exchange), message, found, new Set())) return null;
+  return definitions.queues.filter((queue) => queue.vhost === vhost && found.has(queue.name)).map(({ name }) => name);
 }
 
 /** @returns whether there is such an exchange */
 function follow(
   definitions: Definitions,
   name: string,
-  message: Omit<Addressed, 'exchange'>,
+  message: Addressed,
   found: Set<string>,
   seen: Set<string>,
 ): boolean {
@@ -43,16 +48,16 @@ function follow(
   return true;
 }
 
-function fits({ type }: Exchange, binding: Binding, { key, headers = {} }: Omit<Addressed, 'exchange'>): boolean {
+function fits({ type }: Exchange, binding: Binding, { key, moreKeys = [], headers = {} }: Addressed): boolean {
   switch (type) {
     case 'fanout':
       return true;
     case 'topic':
-      return matches(binding.key, key);
+      return [key, ...moreKeys].some((each) => matches(binding.key, each));
     case 'headers':
       return headersFit(binding.arguments, headers);
     default:
-      return binding.key === key;
+      return binding.key === key || moreKeys.includes(binding.key);
   }
 }
 

@@ -1,7 +1,8 @@
 import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { workloadSettings } from '../workload.ts';
-import { overflows } from './definitions.ts';
+import { overflows, queueTypes, versions } from './definitions/keys.ts';
+import { misfitOfHeaders, misfitOfValue } from './field-table.ts';
 
 const NO_LIMIT = 1_000_000_000;
 const policy = { group: 'policy' } as const;
@@ -10,10 +11,13 @@ const client = { group: 'client' } as const;
 /** What can be set of RabbitMQ and of the programs that use it, under the names that it has there. */
 export const rabbitmqSettings = {
   ...workloadSettings,
-  /** The nodes of the cluster. Classic queues live on the first one, quorum queues on all. */
+  version: { type: 'text', choices: versions, default: '4.2', fixed: true, ...policy },
+  /** The nodes of the cluster. Quorum queues live on all, a classic queue on its `node` or else on the first. */
   brokers: { type: 'node', list: true, default: [], fixed: true },
   /** Exchanges, queues, bindings and policies, as `rabbitmqctl export_definitions` writes them. */
   definitions: { type: 'json', default: { queues: [{ name: 'work', durable: true }] }, fixed: true },
+  /** Of durable queues without `x-queue-type`, in vhosts without a default of their own. */
+  default_queue_type: { type: 'text', choices: queueTypes, default: 'classic', fixed: true, ...policy },
 
   /** A policy for all queues, where their own arguments say nothing else. 0: none. */
   'message-ttl': { type: 'duration', default: 0, maximum: 365 * DAY, ...policy, live: { at: 'brokers' } },
@@ -26,11 +30,11 @@ export const rabbitmqSettings = {
     live: { at: 'brokers', step: 'one' },
   },
   overflow: { type: 'text', choices: overflows, default: 'drop-head', ...policy, live: { at: 'brokers' } },
-  /** Of quorum queues: how often a message may come back; 0: as often as it does. */
+  /** Of quorum queues: how often a message may come back. 0: the version's default; −1: no limit. */
   'delivery-limit': {
     type: 'integer',
     default: 0,
-    minimum: 0,
+    minimum: -1,
     maximum: NO_LIMIT,
     ...policy,
     live: { at: 'brokers', step: 'one' },
@@ -46,7 +50,24 @@ export const rabbitmqSettings = {
   },
   /** How long the broker's disk needs to flush what was written. */
   fsync: { type: 'duration', default: 8 * MILLISECOND, maximum: SECOND, ...policy },
+  /** Bytes. 0: the version's default. */
+  max_message_size: { type: 'integer', default: 0, minimum: 0, maximum: 536_870_912, ...policy },
+  /** Bytes of message bodies on one node, above which all nodes block their publishers. 0: no limit. */
+  'vm_memory_high_watermark.absolute': {
+    type: 'integer',
+    default: 0,
+    minimum: 0,
+    maximum: 1_000_000_000_000,
+    ...policy,
+    live: { at: 'brokers', step: 'double' },
+  },
+  /** A broker that has been silent for so long counts as down. */
+  net_ticktime: { type: 'duration', default: 60 * SECOND, minimum: SECOND, maximum: DAY, fixed: true, ...policy },
 
+  /** The brokers that a program tries, in turn. Empty: all, from the first on. */
+  addresses: { type: 'node', list: true, default: [] },
+  /** Empty: `/`, unless all queues are in other vhosts. */
+  vhost: { type: 'text', default: '' },
   /** Half a connection's timeout: who has heard nothing for two of them gives it up. 0: never. */
   heartbeat: { type: 'duration', default: 60 * SECOND, maximum: DAY, least: 10 * MILLISECOND, ...client },
   /** How long a client waits before it connects again. */
@@ -64,7 +85,9 @@ export const rabbitmqSettings = {
   /** How long each message may wait, in turn; 0: as long as it wants. */
   expiration: { type: 'duration', list: true, default: [], maximum: 365 * DAY },
   /** Headers of each message in turn. */
-  headers: { type: 'json', default: [] },
+  headers: { type: 'json', misfit: misfitOfValue, default: [] },
+  /** The queue to which consumers send an answer to each of a producer's messages; empty: none. */
+  replyTo: { type: 'text', default: '' },
 
   /** From which queue each consumer takes its messages, in their order; the last one also holds for all after it. */
   consume: { type: 'text', list: true, filled: true, default: ['work'] },
@@ -82,6 +105,11 @@ export const rabbitmqSettings = {
   /** Numbers of messages that no consumer can handle, and whether these put them back into the queue. */
   poison: { type: 'integer', list: true, default: [], minimum: 1 },
   requeue: { type: 'boolean', default: true, ...client, live: { at: 'consumers' } },
+  /** The routing key of the message that each consumer publishes for one that it has handled; empty: none. */
+  forwardTo: { type: 'text', list: true, filled: true, default: [''] },
+  forwardExchange: { type: 'text', default: '' },
+  /** When a consumer that publishes acknowledges the delivery. After a nack, `after-confirm` requeues it. */
+  acknowledge: { type: 'text', choices: ['after-publish', 'after-confirm'], default: 'after-publish', ...client },
 } as const satisfies Settings;
 
 /** What a program can be asked to do by hand, on its channel. */
@@ -94,7 +122,8 @@ export const rabbitmqRequests = {
     priority: { type: 'integer', minimum: 0, maximum: 255, optional: true },
     /** Milliseconds, as in AMQP. */
     expiration: { type: 'integer', minimum: 0, optional: true },
-    headers: { type: 'json', optional: true },
+    replyTo: { type: 'text', optional: true },
+    headers: { type: 'json', misfit: misfitOfHeaders, optional: true },
   },
   /** With `passive` it only asks whether the queue exists. */
   declare: {

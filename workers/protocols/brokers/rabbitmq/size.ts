@@ -1,10 +1,14 @@
 /** Exact lengths: what `workers/wire` makes of a message, counted without it for those that are many. */
 import { encode } from '../../../wire/codec.ts';
 import { amqp } from '../../../wire/codecs/brokers/amqp.ts';
-import { FRAME, headsOf, PAYLOAD_MAX } from './bytes.ts';
-import type { Content, Message } from './state.ts';
+import { jsonSize } from '../../shared/packets/json-size.ts';
+import { bodyBytesOf, FRAME, headsOf, PAYLOAD_MAX } from './bytes.ts';
+import { textLength } from './field-table.ts';
+import { isClusterFrame } from './handshake.ts';
+import { hasHeaders } from './headers.ts';
+import type { Content, Frame, Message, Sent } from './state.ts';
 
-function headsLength(message: Message): number {
+function headsLength(message: Sent<Frame>): number {
   return headsOf(message).reduce((sum, frame) => sum + encode(amqp, frame, 'client').bytes.length, 0);
 }
 
@@ -27,25 +31,18 @@ const plain = {
   Nack: headsLength({ kind: 'Nack', tag: 1, multiple: false, requeue: false, connection: 0 }),
 };
 
-function textLength(text: string): number {
-  let length = 0;
-  for (const character of text) {
-    length += character < '\u0080' ? 1 : character < '\u0800' ? 2 : character.length === 1 ? 3 : 4;
-  }
-  return length;
-}
-
 export function sizeOf(message: Message): number {
+  if (isClusterFrame(message)) return jsonSize({ ...message, body: '' }) + bodyBytesOf(message);
   switch (message.kind) {
     case 'Publish':
     case 'Deliver':
     case 'Return': {
-      const { kind, exchange, key, bytes, priority, expiration, headers, deaths } = message;
+      const { kind, exchange, key, bytes, priority, expiration, replyTo } = message;
       const isSimple =
         priority === undefined &&
         expiration === undefined &&
-        headers === undefined &&
-        deaths === undefined &&
+        replyTo === undefined &&
+        !hasHeaders(message) &&
         !('left' in message);
       const heads = isSimple ? plain[kind] + textLength(exchange) + textLength(key) : headsLength(message);
       return heads + bytes + Math.ceil(bytes / PAYLOAD_MAX) * FRAME;

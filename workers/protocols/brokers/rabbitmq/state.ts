@@ -5,7 +5,7 @@ import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Definitions } from './definitions.ts';
+import type { Definitions, QueueRules } from './definitions/definitions.ts';
 import type { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof rabbitmqSettings>;
@@ -13,16 +13,17 @@ export type Request = RequestOf<typeof rabbitmqRequests>;
 
 /** Why a message left a queue for the dead-letter exchange. */
 export type Reason = 'rejected' | 'expired' | 'maxlen' | 'delivery_limit';
-/** An entry of `x-death`: newest first, one for each queue and reason. */
-export type Death = {
-  readonly queue: string;
-  readonly reason: Reason;
+export type DeathPlace = { readonly queue: string; readonly reason: Reason; readonly exchange: string };
+/** An entry of `x-death`: newest first, one for each queue and reason. Only `count` changes after the first time. */
+export type Death = DeathPlace & {
   readonly count: number;
-  readonly exchange: string;
-  readonly key: string;
+  readonly keys: readonly string[];
+  /** Seconds. */
+  readonly time: number;
+  readonly expiration?: number;
 };
 
-/** A message as its producer wrote it. */
+/** A message: what its producer wrote, and what brokers have added. */
 export type Content = {
   readonly origin: NodeId;
   readonly number: number;
@@ -33,14 +34,24 @@ export type Content = {
   readonly priority?: number;
   /** Milliseconds. */
   readonly expiration?: number;
+  readonly replyTo?: string;
   readonly headers?: JsonObject;
+  /** The routing keys of `CC` and `BCC`, and those of `BCC` alone. */
+  readonly moreKeys?: readonly string[];
+  readonly hiddenKeys?: readonly string[];
   readonly deaths?: readonly Death[];
+  readonly firstDeath?: DeathPlace;
+  readonly lastDeath?: DeathPlace;
+  /** The deliveries from quorum queues that have failed. */
+  readonly failures?: number;
+  /** In a delivery from a quorum queue: how often the message has come back. */
+  readonly deliveryCount?: number;
 };
 
 /** What goes over a connection between a program and a broker. */
 export type Frame =
   /** A step of the handshake (`handshake.ts`). */
-  | { readonly kind: 'Handshake'; readonly step: number }
+  | { readonly kind: 'Handshake'; readonly step: number; readonly vhost?: string }
   | {
       readonly kind: 'Consume';
       readonly queue: string;
@@ -69,10 +80,81 @@ export type Frame =
    */
   | { readonly kind: 'Ack'; readonly tag: number; readonly multiple: boolean }
   | { readonly kind: 'Nack'; readonly tag: number; readonly multiple: boolean; readonly requeue: boolean }
-  | { readonly kind: 'Close'; readonly code: number; readonly text: string }
+  /** The end of a subscription: the program wants no more, or the queue has gone. */
+  | { readonly kind: 'Cancel' }
+  /** `refused`: the tag of the publication that was the mistake. */
+  | { readonly kind: 'Close'; readonly code: number; readonly text: string; readonly refused?: number }
+  /** A memory alarm begins or ends. */
+  | { readonly kind: 'Blocked' | 'Unblocked' }
   | { readonly kind: 'Heartbeat' };
-export type Message = Frame & { /** Over which connection. */ readonly connection: number };
+
+/** What one broker says to another. */
+export type ClusterFrame =
+  /** Opens a connection, keeps it alive, and follows every change: the classic queues that live on the sender. */
+  | { readonly kind: 'Tick'; readonly queues: readonly QueueRules[]; readonly alarm: boolean }
+  /** For a classic queue that lives on the receiver. */
+  | { readonly kind: 'Command'; readonly command: Command }
+  | { readonly kind: 'Reply'; readonly channel: string; readonly reply: Reply }
+  /** For the leader of the quorum queues. */
+  | { readonly kind: 'Forward'; readonly entry: Entry };
+
+/** Over which connection. */
+export type Sent<Said> = Said & { readonly connection: number };
+export type Message = Sent<Frame | ClusterFrame>;
 export type Delivery = Extract<Frame, { kind: 'Deliver' }>;
+
+/** A channel: its node, and its key there. */
+export type ChannelId = { readonly node: NodeId; readonly channel: string };
+
+/** What is asked of a queue. */
+export type Command = { readonly queue: string } & (
+  | {
+      readonly kind: 'enqueue';
+      readonly content: Content;
+      /** Null for a dead letter. */
+      readonly from: ChannelId | null;
+      /** Null where nobody waits for a confirm. */
+      readonly tag: number | null;
+    }
+  | { readonly kind: 'consume'; readonly from: ChannelId; readonly prefetch: number; readonly exclusive: boolean }
+  | { readonly kind: 'get'; readonly from: ChannelId }
+  /** With `rules`, a queue that does not exist is made. */
+  | { readonly kind: 'declare'; readonly from: ChannelId; readonly rules: QueueRules | null }
+  | { readonly kind: 'ack' | 'reject' | 'requeue'; readonly from: ChannelId; readonly places: readonly string[] }
+  /** `cancel`: the channel wants no more messages. `close`: and gives back those that it has. */
+  | { readonly kind: 'cancel' | 'close'; readonly from: ChannelId }
+  /** All channels of a node count as closed. */
+  | { readonly kind: 'node-down'; readonly node: NodeId }
+  /** Drops what has expired, or is too much. */
+  | { readonly kind: 'trim' }
+);
+
+/** What a queue tells a channel. */
+export type Reply = { readonly queue: string } & (
+  | { readonly kind: 'delivery'; readonly place: string; readonly item: Item; readonly left?: number }
+  | { readonly kind: 'empty' }
+  | { readonly kind: 'declared'; readonly messages: number; readonly consumers: number }
+  | { readonly kind: 'stored' | 'refused'; readonly tags: readonly number[] }
+  | { readonly kind: 'failed'; readonly code: number; readonly text: string }
+  /** The queue took the channel's node for down, and has removed its consumer. */
+  | { readonly kind: 'suspected' }
+);
+
+/** The settings that are a policy for all queues. */
+export type CommonPolicy = Pick<Config, 'message-ttl' | 'max-length' | 'overflow' | 'delivery-limit'>;
+
+/**
+ * An entry of the log that all replicas of the quorum queues follow. Time and policy stand in it, so that all come to
+ * the same result. A node numbers its entries from each start (`epoch`) on.
+ */
+export type Entry = {
+  readonly node: NodeId;
+  readonly epoch: Nanoseconds;
+  readonly sequence: number;
+  readonly now: Nanoseconds;
+  readonly policy: CommonPolicy;
+  readonly command: Command;
+};
 
 /** A message in a queue. */
 export type Item = Content & {
@@ -83,64 +165,108 @@ export type Item = Content & {
   readonly redelivered: boolean;
 };
 
-/** Who takes messages from a queue: a channel, by its key. */
-export type Consumer = {
-  readonly channel: string;
+/** A message that was delivered and not acknowledged. `isFetched`: by `basic.get`. `order` counts the deliveries. */
+export type Held = { readonly item: Item; readonly by: ChannelId; readonly isFetched: boolean; readonly order: number };
+
+export type Consumer = ChannelId & {
   readonly prefetch: number;
-  readonly noAck: boolean;
   readonly exclusive: boolean;
   readonly held: number;
+  /** It has lost its turn for lack of room, and will begin at the back. */
+  readonly isParked: boolean;
 };
 
 export type Queue = {
   readonly name: string;
-  /** Items have had so many places. */
-  readonly places: number;
-  /** By place: the first key is the head. */
+  /** Counts up, for places and for deliveries. */
+  readonly serial: number;
+  /** By place (`broker/queue.ts`). */
   readonly ready: Table<Item>;
-  /** Items that were delivered and not acknowledged, under the places that they had. */
-  readonly held: Table<Item>;
+  readonly held: Table<Held>;
+  /** The bodies of the ready messages, and of all. */
+  readonly readyBytes: number;
+  readonly bytes: number;
+  /** Of a quorum queue: the messages taken since normal priority last had its turn. */
+  readonly streak: number;
+  /** Of a classic queue whose head has overtaken others: until then its expiry goes unnoticed. Otherwise null. */
+  readonly dormantUntil: Nanoseconds | null;
   /** The next one is asked first. */
   readonly consumers: readonly Consumer[];
+  /** Of a quorum queue: the channels that publish to it, and whether it refuses them for being full. */
+  readonly publishers: readonly (ChannelId & { readonly isRefused: boolean })[];
 };
+
+export type Subscription = Extract<Frame, { kind: 'Consume' }>;
 
 /** A program's channel, the only one on its connection. */
 export type Channel = {
   readonly peer: NodeId;
   readonly connection: number;
+  readonly vhost: string;
   /** Messages that it has published, and deliveries that it has had. */
   readonly published: number;
   readonly delivered: number;
+  /** By tag: the queues that have yet to store a publication. */
+  readonly unconfirmed: Table<{ readonly origin: NodeId; readonly number: number; readonly queues: readonly string[] }>;
   /** By delivery tag: where the item lies, and when it was delivered. */
   readonly unacknowledged: Table<{ readonly queue: string; readonly place: string; readonly at: Nanoseconds }>;
+  readonly subscriptions: readonly Subscription[];
+  /** The queues that must hear of its end. */
+  readonly used: readonly string[];
+  /** While a memory alarm blocks the connection: the frames that the broker has not looked at. Otherwise null. */
+  readonly unread: readonly Frame[] | null;
 } & HeartbeatState;
 
 /** Whether anything went out or came in since the last looks, and how often nothing had come. */
 export type HeartbeatState = { readonly said: boolean; readonly heard: boolean; readonly missed: number };
 
+/** Another broker. Each of the two sends over a connection that it has opened itself; 0: there is none. */
+export type Peer = {
+  readonly isUp: boolean;
+  readonly outgoing: number;
+  readonly incoming: number;
+  readonly dialledAt: Nanoseconds;
+  readonly heardAt: Nanoseconds;
+  readonly alarm: boolean;
+};
+
+/** A broker's replica of the quorum queues has followed the log this far. */
+export type Progress = {
+  readonly applied: number;
+  /** By node: the entry that is due next. */
+  readonly expected: Table<Pick<Entry, 'epoch' | 'sequence'>>;
+};
+
 export type BrokerState = {
   readonly role: 'broker';
   readonly definitions: Definitions;
+  /** The classic queues that live here, and all quorum queues. */
   readonly queues: Table<Queue>;
   /** By `PEER CONNECTION`. */
   readonly channels: Table<Channel>;
   /** Confirms that wait until the disk has flushed. */
-  readonly unsynced: readonly { readonly channel: string; readonly tag: number }[];
+  readonly unsynced: readonly (ChannelId & { readonly queue: string; readonly tag: number })[];
   /** When the next head expires; null: none will. */
   readonly expiry: Nanoseconds | null;
-  /** Whether its Raft leads. Only then it serves programs, where queues have copies on other brokers. */
+  /** `due`: the alarm will change when memory is next measured. */
+  readonly memory: { readonly alarm: boolean; readonly due: boolean };
+  readonly peers: Table<Peer>;
+  /** The leader of the quorum queues, as far as the Raft on this node knows, and whether that is this node. */
+  readonly leader: NodeId | null;
   readonly leads: boolean;
+  readonly progress: Progress;
+  readonly epoch: Nanoseconds;
+  /** This node's commands for quorum queues: their number, and by sequence those that it has not seen applied. */
+  readonly submitted: number;
+  readonly pending: Table<Pick<Entry, 'sequence' | 'command'>>;
+  readonly isStopping: boolean;
 };
 
-/** An entry of the log that all copies of a quorum queue follow. `confirm`: who is told as soon as it is committed. */
-export type Logged =
-  | {
-      readonly kind: 'enqueue';
-      readonly queue: string;
-      readonly content: Content;
-      readonly confirm: { readonly channel: string; readonly tag: number } | null;
-    }
-  | { readonly kind: 'remove'; readonly queue: string; readonly place: string };
+/** `isClean`: written at the end of a graceful stop. */
+export type BrokerDisk = Pick<BrokerState, 'queues' | 'progress'> & {
+  readonly rules: readonly QueueRules[];
+  readonly isClean: boolean;
+};
 
 /**
  * How a program stands to its broker: `connection` 0: there is none; `step`: how far the handshake is; null: it is
@@ -150,6 +276,7 @@ export type Link = {
   readonly connection: number;
   readonly broker: NodeId;
   readonly step: number | null;
+  readonly isBlocked: boolean;
 } & HeartbeatState;
 
 /** A message that may have to be sent again; `again`: it was sent before. */
@@ -158,6 +285,8 @@ export type Publication = {
   readonly mandatory: boolean;
   readonly at: Nanoseconds;
   readonly again: boolean;
+  /** The delivery that is acknowledged when this publication is confirmed. */
+  readonly cause?: { readonly tag: number; readonly connection: number };
 };
 
 /** A program: what it publishes, and what it was sent. */
@@ -165,8 +294,9 @@ export type ClientState = {
   readonly role: 'client';
   readonly part: 'producer' | 'consumer' | 'program';
   readonly link: Link;
-  /** Its messages are numbered from 1. */
+  /** Its messages are numbered from 1. `produced` of them are its own work; the others answer deliveries. */
   readonly number: number;
+  readonly produced: number;
   /** Publications on this channel: confirms count them. */
   readonly published: number;
   /** By their tags: sent and not confirmed; and those that still have to be sent. */
@@ -181,7 +311,10 @@ export type ClientState = {
   readonly handled: number;
   /** With which a consumer has subscribed; null while it has not. */
   readonly prefetch: number | null;
+  readonly isStopping: boolean;
 };
+
+export type ClientDisk = Pick<ClientState, 'number' | 'produced'>;
 
 export type State = ClientState | BrokerState;
 export type Timer =
@@ -193,5 +326,9 @@ export type Timer =
   | 'expire'
   | 'sync'
   | 'overdue'
+  | 'memory'
+  | 'tick'
+  | 'resend'
+  | 'exit'
   | `unused:${string}`;
 export type Process = Self<Config, Message, Timer>;

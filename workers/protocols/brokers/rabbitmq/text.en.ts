@@ -1,7 +1,7 @@
 /** What is said of RabbitMQ. */
 export const texts = {
   'rabbitmq.gone.sentence':
-    'The channel of <n>{from}</n> is closed. Its unacknowledged messages go back to their old places in the queue: <b>{numbers}</b>',
+    'The channel of <n>{from}</n> is closed. Its unacknowledged messages go back to the queue: <b>{numbers}</b>',
   'rabbitmq.gone.why': '<v>unacknowledged</v>= <b>{messages}</b>; they are marked as redelivered',
   'rabbitmq.silent.sentence':
     '<n>{node}</n> has heard nothing from <n>{from}</n> for two heartbeat intervals, and closes the connection.',
@@ -26,13 +26,33 @@ export const texts = {
     'Message <b>{number}</b> is returned to <n>{node}</n>: no binding matches its routing key <b>{key}</b>.',
   'rabbitmq.refused.sentence': '<n>{node}</n> gets a nack: the broker has refused message <b>{number}</b>.',
   'rabbitmq.refused.why': '<v>answered after</v> <b>{took}</b> ms',
-  'rabbitmq.lead.sentence': '<n>{node}</n> now leads the quorum queues, and serves producers and consumers.',
-  'rabbitmq.lead.why':
-    '<v>messages</v>= <b>{messages}</b> on a majority of <b>{brokers}</b> brokers, marked as redelivered',
+  'rabbitmq.lead.sentence': '<n>{node}</n> now leads the quorum queues.',
+  'rabbitmq.lead.why': '<v>messages</v>= <b>{messages}</b> on a majority of <b>{brokers}</b> brokers',
   'rabbitmq.recover.sentence':
-    '<n>{node}</n> has restarted, and recovers the persistent messages of its durable queues from disk.',
-  'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>, marked as redelivered',
-  'rabbitmq.ignored.sentence': '<n>{node}</n> ignores <b>{argument}</b>: the simulator does not support it.',
+    '<n>{node}</n> has restarted, and recovers its quorum queues and the persistent messages of its durable queues.',
+  'rabbitmq.recover.why': '<v>recovered</v>= <b>{messages}</b>',
+  'rabbitmq.stop.sentence':
+    '<n>{node}</n> shuts down: it closes its connections, so that the programs connect elsewhere.',
+  'rabbitmq.stop.why': '<v>connections</v>= <b>{connections}</b>, closed with 320 CONNECTION_FORCED',
+  'rabbitmq.node-down.sentence': '<n>{node}</n> has lost its connection to the broker <n>{from}</n>.',
+  'rabbitmq.node-down.sentence_home':
+    '<n>{node}</n> has lost <n>{from}</n>, and with it the classic queues that live there: <b>{queues}</b>',
+  'rabbitmq.cancelled.sentence':
+    '<n>{from}</n> cancels the subscription of <n>{node}</n>: the node of its queue is down.',
+  'rabbitmq.unconnected.sentence': '<n>{node}</n> has no open channel, so its <b>{request}</b> fails.',
+  'rabbitmq.alarm.sentence': '<n>{node}</n> raises the memory alarm: every connection that publishes will be blocked.',
+  'rabbitmq.alarm.why': '<v>messages</v> <b>{bytes}</b> B, above the watermark of <b>{watermark}</b> B',
+  'rabbitmq.alarm-cleared.sentence': '<n>{node}</n> clears its memory alarm.',
+  'rabbitmq.alarm-cleared.why': '<v>messages</v> <b>{bytes}</b> B; the watermark is <b>{watermark}</b> B',
+  'rabbitmq.block.sentence':
+    '<n>{from}</n> publishes during a memory alarm, so <n>{node}</n> stops reading from its connection.',
+  'rabbitmq.block.why': 'acknowledgements on this connection wait too',
+  'rabbitmq.timer.memory.next': '{node} measures its memory',
+  'rabbitmq.timer.tick.next': '{node} sends a tick to the other brokers',
+  'rabbitmq.timer.resend.next': '{node} sends unanswered commands to the leader again',
+  'rabbitmq.timer.exit.next': '{node} exits',
+  'rabbitmq.says.alarm': 'memory alarm',
+  'rabbitmq.says.blocked': 'blocked',
   'rabbitmq.resubscribe.sentence':
     '<n>{node}</n> reconnects with a prefetch of <b>{prefetch}</b>: a new prefetch applies only to new subscriptions.',
   'rabbitmq.resubscribe.why': 'its unacknowledged messages are requeued, which counts towards a delivery limit',
@@ -97,7 +117,7 @@ export const texts = {
   'setting.overflow.drop-head': 'drop-head',
   'setting.overflow.reject-publish': 'reject-publish',
   'setting.overflow.reject-publish-dlx': 'reject-publish-dlx',
-  'setting.delivery-limit': 'quorum queues’ delivery-limit (0: none)',
+  'setting.delivery-limit': 'quorum queues’ delivery-limit (0: the version’s default; −1: none)',
   'setting.consumer_timeout': 'time to acknowledge (consumer_timeout; 0: no limit)',
   'setting.fsync': 'time to flush the disk',
   'setting.heartbeat': 'heartbeat (0: none)',
@@ -112,4 +132,16 @@ export const texts = {
   'setting.prefetch': 'prefetch (0: no limit)',
   'setting.no-ack': 'automatic acknowledgement (no-ack)',
   'setting.requeue': 'requeue what cannot be handled',
+  'setting.version': 'version of RabbitMQ',
+  'setting.version.4.2': '4.2',
+  'setting.version.3.13': '3.13',
+  'setting.default_queue_type': 'default queue type',
+  'setting.default_queue_type.classic': 'classic',
+  'setting.default_queue_type.quorum': 'quorum',
+  'setting.max_message_size': 'largest message in bytes (0: the version’s default)',
+  'setting.vm_memory_high_watermark.absolute': 'memory watermark, in bytes of messages (0: none)',
+  'setting.net_ticktime': 'silence after which a broker counts as down',
+  'setting.acknowledge': 'a consumer that publishes acknowledges',
+  'setting.acknowledge.after-publish': 'after publishing',
+  'setting.acknowledge.after-confirm': 'after the confirm',
 } as const;

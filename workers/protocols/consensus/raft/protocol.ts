@@ -171,7 +171,15 @@ function conclude(self: Process, before: State, after: State): State {
   if (state.role === 'leader') {
     state = serveReads(self, followConfiguration(self, continueTransfer(self, before, continueCatchUp(self, state))));
   }
+  if (state.leaderId !== before.leaderId || state.currentTerm !== before.currentTerm) announceLeader(self, state);
   return settle(self, before, state);
+}
+
+/** The state machines that forward their commands to the leader, and so have to know it. */
+const forwarding: readonly string[] = ['rabbitmq'];
+
+function announceLeader(self: Process, { leaderId }: State): void {
+  if (forwarding.includes(self.config.stateMachine)) notifyStateMachine(self, { kind: 'leader', leader: leaderId });
 }
 
 /** The layers of one node tell each other requests; of its settings a process is told under the name `config`. */

@@ -17,9 +17,12 @@ export type LogNotification =
   | { readonly kind: 'take-snapshot'; readonly index: number }
   | { readonly kind: 'restore'; readonly index: number; readonly data: Json };
 
+/** For a state machine that forwards its commands: the leader or its term has changed. Null: none is known. */
+export type LeaderChange = { readonly kind: 'leader'; readonly leader: NodeId | null };
+
 type Server = Pick<Self<{ readonly stateMachine: string }, never, never>, 'config' | 'tell'>;
 
 /** Does nothing where the log has no state machine. */
-export function notifyStateMachine(self: Server, notification: LogNotification): void {
+export function notifyStateMachine(self: Server, notification: LogNotification | LeaderChange): void {
   if (self.config.stateMachine !== '') self.tell(self.config.stateMachine, notification);
 }

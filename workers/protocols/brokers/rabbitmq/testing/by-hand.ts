@@ -8,6 +8,7 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/ti
 import { ask, eventsOf, linkOf, nodeOf, scenarioOf, setupOf } from '../../../../dev/testing/small.ts';
 import { tcpDefinition } from '../../../messaging/tcp/definition.ts';
 import { rabbitmqDefinition } from '../definition.ts';
+import { definitionsOf as definitionsFrom, type Definitions } from '../definitions/definitions.ts';
 import type { BrokerState, Message, Request } from '../state.ts';
 
 /** The programs, and when the first step is done: by then all are connected. */
@@ -26,6 +27,10 @@ export type Played = {
   /** What is ready in a queue, in order. */
   ready(queue: string): readonly number[];
 };
+
+export function definitionsOf(definitions: Json): Definitions {
+  return definitionsFrom({ definitions, version: '4.2', default_queue_type: 'classic', brokers: ['b'] });
+}
 
 /** When the step of that number is done. */
 export function timeOf(step: number): Nanoseconds {

@@ -1,6 +1,7 @@
 import type { JsonObject } from '../../../../core/util/json.ts';
-import { SECOND } from '../../../../core/model/time.ts';
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
+import { campaignAt, raftOn } from '../../../consensus/public.ts';
 import { rabbitmqSettings } from '../../rabbitmq/settings.ts';
 import { brokerScenario } from '../build.ts';
 
@@ -18,6 +19,35 @@ export function rabbitScenario({ config, brokers = ['broker'], ...draft }: Draft
     settings: rabbitmqSettings,
     config: { brokers, networkRecoveryInterval: SECOND, ...config },
   });
+}
+
+/** Three brokers, with the Raft below them that keeps the log of their quorum queues. The first one leads. */
+export function clusterScenario(draft: Omit<Draft, 'brokers'>): Scenario {
+  const brokers = ['b1', 'b2', 'b3'];
+  const scenario = rabbitScenario({ ...draft, brokers });
+  const [tcp, rabbitmq] = scenario.processes;
+  const raft = raftOn(brokers, {
+    stateMachine: 'rabbitmq',
+    electionTimeoutMin: 500 * MILLISECOND,
+    electionTimeoutMax: SECOND,
+    heartbeatInterval: 100 * MILLISECOND,
+    preVote: true,
+    checkQuorum: true,
+  });
+  // RabbitMQ and its clients set TCP_NODELAY.
+  const processes = [{ ...tcp!, config: { ...tcp!.config, nagle: false } }, raft, rabbitmq!];
+  return { ...scenario, processes, workload: [campaignAt(MILLISECOND, 'b1')] };
+}
+
+/** Some programs differ from the others in some settings. */
+export function withOwnSettings(
+  scenario: Scenario,
+  own: readonly (readonly [node: string, config: JsonObject])[],
+): Scenario {
+  const common = scenario.processes.at(-1)!;
+  const others = scenario.topology.nodes.map(({ id }) => id).filter((id) => !own.some(([node]) => node === id));
+  const specs = own.map(([node, config]) => ({ ...common, nodes: [node], config: { ...common.config, ...config } }));
+  return { ...scenario, processes: [...scenario.processes.slice(0, -1), { ...common, nodes: others }, ...specs] };
 }
 
 /** A durable queue, as a definitions file has it. */

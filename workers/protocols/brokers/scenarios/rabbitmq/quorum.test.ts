@@ -1,7 +1,7 @@
 // rabbitmq.com/docs/quorum-queues, "Data Safety": what was confirmed is on a majority, and survives the loss of a
 // minority.
 import { expect, test } from 'vitest';
-import { SECOND } from '../../../../core/model/time.ts';
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { at, metric, notes, run } from '../../../routing/testing/run.ts';
 import { quorumQueue } from './quorum.ts';
 
@@ -21,13 +21,8 @@ test('without a majority nothing is confirmed', () => {
 });
 
 test('what nobody has confirmed is sent again, and may then be there twice (Reliability Guide, "On the Producer Side")', () => {
-  // The leader is cut off from its only follower. What it takes meanwhile stays in its log, and nobody else can lead
-  // without that.
-  const actions = [
-    at(SECOND, { kind: 'crash', node: 'b3' }),
-    at(2 * SECOND, { kind: 'cut', link: 'b1-b2' }),
-    at(4 * SECOND, { kind: 'restore', link: 'b1-b2' }),
-  ];
+  // The leader crashes when its followers have message 17, and before their answers reach it.
+  const actions = [at(2012 * MILLISECOND, { kind: 'crash', node: 'b1' })];
   const done = run({ ...quorumQueue, interventions: [] }, 16 * SECOND, actions);
   const repeated = notes(done, 'broker.repeat').map(({ args }) => args['number']);
   const handled = notes(done, 'broker.handle').map(({ args }) => args['number']);

@@ -1,12 +1,8 @@
-import type { Scenario } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { campaignAt } from '../../../consensus/public.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
-import { queue, rabbitScenario } from './build.ts';
+import { clusterScenario, queue } from './build.ts';
 
-const brokers = ['b1', 'b2', 'b3'] as const;
-
-const programs = rabbitScenario({
+export const quorumQueue = clusterScenario({
   id: 'broker-quorum-queue',
   text: {
     en: {
@@ -22,7 +18,6 @@ const programs = rabbitScenario({
       try: '再让第二个节点崩溃。明明还有一份副本，为什么商店收不到确认了？',
     },
   },
-  brokers,
   producers: ['shop'],
   consumers: ['w1'],
   config: {
@@ -39,22 +34,3 @@ const programs = rabbitScenario({
   horizon: 30 * SECOND,
   opening: { time: 1900 * MILLISECOND, speed: 0.1 },
 });
-
-/** The log of the queue is that of Raft, below the brokers. */
-const [tcp, rabbitmq] = programs.processes;
-const times = {
-  electionTimeoutMin: 500 * MILLISECOND,
-  electionTimeoutMax: SECOND,
-  heartbeatInterval: 100 * MILLISECOND,
-  preVote: true,
-  checkQuorum: true,
-};
-export const quorumQueue: Scenario = {
-  ...programs,
-  processes: [
-    tcp!,
-    { protocol: 'raft', nodes: brokers, config: { voters: brokers, stateMachine: 'rabbitmq', ...times } },
-    rabbitmq!,
-  ],
-  workload: [campaignAt(MILLISECOND, 'b1')],
-};

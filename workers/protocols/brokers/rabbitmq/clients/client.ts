@@ -1,25 +1,26 @@
 /** A program and its connection: how it opens, how it is noticed to be dead, and how it comes again. */
-import type { Json } from '../../../core/util/json.ts';
-import { emptyTable, tableValues } from '../../../core/util/table.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
-import { hasOldPrefetch, receiveDelivery } from './consumer.ts';
-import { handshake } from './handshake.ts';
-import { isOpen, startHeartbeats, say } from './connection.ts';
-import { planPublish } from '../workload.ts';
-import { confirmed, sendWaiting } from './producer.ts';
-import type { ClientState, Link, Message, Process, Request } from './state.ts';
+import { emptyTable, tableRemove, tableValues } from '../../../../core/util/table.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { isObject } from '../../../../core/util/json.ts';
+import { planPublish } from '../../workload.ts';
+import { CONNECTIONS, handshake, OPEN_STEP, startHeartbeats } from '../handshake.ts';
+import type { ClientDisk, ClientState, Link, Message, Process, Request } from '../state.ts';
+import { tagKey } from '../tags.ts';
+import { isOpen, say } from './connection.ts';
+import { hasOldPrefetch, ownOf, receiveDelivery } from './consumer.ts';
+import { confirmed, publish, sendWaiting } from './producer.ts';
 
-const noLink: Link = { connection: 0, broker: '', step: null, said: false, heard: true, missed: 0 };
+const noLink: Link = { connection: 0, broker: '', step: null, isBlocked: false, said: false, heard: true, missed: 0 };
 
-export function startClient(self: Process, disk: Json | undefined): ClientState {
+/** A program may be producer and consumer at once. */
+export function startClient(self: Process, { number, produced }: ClientDisk = { number: 0, produced: 0 }): ClientState {
   const { producers, consumers } = self.config;
-  const part = producers.includes(self.id) ? 'producer' : consumers.includes(self.id) ? 'consumer' : 'program';
-  const number = typeof disk === 'number' ? disk : 0;
   const state: ClientState = {
     role: 'client',
-    part,
+    part: consumers.includes(self.id) ? 'consumer' : producers.includes(self.id) ? 'producer' : 'program',
     link: noLink,
     number,
+    produced,
     published: 0,
     unconfirmed: emptyTable(),
     unsent: [],
@@ -27,27 +28,41 @@ export function startClient(self: Process, disk: Json | undefined): ClientState 
     until: null,
     handled: 0,
     prefetch: null,
+    isStopping: false,
   };
-  if (part === 'producer') planPublish(self, number);
+  if (producers.includes(self.id)) planPublish(self, produced);
   return connect(self, state);
 }
 
-/** Connection numbers are drawn below this bound, so that a number is unlikely to repeat after a restart. */
-const CONNECTIONS = 1_000_000_000;
+/** A graceful stop: the program takes no more work, and exits when it has finished what it has begun. */
+export function stopClient(self: Process, state: ClientState): ClientState {
+  self.clearTimer('publish');
+  const stopping = { ...state, isStopping: true };
+  return state.prefetch === null ? stopping : say(self, stopping, { kind: 'Cancel' });
+}
+
+/** The broker requeues the deliveries that were not begun. */
+export function exitIfDone(self: Process, state: ClientState): ClientState {
+  if (!state.isStopping || state.until !== null || state.unsent.length + state.unconfirmed.size > 0) return state;
+  const closed = state.link.connection === 0 ? state : lostLink(self, state, true);
+  self.exit();
+  return closed;
+}
 
 /** @param onward 1: to the next broker of the list; 0: to the same one */
 function connect(self: Process, state: ClientState, onward = 1): ClientState {
-  const { brokers } = self.config;
-  const broker = brokers[(brokers.indexOf(state.link.broker) + onward) % brokers.length];
+  const brokers = self.config.addresses.length > 0 ? self.config.addresses : self.config.brokers;
+  const broker = brokers[Math.max(0, brokers.indexOf(state.link.broker) + onward) % brokers.length];
   if (broker === undefined) return state;
   const connection = 1 + self.random(CONNECTIONS);
   self.tell('tcp', { kind: 'open', peer: broker, connection });
   startHeartbeats(self);
-  return say(
-    self,
-    { ...state, published: 0, link: { ...noLink, broker, connection, step: 0 } },
-    { kind: 'Handshake', step: 0 },
-  );
+  return shakeHands(self, { ...state, published: 0, link: { ...noLink, broker, connection, step: 0 } }, 0);
+}
+
+function shakeHands(self: Process, state: ClientState, step: number): ClientState {
+  const { vhost } = self.config;
+  return say(self, state, { kind: 'Handshake', step, ...(step === OPEN_STEP && vhost !== '' && { vhost }) });
 }
 
 export function receiveAtClient(self: Process, state: ClientState, message: Message): ClientState {
@@ -56,7 +71,7 @@ export function receiveAtClient(self: Process, state: ClientState, message: Mess
   switch (message.kind) {
     case 'Handshake':
       return message.step + 1 < handshake.length
-        ? say(self, heard, { kind: 'Handshake', step: message.step + 1 })
+        ? shakeHands(self, heard, message.step + 1)
         : opened(self, { ...heard, link: { ...heard.link, step: null } });
     case 'Deliver':
       return receiveDelivery(self, heard, message);
@@ -66,18 +81,29 @@ export function receiveAtClient(self: Process, state: ClientState, message: Mess
     case 'Return':
       self.note('rabbitmq.returned', { node: self.id, number: message.number, key: message.key });
       return heard;
+    case 'Blocked':
+    case 'Unblocked':
+      return { ...heard, link: { ...heard.link, isBlocked: message.kind === 'Blocked' } };
+    case 'Cancel':
+      self.note('rabbitmq.cancelled', { node: self.id, from: heard.link.broker });
+      return heard.part === 'consumer' ? lostLink(self, heard, true) : heard;
     case 'Close':
-      return lostLink(self, heard, true);
+      // To send the publication again that was the mistake would close the next channel too.
+      return lostLink(
+        self,
+        { ...heard, unconfirmed: tableRemove(heard.unconfirmed, tagKey(message.refused ?? 0)) },
+        true,
+      );
     default:
       return heard;
   }
 }
 
 function opened(self: Process, state: ClientState): ClientState {
-  if (state.part !== 'consumer') return sendWaiting(self, state);
-  const { consumers, consume, prefetch } = self.config;
-  const queue = consume[Math.min(consumers.indexOf(self.id), consume.length - 1)]!;
-  return say(self, { ...state, prefetch }, { kind: 'Consume', queue, prefetch, noAck: self.config['no-ack'] });
+  if (state.part !== 'consumer' || state.isStopping) return sendWaiting(self, state);
+  const { consume, prefetch, 'no-ack': noAck } = self.config;
+  const queue = ownOf(self.config, self.id, consume);
+  return sendWaiting(self, say(self, { ...state, prefetch }, { kind: 'Consume', queue, prefetch, noAck }));
 }
 
 /**
@@ -85,7 +111,7 @@ function opened(self: Process, state: ClientState): ClientState {
  * connects again.
  */
 export function followPrefetch(self: Process, state: ClientState): ClientState {
-  if (state.until !== null || !hasOldPrefetch(self, state)) return state;
+  if (state.until !== null || state.isStopping || !hasOldPrefetch(self, state)) return state;
   self.note('rabbitmq.resubscribe', { node: self.id, prefetch: self.config.prefetch });
   const closed = lostLink(self, state, true);
   self.clearTimer('connect');
@@ -146,10 +172,12 @@ export function pulseAtClient(self: Process, state: ClientState, timer: string):
 
 /** Executes a user's request at a client. */
 export function askClient(self: Process, state: ClientState, request: Request): ClientState {
-  if (!isOpen(state)) return state;
+  if (request.kind === 'publish') return publishOnRequest(self, state, request);
+  if (!isOpen(state)) {
+    self.note('rabbitmq.unconnected', { node: self.id, request: request.kind });
+    return state;
+  }
   switch (request.kind) {
-    case 'publish':
-      return publishOnRequest(self, state, request);
     case 'declare':
       return say(self, state, {
         kind: 'Declare',
@@ -187,31 +215,8 @@ function publishOnRequest(
   state: ClientState,
   request: Extract<Request, { kind: 'publish' }>,
 ): ClientState {
-  const { exchange = '', key, mandatory = false, persistent = false, priority, expiration, headers } = request;
-  const number = state.number + 1;
-  const content = {
-    origin: self.id,
-    number,
-    bytes: self.config.messageBytes,
-    exchange,
-    key,
-    persistent,
-    ...(priority !== undefined && { priority }),
-    ...(expiration !== undefined && { expiration }),
-    ...(headers !== undefined && { headers: headers as { readonly [name: string]: Json } }),
-  };
-  self.note('broker.publish', {
-    node: self.id,
-    number,
-    to: state.link.broker,
-    bytes: content.bytes,
-    sure: self.config.confirms,
-  });
-  return sendWaiting(self, {
-    ...state,
-    number,
-    unsent: [...state.unsent, { content, mandatory, at: self.now, again: false }],
-  });
+  const { kind: _kind, exchange = '', mandatory = false, persistent = false, headers, ...rest } = request;
+  return publish(self, state, { exchange, persistent, ...rest, ...(isObject(headers) && { headers }) }, { mandatory });
 }
 
 function without(

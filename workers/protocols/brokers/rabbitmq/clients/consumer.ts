@@ -1,9 +1,26 @@
 /** A consumer: one message at a time; what was delivered meanwhile waits in its line. */
-import { extended } from '../../../core/util/json.ts';
-import { MILLISECOND } from '../../../core/model/time.ts';
-import { timeFor } from '../workload.ts';
+import { extended } from '../../../../core/util/json.ts';
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import { timeFor } from '../../workload.ts';
 import { say } from './connection.ts';
-import type { ClientState, Message, Process } from './state.ts';
+import type { ClientState, Config, Content, Message, Process } from '../state.ts';
+import { inTurn, publish, type Draft } from './producer.ts';
+
+/** A consumer's value in a list with one for each consumer. The last one also holds for all after it. */
+export function ownOf({ consumers }: Config, node: string, values: readonly string[]): string {
+  return values[Math.min(consumers.indexOf(node), values.length - 1)]!;
+}
+
+/** What a consumer publishes for a message that it has handled: the next step of a pipeline, or the answer to a call. */
+export function sequelOf(
+  config: Config,
+  node: string,
+  { replyTo }: Pick<Content, 'replyTo'>,
+): Omit<Draft, 'persistent'> | null {
+  const key = ownOf(config, node, config.forwardTo);
+  if (key !== '') return { exchange: config.forwardExchange, key, ...(replyTo !== undefined && { replyTo }) };
+  return replyTo === undefined ? null : { exchange: '', key: replyTo };
+}
 
 export function receiveDelivery(
   self: Process,
@@ -24,6 +41,8 @@ export function hasOldPrefetch({ config }: Process, { prefetch }: ClientState): 
 function beginWork(self: Process, state: ClientState): ClientState {
   const [first] = state.line;
   if (!first || state.until !== null || state.part !== 'consumer' || hasOldPrefetch(self, state)) return state;
+  // Without acknowledgements nobody would get the waiting messages again, so a stopping consumer handles them.
+  if (state.isStopping && !self.config['no-ack']) return state;
   const { origin, number, attempt, queue } = first;
   const takes = timeFor(self, origin, number);
   self.note('broker.work', { node: self.id, origin, number, group: queue, attempt, takes: takes / MILLISECOND });
@@ -41,11 +60,21 @@ export function finishWork(self: Process, state: ClientState): ClientState {
   const named = { node: self.id, origin, number, group: queue, attempt };
   if (isPoison) self.note('broker.reject', { ...named, ...(requeue && { form: 'requeue' }) });
   else self.note('broker.handle', extended(named, { waiting: line.length }));
-  const after: ClientState = { ...state, line, until: null, handled: state.handled + (isPoison ? 0 : 1) };
+  let after: ClientState = { ...state, line, until: null, handled: state.handled + (isPoison ? 0 : 1) };
   // A delivery can only be acknowledged over the channel that brought it.
   const isOwed = connection === state.link.connection && !self.config['no-ack'];
+  const sequel = isPoison ? null : sequelOf(self.config, self.id, done);
+  const awaitsConfirm =
+    isOwed && sequel !== null && self.config.confirms && self.config.acknowledge === 'after-confirm';
+  if (sequel) {
+    const draft = { ...sequel, persistent: inTurn(self.config.persistent, state.number + 1) ?? true };
+    after = publish(self, after, draft, {
+      mandatory: self.config.mandatory,
+      ...(awaitsConfirm && { cause: { tag, connection } }),
+    });
+  }
   const said = isPoison
     ? ({ kind: 'Nack', tag, multiple: false, requeue } as const)
     : ({ kind: 'Ack', tag, multiple: false } as const);
-  return beginWork(self, isOwed ? say(self, after, said) : after);
+  return beginWork(self, isOwed && !awaitsConfirm ? say(self, after, said) : after);
 }

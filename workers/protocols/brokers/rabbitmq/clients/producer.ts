@@ -1,0 +1,105 @@
+/** A producer: what it publishes at which time, and what it sends again because nobody has confirmed it. */
+import { isObject, type Json } from '../../../../core/util/json.ts';
+import { tableGet, tableKeys, tableRemove, tableSet } from '../../../../core/util/table.ts';
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import { keyed } from '../../delivery/notes.ts';
+import { keyAt, planPublish } from '../../workload.ts';
+import { isOpen, say } from './connection.ts';
+import { tagKey } from '../tags.ts';
+import type { ClientDisk, ClientState, Config, Content, Process, Publication } from '../state.ts';
+
+/** What a program says of a new message. */
+export type Draft = Omit<Content, 'origin' | 'number' | 'bytes'>;
+
+export function publish(
+  self: Process,
+  state: ClientState,
+  draft: Draft,
+  how: Pick<Publication, 'mandatory' | 'cause'>,
+): ClientState {
+  const { messageBytes: bytes, confirms } = self.config;
+  const number = state.number + 1;
+  const content = { origin: self.id, number, bytes, ...draft };
+  self.note('broker.publish', {
+    node: self.id,
+    number,
+    to: state.link.broker,
+    bytes,
+    sure: confirms,
+    ...keyed(draft.key),
+  });
+  self.persist({ number, produced: state.produced } satisfies ClientDisk);
+  return sendWaiting(self, {
+    ...state,
+    number,
+    unsent: [...state.unsent, { content, at: self.now, again: false, ...how }],
+  });
+}
+
+/** The next message of its work. */
+export function publishNext(self: Process, state: ClientState): ClientState {
+  const produced = state.produced + 1;
+  planPublish(self, produced);
+  return publish(self, { ...state, produced }, draftOf(self.config, produced), { mandatory: self.config.mandatory });
+}
+
+export function inTurn<Value>(values: readonly Value[], number: number): Value | undefined {
+  return values[(number - 1) % values.length];
+}
+
+/** A producer's message of that number. Without a key, the default exchange brings it to the first consumer's queue. */
+export function draftOf(config: Config, number: number): Draft {
+  const priority = inTurn(config.priority, number) ?? -1;
+  const expiration = inTurn(config.expiration, number) ?? 0;
+  const headers = inTurn<Json>(Array.isArray(config.headers) ? config.headers : [config.headers], number);
+  return {
+    exchange: config.exchange,
+    key: keyAt(config, number) || (config.exchange === '' ? config.consume[0]! : ''),
+    persistent: inTurn(config.persistent, number) ?? true,
+    ...(priority >= 0 && { priority }),
+    ...(expiration > 0 && { expiration: Math.round(expiration / MILLISECOND) }),
+    ...(config.replyTo !== '' && { replyTo: config.replyTo }),
+    ...(isObject(headers) && { headers }),
+  };
+}
+
+/** Sends what has to be sent, if the channel is open. Who wants no confirms forgets it then. */
+export function sendWaiting(self: Process, state: ClientState): ClientState {
+  if (!isOpen(state) || state.unsent.length === 0) return state;
+  const { confirms } = self.config;
+  let after: ClientState = { ...state, unsent: [] };
+  for (const publication of state.unsent) {
+    const published = after.published + 1;
+    const { content, mandatory, again } = publication;
+    if (again) self.note('broker.repeat', { node: self.id, number: content.number, to: state.link.broker });
+    const unconfirmed = confirms ? tableSet(after.unconfirmed, tagKey(published), publication) : after.unconfirmed;
+    after = say(self, { ...after, published, unconfirmed }, { kind: 'Publish', mandatory, confirms, ...content });
+  }
+  return after;
+}
+
+/** The broker answers for a publication, or for all up to it. */
+export function confirmed(
+  self: Process,
+  state: ClientState,
+  { kind, tag, multiple }: { readonly kind: 'Ack' | 'Nack'; readonly tag: number; readonly multiple: boolean },
+): ClientState {
+  const tags = multiple ? tableKeys(state.unconfirmed).filter((each) => each <= tagKey(tag)) : [tagKey(tag)];
+  let after = state;
+  for (const each of tags) {
+    const publication = tableGet(after.unconfirmed, each);
+    if (!publication) continue;
+    after = { ...after, unconfirmed: tableRemove(after.unconfirmed, each) };
+    const said = {
+      node: self.id,
+      number: publication.content.number,
+      took: Math.round((self.now - publication.at) / (MILLISECOND / 10)) / 10,
+    };
+    self.note(kind === 'Ack' ? 'broker.confirm' : 'rabbitmq.refused', said);
+    const { cause } = publication;
+    if (cause?.connection !== after.link.connection) continue;
+    const answer = { tag: cause.tag, multiple: false };
+    after = say(self, after, kind === 'Ack' ? { kind, ...answer } : { kind, ...answer, requeue: true });
+  }
+  return after;
+}

@@ -1,0 +1,112 @@
+/** Where RabbitMQ's messages are, for the shared accounts. */
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
+import { tableValues } from '../../../core/util/table.ts';
+import { commandsOnDisk } from '../../consensus/public.ts';
+import { stateOf } from '../../shared/folds/access.ts';
+import type { Holding, Holdings } from '../delivery/accounts.ts';
+import { queueOnDisk } from './broker/broker.ts';
+import { isEntry } from './broker/cluster.ts';
+import { LOG } from './broker/quorum-queues.ts';
+import type { QueueRules } from './definitions/definitions.ts';
+import { rabbitmq } from './protocol.ts';
+import type {
+  BrokerDisk,
+  BrokerState,
+  ClientDisk,
+  ClientState,
+  ClusterFrame,
+  Command,
+  Content,
+  Frame,
+  Message,
+  Queue,
+  State,
+} from './state.ts';
+
+const underWay = ({ origin, number }: Content, group = ''): Holding => ({ origin, number, group });
+
+function inQueue({ name: group, ready, held }: Queue): readonly Holding[] {
+  const items = [...tableValues(ready), ...tableValues(held).map(({ item }) => item)];
+  return items.map(({ origin, number }) => ({ origin, number, group, isStored: true }));
+}
+
+function inCommand(command: Command): readonly Holding[] {
+  return command.kind === 'enqueue' ? [underWay(command.content, command.queue)] : [];
+}
+
+function inFrame(frame: Frame | ClusterFrame): readonly Holding[] {
+  switch (frame.kind) {
+    case 'Publish':
+      return [underWay(frame)];
+    case 'Deliver':
+      return [underWay(frame, frame.queue)];
+    case 'Command':
+      return inCommand(frame.command);
+    case 'Forward':
+      return inCommand(frame.entry.command);
+    default:
+      return [];
+  }
+}
+
+/** The index up to which the most advanced running replica has followed the log. */
+function appliedAnywhere(worldView: WorldView): number {
+  const states = worldView.nodes.map((node) => stateOf(rabbitmq, worldView, node));
+  return states.reduce((most, state) => (state?.role === 'broker' ? Math.max(most, state.progress.applied) : most), 0);
+}
+
+/** A replica that lags behind still has messages that the queue has let go of. */
+function counts({ quorum }: QueueRules, applied: number, worldView: WorldView): boolean {
+  return !quorum || applied >= appliedAnywhere(worldView);
+}
+
+function appliedOnDisk(disk: Json | undefined): number {
+  return isObject(disk) && isObject(disk['progress']) ? Number(disk['progress']['applied']) : 0;
+}
+
+/** The entries of a node's Raft log that no running replica has applied. */
+function inLog(node: NodeId, worldView: WorldView): readonly Holding[] {
+  const disk = worldView.disk(node, LOG);
+  if (disk === undefined) return [];
+  const own = appliedOnDisk(worldView.disk(node, rabbitmq.name));
+  const entries = commandsOnDisk(disk, Math.max(own, appliedAnywhere(worldView))).filter(isEntry);
+  return entries.flatMap(({ command }) => inCommand(command));
+}
+
+function inBroker(state: BrokerState, node: NodeId, worldView: WorldView): readonly Holding[] {
+  const current = new Set(
+    state.definitions.queues
+      .filter((rules) => counts(rules, state.progress.applied, worldView))
+      .map(({ name }) => name),
+  );
+  return [
+    ...tableValues(state.queues).flatMap((queue) => (current.has(queue.name) ? inQueue(queue) : [])),
+    ...tableValues(state.pending).flatMap(({ command }) => inCommand(command)),
+    ...tableValues(state.channels).flatMap(({ unread }) => (unread ?? []).flatMap(inFrame)),
+    ...inLog(node, worldView),
+  ];
+}
+
+function inClient({ unsent, unconfirmed, line }: ClientState): readonly Holding[] {
+  return [
+    ...[...unsent, ...tableValues(unconfirmed)].map(({ content }) => underWay(content)),
+    ...line.flatMap(inFrame),
+  ];
+}
+
+export const rabbitmqHoldings: Holdings<State, BrokerDisk | ClientDisk, Message> = {
+  protocol: rabbitmq.name,
+  inState: (state, node, worldView) => (state.role === 'broker' ? inBroker(state, node, worldView) : inClient(state)),
+  onDisk: (disk, _node, worldView) =>
+    'rules' in disk
+      ? disk.rules
+          .filter((rules) => counts(rules, disk.progress.applied, worldView))
+          .flatMap((rules) => inQueue(queueOnDisk(disk, rules)))
+      : [],
+  inMessage: inFrame,
+  elsewhere: inLog,
+  // What was under way without a confirm ends with its connection, or with an entry that was never committed.
+  removals: ['tcp.reset', 'tcp.give-up', 'raft.truncate', 'rabbitmq.node-down'],
+};
