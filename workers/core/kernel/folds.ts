@@ -73,9 +73,9 @@ export class KernelWorldView implements WorldView {
     const { eventQueue, processes } = this.#world;
     const queued = eventQueue.entries().flatMap(({ work }): readonly (Packet | CarriedMessage)[] => {
       if ('packet' in work) return [work.packet];
-      // A message that was just handed to its carrier.
+      // A message that was just handed to its carrier, unless the carrier has crashed since.
       const isHandedDown = work.kind === 'told' && isObject(work.data) && 'message' in work.data;
-      return isHandedDown ? [work.data as CarriedMessage] : [];
+      return isHandedDown && processes[work.process]!.state !== undefined ? [work.data as CarriedMessage] : [];
     });
     const buffered = processes.flatMap(({ entry, state }) =>
       state === undefined ? [] : (entry.protocol.buffered?.(state) ?? []),

@@ -40,7 +40,8 @@ class Program:
         kind = SENDER if sends else READER
         socket = self.context.socket(getattr(zmq, kind))
         own = dict(REQ=['REQ_RELAXED', 'REQ_CORRELATE'], ROUTER=['ROUTER_MANDATORY']).get(kind, [])
-        for name in ['SNDHWM', 'RCVHWM', 'SNDBUF', 'LINGER', 'IMMEDIATE', *own]:
+        # A SUB keeps its default LINGER of 0, or it would wait for its subscriptions to leave.
+        for name in ['SNDHWM', 'RCVHWM', 'SNDBUF', 'IMMEDIATE', *own, *['LINGER'] * (kind != 'SUB')]:
             socket.set(getattr(zmq, name), int(options[name]))
         socket.reconnect_ivl = RECONNECT_MS
         if IS_LARGE:

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
+import { actions } from '../../../dev/testing/small.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
 import { metric, notes, run, violations } from '../../routing/testing/run.ts';
@@ -28,4 +29,11 @@ test.each<[id: string, set: JsonObject, last: string, handled: number, lost: num
     lost: metric(done, 'messagesLost'),
     violations: violations(done),
   }).toEqual({ handled, lost, violations: [] });
+});
+
+test('a result is accounted for if its program crashes after publishing it, before TCP has it', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'broker-mqtt-pipeline')!;
+  const { time } = notes(run(scenario, 2 * SECOND), 'broker.publish').find(({ node }) => node === 'resizer')!;
+  const done = run(scenario, 2 * SECOND, actions([time, 1, { kind: 'crash', node: 'resizer' }]));
+  expect(violations(done)).toEqual([]);
 });

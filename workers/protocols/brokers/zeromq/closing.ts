@@ -1,6 +1,6 @@
 /** A program that is asked to stop finishes the message at hand, closes its sockets, and waits for LINGER. */
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { noteDropped, tellTcp } from './pipe.ts';
+import { noteUnread, tellTcp } from './pipe.ts';
 import { withoutPipe } from './socket.ts';
 import type { Pipe, Process, State } from './state.ts';
 
@@ -16,7 +16,7 @@ function close(self: Process, state: State): State {
   const waiting = state.pipes.reduce((sum, { queue }) => sum + queue.size, 0);
   const form = waiting === 0 ? null : LINGER < 0 ? 'endless' : LINGER > 0 ? 'limited' : 'drops';
   self.note('zeromq.close', { node: self.id, waiting, unread: state.line.length, linger: LINGER, form });
-  for (const task of state.line) noteDropped(self, task);
+  for (const task of state.line) noteUnread(self, task);
   const closed: State = { ...state, phase: 'lingering', line: [], blocked: [], awaits: null };
   if (LINGER === 0) return endLinger(self, closed);
   if (LINGER > 0) self.setTimer('linger', LINGER * MILLISECOND);

@@ -103,3 +103,8 @@ export function flush(self: Process, before: Pipe): Pipe {
 export function noteDropped(self: Process, { kind, origin, number, group }: Outgoing): void {
   if (kind === 'Message') self.note('broker.lose', { node: self.id, origin, number, group, form: 'away' });
 }
+
+/** A message that was delivered is dropped before the program has handled it. */
+export function noteUnread(self: Process, { origin, number, group }: Outgoing): void {
+  self.note('broker.lose', { node: self.id, origin, number, group, from: self.id, form: 'away' });
+}

@@ -3,7 +3,18 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { tableForEach } from '../../../core/util/table.ts';
 import type { ConnectionEnded, SocketInfo, SocketWritable } from '../../shared/layers/socket.ts';
-import { flush, grown, isFull, lowWaterOf, newBuffer, newPipe, noteDropped, tellTcp, write } from './pipe.ts';
+import {
+  flush,
+  grown,
+  isFull,
+  lowWaterOf,
+  newBuffer,
+  newPipe,
+  noteDropped,
+  noteUnread,
+  tellTcp,
+  write,
+} from './pipe.ts';
 import { joined, left, nextIn } from './rotation.ts';
 import type { Carried, Content, Message, Pipe, Process, Request, State, Task } from './state.ts';
 
@@ -30,7 +41,10 @@ function withPipe(self: Process, state: State, pipe: Pipe): State {
 
 export function withoutPipe(self: Process, state: State, pipe: Pipe): State {
   tableForEach(pipe.queue, (message) => noteDropped(self, message));
-  return { ...state, pipes: state.pipes.filter(({ id }) => id !== pipe.id), sending: left(state.sending, pipe.id) };
+  // A REQ that waits for no answer reads nothing, so it finds the pipe's end only with its next request.
+  const isUnnoticed = pipe.socket === 'REQ' && state.awaits === null;
+  const sending = isUnnoticed ? state.sending : left(state.sending, pipe.id);
+  return { ...state, pipes: state.pipes.filter(({ id }) => id !== pipe.id), sending };
 }
 
 /**
@@ -42,7 +56,7 @@ function withoutUnread(self: Process, state: State, { id, taken }: Pipe): State 
   const unread = state.line.slice(1).filter((task) => task.pipe === id);
   const isPaused = RCVHWM > 0 && unread.length + taken > RCVHWM;
   const dropped = unread.slice(isPaused ? lowWaterOf(RCVHWM) - taken : 0);
-  for (const task of dropped) noteDropped(self, task);
+  for (const task of dropped) noteUnread(self, task);
   return { ...state, line: state.line.filter((task) => !dropped.includes(task)) };
 }
 
@@ -223,8 +237,9 @@ export function sendInTurn(
   state: State,
   content: Content,
 ): { readonly state: State; readonly pipe: Pipe | undefined } {
-  const next = nextIn(state.sending, (id) => !isFull(self, pipeWith(state, id)!));
-  const turned = { ...state, sending: next.rotation };
+  const next = nextIn(state.sending, (id) => state.pipes.some((pipe) => pipe.id === id && !isFull(self, pipe)));
+  const ended = next.rotation.pipes.filter((id) => !pipeWith(state, id));
+  const turned = { ...state, sending: ended.reduce(left, next.rotation) };
   const pipe = pipeWith(state, next.pipe);
   return { state: pipe ? withPipe(self, turned, write(self, pipe, 'Message', content)) : turned, pipe };
 }
