@@ -198,6 +198,48 @@ const plain = {
     '{name} is a setting of Kafka’s consumers: the value that only other nodes are given has no effect.',
   'warning.kafka-servers-differ':
     'Kafka’s brokers and controllers differ in {name}, so they disagree about the cluster and the run’s results mean nothing. Give all the same value.',
+  'warning.no-servers': '{what} has no server, so no request is ever answered. The setting "servers" names them.',
+  'warning.named-but-absent': 'The settings give {nodes} a part in {what}, but {what} does not run there.',
+  'warning.server-not-linked':
+    '{node} cannot reach the server {server}: they have no link, and no routing protocol runs.',
+  'warning.zookeeper-server-twice':
+    'ZooKeeper refuses an ensemble that lists a server twice, as "servers" and "observers" do with {nodes}.',
+  'warning.zookeeper-no-server':
+    '"connectTo" names {nodes}, which is neither a server nor an observer: that attempt to connect fails.',
+  'warning.zookeeper-timeout-bounds':
+    'ZooKeeper refuses a minSessionTimeout ({minimum}) above maxSessionTimeout ({maximum}). Here every session gets {maximum}.',
+  'warning.zookeeper-session-timeout':
+    'Clients ask for a session timeout of {asked} and get {granted}: ZooKeeper keeps it between minSessionTimeout ({minimum}) and maxSessionTimeout ({maximum}), by default 2 and 20 ticks.',
+  'warning.zookeeper-path':
+    'ZooKeeper refuses the path "{path}", so the recipe never begins. A path looks like /locks/export.',
+  'warning.zookeeper-storage': 'Nobody writes to the storage {storage}: only the recipes "lock" and "leader" use it.',
+  'warning.zookeeper-request-ignored': 'Requests to {nodes} are ignored: only a ZooKeeper client takes requests.',
+  'warning.zookeeper-system-nodes':
+    'Reconfiguration and quotas are not simulated: /zookeeper/config and /zookeeper/quota are plain nodes here.',
+  'warning.zookeeper-without-tcp':
+    'On {nodes} no "tcp" process carries "zookeeper", so lost messages are not resent and closed connections go unnoticed.',
+  'warning.zookeeper-no-clients':
+    'No client runs the recipe "{recipe}": ZooKeeper runs only on servers and the storage.',
+  'warning.gossip-probe-timeout':
+    'probeTimeout ({timeout}) is not below probeInterval ({interval}), so a probe fails before indirect pings or the TCP ping can answer.',
+  'warning.consul-session-ttl':
+    'Consul refuses a session TTL of {ttl}, unless the servers lower session_ttl_min from 10 s. The run assumes that they do.',
+  'warning.consul-check-interval':
+    'Consul raises a check interval of {interval} to its minimum of 1 s, and so does the run.',
+  'warning.consul-key':
+    'Consul’s client refuses the key "{key}", because it begins with a slash. The run uses it as it is.',
+  'warning.consul-server-reads':
+    '{nodes} is listed as a server and as a reader. It is only a server here, and looks nothing up.',
+  'warning.consul-without-raft':
+    'Consul needs "raft" with the stateMachine "consul" on each server. {nodes} has none, and can answer only stale reads, from an empty catalogue.',
+  'warning.consul-raft-elsewhere':
+    '{nodes} runs Consul’s Raft but is not among Consul’s "servers": while it leads, no request is answered.',
+  'warning.consul-without-gossip':
+    'Consul needs "gossip" with "above" set to "consul" on each node. {nodes} has none, so failed machines can stay in the catalogue as healthy.',
+  'warning.consul-no-instances':
+    'Every node of Consul is a server or a reader, so no service is registered and nobody takes the lock.',
+  'warning.consul-request-ignored':
+    'Requests to {nodes} are ignored: only an instance has a service that can fail or recover.',
   'warning.link-in-no-area':
     'OSPF does not use the link between {a} and {b}, because no area has both ends (such links: {count}). A router or a segment’s switch that "areas" does not name is in area 0.',
   'warning.beyond-infinity':

@@ -169,6 +169,38 @@ const plain: Plain = {
   'warning.kafka-not-on-consumer': '{name} 是 Kafka 消费者的设置，只设在其他节点上的值不会生效。',
   'warning.kafka-servers-differ':
     'Kafka 的各个 broker 和控制器的 {name} 不一致，对集群的认识也就不同，运行结果没有意义。请使用相同的值。',
+  'warning.no-servers': '{what} 没有服务器，任何请求都得不到答复。请在设置 "servers" 中指定。',
+  'warning.named-but-absent': '设置中为 {nodes} 安排了 {what} 的角色，但那里没有运行 {what}。',
+  'warning.server-not-linked': '{node} 到不了服务器 {server}：两者之间没有链路，也没有运行路由协议。',
+  'warning.zookeeper-server-twice': '"servers" 和 "observers" 中重复列出了 {nodes}，ZooKeeper 会拒绝这样的配置。',
+  'warning.zookeeper-no-server': '"connectTo" 中的 {nodes} 既不是服务器也不是观察者，连接它会失败。',
+  'warning.zookeeper-timeout-bounds':
+    'minSessionTimeout（{minimum}）大于 maxSessionTimeout（{maximum}），ZooKeeper 会拒绝启动。这里所有会话都取 {maximum}。',
+  'warning.zookeeper-session-timeout':
+    '客户端请求的会话超时是 {asked}，实际得到 {granted}：ZooKeeper 把它限制在 minSessionTimeout（{minimum}）和 maxSessionTimeout（{maximum}）之间，默认是 2 到 20 个 tick。',
+  'warning.zookeeper-path': 'ZooKeeper 不接受路径 "{path}"，程序因此不会开始工作。路径应形如 /locks/export。',
+  'warning.zookeeper-storage': '没有程序会写入存储 {storage}：只有 "recipe" 为 "lock" 或 "leader" 时才用到它。',
+  'warning.zookeeper-request-ignored': '发给 {nodes} 的请求会被忽略：只有 ZooKeeper 客户端接受请求。',
+  'warning.zookeeper-system-nodes':
+    '没有模拟动态重配置和配额：/zookeeper/config 和 /zookeeper/quota 在这里只是普通节点。',
+  'warning.zookeeper-without-tcp':
+    '{nodes} 上没有承载 "zookeeper" 的 "tcp" 进程，丢失的消息不会重传，连接关闭也无从察觉。',
+  'warning.zookeeper-no-clients': '没有客户端执行 "{recipe}"：ZooKeeper 只运行在服务器和存储上。',
+  'warning.gossip-probe-timeout':
+    'probeTimeout（{timeout}）不小于 probeInterval（{interval}），间接探测和 TCP 探测来不及回应，探测就已判为失败。',
+  'warning.consul-session-ttl':
+    '除非服务器把 session_ttl_min 从 10 s 调低，Consul 会拒绝 {ttl} 的会话 TTL。本次运行假定已经调低。',
+  'warning.consul-check-interval': 'Consul 会把 {interval} 的检查间隔提高到下限 1 s，本次运行也是如此。',
+  'warning.consul-key': '键 "{key}" 以斜杠开头，Consul 的客户端会拒绝它。本次运行照原样使用。',
+  'warning.consul-server-reads': '{nodes} 同时列为服务器和查询方。这里它只作为服务器，不发起查询。',
+  'warning.consul-without-raft':
+    'Consul 的每台服务器都要运行 stateMachine 为 "consul" 的 "raft"。{nodes} 上没有，只能用空目录回答 stale 读。',
+  'warning.consul-raft-elsewhere':
+    '{nodes} 运行着 Consul 的 Raft，却不在 Consul 的 "servers" 中：它当领导者时，请求得不到答复。',
+  'warning.consul-without-gossip':
+    'Consul 的每个节点都要运行 "above" 为 "consul" 的 "gossip"。{nodes} 上没有，故障的机器可能一直在目录中显示为健康。',
+  'warning.consul-no-instances': 'Consul 的节点全是服务器或查询方，没有服务注册，也没有人争锁。',
+  'warning.consul-request-ignored': '发给 {nodes} 的请求会被忽略：只有实例上的服务才会故障或恢复。',
   'warning.link-in-no-area':
     '{a} 和 {b} 不同属任何区域，OSPF 不会使用它们之间的链路（这样的链路共 {count} 条）。没有写进“areas”的路由器或网段交换机属于区域 0。',
   'warning.beyond-infinity':

@@ -1,6 +1,7 @@
 import type { Family } from '../../core/model/presentation/family.ts';
 import { falseSuspicion } from './scenarios/false-suspicion.ts';
 import { gossipChaos } from './scenarios/gossip-chaos.ts';
+import { consulStop, zookeeperStop } from './scenarios/graceful-stop.ts';
 import { leaveOrDie } from './scenarios/leave-or-die.ts';
 import { lockDelay } from './scenarios/lock-delay.ts';
 import { rumours } from './scenarios/rumours.ts';
@@ -15,6 +16,7 @@ export const family: Family = {
   question: { en: 'Who is alive, and who holds the lock?', zh: '谁还活着，锁在谁手里？' },
   scenarios: [
     ...zookeeperScenarios,
+    zookeeperStop,
     rumours,
     falseSuspicion,
     leaveOrDie,
@@ -22,5 +24,6 @@ export const family: Family = {
     serviceGone,
     splitRegistry,
     lockDelay,
+    consulStop,
   ],
 };

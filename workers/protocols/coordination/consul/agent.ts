@@ -1,14 +1,16 @@
 /** An agent on every other machine: it watches its program and tells the catalogue, or looks the service up. */
 import { joinNames } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { AgentState, Command, Found, Message, Mode, Process, Task } from './state.ts';
+import { checked, planFirstCheck } from './health.ts';
+import { acquired, expireWatch, opened, openSession, renewed, resign, watchAnswered } from './lock.ts';
+import { ask, serverOf } from './requests.ts';
+import type { AgentState, Found, Message, Mode, Process, Status, Task, Timer } from './state.ts';
 
 const modes: readonly Mode[] = ['default', 'consistent', 'stale'];
 const readTasks: ReadonlySet<Task> = new Set(modes);
 const isMode = (task: Task): task is Mode => readTasks.has(task);
 
-/** A program that has to report does so this often within its TTL. */
-const REPORTS = 3;
+const timers: readonly Timer[] = ['check', 'sync', 'look', 'timeout', 'retry', 'lock', 'session', 'acquire', 'watch'];
 
 export function startAgent(self: Process): AgentState {
   const { readers, servers, lookInterval, syncInterval, lock } = self.config;
@@ -16,6 +18,7 @@ export function startAgent(self: Process): AgentState {
   const server = self.random(servers.length);
   const state: AgentState = {
     role,
+    phase: 'running',
     server,
     gone: [],
     number: 0,
@@ -23,66 +26,72 @@ export function startAgent(self: Process): AgentState {
     tasks: [],
     found: [],
     works: true,
-    passing: true,
+    passing: self.config.checkStatus === 'passing',
     registered: null,
+    checkedAt: self.monotonic,
     session: null,
     holds: false,
+    watch: null,
   };
   if (role === 'reader') {
     self.setTimer('look', lookInterval);
     return state;
   }
-  planCheck(self, state);
+  planFirstCheck(self);
   self.setTimer('sync', syncInterval);
-  if (lock !== '') self.setTimer('lock', self.config.sessionTtl / 2);
-  return ask(self, state, 'register', ...(lock === '' ? [] : (['session', 'acquire'] as const)));
+  const registering = ask(self, state, 'register');
+  return lock === '' ? registering : openSession(self, registering);
 }
 
-/** Puts tasks in line, and begins with the first if nothing is under way. */
-function ask(self: Process, state: AgentState, ...tasks: readonly Task[]): AgentState {
-  const line = [...state.tasks, ...tasks.filter((task) => !state.tasks.includes(task) && state.asking !== task)];
-  const [first, ...rest] = line;
-  if (state.asking !== null || first === undefined) return { ...state, tasks: line };
-  const number = state.number + 1;
-  const session = state.session ?? `${self.id}/${number}`;
-  self.send(serverOf(self, state), messageOf(self, { ...state, number, session }, first));
-  self.setTimer('timeout', self.config.timeout);
-  return { ...state, number, tasks: rest, asking: first, session: first === 'session' ? session : state.session };
+function idle(self: Process, state: AgentState, phase: AgentState['phase']): AgentState {
+  for (const timer of timers) self.clearTimer(timer);
+  return { ...state, phase, asking: null, tasks: [], watch: null };
 }
 
-/** The server to ask: one that gossip on this machine believes to be alive, if there is any. */
-function serverOf({ config: { servers } }: Process, { server, gone }: AgentState): NodeId {
-  const there = servers.filter((node) => !gone.includes(node));
-  const some = there.length > 0 ? there : servers;
-  return some[server % some.length]!;
-}
-
-/** Gossip on this machine has changed its mind about another one. */
+/** Gossip on this machine has changed its mind about a member, which may be this machine after a leave or a join. */
 export function hearOfMember(self: Process, state: AgentState, member: NodeId, isGone: boolean): AgentState {
+  if (member === self.id && isGone) {
+    if (state.holds) self.note('consul.lock', { node: self.id, key: self.config.lock, form: 'refused' });
+    return { ...idle(self, state, 'left'), holds: false, session: null };
+  }
+  if (member === self.id && state.phase === 'left') return { ...startAgent(self), works: state.works };
   if (!self.config.servers.includes(member) || state.gone.includes(member) === isGone) return state;
   return { ...state, gone: isGone ? [...state.gone, member] : state.gone.filter((node) => node !== member) };
 }
 
-function messageOf(self: Process, { number, passing, session }: AgentState, task: Task): Message {
-  const head = { number, client: self.id, forwarded: false };
-  const write = (command: Command): Message => ({ kind: 'Write', ...head, command });
-  const own = session ?? '';
+/** On SIGTERM the program gives its lock up. Then gossip is stopped, and leaves the cluster. */
+export function stopAgent(self: Process, before: AgentState): AgentState {
+  const state = idle(self, before, 'stopping');
+  return state.session === null ? next(self, state) : resign(self, state);
+}
+
+/** Goes on with the next request. A program that is being stopped exits after its last one. */
+function next(self: Process, state: AgentState): AgentState {
+  if (state.phase === 'stopping' && state.tasks.length === 0) self.exit();
+  return ask(self, state);
+}
+
+function answered(self: Process, state: AgentState, task: Task, status: Status): AgentState {
   switch (task) {
     case 'register':
-      return write({ kind: 'register', node: self.id, passing });
+      // The check may have changed while the request was under way.
+      return state.registered === state.passing ? state : ask(self, state, 'register');
     case 'session':
-      return write({ kind: 'session', node: self.id, session: own });
+      return opened(self, state, status);
     case 'acquire':
-      return write({ kind: 'acquire', key: self.config.lock, session: own });
+      return acquired(self, state, status);
     case 'renew':
-      return { kind: 'Renew', ...head, session: own };
+      return renewed(self, state, status);
     default:
-      return { kind: 'Read', ...head, mode: task };
+      return state;
   }
 }
 
 export function receiveAtAgent(self: Process, before: AgentState, message: Message): AgentState {
   const { asking } = before;
+  if (message.kind === 'WatchAnswer') {
+    return message.number === before.watch?.number ? watchAnswered(self, before, message.status) : before;
+  }
   if (message.kind !== 'Answer' || message.number !== before.number || asking === null) return before;
   self.clearTimer('timeout');
   const state = { ...before, asking: null };
@@ -91,27 +100,12 @@ export function receiveAtAgent(self: Process, before: AgentState, message: Messa
     const nodes = status === 'OK' ? message.nodes : [];
     return ask(self, found(self, state, { mode: asking, status, nodes, index }));
   }
-  if (message.status === 'NO_LEADER') {
+  if (message.status === 'NO_LEADER' && state.phase === 'running') {
     // Nothing can be written without a leader: another try a little later.
     self.setTimer('retry', self.config.timeout);
     return { ...state, server: state.server + 1, tasks: [asking, ...state.tasks] };
   }
-  const ok = message.status === 'OK';
-  switch (asking) {
-    case 'register':
-      return ask(self, { ...state, registered: state.passing });
-    case 'acquire':
-      if (ok !== state.holds) {
-        self.note('consul.lock', { node: self.id, key: self.config.lock, ...(ok ? {} : { form: 'refused' }) });
-      }
-      return ask(self, { ...state, holds: ok });
-    case 'renew':
-      if (ok) return ask(self, state);
-      self.note('consul.session-lost', { node: self.id, key: self.config.lock });
-      return ask(self, { ...state, session: null, holds: false }, 'session', 'acquire');
-    default:
-      return ask(self, state);
-  }
+  return next(self, answered(self, state, asking, message.status));
 }
 
 function found(self: Process, state: AgentState, result: Found): AgentState {
@@ -139,29 +133,8 @@ function giveUp(self: Process, before: AgentState): AgentState {
   if (asking === null) return before;
   const state = { ...before, asking: null, server: before.server + 1 };
   self.note('consul.timeout', { node: self.id, server: serverOf(self, before), next: serverOf(self, state) });
-  return isMode(asking)
-    ? ask(self, found(self, state, { mode: asking, status: 'SILENCE', nodes: [], index: 0 }))
-    : ask(self, state, asking);
-}
-
-/**
- * The agent looks at its program every interval; or the program reports several times within its TTL, and its silence
- * counts.
- */
-function planCheck(self: Process, { works }: AgentState): void {
-  const { check, checkInterval } = self.config;
-  self.setTimer('check', check === 'ttl' && works ? Math.ceil(checkInterval / REPORTS) : checkInterval);
-}
-
-function checked(self: Process, before: AgentState): AgentState {
-  planCheck(self, before);
-  if (before.passing === before.works) return before;
-  self.note('consul.check', {
-    node: self.id,
-    interval: self.config.checkInterval / 1e9,
-    form: before.works ? 'passing' : 'critical',
-  });
-  return ask(self, { ...before, passing: before.works }, 'register');
+  if (isMode(asking)) return ask(self, found(self, state, { mode: asking, status: 'SILENCE', nodes: [], index: 0 }));
+  return next(self, state.phase === 'running' ? { ...state, tasks: [asking, ...state.tasks] } : state);
 }
 
 export function expireAtAgent(self: Process, state: AgentState, timer: string): AgentState {
@@ -179,7 +152,12 @@ export function expireAtAgent(self: Process, state: AgentState, timer: string): 
       return ask(self, state, 'register');
     case 'lock':
       self.setTimer('lock', sessionTtl / 2);
-      return ask(self, state, 'renew', ...(state.holds ? [] : (['acquire'] as const)));
+      return ask(self, state, 'renew');
+    case 'session':
+    case 'acquire':
+      return ask(self, state, timer);
+    case 'watch':
+      return expireWatch(self, state);
     case 'timeout':
       return giveUp(self, state);
     case 'retry':
@@ -187,13 +165,4 @@ export function expireAtAgent(self: Process, state: AgentState, timer: string): 
     default:
       return state;
   }
-}
-
-/** The program beside the agent breaks, or is well again. The agent learns of it with its next check. */
-export function changeProgram(self: Process, state: AgentState, works: boolean): AgentState {
-  if (state.role !== 'instance' || state.works === works) return state;
-  self.note('consul.program', { node: self.id, ...(works && { form: 'recovered' }) });
-  // A program that reports does so at once when it is back; when it falls silent, its TTL runs from now on.
-  if (self.config.check === 'ttl') self.setTimer('check', works ? 0 : self.config.checkInterval);
-  return { ...state, works };
 }

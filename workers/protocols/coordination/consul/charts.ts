@@ -62,6 +62,7 @@ type Holders = {
 function holdersAfter({ nodes }: Holders, event: TapeEvent): readonly string[] {
   const { input } = event;
   const without = (gone: string | null): readonly string[] => nodes.filter((node) => node !== gone);
+  if (input.kind === 'exit') return without(event.node);
   if (input.kind === 'intervention') {
     return input.applied && input.intervention.do.kind === 'crash' ? without(input.intervention.do.node) : nodes;
   }

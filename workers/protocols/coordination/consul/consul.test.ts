@@ -5,7 +5,8 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
+import { at, notes, received, run, violations, type Run } from '../../routing/testing/run.ts';
+import { consulStop } from '../scenarios/graceful-stop.ts';
 import { lockDelay } from '../scenarios/lock-delay.ts';
 import { serviceGone } from '../scenarios/service-gone.ts';
 import { splitRegistry } from '../scenarios/split-registry.ts';
@@ -54,13 +55,34 @@ describe('health checks', () => {
     notes(done, 'consul.catalogue').find(({ args }) => args['member'] === member && args['form'] === 'critical')!.time /
     SECOND;
 
-  test('an agent finds a broken program with its next check', () => {
-    // Checks every 5 s from the start; it breaks at 3 s.
-    expect(known(run(serviceGone, 12 * SECOND), 'web1')).toBeCloseTo(5, 0);
+  test('a check is critical until its first result', () => {
+    const done = run({ ...withSettings(serviceGone, { checkStatus: 'critical' }), workload: [] }, 7 * SECOND);
+    const health = notes(done, 'consul.catalogue').filter(
+      ({ node, args }) => node === 'S1' && args['member'] === 'web3',
+    );
+    const [first] = received(done, 'Write');
+    expect(first!.input.message).toMatchObject({ command: { kind: 'register', passing: false } });
+    expect(health.at(-1)!.args['form']).toBe('passing');
+    expect(found(done, 'app', 'default')).toBe('web1,web2,web3');
   });
 
-  test('a program that reports is missed when its TTL has passed', () => {
-    expect(known(run(withSettings(serviceGone, { check: 'ttl' }), 12 * SECOND), 'web1')).toBeCloseTo(8, 0);
+  test('an agent finds a broken program with its next check', () => {
+    // Checks every 5 s; it breaks at 3 s.
+    const time = known(run(serviceGone, 12 * SECOND), 'web1');
+    expect(time).toBeGreaterThan(3);
+    expect(time).toBeLessThan(3 + 5.1);
+  });
+
+  test('a program that reports is missed when its TTL has passed since its last report', () => {
+    expect(known(run(withSettings(serviceGone, { check: 'ttl' }), 12 * SECOND), 'web1')).toBeCloseTo(5 / 3 + 5, 1);
+  });
+
+  test('an agent that has left does not register its service again, until it joins', () => {
+    const asks = (seconds: number, kind: string) =>
+      at(seconds * SECOND, { kind: 'request', node: 'web3', process: 'gossip', request: { kind } });
+    const quiet = { ...withSettings(serviceGone, { syncInterval: 2 * SECOND }), workload: [], interventions: [] };
+    const until = (seconds: number) => run(quiet, seconds * SECOND, [asks(3, 'leave'), asks(12, 'join')]);
+    expect([11, 17].map((seconds) => found(until(seconds), 'app', 'default'))).toEqual(['web1,web2', 'web1,web2,web3']);
   });
 
   test('a machine that fails is found by gossip, whatever its checks had said', () => {
@@ -105,8 +127,46 @@ describe('sessions and locks', () => {
       at(8 * SECOND, { kind: 'partition', cuts: cut }),
     ]);
     const ended = notes(done, 'consul.session-ended')[0]!.time / SECOND;
-    expect(ended).toBeGreaterThan(8 + 2 * 4 - 2.1);
-    expect(ended).toBeLessThan(8 + 2 * 4 + 3);
+    // The last renewal was at 5 s.
+    expect(ended).toBeGreaterThan(5 + 2 * 10);
+    expect(ended).toBeLessThan(5 + 2 * 10 + 1.1);
+  });
+
+  test('a holder that is cut off lets go after the keepalive of its connection and the retries of its query', () => {
+    const cuts = ['S1-db1', 'S2-db1', 'S3-db1', 'db1-db2'].map((link) => ({ link }));
+    const done = run({ ...lockDelay, interventions: [] }, 60 * SECOND, [at(8 * SECOND, { kind: 'partition', cuts })]);
+    const lost = notes(done, 'consul.lock').find(({ args }) => args['form'] === 'unreachable')!;
+    expect(lost.node).toBe('db1');
+    expect(lost.time / SECOND).toBeGreaterThan(8 + 10);
+    expect((done.kernel.worldView.state('db1', 'consul') as AgentState).holds).toBe(false);
+  });
+
+  test.each(['kept', 'synced'] as const)('a holder keeps its lock when the leader crashes (disk %s)', (disk) => {
+    const done = run({ ...lockDelay, interventions: [] }, 60 * SECOND, [
+      at(8 * SECOND, { kind: 'crash', node: 'S1', disk }),
+    ]);
+    expect(notes(done, 'consul.lock').map(({ node }) => node)).toEqual(['db1']);
+  });
+
+  test('a holder that restarts has a new session, and waits until the old one has ended', () => {
+    const done = run(lockDelay, 20 * SECOND, [at(8.5 * SECOND, { kind: 'restart', node: 'db1' })]);
+    expect(locked(done).map(({ node }) => node)).toEqual(['db1']);
+  });
+
+  test('a stop hands the lock over at once and leaves the catalogue; a crash costs the lock-delay', () => {
+    const done = run(consulStop, 60 * SECOND);
+    const [, second, third] = locked(done);
+    expect(locked(done).map(({ node }) => node)).toEqual(['db1', 'db2', 'db1']);
+    expect(second!.time).toBeLessThan(4.2 * SECOND);
+    expect(third!.time).toBeGreaterThan((12 + 15) * SECOND);
+    const left = notes(done, 'consul.catalogue').find(({ args }) => args['form'] === 'left')!;
+    expect(left.time).toBeLessThan(6 * SECOND);
+  });
+
+  test('a server that is stopped does not leave', () => {
+    const done = run({ ...lockDelay, interventions: [] }, 5 * SECOND, [at(4 * SECOND, { kind: 'stop', node: 'S2' })]);
+    expect(done.kernel.worldView.state('S2', 'consul')).toBeUndefined();
+    expect(notes(done, 'gossip.leave')).toEqual([]);
   });
 });
 

@@ -4,13 +4,16 @@ import { answerChart, lockChart } from './charts.ts';
 import { consulBugs, consulInvariants, consulMetrics } from './checks.ts';
 import { consulView } from './panels.ts';
 import { consul } from './protocol.ts';
-import { consulRequests, consulSettings } from './settings.ts';
+import { consulRequests, consulSettings, consulUnsimulated } from './settings.ts';
+import { consulWarnings } from './warnings.ts';
 
 export const consulDefinition = defineProtocol({
   protocol: consul,
   bytes: consulBytes,
   view: consulView,
   settings: consulSettings,
+  unsimulated: consulUnsimulated,
+  warnings: consulWarnings,
   requests: consulRequests,
   invariants: consulInvariants,
   metrics: consulMetrics,

@@ -5,14 +5,16 @@ import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 import type { LogNotification } from '../../shared/layers/replicated-log.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import type { Standing } from '../gossip/state.ts';
-import { changeProgram, expireAtAgent, hearOfMember, receiveAtAgent, startAgent } from './agent.ts';
+import { expireAtAgent, hearOfMember, receiveAtAgent, startAgent, stopAgent } from './agent.ts';
+import { changeProgram } from './health.ts';
 import { receiveAtServer, reconcile, startServer, toldByGossip, toldByRaft, watchSessions } from './server.ts';
 import type { Config, Message, Request, State, Timer } from './state.ts';
+import { answerWatch, dismissWatchers } from './watches.ts';
 
 /** A registry of services after Consul: servers above Raft and gossip, an agent on every other machine. */
 export const consul: Protocol<Config, State, Message, Timer, Request> = {
   name: 'consul',
-  behaviour: 1,
+  behaviour: 2,
   header: TCP_HEADERS,
   settling: () => 0,
   size: grpcLengths(consulService),
@@ -25,6 +27,19 @@ export const consul: Protocol<Config, State, Message, Timer, Request> = {
   },
   request: (self, state, { kind }) =>
     state.role === 'server' ? state : changeProgram(self, state, kind === 'recover'),
+  stop(self, state) {
+    if (state.role !== 'server') return stopAgent(self, state);
+    // A server is expected back, so it does not leave.
+    self.tell('gossip', { kind: 'stay' });
+    self.exit();
+    return dismissWatchers(self, state, 'CLOSED');
+  },
+  onCrash(self, state) {
+    if (state.role === 'server') dismissWatchers(self, state, 'CLOSED');
+  },
+  receiveAfterCrash(self, from, message) {
+    if (message.kind === 'Watch') answerWatch(self, from, message, message.forwarded ? 'NO_LEADER' : 'CLOSED');
+  },
   told(self, state, layer, data) {
     if (layer === 'gossip') {
       const { member, standing } = data as { readonly member: NodeId; readonly standing: Standing };

@@ -1,5 +1,5 @@
 /** A server: it passes on what only the leader may answer, and applies what Raft has committed. */
-import type { Json } from '../../../core/util/json.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
 import {
   emptyTable,
   tableForEach,
@@ -15,6 +15,7 @@ import type { LogNotification } from '../../shared/layers/replicated-log.ts';
 import type { Standing } from '../gossip/state.ts';
 import type { Command, Message, Pending, Process, ServerState, Status } from './state.ts';
 import { apply, emptyStore, heldBy, sessionsOf, usable } from './store.ts';
+import { answerWatch, beginWatch, dismissWatchers, wakeWatchers, withWatcher } from './watches.ts';
 
 const LOG = 'raft';
 /** What a server proposes by itself waits for no answer. */
@@ -32,6 +33,7 @@ export function startServer(self: Process): ServerState {
     index: 0,
     pending: [],
     refs: 0,
+    watchers: emptyTable(),
     members: emptyTable(),
     renewed: emptyTable(),
     delays: emptyTable(),
@@ -44,15 +46,17 @@ function propose(self: Process, command: Command, ref: string): void {
 
 function answer(
   self: Process,
-  { from, asked: { number, client } }: Pick<Pending, 'from' | 'asked'>,
+  { from, asked }: Pick<Pending, 'from' | 'asked'>,
   status: Status,
   { store, index }: ServerState,
 ): void {
-  self.send(from, { kind: 'Answer', number, client, status, index, nodes: usable(store) });
+  const { number, client } = asked;
+  if (asked.kind === 'Watch') answerWatch(self, from, asked, 'NO_LEADER');
+  else self.send(from, { kind: 'Answer', number, client, status, index, nodes: usable(store) });
 }
 
 export function receiveAtServer(self: Process, state: ServerState, from: NodeId, message: Message): ServerState {
-  if (message.kind === 'Answer') {
+  if (message.kind === 'Answer' || message.kind === 'WatchAnswer') {
     // The leader has answered what this server had passed on.
     self.send(message.client, message);
     return state;
@@ -110,14 +114,15 @@ function without({ pending, ...state }: ServerState, ref: string): ServerState {
 }
 
 /** Raft on this node does not lead: whoever does is asked, once. */
-function passOn(self: Process, state: ServerState, { from, asked }: Pending, leader: NodeId | null): void {
+function passOn(self: Process, state: ServerState, { from, asked }: Pending, leader: NodeId | null): ServerState {
   if (leader !== null && leader !== self.id && !asked.forwarded) {
     self.note('consul.forward', { node: self.id, client: asked.client, leader });
     self.send(leader, { ...asked, forwarded: true });
-    return;
+    return asked.kind === 'Watch' ? withWatcher(state, { from, watch: asked, isForwarded: true }) : state;
   }
   self.note('consul.no-leader', { node: self.id, client: asked.client });
   answer(self, { from, asked }, 'NO_LEADER', state);
+  return state;
 }
 
 function readable(self: Process, state: ServerState, pending: Pending): ServerState {
@@ -126,6 +131,7 @@ function readable(self: Process, state: ServerState, pending: Pending): ServerSt
     return asked.command.kind === 'acquire' ? lock(self, state, pending, asked.command) : state;
   }
   const after = without(state, pending.ref);
+  if (asked.kind === 'Watch') return beginWatch(self, after, pending.from, asked);
   if (asked.kind === 'Renew') {
     const isKnown = tableGet(state.store.sessions, asked.session) !== undefined;
     answer(self, pending, isKnown ? 'OK' : 'REFUSED', state);
@@ -142,8 +148,11 @@ function readable(self: Process, state: ServerState, pending: Pending): ServerSt
   return after;
 }
 
+const commandKinds = ['register', 'member', 'session', 'end-session', 'acquire', 'release'];
+
+/** Others may propose to the same log. */
 function isCommand(data: Json): data is Command {
-  return typeof data === 'object' && data !== null && 'kind' in data;
+  return isObject(data) && commandKinds.some((kind) => kind === data['kind']);
 }
 
 /** Sessions that are gone now: their keys are held back from now on. */
@@ -174,7 +183,7 @@ function applied(self: Process, before: ServerState, index: number, command: Com
     delays: heldBack(self, before, ended),
     renewed: ended.reduce((all, session) => tableRemove(all, session), before.renewed),
   };
-  if (command.kind === 'session') {
+  if (command.kind === 'session' && ok) {
     state = { ...state, renewed: tableSet(state.renewed, command.session, self.monotonic) };
   }
   if (command.kind === 'member' || command.kind === 'register') {
@@ -200,7 +209,8 @@ function applied(self: Process, before: ServerState, index: number, command: Com
   }
   const asked = state.pending.find((each) => each.asked.kind === 'Write' && isSame(each.asked.command, command));
   if (!asked) return state;
-  answer(self, asked, ok ? 'OK' : 'REFUSED', state);
+  const isHeld = command.kind === 'acquire' && tableGet(store.locks, command.key) !== undefined;
+  answer(self, asked, ok ? 'OK' : isHeld ? 'HELD' : 'REFUSED', state);
   return without(state, asked.ref);
 }
 
@@ -209,19 +219,19 @@ const isSame = (a: Command, b: Command): boolean => JSON.stringify(a) === JSON.s
 export function toldByRaft(self: Process, state: ServerState, told: LogNotification): ServerState {
   switch (told.kind) {
     case 'apply':
-      return isCommand(told.data) ? applied(self, state, told.index, told.data) : { ...state, index: told.index };
+      if (!isCommand(told.data)) return { ...state, index: told.index };
+      return wakeWatchers(self, applied(self, state, told.index, told.data));
     case 'refused':
     case 'readable': {
       if (told.ref === SESSIONS) return judgeSessions(self, state, told.kind === 'readable');
       const pending = state.pending.find(({ ref }) => ref === told.ref);
       if (!pending) return state;
       if (told.kind === 'readable') return readable(self, state, pending);
-      passOn(self, state, pending, told.leader);
-      return without(state, told.ref);
+      return without(passOn(self, state, pending, told.leader), told.ref);
     }
     case 'stepped-down':
       for (const pending of state.pending) answer(self, pending, 'NO_LEADER', state);
-      return state.pending.length === 0 ? state : { ...state, pending: [] };
+      return dismissWatchers(self, { ...state, pending: [] }, 'NO_LEADER');
     default:
       return state;
   }

@@ -12,6 +12,8 @@ export const consulSettings = {
   /** Whether the agent looks at its program regularly, or the program has to report in time (TTL). */
   check: { type: 'text', choices: ['interval', 'ttl'], default: 'interval', fixed: true },
   checkInterval: { ...interval, default: 10 * SECOND },
+  /** The `status` of a check until its first result. */
+  checkStatus: { type: 'text', choices: ['critical', 'passing'], default: 'critical', fixed: true },
   /** Anti-entropy: how often an agent compares what it runs with what the catalogue holds of it. */
   syncInterval: { ...interval, default: 60 * SECOND },
 
@@ -28,6 +30,23 @@ export const consulSettings = {
   /** After a session has ended, nobody gets its locks for so long. */
   lockDelay: { type: 'duration', default: 15 * SECOND, maximum: 60 * SECOND },
 } as const satisfies Settings;
+
+/** Settings of Consul's agents, checks and sessions that are not simulated. */
+export const consulUnsimulated = [
+  'acl',
+  'autopilot',
+  'behavior',
+  'bootstrap_expect',
+  'deregister_critical_service_after',
+  'dns_config',
+  'failures_before_critical',
+  'leave_on_terminate',
+  'max_stale',
+  'raft_multiplier',
+  'rpc_hold_timeout',
+  'session_ttl_min',
+  'success_before_passing',
+];
 
 /** What a person, or a scenario, may ask of the program beside an agent. */
 export const consulRequests = { fail: {}, recover: {} } as const satisfies Requests;

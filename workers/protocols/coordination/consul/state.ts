@@ -17,12 +17,30 @@ export type Command =
   | { readonly kind: 'member'; readonly node: NodeId; readonly standing: 'alive' | 'dead' | 'left' }
   | { readonly kind: 'session'; readonly node: NodeId; readonly session: string }
   | { readonly kind: 'end-session'; readonly session: string }
-  | { readonly kind: 'acquire'; readonly key: string; readonly session: string };
+  | { readonly kind: 'acquire'; readonly key: string; readonly session: string }
+  | { readonly kind: 'release'; readonly key: string; readonly session: string };
 
-export type Status = 'OK' | 'REFUSED' | 'NO_LEADER';
+/** `HELD`: another session has the lock. */
+export type Status = 'OK' | 'REFUSED' | 'NO_LEADER' | 'HELD';
+/** `WAITING` says that the query is still open, `CLOSED` that the server's process is gone. */
+export type WatchStatus = 'WAITING' | 'CHANGED' | 'NO_LEADER' | 'CLOSED';
+
+/** A blocking query on the key of a lock. */
+export type Watch = {
+  readonly kind: 'Watch';
+  readonly number: number;
+  readonly client: NodeId;
+  readonly forwarded: boolean;
+  readonly key: string;
+  readonly session: string;
+  readonly holds: boolean;
+};
+export type Watcher = { readonly from: NodeId; readonly watch: Watch; readonly isForwarded: boolean };
 
 /** What is asked goes to any server, which passes on to the leader what only that may answer. */
 export type Message =
+  | Watch
+  | { readonly kind: 'WatchAnswer'; readonly number: number; readonly client: NodeId; readonly status: WatchStatus }
   | {
       readonly kind: 'Write';
       readonly number: number;
@@ -53,7 +71,7 @@ export type Message =
       readonly nodes: readonly NodeId[];
     };
 
-export type Asked = Exclude<Message, { kind: 'Answer' }>;
+export type Asked = Exclude<Message, { kind: 'Answer' | 'WatchAnswer' }>;
 
 /** An instance of the service: what its own check says, and whether its machine is there. */
 export type Instance = { readonly passing: boolean; readonly present: boolean };
@@ -75,6 +93,8 @@ export type ServerState = {
   readonly index: number;
   readonly pending: readonly Pending[];
   readonly refs: number;
+  /** By client. */
+  readonly watchers: Table<Watcher>;
   /** What gossip on this node says of others where that is not what the catalogue says yet. */
   readonly members: Table<'alive' | 'dead' | 'left'>;
   /**
@@ -93,10 +113,11 @@ export type Found = {
   readonly index: number;
 };
 
-export type Task = 'register' | 'session' | 'renew' | 'acquire' | Mode;
+export type Task = 'register' | 'session' | 'renew' | 'acquire' | 'release' | 'destroy' | Mode;
 
 export type AgentState = {
   readonly role: 'reader' | 'instance';
+  readonly phase: 'running' | 'stopping' | 'left';
   /** Which of the servers it asks, and those that gossip says are gone. */
   readonly server: number;
   readonly gone: readonly NodeId[];
@@ -109,10 +130,29 @@ export type AgentState = {
   readonly works: boolean;
   readonly passing: boolean;
   readonly registered: boolean | null;
+  readonly checkedAt: Nanoseconds;
   readonly session: string | null;
   readonly holds: boolean;
+  /** The blocking query: since when it has been without an answer, and how many errors in a row the program got. */
+  readonly watch: {
+    readonly number: number;
+    readonly isSent: boolean;
+    readonly since: Nanoseconds | null;
+    readonly failures: number;
+  } | null;
 };
 
 export type State = ServerState | AgentState;
-export type Timer = 'check' | 'sync' | 'look' | 'timeout' | 'retry' | 'lock' | 'reconcile' | 'sessions';
+export type Timer =
+  | 'check'
+  | 'sync'
+  | 'look'
+  | 'timeout'
+  | 'retry'
+  | 'lock'
+  | 'session'
+  | 'acquire'
+  | 'watch'
+  | 'reconcile'
+  | 'sessions';
 export type Process = Self<Config, Message, Timer>;

@@ -54,9 +54,13 @@ export function apply(store: Store, command: Command): { readonly store: Store; 
       return { store: { ...after, instances }, ok: true };
     }
     case 'session':
+      if (tableGet(store.instances, command.node)?.present === false) return { store, ok: false };
       return { store: { ...store, sessions: tableSet(store.sessions, command.session, command.node) }, ok: true };
     case 'end-session':
       return { store: withoutSession(store, command.session), ok: true };
+    case 'release':
+      if (tableGet(store.locks, command.key) !== command.session) return { store, ok: false };
+      return { store: { ...store, locks: tableRemove(store.locks, command.key) }, ok: true };
     case 'acquire': {
       const { key, session } = command;
       const holder = tableGet(store.locks, key);

@@ -44,6 +44,9 @@ export const texts = {
     '<n>{node}</n> gets no answer from <n>{server}</n> in time. Its next request goes to <n>{next}</n>.',
   'consul.lock.sentence': '<n>{node}</n> has the lock on <b>{key}</b>.',
   'consul.lock.sentence_refused': '<n>{node}</n> no longer holds the lock on <b>{key}</b>.',
+  'consul.lock.sentence_unreachable':
+    '<n>{node}</n> can no longer read <b>{key}</b>, so it assumes that it has lost the lock.',
+  'consul.lock.sentence_released': '<n>{node}</n> releases the lock on <b>{key}</b>, so no lock-delay applies.',
   'consul.locked.sentence': '<n>{node}</n> gives the lock on <b>{key}</b> to the session <b>{session}</b>.',
   'consul.locked.why': '<v>index</v>= <b>{index}</b>',
   'consul.delayed.sentence':
@@ -60,6 +63,9 @@ export const texts = {
   'consul.timer.timeout.next': '{node} turns to another server',
   'consul.timer.retry.next': '{node} tries again',
   'consul.timer.lock.next': '{node} renews its session',
+  'consul.timer.session.next': '{node} asks for a session again',
+  'consul.timer.acquire.next': '{node} asks for the lock again',
+  'consul.timer.watch.next': '{node} checks its blocking query on the lock',
   'consul.timer.reconcile.next': '{node} reconciles the catalogue with the gossip member list',
   'consul.timer.sessions.next': '{node} looks for sessions that have ended',
   'consul.says.silence': 'no answer',
@@ -107,6 +113,7 @@ export const texts = {
   'setting.consul.mode': 'read mode: default asks the leader, consistent also a majority, stale any server',
   'setting.consul.check': 'kind of health check: the agent probes the service, or the service reports within a TTL',
   'setting.consul.checkInterval': 'interval or TTL of the health check',
+  'setting.consul.checkStatus': 'status of a health check until its first result',
   'setting.consul.syncInterval': 'anti-entropy interval',
   'setting.consul.lookInterval': 'time between two look-ups',
   'setting.consul.timeout': 'how long an agent waits for an answer',

@@ -13,11 +13,15 @@ function called(message: Message): string {
         session: 'Session.Apply',
         'end-session': 'Session.Apply',
         acquire: 'KVS.Apply',
+        release: 'KVS.Apply',
       }[message.command.kind];
     case 'Read':
       return 'Health.ServiceNodes';
     case 'Renew':
       return 'Session.Renew';
+    case 'Watch':
+      return 'KVS.Get';
+    case 'WatchAnswer':
     case 'Answer':
       return 'Answer';
   }
@@ -25,6 +29,7 @@ function called(message: Message): string {
 
 /** How the registry looks and how heavy its notes are. */
 export const consulAppearance: ProtocolAppearance<Message, Request> = {
+  models: 'Consul 1.7',
   title: { en: 'Consul', zh: 'Consul 注册中心' },
   nodes: {
     reader: { name: 'consul.node.reader', outline: 'frame', column: 0, setting: 'readers' },
@@ -37,6 +42,7 @@ export const consulAppearance: ProtocolAppearance<Message, Request> = {
     'Session.Apply': { shape: 'diamond', hue: 'violet' },
     'Session.Renew': { shape: 'dot', hue: 'violet' },
     'KVS.Apply': { shape: 'hexagon', hue: 'violet' },
+    'KVS.Get': { shape: 'triangle', hue: 'violet' },
     'Health.ServiceNodes': { shape: 'triangle', hue: 'orange' },
     Answer: { shape: 'triangle', hue: 'orange', hollow: true },
   },
@@ -78,7 +84,7 @@ export const consulAppearance: ProtocolAppearance<Message, Request> = {
     'consul.found': { weight: 82, slots: ['node', 'mode', 'nodes', 'index'], forms: { 'no-leader': [], silence: [] } },
     'consul.found-again': { weight: 18, slots: ['node', 'mode', 'nodes', 'index'] },
     'consul.timeout': { weight: 54, slots: ['node', 'server', 'next'] },
-    'consul.lock': { weight: 86, slots: ['node', 'key'], forms: { refused: [] } },
+    'consul.lock': { weight: 86, slots: ['node', 'key'], forms: { refused: [], unreachable: [], released: [] } },
     'consul.locked': { weight: 52, slots: ['node', 'session', 'key', 'index'] },
     'consul.delayed': { weight: 68, slots: [...asked, 'key', 'left'] },
     'consul.session-ended': { weight: 74, slots: ['node', 'session', 'keys', 'delay', 'index'] },

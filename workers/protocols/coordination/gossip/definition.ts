@@ -5,12 +5,14 @@ import { gossipBugs, gossipInvariants, gossipMetrics } from './checks.ts';
 import { gossipView } from './panels.ts';
 import { gossipProtocol } from './protocol.ts';
 import { gossipRequests, gossipSettings } from './settings.ts';
+import { gossipWarnings } from './warnings.ts';
 
 export const gossipDefinition = defineProtocol({
   protocol: gossipProtocol,
   bytes: gossipBytes,
   view: gossipView,
   settings: gossipSettings,
+  warnings: gossipWarnings,
   requests: gossipRequests,
   invariants: gossipInvariants,
   metrics: gossipMetrics,

@@ -72,7 +72,7 @@ export function probeNext(self: Process, before: State): State {
   return state;
 }
 
-/** No answer in time: perhaps only the way between the two is bad, so others try. */
+/** No answer in time: perhaps only the way between the two is bad, so others try, and the member tries TCP. */
 export function askOthers(self: Process, before: State): State {
   const { probe } = before;
   if (probe === null) return before;
@@ -92,6 +92,9 @@ export function askOthers(self: Process, before: State): State {
       source: self.id,
       nack: self.config.lifeguard,
     });
+  }
+  if (!self.config.disableTcpPings) {
+    self.send(node, { kind: 'Ping', number, node, source: self.id, overTcp: true, rumours: [] }, wayOut(self));
   }
   self.note('gossip.indirect', { node: self.id, member: node, helpers, timeout: self.config.probeTimeout / 1e6 });
   return state;
@@ -141,7 +144,7 @@ export function tellSilence(self: Process, before: State): State {
   return state;
 }
 
-export function acknowledged(self: Process, state: State, number: number): State {
+export function acknowledged(self: Process, state: State, number: number, overTcp = false): State {
   if (state.probe?.number === number) {
     self.clearTimer('timeout');
     self.clearTimer('verdict');
@@ -149,6 +152,7 @@ export function acknowledged(self: Process, state: State, number: number): State
       node: self.id,
       member: state.probe.node,
       took: (self.monotonic - state.probe.sentAt) / 1e6,
+      ...(overTcp && { form: 'tcp' }),
     });
     return { ...state, probe: null, health: Math.max(0, state.health - 1) };
   }

@@ -121,6 +121,7 @@ const timers: readonly Timer[] = [
 function away(self: Process, state: State): State {
   for (const timer of timers) self.clearTimer(timer);
   self.note('gossip.away', { node: self.id });
+  self.exit();
   return { ...state, phase: 'left', probe: null, relays: [], suspicions: emptyTable(), queue: [], news: [] };
 }
 
@@ -141,11 +142,13 @@ function condemn(self: Process, before: State): State {
 function answer(self: Process, state: State, from: NodeId, message: Message): State {
   switch (message.kind) {
     case 'Ping':
-      return send(self, state, from, { kind: 'Ack', number: message.number });
+      if (!message.overTcp) return send(self, state, from, { kind: 'Ack', number: message.number });
+      self.send(from, { kind: 'Ack', number: message.number, overTcp: true, rumours: [] }, wayOut(self));
+      return state;
     case 'IndirectPing':
       return tryFor(self, state, message);
     case 'Ack':
-      return acknowledged(self, state, message.number);
+      return acknowledged(self, state, message.number, message.overTcp);
     case 'Nack':
       return state.probe?.number === message.number
         ? { ...state, probe: { ...state.probe, nacks: state.probe.nacks + 1 } }
@@ -160,7 +163,7 @@ function answer(self: Process, state: State, from: NodeId, message: Message): St
 /** Members that watch each other and tell what they find: SWIM with Lifeguard, as Serf and memberlist have it. */
 export const gossipProtocol: Protocol<Config, State, Message, Timer, Request> = {
   name: 'gossip',
-  behaviour: 1,
+  behaviour: 2,
   header: UDP_HEADERS,
   settling: () => 0,
   size: sizeOf,
@@ -208,6 +211,14 @@ export const gossipProtocol: Protocol<Config, State, Message, Timer, Request> = 
     }
   },
 
+  told: (self, state, layer) => (layer === self.config.above ? { ...state, stays: true } : state),
+
+  stop(self, state) {
+    if (!state.stays && state.phase !== 'left') return leave(self, state);
+    self.exit();
+    return state;
+  },
+
   request(self, state, request) {
     switch (request.kind) {
       case 'event':
@@ -220,6 +231,7 @@ export const gossipProtocol: Protocol<Config, State, Message, Timer, Request> = 
         if (state.phase !== 'left') return state;
         const anew = begin(self, []);
         askToJoin(self, anew);
+        if (self.config.above !== '') self.tell(self.config.above, { member: self.id, standing: 'alive' });
         return anew;
       }
     }

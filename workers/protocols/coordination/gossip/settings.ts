@@ -13,6 +13,8 @@ export const gossipSettings = {
   probeTimeout: { ...interval, default: 500 * MILLISECOND },
   /** How many others are asked to try. */
   indirectChecks: { type: 'integer', default: 3, minimum: 0, maximum: 100 },
+  /** Besides, a member pings over TCP, unless this is set. */
+  disableTcpPings: { type: 'boolean', default: false },
 
   /**
    * A suspicion lasts at least `suspicionMult` × log10 of the members probe intervals; with 0, whoever does not answer

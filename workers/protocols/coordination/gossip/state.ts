@@ -37,6 +37,8 @@ export type Message =
       readonly number: number;
       readonly node: NodeId;
       readonly source: NodeId;
+      /** The fallback ping, and its answer. Neither carries rumours. */
+      readonly overTcp?: true;
       readonly rumours: readonly Rumour[];
     }
   | {
@@ -47,7 +49,12 @@ export type Message =
       readonly nack: boolean;
       readonly rumours: readonly Rumour[];
     }
-  | { readonly kind: 'Ack' | 'Nack'; readonly number: number; readonly rumours: readonly Rumour[] }
+  | {
+      readonly kind: 'Ack' | 'Nack';
+      readonly number: number;
+      readonly overTcp?: true;
+      readonly rumours: readonly Rumour[];
+    }
   | { readonly kind: 'Gossip'; readonly rumours: readonly Rumour[] }
   | { readonly kind: 'PushPull'; readonly join: boolean; readonly answer: boolean; readonly members: readonly Entry[] };
 
@@ -108,6 +115,8 @@ export type LearntVersion = { readonly item: string; readonly version: number; r
 export type State = {
   readonly id: NodeId;
   readonly phase: 'member' | 'leaving' | 'left';
+  /** Set by a Consul server, which stays a member when it is stopped (`leave_on_terminate`). */
+  readonly stays?: true;
   /** Everybody it has heard of, itself included. */
   readonly members: Table<Member>;
   /** All others in the order in which they are probed, and who is next. */

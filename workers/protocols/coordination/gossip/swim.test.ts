@@ -49,6 +49,28 @@ describe('what a member does', () => {
     expect(notes(done, 'gossip.suspect')).toEqual([]);
   });
 
+  test('the fallback ping over TCP saves members whose datagrams are lost from many suspicions', () => {
+    const failedProbes = (disableTcpPings: boolean): number => {
+      const lossy = cluster(2, { disableTcpPings });
+      const links = lossy.topology.links.map((link) => ({
+        ...link,
+        directions: [
+          { ...link.directions[0], loss: 0.1 },
+          { ...link.directions[1], loss: 0.1 },
+        ] as const,
+      }));
+      const done = run({ ...lossy, topology: { ...lossy.topology, links } }, 200 * SECOND);
+      return notes(done, 'gossip.unanswered').length;
+    };
+    expect(failedProbes(false)).toBeLessThan(failedProbes(true) / 2);
+  });
+
+  test('a member that is stopped leaves first', () => {
+    const done = run(cluster(4), 8 * SECOND, [at(SECOND, { kind: 'stop', node: 'm2' })]);
+    expect(standing(done, 'm1', 'm2')?.standing).toBe('left');
+    expect(done.kernel.worldView.state('m2', 'gossip')).toBeUndefined();
+  });
+
   // With the usual times the first reports come a round trip after the verdict, as in the recorded traffic of Serf: so
   // everybody waits longer once.
   test('helpers say that they got no answer either; who hears not even that doubts itself more and more (Lifeguard, section IV-A)', () => {

@@ -6,6 +6,8 @@ export const texts = {
   'gossip.node.member': 'member',
   'gossip.probe.sentence': '<n>{node}</n> pings <n>{member}</n> to check that it is alive.',
   'gossip.answered.sentence': '<n>{member}</n> answered the ping from <n>{node}</n>.',
+  'gossip.answered.sentence_tcp':
+    '<n>{member}</n> answered only the fallback ping over TCP, so <n>{node}</n> does not suspect it.',
   'gossip.answered.why': '<v>round trip</v>= <b>{took}</b> ms',
   'gossip.indirect.sentence':
     '<n>{node}</n> gets no answer from <n>{member}</n>, so it looks for other members to ping it indirectly.',
@@ -111,6 +113,7 @@ export const texts = {
   'setting.gossip.suspicionMult': 'length of a suspicion, as a multiple of log10(members) probe intervals (0: none)',
   'setting.gossip.suspicionMaxTimeoutMult': 'factor on the timeout of a suspicion that nobody confirms',
   'setting.gossip.awarenessMaxMultiplier': 'largest factor by which a member with poor local health slows its probes',
+  'setting.gossip.disableTcpPings': 'no fallback ping over TCP',
   'setting.gossip.lifeguard': 'Lifeguard',
   'setting.gossip.gossipInterval': 'time between two rounds of gossip',
   'setting.gossip.gossipNodes': 'fan-out: members told in each round',

@@ -11,6 +11,7 @@ function carried(message: Message): readonly Version[] {
 
 /** How members and their messages look, and how heavy the notes are. */
 export const gossipAppearance: ProtocolAppearance<Message, Request> = {
+  models: 'memberlist 0.2, Serf 0.9',
   title: { en: 'Gossip (SWIM)', zh: 'Gossip（SWIM）' },
   nodes: { member: { name: 'gossip.node.member', outline: 'circle' } },
   glyphs: {
@@ -40,7 +41,7 @@ export const gossipAppearance: ProtocolAppearance<Message, Request> = {
   requestText: (request) => ('name' in request ? request.name : request.kind),
   notes: {
     'gossip.probe': { weight: 6, slots: about },
-    'gossip.answered': { weight: 5, slots: [...about, 'took'] },
+    'gossip.answered': { weight: 5, slots: [...about, 'took'], forms: { tcp: [] } },
     'gossip.indirect': { weight: 72, slots: [...about, 'helpers', 'timeout'] },
     'gossip.relay': { weight: 40, slots: [...about, 'source'] },
     'gossip.relayed': { weight: 62, slots: [...about, 'source'] },

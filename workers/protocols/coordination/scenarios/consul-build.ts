@@ -11,6 +11,7 @@ import { consulSettings } from '../consul/settings.ts';
 import { gossipSettings } from '../gossip/settings.ts';
 
 type Draft = ScenarioBasics & {
+  readonly servers?: readonly NodeId[];
   readonly readers: readonly NodeId[];
   readonly instances: readonly NodeId[];
   readonly config?: JsonObject;
@@ -19,7 +20,7 @@ type Draft = ScenarioBasics & {
   readonly parameters: readonly (keyof typeof consulSettings | ParameterDraft)[];
 };
 
-export const servers = ['S1', 'S2', 'S3'] as const;
+export const threeServers = ['S1', 'S2', 'S3'] as const;
 const network = { latency: 5 * MILLISECOND, jitter: 2 * MILLISECOND };
 
 /** The times of Raft in Consul: a second without a leader, and a leader that hears nothing of the others gives up. */
@@ -34,6 +35,7 @@ const timing = {
 export function registryScenario({
   id,
   text,
+  servers = threeServers,
   readers,
   instances,
   config = {},

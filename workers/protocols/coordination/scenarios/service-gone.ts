@@ -21,10 +21,11 @@ export const serviceGone = registryScenario({
   },
   readers: ['app'],
   instances: ['web1', 'web2', 'web3'],
-  config: { checkInterval: 5 * SECOND },
+  config: { checkInterval: 5 * SECOND, checkStatus: 'passing' },
   parameters: [
     'checkInterval',
     'check',
+    'checkStatus',
     'mode',
     'lookInterval',
     'syncInterval',

@@ -1,12 +1,12 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
-import { cutsAround, registryScenario, servers } from './consul-build.ts';
+import { cutsAround, registryScenario, threeServers } from './consul-build.ts';
 
 const [readers, instances] = [
   ['app1', 'app2'],
   ['web1', 'web2'],
 ];
-const cuts = cutsAround([...readers, ...servers, ...instances], ['app1', 'S1', 'web1']);
+const cuts = cutsAround([...readers, ...threeServers, ...instances], ['app1', 'S1', 'web1']);
 
 /** The leader is cut off with one reader and one instance: what each side is told depends on how it asks. */
 export const splitRegistry = registryScenario({
@@ -27,7 +27,7 @@ export const splitRegistry = registryScenario({
   },
   readers,
   instances,
-  config: { mode: 'all' },
+  config: { mode: 'all', checkStatus: 'passing' },
   parameters: [
     'mode',
     'lookInterval',

@@ -11,6 +11,7 @@ import { zookeeperSettings } from '../zookeeper/settings.ts';
 type Draft = ScenarioBasics & {
   /** Nodes that are close to each other and far from all others. */
   readonly far?: readonly NodeId[];
+  readonly servers?: readonly NodeId[];
   readonly observers?: readonly NodeId[];
   readonly clients: readonly NodeId[];
   readonly storage?: NodeId;
@@ -19,13 +20,13 @@ type Draft = ScenarioBasics & {
 };
 
 const DISTANCE = 150 * MILLISECOND;
-const servers: readonly NodeId[] = ['S1', 'S2', 'S3'];
 
 /** Every program is linked to every server and to the storage, and servers to each other. */
 export function zookeeperScenario({
   id,
   text,
   far = [],
+  servers = ['S1', 'S2', 'S3'],
   observers = [],
   clients,
   storage,

@@ -32,12 +32,14 @@ const types = {
   getChildren: 8,
   sync: 9,
   ping: 11,
+  check: 13,
   multi: 14,
   setWatches: 101,
 } as const;
 const errors: { readonly [name in ErrorName]: number } = {
   OK: 0,
   RUNTIMEINCONSISTENCY: -2,
+  CONNECTIONLOSS: -4,
   BADARGUMENTS: -8,
   NONODE: -101,
   BADVERSION: -103,
@@ -105,6 +107,7 @@ function operationFields(operation: Operation | Exclude<LeaderRequest, { type: '
   switch (operation.type) {
     case 'create':
     case 'delete':
+    case 'check':
     case 'setData':
       return writeFields(operation);
     case 'multi':
@@ -176,6 +179,8 @@ function changeFields(change: Change): JsonObject {
       return {};
     case 'delete':
       return { path: change.path };
+    case 'check':
+      return { path: change.path, version: change.version };
     case 'setData':
       return { path: change.path, data: change.data, version: change.version };
   }

@@ -5,7 +5,7 @@ import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../
 import type { NodeId } from '../../../core/model/topology.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { lastOf } from './disk.ts';
-import { numberOf } from './clients/recipes.ts';
+import { inOrder, numberOf } from './clients/recipes.ts';
 import { zookeeper } from './protocol.ts';
 import type { ServerState, Zxid } from './state.ts';
 import { zxidText } from './zxid.ts';
@@ -84,7 +84,9 @@ const lowestHasLock: Invariant = {
     for (const effect of effects) {
       if (effect.kind !== 'note' || effect.key !== 'zookeeper.lock' || !newest) continue;
       const children = tableGet(newest.state.database.nodes, String(effect.args['path']))?.children ?? [];
-      const lower = children.map(numberOf).find((number) => number < Number(effect.args['token']));
+      const lower = inOrder(children)
+        .map(numberOf)
+        .find((number) => number < Number(effect.args['token']));
       if (lower !== undefined) broken({ node, token: Number(effect.args['token']), lower });
     }
     return value;

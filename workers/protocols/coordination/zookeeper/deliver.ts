@@ -3,7 +3,6 @@
  * asked.
  */
 import {
-  tableDifferences,
   tableForEach,
   tableGet,
   tableKeys,
@@ -30,7 +29,7 @@ import type {
   Write,
   Zxid,
 } from './state.ts';
-import { applied, statOf } from './tree.ts';
+import { applied, operationsOf, parentOf, statOf } from './tree.ts';
 import { zxidText } from './zxid.ts';
 
 export const NO_SESSION: SessionId = '0'.repeat(16);
@@ -86,7 +85,7 @@ function tellWatchers(
 }
 
 /** Who watches what a transaction has changed is told once. */
-function trigger(self: Process, state: ServerState, before: Database): ServerState {
+function trigger(self: Process, state: ServerState, changes: readonly Change[]): ServerState {
   let { data, child } = state.watches;
   const fire = (type: EventType, path: string, kinds: readonly (keyof Watches)[]): void => {
     const watchers = kinds.flatMap((kind) => tableGet(kind === 'data' ? data : child, path) ?? []);
@@ -95,14 +94,13 @@ function trigger(self: Process, state: ServerState, before: Database): ServerSta
     if (kinds.includes('data')) data = tableRemove(data, path);
     if (kinds.includes('child')) child = tableRemove(child, path);
   };
-  tableDifferences(before.nodes, state.database.nodes, (path, was, is) => {
-    if (!was) fire('NodeCreated', path, ['data']);
-    else if (!is) fire('NodeDeleted', path, ['data', 'child']);
-    else {
-      if (was.version !== is.version) fire('NodeDataChanged', path, ['data']);
-      if (was.pzxid !== is.pzxid) fire('NodeChildrenChanged', path, ['child']);
-    }
-  });
+  for (const change of changes) {
+    if (change.type === 'setData') fire('NodeDataChanged', change.path, ['data']);
+    if (change.type !== 'create' && change.type !== 'delete') continue;
+    if (change.type === 'create') fire('NodeCreated', change.path, ['data']);
+    else fire('NodeDeleted', change.path, ['data', 'child']);
+    fire('NodeChildrenChanged', parentOf(change.path), ['child']);
+  }
   return data === state.watches.data && child === state.watches.child ? state : { ...state, watches: { data, child } };
 }
 
@@ -113,9 +111,15 @@ function resultOf({ nodes }: Database, change: Change): Pick<Answer, 'path' | 's
   return change.type === 'setData' ? { stat: statOf(tableGet(nodes, change.path)!) } : {};
 }
 
-function resultsOf(database: Database, writes: readonly Write[], change: Change): Answer['results'] {
+/** Each operation of a `multi` reports the node as that operation left it. */
+function resultsOf(before: Database, writes: readonly Write[], transaction: Transaction): Answer['results'] {
+  const { change } = transaction;
   if (change.type === 'multi') {
-    return change.changes.map((each, at) => ({ type: writes[at]!.type, error: 'OK', ...resultOf(database, each) }));
+    let database = before;
+    return change.changes.map((each, at) => {
+      database = applied(database, { ...transaction, change: each });
+      return { type: writes[at]!.type, error: 'OK', ...resultOf(database, each) };
+    });
   }
   return change.type === 'error' && change.errors
     ? change.errors.map((error, at) => ({ type: writes[at]!.type, error }))
@@ -145,7 +149,9 @@ export function welcome(self: Process, state: ServerState, connected: Connected)
   return withConnection(state, { ...connected, isOpen: true });
 }
 
-function reply(self: Process, state: ServerState, { session, cxid, zxid, change }: Transaction): ServerState {
+/** @param before the database before the transaction */
+function reply(self: Process, state: ServerState, transaction: Transaction, before: Database): ServerState {
+  const { session, cxid, zxid, change } = transaction;
   const connected = tableValues(state.connections).find((other) => other.session === session);
   if (!connected) return state;
   if (change.type === 'createSession') return connected.isOpen ? state : welcome(self, state, connected);
@@ -153,7 +159,7 @@ function reply(self: Process, state: ServerState, { session, cxid, zxid, change 
   const isAsked = connected.isBusy && first?.xid === cxid;
   if (isAsked) {
     const results =
-      first.operation.type === 'multi' ? resultsOf(state.database, first.operation.operations, change) : undefined;
+      first.operation.type === 'multi' ? resultsOf(before, first.operation.operations, transaction) : undefined;
     const error = change.type === 'error' && !results ? change.error : 'OK';
     answer(self, connected, first, zxid, { error, ...resultOf(state.database, change), ...(results && { results }) });
   }
@@ -188,7 +194,7 @@ export function deliver(self: Process, before: ServerState, until: Zxid): Server
       change: changeText(change),
     });
     state = { ...state, database: applied(database, transaction, self.bug('zookeeper-nodes-stay')), delivered: zxid };
-    state = reply(self, trigger(self, state, database), transaction);
+    state = reply(self, trigger(self, state, operationsOf(database, transaction)), transaction, database);
   }
   return state === before ? state : condensed(self, state);
 }

@@ -7,7 +7,7 @@ import { lastOf } from './disk.ts';
 import { inOrder, numberOf, ownerOf } from './clients/recipes.ts';
 import { secondsOf } from './sessions.ts';
 import type { ClientState, Message, ServerState, State, StorageState, Request } from './state.ts';
-import { nameOf } from './tree.ts';
+import { nameOf, systemPaths } from './tree.ts';
 import { zookeeperAppearance } from './view.ts';
 import { epochOf, zxidText } from './zxid.ts';
 
@@ -131,7 +131,9 @@ function shortPath(path: string): string {
 
 function treePanel({ database }: ServerState): Panel {
   const { nodes, sessions } = database;
-  const paths = tableKeys(nodes).slice(0, ROWS_MAX);
+  const paths = tableKeys(nodes)
+    .filter((path) => path === '/' || !systemPaths.includes(path))
+    .slice(0, ROWS_MAX);
   const hasData = paths.some((path) => tableGet(nodes, path)!.data !== '');
   const rows = paths.map((path) => {
     const { version, owner, data, czxid } = tableGet(nodes, path)!;

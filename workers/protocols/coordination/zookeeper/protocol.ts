@@ -13,8 +13,9 @@ import type { Protocol } from '../../../core/model/protocol.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { startClient } from './clients/client.ts';
-import { endAtProgram, expireAtProgram, receiveAtProgram, requestAtProgram } from './clients/program.ts';
+import { endAtProgram, expireAtProgram, receiveAtProgram, requestAtProgram, stopProgram } from './clients/program.ts';
 import { expireAtServer, hearEnd, receiveAtServer, startServer } from './server.ts';
+import { negotiated } from './sessions.ts';
 import { sizeOf } from './size.ts';
 import type { Config, Disk, Message, Request, State } from './state.ts';
 import { receiveAtStorage, startStorage } from './clients/storage.ts';
@@ -22,10 +23,10 @@ import { receiveAtStorage, startStorage } from './clients/storage.ts';
 /** An ensemble of servers, programs that use it, and what their lock protects, over simulated TCP. */
 export const zookeeper: Protocol<Config, State, Message, string, Request> = {
   name: 'zookeeper',
-  behaviour: 1,
+  behaviour: 2,
   header: TCP_HEADERS,
   // Until a session has ended of which nobody hears any more.
-  settling: ({ sessionTimeout, tickTime, syncLimit }) => sessionTimeout + (syncLimit + 2) * tickTime,
+  settling: (config) => negotiated(config, config.sessionTimeout) + (config.syncLimit + 2) * config.tickTime,
   size: sizeOf,
   connection: ({ connection }) => connection,
   start(self, { servers, observers, storage }, disk) {
@@ -43,6 +44,12 @@ export const zookeeper: Protocol<Config, State, Message, string, Request> = {
     return state.role === 'client' ? expireAtProgram(self, state, timer) : state;
   },
   request: (self, state, request) => (state.role === 'client' ? requestAtProgram(self, state, request) : state),
+  stop(self, state) {
+    if (state.role === 'client') return stopProgram(self, state);
+    // A server hands nothing over: its peers and clients see their connections close.
+    self.exit();
+    return state;
+  },
   told(self, state, layer, data) {
     if (layer !== 'tcp') return state;
     const news = data as ConnectionEnded;

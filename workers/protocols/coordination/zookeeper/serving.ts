@@ -3,17 +3,17 @@
  * (`FollowerRequestProcessor`, `CommitProcessor`).
  */
 import { tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { answer, NO_SESSION, nameOfConnection, welcome, withConnection } from './deliver.ts';
+import { answer, NO_SESSION, nameOfConnection, welcome, withConnection, withoutConnection } from './deliver.ts';
 import { placeOf, say, tellTcp } from './ensemble.ts';
 import { bringUpToDate, propose } from './leader.ts';
 import { lineOf } from './learner.ts';
-import { touched } from './sessions.ts';
+import { negotiated, touched } from './sessions.ts';
+import { sizeOf } from './size.ts';
 import type {
   Answer,
   LeaderRequest,
-  Config,
   Connected,
   EventType,
   Message,
@@ -25,10 +25,8 @@ import type {
 import { statOf } from './tree.ts';
 import { zxidText } from './zxid.ts';
 
-/** Sessions last 2 to 20 ticks (`minSessionTimeout`, `maxSessionTimeout`). */
-function negotiated({ tickTime }: Config, timeout: Nanoseconds): Nanoseconds {
-  return Math.min(20 * tickTime, Math.max(2 * tickTime, timeout));
-}
+/** A server closes a connection on which a longer request arrives (`jute.maxbuffer`, and the length before it). */
+const REQUEST_BYTES_MAX = 0xf_ffff + 4;
 
 export function isServing({ reign, following }: ServerState): boolean {
   return reign?.stage === 'broadcast' || following?.stage === 'broadcast';
@@ -227,10 +225,14 @@ export function request(
   self: Process,
   state: ServerState,
   from: NodeId,
-  { connection, xid, operation }: Extract<Message, { kind: 'Request' }>,
+  message: Extract<Message, { kind: 'Request' }>,
 ): ServerState {
+  const { connection, xid, operation } = message;
   const connected = tableGet(state.connections, nameOfConnection(from, connection));
   if (!connected) return state;
+  if (operation.type !== 'ping' && sizeOf(message) > REQUEST_BYTES_MAX) {
+    return refuse(self, withoutConnection(state, connected), from, connection, 'large');
+  }
   const { session } = connected;
   const after = withConnection(state, { ...connected, waits: [...connected.waits, { xid, operation }] });
   if (after.reign) return touched(self, after, [session]);

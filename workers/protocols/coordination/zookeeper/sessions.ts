@@ -3,11 +3,19 @@
  */
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { Process, Leadership, ServerState, SessionId } from './state.ts';
+import type { Config, Process, Leadership, ServerState, SessionId } from './state.ts';
 
 /** Seconds with one digit. */
 export function secondsOf(time: Nanoseconds): number {
   return Math.round((10 * time) / SECOND) / 10;
+}
+
+/** The timeout that a server grants. */
+export function negotiated(
+  { tickTime, minSessionTimeout, maxSessionTimeout }: Config,
+  asked: Nanoseconds,
+): Nanoseconds {
+  return Math.min(maxSessionTimeout || 20 * tickTime, Math.max(minSessionTimeout || 2 * tickTime, asked));
 }
 
 /** The next tick after so much silence. */

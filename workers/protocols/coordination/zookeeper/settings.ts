@@ -29,7 +29,10 @@ export const zookeeperSettings = {
   syncLimit: { type: 'integer', default: 5, minimum: 1, maximum: 1_000, fixed: true, group: 'zookeeper' },
   /** Transactions after which a server writes a snapshot. */
   snapCount: { type: 'integer', default: 100_000, minimum: 2, maximum: 1_000_000_000, fixed: true, group: 'zookeeper' },
-  /** What clients ask for; the server bounds it to 2 to 20 ticks. */
+  /** The bounds of a session's timeout; 0: 2 and 20 ticks. */
+  minSessionTimeout: { type: 'duration', default: 0, maximum: DAY, fixed: true },
+  maxSessionTimeout: { type: 'duration', default: 0, maximum: DAY, fixed: true },
+  /** What clients ask for; the server keeps it within those bounds. */
   sessionTimeout: {
     type: 'duration',
     default: 10 * SECOND,
@@ -63,6 +66,25 @@ export const zookeeperSettings = {
   sync: { type: 'boolean', default: false, group: 'recipe' },
 } as const satisfies Settings;
 
+/** Settings of `zoo.cfg` that are not simulated. */
+export const zookeeperUnsimulated = [
+  'autopurge.*',
+  'clientPort*',
+  'cnxTimeout',
+  'dataDir',
+  'dataLogDir',
+  'forceSync',
+  'globalOutstandingLimit',
+  'jute.maxbuffer',
+  'leaderServes',
+  'localSessions*',
+  'maxClientCnxns',
+  'preAllocSize',
+  'readonlymode.enabled',
+  'reconfigEnabled',
+  'standaloneEnabled',
+];
+
 const path = { type: 'text' } as const;
 const data = { type: 'text' } as const;
 const version = { type: 'integer', minimum: -1, maximum: 2_147_483_647, optional: true } as const;
@@ -87,7 +109,7 @@ export const zookeeperRequests = {
   getChildren: { path, watch },
   sync: { path },
   /** Several writes, of which all are done or none. */
-  multi: { operations: { type: 'variant', by: 'type', of: writes, list: true } },
+  multi: { operations: { type: 'variant', by: 'type', of: { ...writes, check: { path, version } }, list: true } },
   /** The program stands still for so long, as it does while its memory is tidied up; its machine goes on. */
   pause: { time: { type: 'duration', minimum: MILLISECOND, maximum: DAY } },
   closeSession: {},

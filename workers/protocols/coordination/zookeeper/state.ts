@@ -54,6 +54,7 @@ export type ErrorName =
   | 'NOCHILDRENFOREPHEMERALS'
   | 'BADARGUMENTS'
   | 'RUNTIMEINCONSISTENCY'
+  | 'CONNECTIONLOSS'
   | 'SESSIONEXPIRED';
 
 export type Write =
@@ -65,7 +66,8 @@ export type Write =
       readonly sequential: boolean;
     }
   | { readonly type: 'setData'; readonly path: string; readonly data: string; readonly version: number }
-  | { readonly type: 'delete'; readonly path: string; readonly version: number };
+  /** `check` occurs only in a `multi`. */
+  | { readonly type: 'delete' | 'check'; readonly path: string; readonly version: number };
 
 /** What clients ask a server for. */
 export type Operation =
@@ -88,6 +90,7 @@ export type Change =
   | { readonly type: 'create'; readonly path: string; readonly data: string; readonly ephemeral: boolean }
   | { readonly type: 'setData'; readonly path: string; readonly data: string; readonly version: number }
   | { readonly type: 'delete'; readonly path: string }
+  | { readonly type: 'check'; readonly path: string; readonly version: number }
   | ({ readonly type: 'createSession' } & Session)
   | { readonly type: 'closeSession' }
   | {
@@ -330,6 +333,10 @@ export type ClientState = {
   readonly lastZxid: Zxid;
   readonly lastXid: number;
   readonly asked: readonly Asked[];
+  /** Requests that wait for a connection (`outgoingQueue`). */
+  readonly queued: readonly Operation[];
+  /** The server of the last connection, or else the first that was tried: a round of attempts ends here. */
+  readonly lastServer: NodeId;
   readonly heardAt: Nanoseconds;
   readonly sentAt: Nanoseconds;
   /** Its watches, by path, so that another server can be told of them. */
@@ -342,6 +349,7 @@ export type ClientState = {
 export type Missed =
   | { readonly from: NodeId; readonly message: Message }
   | { readonly timer: string }
+  | { readonly operation: Operation }
   | { readonly ended: number };
 
 export type StorageState = {

@@ -88,6 +88,15 @@ export const texts = {
   'zookeeper.told.sentence': '<n>{node}</n> learns that <b>{path}</b> has changed.',
   'zookeeper.told.why': '<b>{type}</b>, from <n>{server}</n>',
   'zookeeper.answer.sentence': '<n>{server}</n> answers the <b>{asked}</b> request of <n>{node}</n>: <b>{error}</b>.',
+  'zookeeper.answer.sentence_lost':
+    'The <b>{asked}</b> request of <n>{node}</n> fails with <b>{error}</b>: the program cannot tell whether it was executed.',
+  'zookeeper.answer.sentence_local':
+    'The client library of <n>{node}</n> answers the <b>{asked}</b> request without sending it: <b>{error}</b>.',
+  'zookeeper.close.sentence': '<n>{node}</n> closes its session, so its ephemeral nodes are deleted at once.',
+  'zookeeper.close.sentence_away':
+    '<n>{node}</n> closes its client without a connection, so any session that it has lasts until the timeout.',
+  'zookeeper.refuse.sentence_large':
+    '<n>{node}</n> closes the connection of <n>{client}</n>: the request is larger than jute.maxbuffer (1 MB).',
   'zookeeper.answer.why': '<v>path</v>= {path}; <v>data</v>= {data}',
   'zookeeper.wait.sentence': '<n>{node}</n> waits in the queue, and watches only the znode just before its own.',
   'zookeeper.wait.sentence_all': '<n>{node}</n> waits and watches the whole queue.',

@@ -72,6 +72,12 @@ export const texts = {
   'zookeeper.told.sentence': '<n>{node}</n> 得知 <b>{path}</b> 发生了变化。',
   'zookeeper.told.why': '<b>{type}</b>，来自 <n>{server}</n>',
   'zookeeper.answer.sentence': '<n>{server}</n> 答复 <n>{node}</n> 的 <b>{asked}</b> 请求：<b>{error}</b>。',
+  'zookeeper.answer.sentence_lost':
+    '<n>{node}</n> 的 <b>{asked}</b> 请求以 <b>{error}</b> 失败，程序无从知道它是否已经执行。',
+  'zookeeper.answer.sentence_local': '<n>{node}</n> 的客户端库没有发送 <b>{asked}</b> 请求，直接返回 <b>{error}</b>。',
+  'zookeeper.close.sentence': '<n>{node}</n> 关闭会话，它的临时节点随即被删除。',
+  'zookeeper.close.sentence_away': '<n>{node}</n> 在断线时关闭客户端，已有的会话要到超时才结束。',
+  'zookeeper.refuse.sentence_large': '请求超过了 jute.maxbuffer（1 MB），<n>{node}</n> 关闭与 <n>{client}</n> 的连接。',
   'zookeeper.answer.why': '<v>路径</v>= {path}；<v>数据</v>= {data}',
   'zookeeper.wait.sentence': '<n>{node}</n> 排队等待，只监视自己前面的那个节点。',
   'zookeeper.wait.sentence_all': '<n>{node}</n> 排队等待，监视整个队列。',

@@ -2,8 +2,9 @@
  * The tree of nodes: what a transaction makes of it (`DataTree`), and which one a request becomes
  * (`PrepRequestProcessor`).
  */
-import { emptyTable, tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { emptyTable, tableForEach, tableFrom, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
+import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import type {
   LeaderRequest,
   Change,
@@ -17,7 +18,7 @@ import type {
   Znode,
 } from './state.ts';
 
-const ROOT: Znode = {
+const EMPTY: Znode = {
   data: '',
   czxid: 0,
   mzxid: 0,
@@ -30,9 +31,20 @@ const ROOT: Znode = {
   children: [],
 };
 
-export const emptyDatabase: Database = { nodes: tableSet(emptyTable(), '/', ROOT), sessions: emptyTable() };
+/** The nodes that exist from the start, and cannot be deleted. */
+export const systemPaths: readonly string[] = ['/', '/zookeeper', '/zookeeper/config', '/zookeeper/quota'];
 
-function parentOf(path: string): string {
+export const emptyDatabase: Database = {
+  nodes: tableFrom(systemPaths, [
+    { ...EMPTY, children: ['zookeeper'] },
+    { ...EMPTY, children: ['config', 'quota'] },
+    EMPTY,
+    EMPTY,
+  ]),
+  sessions: emptyTable(),
+};
+
+export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/')) || '/';
 }
 
@@ -46,12 +58,14 @@ export function childOf(parent: string, name: string): string {
 
 export function statOf({ data, children, cversion, ...rest }: Znode): Stat {
   // What programs see counts deletions, too.
-  return { ...rest, cversion: 2 * cversion - children.length, dataLength: data.length, numChildren: children.length };
+  const numChildren = children.length;
+  return { ...rest, cversion: 2 * cversion - numChildren, dataLength: bytesOf(data).length, numChildren };
 }
 
-/** A path begins with a slash, does not end with one, and has no empty part. */
-function isPath(path: string): boolean {
-  return /^(\/[^/]+)+$/.test(path);
+/** `PathUtils.validatePath`: a slash before each part, no empty or relative part, and no control characters. */
+export function isPath(path: string): boolean {
+  const hasParts = /^(\/[^/]+)+$/.test(path) && !/\/\.\.?(\/|$)/.test(path);
+  return path === '/' || (hasParts && !/[^ -~\u00a0-\ud7ff\uf900-\uffef]/.test(path));
 }
 
 // ── What a transaction does ──
@@ -130,6 +144,7 @@ function changed(database: Database, change: Change, circumstances: Circumstance
     }
     case 'multi':
       return change.changes.reduce((after, each) => changed(after, each, circumstances, keepsNodes), database);
+    case 'check':
     case 'error':
       return database;
   }
@@ -137,6 +152,12 @@ function changed(database: Database, change: Change, circumstances: Circumstance
 
 export function applied(database: Database, transaction: Transaction, keepsNodes = false): Database {
   return changed(database, transaction.change, transaction, keepsNodes);
+}
+
+/** The operations of a transaction on single nodes, in their order. */
+export function operationsOf(database: Database, { change, session }: Transaction): readonly Change[] {
+  if (change.type === 'closeSession') return ownedBy(database, session).map((path) => ({ type: 'delete', path }));
+  return change.type === 'multi' ? change.changes : [change];
 }
 
 // ── Which transaction a request becomes ──
@@ -147,7 +168,7 @@ function prepareCreate(
   { nodes }: Database,
   { path: wanted, data, ephemeral, sequential }: Extract<Write, { type: 'create' }>,
 ): Change {
-  if (!isPath(sequential ? `${wanted}0` : wanted)) return failed('BADARGUMENTS');
+  if (wanted === '/' && !sequential) return failed('NODEEXISTS');
   const parent = tableGet(nodes, parentOf(wanted));
   if (!parent) return failed('NONODE');
   const path = sequential ? `${wanted}${String(parent.cversion).padStart(10, '0')}` : wanted;
@@ -159,11 +180,12 @@ function prepareCreate(
 function prepareWrite(database: Database, write: Write): Change {
   if (write.type === 'create') return prepareCreate(database, write);
   const { path, version } = write;
-  const node = path === '/' && write.type === 'delete' ? undefined : tableGet(database.nodes, path);
-  if (path === '/' && !node) return failed('BADARGUMENTS');
+  if (write.type === 'delete' && systemPaths.includes(path)) return failed('BADARGUMENTS');
+  const node = tableGet(database.nodes, path);
   if (!node) return failed('NONODE');
   if (version !== -1 && version !== node.version) return failed('BADVERSION');
   if (write.type === 'setData') return { type: 'setData', path, data: write.data, version: node.version + 1 };
+  if (write.type === 'check') return { type: 'check', path, version };
   return node.children.length > 0 ? failed('NOTEMPTY') : { type: 'delete', path };
 }
 

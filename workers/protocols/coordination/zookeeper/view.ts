@@ -29,6 +29,7 @@ const isClient = (glyph: string): boolean => glyph === 'client';
 /** How servers, programs and their messages look, and how heavy the notes are. */
 export const zookeeperAppearance: ProtocolAppearance<Message, Request> = {
   spelling: 'ZooKeeper',
+  models: 'ZooKeeper 3.8',
   title: { en: 'ZooKeeper', zh: 'ZooKeeper' },
   nodes: {
     storage: { name: 'zookeeper.node.storage', outline: 'frame', column: 0, setting: 'storage' },
@@ -156,7 +157,7 @@ export const zookeeperAppearance: ProtocolAppearance<Message, Request> = {
     'zookeeper.deliver': { weight: 36, slots: [...transaction, 'before'] },
     'zookeeper.snapshot': { weight: 44, slots: ['node', 'zxid', 'nodes'] },
     'zookeeper.session': { weight: 46, slots: ['node', 'client', 'session'] },
-    'zookeeper.refuse': { weight: 60, slots: ['node', 'client'], forms: { idle: [], older: [] } },
+    'zookeeper.refuse': { weight: 60, slots: ['node', 'client'], forms: { idle: [], older: [], large: [] } },
     'zookeeper.expired': { weight: 93, slots: ['node', 'client', 'session', 'heard', 'timeout', 'over', 'ends'] },
     'zookeeper.read': { weight: 22, slots: ['node', 'client', 'path', 'zxid'] },
     'zookeeper.event': { weight: 68, slots: ['node', 'client', 'type', 'path'] },
@@ -165,7 +166,12 @@ export const zookeeperAppearance: ProtocolAppearance<Message, Request> = {
     'zookeeper.disconnected': { weight: 74, slots: ['node', 'server', 'open'], forms: { silent: [] } },
     'zookeeper.session-over': { weight: 90, slots: ['node', 'server'] },
     'zookeeper.told': { weight: 61, slots: ['node', 'server', 'type', 'path'] },
-    'zookeeper.answer': { weight: 59, slots: ['node', 'server', 'asked', 'error', 'path', 'data', 'version'] },
+    'zookeeper.answer': {
+      weight: 59,
+      slots: ['node', 'server', 'asked', 'error', 'path', 'data', 'version', 'children', 'results'],
+      forms: { lost: [], local: [] },
+    },
+    'zookeeper.close': { weight: 88, slots: ['node'], forms: { away: [] } },
     'zookeeper.wait': { weight: 80, slots: ['node', 'number', 'before', 'ahead'], forms: { all: [] } },
     'zookeeper.lock': { weight: 94, slots: ['node', 'token', 'path', 'session'], forms: { leader: [] } },
     'zookeeper.unlock': { weight: 82, slots: ['node', 'token', 'path'] },

@@ -433,9 +433,30 @@ export const consulService: Shape = [
     [
       [1, 'number', 'uint32'],
       [2, 'client', 'string'],
-      [3, 'status', { names: ['OK', 'REFUSED', 'NO_LEADER'] }],
+      [3, 'status', { names: ['OK', 'REFUSED', 'NO_LEADER', 'HELD'] }],
       [4, 'index', 'uint32'],
       [5, 'nodes', 'string', 'repeated'],
+    ],
+  ],
+  [
+    5,
+    'watch',
+    [
+      [1, 'number', 'uint32'],
+      [2, 'client', 'string'],
+      [3, 'forwarded', 'bool'],
+      [4, 'key', 'string'],
+      [5, 'session', 'string'],
+      [6, 'holds', 'bool'],
+    ],
+  ],
+  [
+    6,
+    'watch_answer',
+    [
+      [1, 'number', 'uint32'],
+      [2, 'client', 'string'],
+      [3, 'status', { names: ['WAITING', 'CHANGED', 'NO_LEADER', 'CLOSED'] }],
     ],
   ],
 ];

@@ -48,6 +48,10 @@ const changes: { readonly [type: number]: (wire: KeeperWire) => void } = {
     wire.field('data', buffer);
     wire.field('version', i32);
   },
+  13(wire) {
+    wire.field('path', buffer);
+    wire.field('version', i32);
+  },
   14: (wire) =>
     vector(wire, 'txns', () =>
       wire.group('txn', () => {

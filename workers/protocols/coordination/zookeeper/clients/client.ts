@@ -8,7 +8,17 @@ import type { SocketCall } from '../../../shared/layers/socket.ts';
 import { NO_SESSION } from '../deliver.ts';
 import { newConnection, say, tellTcp } from '../ensemble.ts';
 import { secondsOf } from '../sessions.ts';
-import type { Answer, Asked, ClientState, EventType, Message, Operation, Process, Purpose } from '../state.ts';
+import type {
+  Answer,
+  Asked,
+  ClientState,
+  ErrorName,
+  EventType,
+  Message,
+  Operation,
+  Process,
+  Purpose,
+} from '../state.ts';
 
 /** A program that could not connect waits up to so long before it tries again. */
 const PAUSE = SECOND;
@@ -36,6 +46,8 @@ export function startClient(self: Process): ClientState {
     lastZxid: 0,
     lastXid: 0,
     asked: [],
+    queued: [],
+    lastServer: '',
     heardAt: self.monotonic,
     sentAt: self.monotonic,
     watches: emptyTable(),
@@ -54,7 +66,8 @@ function nextServer(self: Process, { server }: ClientState): string {
 
 export function connect(self: Process, before: ClientState): ClientState {
   const { session, lastZxid, timeout } = before;
-  if (self.config.servers.length === 0) return before;
+  const { servers, observers } = self.config;
+  if (servers.length === 0) return before;
   const state: ClientState = {
     ...before,
     phase: 'connecting',
@@ -72,8 +85,9 @@ export function connect(self: Process, before: ClientState): ClientState {
     session,
   });
   self.note('zookeeper.connect', { node: self.id, server, form: session === NO_SESSION ? null : 'again' });
-  self.setTimer('silence', Math.ceil((2 * timeout) / 3));
-  return { ...state, connection };
+  // `connectTimeout`: every server can be tried once before the session expires.
+  self.setTimer('silence', Math.ceil(timeout / (servers.length + observers.length)));
+  return { ...state, lastServer: state.lastServer || server };
 }
 
 function lineOf({ server, connection }: ClientState): { readonly node: string; readonly connection: number } {
@@ -94,6 +108,32 @@ export function ask(self: Process, state: ClientState, operation: Operation, pur
   };
 }
 
+/** The library itself answers a request. */
+export function answerLocally(
+  self: Process,
+  operation: Operation,
+  error: ErrorName,
+  results: readonly ErrorName[] | null = null,
+): void {
+  const path = 'path' in operation ? operation.path : null;
+  const nothing = { server: null, data: null, version: null, children: null };
+  const form = error === 'CONNECTIONLOSS' ? 'lost' : 'local';
+  self.note('zookeeper.answer', { node: self.id, asked: operation.type, error, path, results, ...nothing, form });
+}
+
+/** Fails all requests that were sent or wait to be sent. A recipe repeats its own requests after it has reconnected. */
+function failAll(self: Process, state: ClientState, error: ErrorName): ClientState {
+  const sent = state.asked.filter(({ purpose }) => purpose === 'asked').map(({ operation }) => operation);
+  for (const operation of [...sent, ...state.queued]) answerLocally(self, operation, error);
+  return { ...state, phase: 'away', asked: [], queued: [] };
+}
+
+/** A client pauses before each attempt, and a second longer when it has tried all servers (`StaticHostProvider`). */
+function planAttempt(self: Process, state: ClientState): void {
+  const isRoundOver = nextServer(self, state) === state.lastServer;
+  self.setTimer('connect', 1 + self.random(PAUSE) + (isRoundOver ? PAUSE : 0));
+}
+
 /** Half of two thirds of its time: an answer has as long again to arrive before it gives the server up. */
 function planPing(self: Process, { timeout }: ClientState): void {
   self.setTimer('ping', Math.min(PING_MAX, Math.ceil(timeout / 3)), true);
@@ -109,8 +149,8 @@ export function lose(self: Process, state: ClientState, form: 'silent' | null): 
   for (const timer of ['ping', 'silence']) self.clearTimer(timer);
   if (state.phase === 'closed') return state;
   self.note('zookeeper.disconnected', { node: self.id, server: state.server, open: state.asked.length, form });
-  self.setTimer('connect', 1 + self.random(PAUSE));
-  return { ...state, phase: 'away', asked: [] };
+  planAttempt(self, state);
+  return failAll(self, state, 'CONNECTIONLOSS');
 }
 
 /** Another server does not know its watches yet. */
@@ -137,12 +177,10 @@ export function welcomed(
     self.setTimer('connect', 1 + self.random(PAUSE));
     return [
       {
-        ...before,
-        phase: 'away',
+        ...failAll(self, before, 'SESSIONEXPIRED'),
         session: NO_SESSION,
         timeout: self.config.sessionTimeout,
         watches: emptyTable(),
-        asked: [],
       },
       'expired',
     ];
@@ -154,9 +192,10 @@ export function welcomed(
     timeout: secondsOf(timeout),
     form: isResumed ? 'resumed' : null,
   });
-  const state: ClientState = { ...before, phase: 'connected', session, timeout };
+  const state: ClientState = { ...before, phase: 'connected', session, timeout, queued: [], lastServer: before.server };
   planPing(self, state);
-  return isResumed ? [watchAgain(self, state), 'resumed'] : [state, 'new'];
+  const sent = before.queued.reduce((after, operation) => ask(self, after, operation), watchAgain(self, state));
+  return [sent, isResumed ? 'resumed' : 'new'];
 }
 
 /** The client has heard from its server. */

@@ -6,7 +6,7 @@ import { NO_SESSION } from '../deliver.ts';
 import { ask, valueFor } from './client.ts';
 import { newConnection, say, tellTcp } from '../ensemble.ts';
 import type { Answer, Asked, ClientState, Message, Process, Work } from '../state.ts';
-import { childOf, nameOf } from '../tree.ts';
+import { childOf, isPath, nameOf } from '../tree.ts';
 
 const nothing = { own: '', before: '', ahead: 0 } as const;
 
@@ -84,7 +84,7 @@ function take(self: Process, before: ClientState): ClientState {
 
 /** The lowest number has the lock; all others wait for the one before them, or for any change. */
 function see(self: Process, before: ClientState, children: readonly string[]): ClientState {
-  const names = children.toSorted((a, b) => numberOf(a) - numberOf(b));
+  const names = inOrder(children);
   const own = nameOf(before.work.own);
   const at = names.indexOf(own);
   if (at < 0) return queue(self, before);
@@ -114,10 +114,21 @@ function find(self: Process, state: ClientState, children: readonly string[]): C
   return own === undefined ? queue(self, state) : look(self, withWork(state, { own: childOf(self.config.path, own) }));
 }
 
+function unlock(self: Process, { work }: ClientState): void {
+  self.clearTimer('write');
+  self.note('zookeeper.unlock', { node: self.id, token: numberOf(work.own), path: self.config.path });
+}
+
+/** The program ends its recipe. Its node goes with its session. */
+export function resign(self: Process, state: ClientState): ClientState {
+  if (state.work.step === 'holds') unlock(self, state);
+  for (const timer of ['write', 'release', 'again']) self.clearTimer(timer);
+  return withWork(state, { ...nothing, step: 'rests' });
+}
+
 export function release(self: Process, state: ClientState): ClientState {
   if (state.work.step !== 'holds') return state;
-  self.clearTimer('write');
-  self.note('zookeeper.unlock', { node: self.id, token: numberOf(state.work.own), path: self.config.path });
+  unlock(self, state);
   return ask(
     self,
     withWork(state, { step: 'releases' }),
@@ -181,9 +192,9 @@ export function count(self: Process, state: ClientState): ClientState {
 export function begin(self: Process, state: ClientState, how: 'new' | 'resumed'): ClientState {
   const { recipe } = self.config;
   const { step, own } = state.work;
-  if (recipe === 'none') return state;
+  if (recipe === 'none' || !isPath(self.config.path)) return state;
   if (recipe === 'number') {
-    if (how === 'new' && isWriter(self)) return prepare(self, state);
+    if ((how === 'new' || step === 'prepares') && isWriter(self)) return prepare(self, state);
     self.setTimer('write', self.config.writeInterval);
     return state;
   }
@@ -205,7 +216,8 @@ export function forget(self: Process, state: ClientState): ClientState {
 }
 
 export function again(self: Process, state: ClientState): ClientState {
-  return state.phase === 'connected' && state.work.step === 'rests' ? queue(self, state) : state;
+  // Without a connection nothing is sent, and `begin` takes the step up later.
+  return state.work.step === 'rests' ? queue(self, state) : state;
 }
 
 export function goOn(
@@ -237,7 +249,7 @@ export function goOn(
     case 'sync':
       return ask(self, state, { type: 'getData', path: self.config.path, watch: false }, 'read');
     case 'read':
-      if (error !== 'OK' || data === '') return state;
+      if (error !== 'OK' || !/^\d{1,15}$/.test(data)) return state;
       self.note('zookeeper.got', { node: self.id, server: state.server, value: Number(data) });
       return withWork(state, { step: 'counts', value: Number(data) });
     default:
