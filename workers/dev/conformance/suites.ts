@@ -1,5 +1,6 @@
 import { haproxySuite } from './balancing/haproxy.ts';
 import { nginxSuite } from './balancing/nginx.ts';
+import { consulSuite } from './consul/suite.ts';
 import { flowControlSuite } from './http2/flow-control.ts';
 import { tlsErrorsSuite } from './http2/tls-errors.ts';
 import { mqttSuite } from './mqtt/suite.ts';
@@ -8,6 +9,7 @@ import { routingSuite } from './routing/suite.ts';
 import type { Suite } from './suite.ts';
 import { tcpSuite } from './tcp/suite.ts';
 import { zeromqSuite } from './zeromq/suite.ts';
+import { zookeeperSuite } from './zookeeper/suite.ts';
 
 /** In the order of docs/fidelity.md. */
 export const suites: readonly Suite[] = [
@@ -20,4 +22,6 @@ export const suites: readonly Suite[] = [
   mqttSuite,
   zeromqSuite,
   rabbitmqSuite,
+  zookeeperSuite,
+  consulSuite,
 ];
