@@ -52,3 +52,8 @@ test('every rule has its case', () => expect(cases.map(([bug]) => bug)).toEqual(
 test('a dead letter that a power failure puts back into its first queue is not lost', () => {
   expect(huntSeed({ scenario: poison, registry, faults: survivableFaults }, 301).outcome.result).toBe('fine');
 });
+
+test('a message that only a consumer still had after a power failure is accounted for when that gives it up', () => {
+  const scenario = applySettings(workQueue, { set: { confirms: false } }, registry);
+  expect(huntSeed({ scenario, registry, faults: survivableFaults }, 32).outcome.result).toBe('fine');
+});

@@ -108,5 +108,6 @@ export const rabbitmqHoldings: Holdings<State, BrokerDisk | ClientDisk, Message>
   inMessage: inFrame,
   elsewhere: inLog,
   // What was under way without a confirm ends with its connection, or with an entry that was never committed.
-  removals: ['tcp.reset', 'tcp.give-up', 'raft.truncate', 'rabbitmq.node-down'],
+  // A consumer that gives a message up may have had the last copy, after a power failure of the broker.
+  removals: ['tcp.reset', 'tcp.give-up', 'raft.truncate', 'rabbitmq.node-down', 'broker.forget', 'broker.reject'],
 };
