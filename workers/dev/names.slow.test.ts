@@ -263,9 +263,9 @@ describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, 
       names,
       (name) => (runs(scenario, ['balance']) ? encodeURIComponent(name) : bytesOf(name)).length,
     );
-    // The hash of a key decides its partition.
+    // The hash of a key decides its partition, and the names of topics decide the order of their partitions.
     const isHashed = (field = ''): boolean =>
-      runs(scenario, ['kafka']) && ['messageKeys', 'key', 'group.id'].includes(field);
+      runs(scenario, ['kafka']) && ['messageKeys', 'key', 'group.id', 'topic', 'output', 'name'].includes(field);
     const awkward = new Map([...plain].map(([name, other]) => [other, name]));
     const translate = (text: string): string => text.replace(/Q[A-Z]{2}q*/g, (name) => awkward.get(name) ?? name);
     const expected = observed(

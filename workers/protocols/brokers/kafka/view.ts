@@ -95,7 +95,7 @@ export const kafkaAppearance: ProtocolAppearance<Message> = {
   nodes: {
     producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
     broker: { name: 'broker.node.broker', outline: 'frame', column: 1, abreast: true, setting: 'brokers' },
-    controller: { name: 'kafka.node.controller', outline: 'circle', column: 1, abreast: true, setting: 'controllers' },
+    controller: { name: 'kafka.node.controller', outline: 'tag', column: 0, setting: 'controllers' },
     consumer: { name: 'broker.node.consumer', outline: 'circle', column: 2, setting: 'consumers' },
   },
   glyphs: {

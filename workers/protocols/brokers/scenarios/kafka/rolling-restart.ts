@@ -23,7 +23,7 @@ export const rollingRestart = kafkaScenario({
   consumers: ['c1'],
   config: {
     publishRate: 4,
-    messageKeys: ['ada', 'ben', 'cho', 'dee'],
+    messageKeys: ['ned', 'ben', 'eve', 'tom', 'dee', 'ada'],
     handling: [10 * MILLISECOND],
     'controlled.shutdown.enable': false,
     'leader.imbalance.check.interval.seconds': 10,

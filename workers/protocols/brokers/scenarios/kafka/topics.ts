@@ -13,7 +13,7 @@ export const topics = kafkaScenario({
       try: 'Set default.replication.factor to 3, and compare the messages lost.',
     },
     zh: {
-      title: 'Kafka 主题：点击一个副本，付款三个副本',
+      title: 'Kafka 多主题：付款三副本，点击日志单副本',
       watch:
         '主题 payments 单独设了三个副本，clicks 沿用 broker 默认的一个。两者的领导者都是 b1，它还没刷盘就断电了。b1 被隔离后，payments 由 b2 接手，一条不少；clicks 却要等 b1 回来，较慢的消费者还没拉取的点击全丢了。',
       try: '把 default.replication.factor 改成 3，再比较丢失的消息。',
