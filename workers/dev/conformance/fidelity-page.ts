@@ -36,5 +36,5 @@ may not cause a fast retransmit on Linux.
 ## Kafka
 
 No Kafka broker is run, because neither Debian nor conda-forge has one. The model takes its rules and defaults from the source and tests of Kafka 4.0 and from the KIPs.
-The tests in \`workers/protocols/brokers/kafka/\` name the class or KIP of each rule. So they show that the model does what those say, not that a real cluster gives the same times.
+The tests in \`workers/protocols/brokers/kafka/\` name the classes, KIPs and documents that they follow. They show that the model does what those say, not that a real cluster gives the same times.
 `;
