@@ -10,20 +10,20 @@ test('the brand leads from a scenario to the gallery, and a card from there to i
   await page.getByRole('link', { name: /^Netsplit/ }).click();
   await expect(page).toHaveURL(/#\/$/);
   await expect(page.getByRole('heading', { level: 1, name: 'Take a network apart.' })).toBeVisible();
-  await page.getByRole('link', { name: 'Flood, then recompute', exact: true }).click();
+  await page.getByRole('link', { name: 'OSPF: traffic reroutes after a cut', exact: true }).click();
   await expect(page).toHaveURL(/#\/routing-abilene$/);
   await settle(page);
-  await expect(page).toHaveTitle(/Flood, then recompute/);
+  await expect(page).toHaveTitle(/OSPF: traffic reroutes after a cut/);
 });
 
-/** Every title, below the families. */
+/** The cards of the featured scenarios, and the titles of all others. */
 const titles = (page: Page): Locator => page.getByRole('region', { name: 'All scenarios' }).getByRole('link');
 
 test('each scenario is one link, named by its title', async ({ page }) => {
   await page.goto('#/');
   await expect(titles(page)).toHaveCount(builtinScenarios.length);
   const found = await titles(page).evaluateAll((list) =>
-    list.map((link) => ({ name: link.textContent ?? '', href: link.getAttribute('href') ?? '' })),
+    list.map((link) => ({ name: link.ariaLabel ?? link.textContent ?? '', href: link.getAttribute('href') ?? '' })),
   );
   expect(found.map(({ href }) => href).toSorted()).toEqual(builtinScenarios.map(({ id }) => `#/${id}`).toSorted());
   expect(new Set(found.map(({ name }) => name)).size).toBe(found.length);
@@ -44,18 +44,23 @@ for (const { name, scenarios } of kinds) {
   });
 }
 
-test('a family shows its scenarios when it is chosen, with their pictures; so do words', async ({ page }) => {
+test('a topic shows its scenarios when it is chosen, with their pictures; so do words', async ({ page }) => {
   await page.goto('#/');
-  await page.getByRole('navigation', { name: 'Families' }).getByRole('button', { name: /^Raft/ }).click();
+  await page
+    .getByRole('navigation', { name: 'Topics' })
+    .getByRole('button', { name: /^Raft \d/ })
+    .click();
   const cards = page.locator('.cards').getByRole('link');
   await expect(cards).toHaveCount(builtinScenarios.filter(({ family }) => family === 'raft').length);
   // Where a run has leaders and candidates, its card shows them, as soon as the run was asked.
   await expect(
-    page.getByRole('link', { name: 'A leader on the wrong side', exact: true }).locator('.role-solid text'),
+    page
+      .getByRole('link', { name: 'Raft: a leader on the wrong side of a partition', exact: true })
+      .locator('.role-solid text'),
   ).toHaveText('S1');
   await page.getByRole('searchbox').fill('wrong side');
-  await expect(cards.first()).toHaveAccessibleName('A leader on the wrong side');
-  await expect(page.getByRole('navigation', { name: 'Families' })).toBeHidden();
+  await expect(cards.first()).toHaveAccessibleName('Raft: a leader on the wrong side of a partition');
+  await expect(page.getByRole('navigation', { name: 'Topics' })).toBeHidden();
 });
 
 test('a story is told to its first task, which notices when it is done', async ({ page }) => {
@@ -98,8 +103,8 @@ test('an address of nothing says so, and the way to the gallery is there', async
 
 test('the title is a menu of scenarios', async ({ page }) => {
   await openScenario(page, 'routing-abilene');
-  await button(page, 'Flood, then recompute').click();
-  await expect(page.getByRole('menuitemradio', { name: 'Flood, then recompute' })).toBeChecked();
+  await button(page, 'OSPF: traffic reroutes after a cut').click();
+  await expect(page.getByRole('menuitemradio', { name: 'OSPF: traffic reroutes after a cut' })).toBeChecked();
   const others = page.getByRole('menuitemradio', { checked: false });
   await expect(others).toHaveCount(builtinScenarios.length - 1);
   await others.first().click();
@@ -109,7 +114,7 @@ test('the title is a menu of scenarios', async ({ page }) => {
 
 test('the menu of scenarios begins with a search and with the family that is running', async ({ page }) => {
   await openScenario(page, 'paxos-count');
-  await button(page, 'Small enough to try everything').click();
+  await button(page, 'Paxos: model checking three servers').click();
   await expect(page.getByRole('menuitemradio', { checked: true })).toBeInViewport();
   await expect(page.getByRole('menuitem', { name: 'Find a scenario…' })).toBeFocused();
   await page.keyboard.press('Enter');
@@ -117,4 +122,27 @@ test('the menu of scenarios begins with a search and with the family that is run
   await page.keyboard.type('route leak');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/routing-leak/);
+});
+
+test('the gallery begins with eight topics, and finds a subject by another name', async ({ page }) => {
+  await page.goto('#/');
+  await expect(page.getByRole('region', { name: /^Start here/ }).getByRole('listitem')).toHaveCount(8);
+  await expect(page.locator('main')).toHaveAttribute('data-idle', 'true');
+  await page.keyboard.press('/');
+  await page.keyboard.type('pubsub');
+  await expect(page.getByRole('status')).toContainText('Publish/subscribe');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/message-slow-subscriber/);
+});
+
+test('the palette finds scenarios by their protocol, and commands by ordinary words', async ({ page }) => {
+  await openScenario(page, 'routing-textbook');
+  await page.keyboard.press('Control+k');
+  const palette = page.getByRole('dialog');
+  await palette.getByRole('textbox').fill('kafka');
+  const running = builtinScenarios.filter(({ processes }) => processes.some(({ protocol }) => protocol === 'kafka'));
+  for (const { text } of running) await expect(palette.getByRole('button', { name: text.en.title })).toBeAttached();
+  await palette.getByRole('textbox').fill('latency');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('region', { name: 'Metrics', exact: true })).toBeVisible();
 });

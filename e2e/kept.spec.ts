@@ -42,7 +42,7 @@ test('a run that was left is gone on with from the gallery, and can be started a
   await cutByScissors(page, 'R2–R3', 0.5);
   const before = await now(page);
   await page.getByRole('link', { name: /^Netsplit/ }).click();
-  const recent = page.getByRole('region', { name: 'Go on' });
+  const recent = page.getByRole('region', { name: 'Recent' });
   // Its picture is of the run as it was left: five links, two of which are cut, in seven pieces.
   await expect(recent.locator('.thumb .net')).toHaveAttribute('d', /^(M[^M]+){7}$/);
   await recent.getByRole('link', { name: /Cut R2–R3/ }).click();
@@ -66,7 +66,7 @@ test('a file that was opened is there again in the gallery, after a reload too',
   await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
   await expect(link(page, 'Ash–Birch')).toBeVisible();
   await page.getByRole('link', { name: /^Netsplit/ }).click();
-  const kept = page.getByRole('region', { name: 'Go on' }).getByRole('link');
+  const kept = page.getByRole('region', { name: 'Recent' }).getByRole('link');
   await expect(kept).toBeVisible();
   await page.reload();
   await kept.click();
@@ -114,7 +114,7 @@ async function downloaded(page: Page, name: string): Promise<string> {
 }
 
 const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
-const keptRuns = (page: Page): Locator => page.getByRole('region', { name: 'Go on' }).getByRole('link');
+const keptRuns = (page: Page): Locator => page.getByRole('region', { name: 'Recent' }).getByRole('link');
 
 test('each file has an address of its own; a capture of 16 MB survives a reload, and what is saved of it opens', async ({
   page,

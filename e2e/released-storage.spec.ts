@@ -56,7 +56,7 @@ test('2c2a2b5d: a run of every family, a drawing and two files are in the galler
 }) => {
   const snapshot = snapshotsOf('2c2a2b5d')[0]!;
   await install(page, snapshot);
-  const kept = page.getByRole('region', { name: 'Go on' }).getByRole('link');
+  const kept = page.getByRole('region', { name: 'Recent' }).getByRole('link');
   for (const shown of snapshot.shown) {
     await page.goto('./#/');
     await expect(kept).toHaveCount(snapshot.shown.length);
@@ -104,7 +104,7 @@ for (const snapshot of snapshotsOf('63bca03')) {
     await page.goto('./#/');
     await expect(page.locator('main')).toHaveAttribute('data-idle', 'true');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-    const kept = page.getByRole('region', { name: 'Go on' }).getByRole('link');
+    const kept = page.getByRole('region', { name: 'Recent' }).getByRole('link');
     await expect(kept).toHaveCount(isFile ? 0 : 1);
     if (isFile) return;
     await kept.click();

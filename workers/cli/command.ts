@@ -12,7 +12,7 @@ import type { DecodeOptions } from './commands/decode.ts';
 import { explore, STATES_USUAL, type ExploreOptions } from './commands/explore.ts';
 import { hunt } from './commands/hunt.ts';
 import type { HuntOptions } from './commands/hunt.ts';
-import { list, show } from './commands/list.ts';
+import { list, show, type ListOptions } from './commands/list.ts';
 import { replay } from './commands/replay.ts';
 import { routes } from './commands/routes.ts';
 import type { RoutesOptions } from './commands/routes.ts';
@@ -32,7 +32,7 @@ function repeated(value: string, before: readonly string[] = []): readonly strin
 
 /** What `--help` and docs/command-line.md show of each command. */
 export const examples: { readonly [command: string]: readonly string[] } = {
-  list: ['list'],
+  list: ['list', 'list --search "weighted round-robin"'],
   show: ['show routing-ring > mine.json', 'show orders.pcapng --simulate > orders.json'],
   run: [
     'run routing-abilene --until 10s --json',
@@ -91,8 +91,9 @@ export function program(
 
 function addRunning({ command, terminal, catalog, finished }: Adding): void {
   command('list', 'lists the built-in scenarios; with --json also their protocols and bug switches')
+    .option('--search <words>', 'only the scenarios that these words find, the best first; in English or Chinese')
     .option('--json', 'print one JSON document')
-    .action(async (options: { readonly json?: true }) => finished(await list(options, terminal, catalog)));
+    .action(async (options: ListOptions) => finished(await list(options, terminal, catalog)));
   command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own')
     .option('--simulate', 'of a capture: a scenario with the same hosts, delays, sizes and rates')
     .option('--json', 'it is JSON in any case')

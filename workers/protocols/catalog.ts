@@ -25,6 +25,7 @@ export interface Catalog {
   scenario(id: string): Promise<Scenario | undefined>;
   /** All built-in scenarios, in the order of the gallery. */
   scenarios(): Promise<readonly Scenario[]>;
+  families(): Promise<readonly FamilyDefinition[]>;
 }
 
 export function createCatalog(loaders: readonly FamilyLoader[]): Catalog {
@@ -47,6 +48,7 @@ export function createCatalog(loaders: readonly FamilyLoader[]): Catalog {
       return scenarios.find((scenario) => scenario.id === id);
     },
     scenarios: () => scenariosOf(loaders),
+    families: () => Promise.all(loaders.map(load)),
   };
 }
 

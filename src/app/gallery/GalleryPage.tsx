@@ -1,132 +1,161 @@
-import { use, useEffect, useMemo, useState, type ReactNode } from 'react';
-import type { Simulator } from '../../../workers/service/contract.ts';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import type { Family } from '../../../workers/core/model/presentation/family.ts';
-import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Story } from '../../../workers/core/model/presentation/story.ts';
+import type { Found } from '../../../workers/io/scenarios/search.ts';
+import type { Simulator } from '../../../workers/service/contract.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { loadAppearances } from '../../base/protocols/appearance.ts';
+import { loadFamilies } from '../../base/protocols/scenarios.ts';
+import { findScenarios } from '../../base/protocols/search.ts';
+import { BrandMark } from '../../base/ui/icons.tsx';
+import { loadStories } from '../../panels/stories/catalogue.ts';
+import { scenarioHash } from '../../run/persistence/route.ts';
+import type { RecentRun } from '../../run/persistence/types.ts';
 import { LanguageButton, ThemeButton } from '../shell/Choices.tsx';
 import { NewerPage } from '../shell/NewerPage.tsx';
-import { scenarioHash } from '../../run/persistence/route.ts';
-import { NavigationContext } from '../routing/navigation.ts';
-import { newSheet } from '../../stage/editor/sheet.ts';
-import { formatCount } from '../../base/i18n/format.ts';
-import { useText } from '../../base/i18n/text.ts';
-import { BrandMark, Icon } from '../../base/ui/icons.tsx';
-import { loadAppearances } from '../../base/protocols/appearance.ts';
-import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
-import { Hero } from './Hero.tsx';
-import type { RecentRun } from '../../run/persistence/types.ts';
-import { loadStories } from '../../panels/stories/catalogue.ts';
-import { Families } from './Families.tsx';
-import { usePosters } from './posters.ts';
-import { followed, KeptNotice, Recent } from './Recent.tsx';
-import { loadFamilies } from '../../base/protocols/scenarios.ts';
+import { MakeYourOwn } from './MakeYourOwn.tsx';
+import { usePosters, type Posters } from './posters.ts';
+import { KeptNotice, Recent } from './Recent.tsx';
+import { ScenarioCards } from './ScenarioCards.tsx';
+import { SearchField } from './SearchField.tsx';
+import { pathOf, StartHere } from './StartHere.tsx';
 import { StoryCards } from './StoryCards.tsx';
+import { featuredOf, Index, Topics, type Chosen } from './Topics.tsx';
 import { useKeptRuns } from './useKeptRuns.ts';
 import './gallery.css';
 
 const noRuns: readonly RecentRun[] = [];
 
-export function GalleryPage({ simulator }: { readonly simulator: Simulator }): ReactNode {
-  const text = useText();
-  const [families, setFamilies] = useState<readonly Family[]>([]);
-  const [chosen, setChosen] = useState<Family | null>(null);
-  const [stories, setStories] = useState<readonly Story[]>([]);
-  const kept = useKeptRuns(simulator);
-  const recent = kept.runs ?? noRuns;
+type Contents = { readonly families: readonly Family[]; readonly stories: readonly Story[] };
+
+function useContents(): Contents {
+  const [contents, setContents] = useState<Contents>({ families: [], stories: [] });
   useEffect(() => {
     document.title = 'Netsplit';
-    let current = true;
-    const load = async (): Promise<void> => {
-      const [found, told] = await Promise.all([loadFamilies(), loadStories(), loadAppearances()]);
-      if (!current) return;
-      setFamilies(found);
-      setStories(told);
-    };
-    void load();
-    return () => {
-      current = false;
-    };
-  }, [simulator]);
-  const scenarios = useMemo(() => families.flatMap((family) => family.scenarios), [families]);
-  // The pictures in view come first: covers and stories, then those of the family that was chosen.
+    void Promise.all([loadFamilies(), loadStories(), loadAppearances()]).then(([families, stories]) =>
+      setContents({ families, stories }),
+    );
+  }, []);
+  return contents;
+}
+
+export function GalleryPage({ simulator }: { readonly simulator: Simulator }): ReactNode {
+  const text = useText();
+  const { families, stories } = useContents();
+  const [chosen, setChosen] = useState<Chosen | null>(null);
+  const [query, setQuery] = useState('');
+  const kept = useKeptRuns(simulator);
+  const recent = kept.runs ?? noRuns;
+  const { scenarios, path, featured } = useMemo(
+    () => ({
+      scenarios: families.flatMap((family) => family.scenarios),
+      path: pathOf(families),
+      featured: featuredOf(families),
+    }),
+    [families],
+  );
+  const isLoaded = scenarios.length > 0;
+  const found = useMemo(
+    () => (isLoaded && query.trim() !== '' ? findScenarios(families, query) : null),
+    [families, isLoaded, query],
+  );
   const pictured = useMemo(() => {
-    const covers = families.flatMap(({ scenarios: [cover] }) => (cover ? [cover] : []));
     const told = scenarios.filter(({ id }) => stories.some(({ scenario }) => scenario === id));
-    return [...new Set([...(chosen?.scenarios ?? []), ...told, ...covers, ...scenarios])];
-  }, [families, scenarios, stories, chosen]);
+    const asked = (found ?? chosen)?.scenarios ?? [];
+    return [...new Set([...asked, ...path.map(({ scenario }) => scenario), ...featured, ...told])];
+  }, [scenarios, stories, path, featured, found, chosen]);
   const posters = usePosters(simulator, pictured, recent);
+  const openBest = (): void => {
+    if (found?.scenarios[0]) location.hash = scenarioHash(found.scenarios[0].id);
+  };
   return (
     <div className="gal">
-      <header className="bar">
-        <a className="brand" href="#/" aria-label={text('app.brand')}>
-          <BrandMark />
-          <span className="wordmark" aria-hidden="true">
-            Net
-            <i />
-            split
-          </span>
-        </a>
-        <span className="grow" />
-        <span className="grp">
-          <LanguageButton />
-          <ThemeButton />
-        </span>
-        <NewerPage />
-      </header>
-      <main data-idle={scenarios.length > 0 && kept.runs !== null}>
-        <section className="hero">
-          <Hero />
-          <div className="herotext">
-            <h1>{text('gallery.title')}</h1>
-            <p>{text('gallery.lead')}</p>
-            <HeroButtons scenarios={scenarios} last={recent[0]} />
-          </div>
-        </section>
-        <KeptNotice kept={kept} />
-        <div className="galleryrow">
-          <Recent kept={kept} posters={posters} />
-          <StoryCards stories={stories} scenarios={scenarios} posters={posters} />
-        </div>
-        <Families families={families} chosen={chosen} choose={setChosen} posters={posters} recent={recent} />
+      <GalleryBar>
+        <SearchField count={scenarios.length} query={query} setQuery={setQuery} submit={openBest} />
+      </GalleryBar>
+      <main data-idle={isLoaded && kept.runs !== null}>
+        {found ? (
+          <Results found={found} query={query} posters={posters} recent={recent} />
+        ) : (
+          <>
+            <KeptNotice kept={kept} />
+            <StartHere path={path} posters={posters} recent={recent} />
+            <MakeYourOwn />
+            <Recent kept={kept} posters={posters} />
+            {isLoaded ? (
+              <div className="browse">
+                <Topics families={families} chosen={chosen} choose={setChosen} />
+                <section aria-label={text('gallery.all')}>
+                  <ChosenHeading chosen={chosen} />
+                  <ScenarioCards scenarios={chosen?.scenarios ?? featured} posters={posters} recent={recent} />
+                  {chosen ? null : <Index families={families} except={featured} />}
+                </section>
+              </div>
+            ) : (
+              <output className="nothing">{text('gallery.loading')}</output>
+            )}
+            <StoryCards stories={stories} scenarios={scenarios} posters={posters} />
+          </>
+        )}
       </main>
     </div>
   );
 }
 
-function HeroButtons({
-  scenarios,
-  last,
-}: {
-  readonly scenarios: readonly Scenario[];
-  readonly last: RecentRun | undefined;
-}): ReactNode {
+function GalleryBar({ children }: { readonly children: ReactNode }): ReactNode {
   const text = useText();
-  const openFile = use(OpenFileContext);
-  const { goOn } = use(NavigationContext);
-  const [first] = scenarios;
-  const [sheet] = useState(() => scenarioHash(newSheet()));
   return (
-    <div className="herobtn">
-      <a className="btn primary" href={sheet}>
-        <Icon name="pen" />
-        {text('gallery.draw')}
+    <header className="bar">
+      <a className="brand" href="#/" aria-label={text('app.brand')}>
+        <BrandMark />
+        <span className="wordmark" aria-hidden="true">
+          Net
+          <i />
+          split
+        </span>
       </a>
-      {last ? (
-        <a className="btn" href={last.hash} onClick={followed(() => goOn(last))}>
-          {last.recording.playhead < 0
-            ? text('gallery.continue-start')
-            : text('gallery.continue', { step: formatCount(last.recording.playhead) })}
-        </a>
-      ) : null}
-      {!last && first ? (
-        <a className="btn" href={scenarioHash(first.id)}>
-          {text('gallery.start')}
-        </a>
-      ) : null}
-      <button type="button" className="btn ghost" onClick={openFile}>
-        <Icon name="open" />
-        {text('open.file')}
-      </button>
-    </div>
+      <h1>{text('gallery.title')}</h1>
+      {children}
+      <span className="grp">
+        <LanguageButton />
+        <ThemeButton />
+      </span>
+      <NewerPage />
+    </header>
+  );
+}
+
+function ChosenHeading({ chosen }: { readonly chosen: Chosen | null }): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    if (chosen) heading.current?.nextElementSibling?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+  }, [chosen]);
+  return (
+    <h2 ref={heading}>
+      {chosen ? chosen.name[language] : text('gallery.featured')} <span>{chosen?.lead?.[language]}</span>
+    </h2>
+  );
+}
+
+type ResultsProps = {
+  readonly found: Found;
+  readonly query: string;
+  readonly posters: Posters;
+  readonly recent: readonly RecentRun[];
+};
+
+function Results({ found: { topic, scenarios }, query, ...cards }: ResultsProps): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const name = topic?.name[language] ?? query.trim();
+  const isAlias = name.toLowerCase() !== query.trim().toLowerCase();
+  const said = text(isAlias ? 'gallery.results.alias' : 'gallery.results', { count: scenarios.length, name, query });
+  return (
+    <>
+      <output className="nothing">{scenarios.length === 0 ? text('gallery.nothing') : said}</output>
+      <ScenarioCards scenarios={scenarios} {...cards} />
+    </>
   );
 }

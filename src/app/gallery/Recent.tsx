@@ -1,5 +1,5 @@
 import { use, useEffect, useRef, useState, type MouseEvent, type ReactNode } from 'react';
-import type { Opening, Recording } from '../../../workers/service/contract.ts';
+import type { Recording } from '../../../workers/service/contract.ts';
 import { NavigationContext } from '../routing/navigation.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { formatCount } from '../../base/i18n/format.ts';
@@ -9,13 +9,11 @@ import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { classes } from '../../stage/scene/classes.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
-import { PICTURED_MAX, posterName } from './posters.ts';
+import { PICTURED_MAX, posterName, type Posters } from './posters.ts';
 import { RenameDialog } from './RenameDialog.tsx';
 import { stepText } from './step-text.ts';
 import { Thumbnail } from './Thumbnail.tsx';
 import type { KeptRuns } from './useKeptRuns.ts';
-
-type Posters = ReadonlyMap<string, Opening | null>;
 
 /** So many runs fit into the row without scrolling. */
 const ROW_MAX = 3;
@@ -29,7 +27,7 @@ export function Recent({ kept, posters }: { readonly kept: KeptRuns; readonly po
   return (
     <section className={classes('starts recent', { expanded })} aria-labelledby="recent">
       <header>
-        <h2 id="recent">{text('gallery.go-on')}</h2>
+        <h2 id="recent">{text('gallery.recent')}</h2>
         {runs.length > ROW_MAX || expanded ? (
           <button type="button" className="btn ghost" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
             {text('gallery.show-all', { count: formatCount(runs.length) })}

@@ -1,15 +1,15 @@
 import type { ReactNode } from 'react';
-import type { Opening } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Story } from '../../../workers/core/model/presentation/story.ts';
 import { storyHash } from '../../run/persistence/route.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
+import type { Posters } from './posters.ts';
 import { Thumbnail } from './Thumbnail.tsx';
 
 type Props = {
   readonly stories: readonly Story[];
   readonly scenarios: readonly Scenario[];
-  readonly posters: ReadonlyMap<string, Opening | null>;
+  readonly posters: Posters;
 };
 
 /** A sentence with its picture takes about so long (s). */

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
-import type { LinkFrame, NodeFrame, Opening, PacketInFlight } from '../../../workers/service/contract.ts';
+import type { LinkFrame, NodeFrame, PacketInFlight } from '../../../workers/service/contract.ts';
 import { isWaiting, positionAt } from '../../../workers/core/model/packet.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeSpec } from '../../../workers/core/model/topology.ts';
@@ -8,6 +8,8 @@ import { glyphOf, kindOf, marksOf, appearanceOf } from '../../base/protocols/app
 import { drawLand } from '../../stage/paint/land.ts';
 import { layOut, type Layout } from '../../stage/layout/layout.ts';
 import { lanesOfScenario, LaneThumbnail } from './LaneThumbnail.tsx';
+import type { Poster } from './posters.ts';
+import { SequenceThumbnail } from './SequenceThumbnail.tsx';
 
 /** The box that a thumbnail is drawn in; networks keep this far from its edges. */
 const WIDTH = 320;
@@ -21,7 +23,7 @@ type Point = { readonly x: number; readonly y: number };
 type Fit = { readonly scale: number; readonly x: number; readonly y: number };
 type Place = (node: string) => Point;
 
-type Props = { readonly scenario: Scenario; readonly poster: Opening | undefined };
+type Props = { readonly scenario: Scenario; readonly poster: Poster | undefined };
 
 /** A scenario's network, laid out as on the stage, and what happens in it as soon as that is known. */
 export function Thumbnail({ scenario, poster }: Props): ReactNode {
@@ -30,6 +32,10 @@ export function Thumbnail({ scenario, poster }: Props): ReactNode {
     () => lanesOfScenario({ topology, processes }, { width: WIDTH, height: HEIGHT }),
     [topology, processes],
   );
+  // A chain has no shape to show.
+  if (poster?.packets?.length && !scene && topology.links.length < topology.nodes.length) {
+    return <SequenceThumbnail nodes={topology.nodes} packets={poster.packets} width={WIDTH} height={HEIGHT} />;
+  }
   return scene ? (
     <LaneThumbnail scene={scene} poster={poster} />
   ) : (

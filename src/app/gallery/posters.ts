@@ -3,8 +3,16 @@
  * it was left.
  */
 import { useEffect, useState } from 'react';
-import type { Answer, BranchId, Opening, RunInfo, Simulator } from '../../../workers/service/contract.ts';
+import type {
+  Answer,
+  BranchId,
+  Opening,
+  PacketInFlight,
+  RunInfo,
+  Simulator,
+} from '../../../workers/service/contract.ts';
 import { BRANCHES_MAX, HORIZONS_MAX } from '../../../workers/core/model/recording-limits.ts';
+import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
@@ -26,25 +34,45 @@ const EVENTS_MAX = 100_000;
 /** So many pictures are kept for the next visit, besides those that are in view. */
 const KEPT = 40;
 
-type Poster = { readonly name: string; readonly take: (simulator: Simulator) => Promise<Opening | null> };
+/** A moment of a run; of a network with few nodes also the packets of its story. */
+export type Poster = Opening & { readonly packets?: readonly PacketInFlight[] };
+export type Posters = ReadonlyMap<string, Poster | null>;
 
-const taken = new Map<string, Opening | null>();
+/** A network of at most so many nodes is pictured by the packets of so many events. */
+const FEW_NODES = 3;
+const SEQUENCE_EVENTS = 320;
+
+type Shot = { readonly name: string; readonly take: (simulator: Simulator) => Promise<Poster | null> };
+
+const taken = new Map<string, Poster | null>();
 
 /** The picture after an event of a run that is opened for it alone. */
 async function pictureOf(
   simulator: Simulator,
   opened: Answer<RunInfo>,
   where: (run: RunInfo) => Promise<{ readonly branch: BranchId; readonly event: number }>,
-): Promise<Opening | null> {
+): Promise<Poster | null> {
   if (!opened.ok) return null;
   const { run } = opened.value;
   const { branch, event } = await where(opened.value);
   const chunk = await simulator.chunk({ run, branch, first: event + 1, length: 1, watch: null }, 'ahead');
+  const isFew = opened.value.scenario.topology.nodes.length <= FEW_NODES;
+  const story = isFew
+    ? await simulator.chunk({ run, branch, first: 0, length: SEQUENCE_EVENTS, watch: null }, 'ahead')
+    : null;
   await simulator.close(run);
-  return chunk && chunk.opening;
+  return chunk && { ...chunk.opening, packets: story?.events.flatMap(packetsOf) ?? [] };
 }
 
-function posterOfScenario({ id, opening, horizon }: Scenario): Poster {
+function packetsOf({ effects, process, event }: TapeEvent): readonly PacketInFlight[] {
+  return effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.flight && process !== null
+      ? [{ ...effect, process, flight: effect.flight, sent: event }]
+      : [],
+  );
+}
+
+function posterOfScenario({ id, opening, horizon }: Scenario): Shot {
   const isEven = opening.speed === 'even';
   const time = opening.time + (opening.speed === 'even' ? 0 : Math.round(WATCHED * opening.speed * SECOND));
   return {
@@ -65,7 +93,7 @@ export function posterName({ id, at }: Pick<RecentRun, 'id' | 'at'>): string {
   return `${id} ${at}`;
 }
 
-function posterOfRun(run: RecentRun): Poster {
+function posterOfRun(run: RecentRun): Shot {
   const { recording } = run;
   const { branch, branches, playhead, scenario } = recording;
   const isLate = branches.some(({ edit }) => edit.kind === 'add' && edit.at.time > HORIZONS_MAX * scenario.horizon);
@@ -88,12 +116,8 @@ function forgetOldest(wanted: ReadonlySet<string>): void {
 /**
  * The pictures taken so far, by scenario and by run; they come one after the other, and are kept for the next visit.
  */
-export function usePosters(
-  simulator: Simulator,
-  scenarios: readonly Scenario[],
-  runs: readonly RecentRun[],
-): ReadonlyMap<string, Opening | null> {
-  const [posters, setPosters] = useState<ReadonlyMap<string, Opening | null>>(() => new Map(taken));
+export function usePosters(simulator: Simulator, scenarios: readonly Scenario[], runs: readonly RecentRun[]): Posters {
+  const [posters, setPosters] = useState<Posters>(() => new Map(taken));
   useEffect(() => {
     let left = false;
     const all = [

@@ -13,6 +13,8 @@ import { matching } from '../../base/util/matching.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
 import { joins } from '../../run/frames/connection.ts';
 import type { Frame, LinkAt, Selection, Session } from '../../run/state/types.ts';
+import { findScenarios } from '../../base/protocols/search.ts';
+import { synonyms } from './synonyms.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 export type PaletteEntry = {
@@ -46,13 +48,31 @@ const TARGETS = 60;
 
 /** The best entries for what was typed; without a word, what can be done with the run. */
 export function entriesFor(sought: string, room: Room): readonly PaletteEntry[] {
-  const found = [
-    ...commandsIn(room),
-    ...(sought.trim() === '' ? [] : [...onNetwork(sought, room), ...momentsOf(room), ...scenariosOf(room)]),
-  ];
+  const isEmpty = sought.trim() === '';
+  const found = [...commandsIn(room), ...(isEmpty ? [] : [...viewsOf(room), ...onNetwork(sought, room)])];
   const { fixed } = room.actions.session.store.getState().info;
   const all = found.filter(({ isIntervention }) => !(fixed && isIntervention));
-  return matching(sought, all, ({ name, words = '', aside = '' }) => [name, words, aside]).slice(0, LISTED);
+  const best = (entries: readonly PaletteEntry[]): readonly PaletteEntry[] =>
+    matching(sought, entries, ({ name, words = '', aside = '' }) => [name, words, aside]);
+  if (isEmpty) return best(all).slice(0, LISTED);
+  // Scenarios come before the run's events, of which many may have a word such as a protocol's name.
+  return [
+    ...best(all).slice(0, LISTED),
+    ...scenariosFor(sought, room).slice(0, LISTED),
+    ...best(momentsOf(room)).slice(0, LISTED),
+  ];
+}
+
+/** The drawer's pages that every run has. */
+function viewsOf({ actions: { session }, text }: Room): readonly PaletteEntry[] {
+  const pages = ['metrics', 'charts', 'spacetime', 'events', 'packets', 'checks', 'branches'] as const;
+  return pages.map((drawer) => ({
+    id: `view ${drawer}`,
+    name: text('palette.show', { view: text(`drawer.${drawer}`) }),
+    icon: 'up',
+    words: synonyms[drawer] ?? '',
+    onSelect: () => session.store.setState({ drawer }),
+  }));
 }
 
 function commandsIn({ actions, more, text }: Room): readonly PaletteEntry[] {
@@ -63,11 +83,18 @@ function commandsIn({ actions, more, text }: Room): readonly PaletteEntry[] {
       name: text(`command.${id}`),
       icon,
       keys: keys[0]!,
+      words: synonyms[id] ?? '',
       onSelect: () => execute(actions),
     })),
     ...more
       .filter(({ disabled, id }) => !disabled && !own.some((command) => command.id === id))
-      .map(({ id, name, icon = 'right', onSelect }): PaletteEntry => ({ id: `more ${id}`, name, icon, onSelect })),
+      .map(({ id, name, icon = 'right', onSelect }): PaletteEntry => ({
+        id: `more ${id}`,
+        name,
+        icon,
+        words: synonyms[id] ?? '',
+        onSelect,
+      })),
   ];
 }
 
@@ -173,18 +200,15 @@ function momentsOf({ actions: { session }, text }: Room): readonly PaletteEntry[
   }));
 }
 
-function scenariosOf({ families }: Room): readonly PaletteEntry[] {
+function scenariosFor(sought: string, { families }: Room): readonly PaletteEntry[] {
   const language = currentLanguage();
-  return families.flatMap(({ name, scenarios }) =>
-    scenarios.map(({ id, text: words }) => ({
-      id: `scenario ${id}`,
-      name: words[language].title,
-      icon: 'network',
-      words: id,
-      aside: name[language],
-      onSelect: () => {
-        location.hash = scenarioHash(id);
-      },
-    })),
-  );
+  return findScenarios(families, sought).scenarios.map(({ id, family, text: words }) => ({
+    id: `scenario ${id}`,
+    name: words[language].title,
+    icon: 'network',
+    aside: families.find((candidate) => candidate.id === family)?.name[language] ?? '',
+    onSelect: () => {
+      location.hash = scenarioHash(id);
+    },
+  }));
 }

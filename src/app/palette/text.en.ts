@@ -25,6 +25,7 @@ export const texts = {
   'palette.ask': 'A command, a node, an event or a scenario',
   'palette.nothing': 'Nothing matches all of these words.',
   'palette.act': '{act}: {what}',
+  'palette.show': 'Show: {view}',
   'palette.look': 'Look at {what}',
   'palette.cut-off': 'Cut off: {what}',
   'palette.link': 'link {link}',

@@ -25,6 +25,7 @@ export const texts = {
   'palette.ask': '命令、节点、事件或场景',
   'palette.nothing': '没有同时包含这些词的内容。',
   'palette.act': '{act}：{what}',
+  'palette.show': '显示：{view}',
   'palette.look': '查看 {what}',
   'palette.cut-off': '全部切断：{what}',
   'palette.link': '链路 {link}',

@@ -1,5 +1,6 @@
 import { simulated } from '../../io/captures/simulate/simulate.ts';
 import { bugsOf, readScenario } from '../../io/scenarios/scenario.ts';
+import { searchOf } from '../../io/scenarios/search.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { findScenario } from '../system/input.ts';
 import { jsonText, table } from '../system/terminal.ts';
@@ -13,10 +14,15 @@ const COLUMNS_USUAL = 80;
 const COLUMNS_WIDE = 120;
 const GAP = 2;
 
+export type ListOptions = { readonly json?: true; readonly search?: string };
+
 /** The table fits the terminal: titles are cut where they must be, and only the JSON has the bug switches. */
-export async function list(options: { readonly json?: true }, terminal: Terminal, catalog: Catalog): Promise<number> {
+export async function list(options: ListOptions, terminal: Terminal, catalog: Catalog): Promise<number> {
   const registry = await catalog.registry();
-  const rows = (await catalog.scenarios()).map((scenario) => ({
+  const { search } = options;
+  const scenarios =
+    search === undefined ? await catalog.scenarios() : searchOf(await catalog.families())(search).scenarios;
+  const rows = scenarios.map((scenario) => ({
     id: scenario.id,
     family: scenario.family,
     title: scenario.text.en.title,
@@ -32,7 +38,7 @@ type Row = { readonly id: string; readonly title: string; readonly protocols: re
 function fittedTable(rows: readonly Row[], columns: number): string {
   const count = columns >= COLUMNS_WIDE ? 3 : 2;
   const cells = rows.map(({ id, title, protocols }) => [id, title, protocols.join(', ')].slice(0, count));
-  const widthOf = (column: number): number => Math.max(...cells.map((row) => row[column]!.length)) + GAP;
+  const widthOf = (column: number): number => Math.max(0, ...cells.map((row) => row[column]!.length)) + GAP;
   const room = Math.max(10, columns - widthOf(0) - (count === 3 ? widthOf(2) : 0));
   const cut = (title: string): string => (title.length > room ? `${title.slice(0, room - 1)}…` : title);
   return table(

@@ -8,5 +8,6 @@ export function catalogOf(registry: Registry, scenarios: readonly Scenario[] = [
     registry: async () => registry,
     scenario: async (id) => scenarios.find((scenario) => scenario.id === id),
     scenarios: async () => scenarios,
+    families: async () => [],
   };
 }

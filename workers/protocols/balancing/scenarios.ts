@@ -1,4 +1,5 @@
 import type { Family } from '../../core/model/presentation/family.ts';
+import { topics } from './topics.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { autoscaling } from './scenarios/autoscaling.ts';
 import { balance } from './scenarios/balance.ts';
@@ -34,6 +35,7 @@ export const balancingScenarios: readonly Scenario[] = [
 
 export const family: Family = {
   id: 'balance',
+  topics,
   order: 2,
   name: { en: 'Load balancing', zh: '负载均衡' },
   question: { en: 'Who gets the next request?', zh: '下一个请求给谁？' },

@@ -1,4 +1,5 @@
 import type { Family } from '../../core/model/presentation/family.ts';
+import { topics } from './topics.ts';
 import { cancellation, deadline } from './scenarios/web/calls.ts';
 import { chunks } from './scenarios/web/chunks.ts';
 import { eavesdropper } from './scenarios/web/eavesdropper.ts';
@@ -20,6 +21,7 @@ import { fittingWindow } from './scenarios/tcp/window.ts';
 
 export const family: Family = {
   id: 'message',
+  topics,
   order: 5,
   name: { en: 'Messaging', zh: '消息' },
   question: { en: 'Did it arrive? Only once?', zh: '消息到了吗？只到了一次吗？' },

@@ -1,4 +1,5 @@
 import type { InEachLanguage } from './language.ts';
+import type { Topic } from './topic.ts';
 import type { Scenario } from '../scenario.ts';
 
 /**
@@ -13,6 +14,8 @@ export type Family = {
   readonly name: InEachLanguage;
   /** The question that the family answers, for readers who do not know its name. */
   readonly question: InEachLanguage;
+  /** The names by which its scenarios are found. */
+  readonly topics?: readonly Topic[];
   /** The scenarios, in the order of the gallery. */
   readonly scenarios: readonly Scenario[];
 };

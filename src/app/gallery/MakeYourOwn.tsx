@@ -1,0 +1,30 @@
+import { use, useId, useState, type ReactNode } from 'react';
+import { useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
+import { scenarioHash } from '../../run/persistence/route.ts';
+import { newSheet } from '../../stage/editor/sheet.ts';
+
+export function MakeYourOwn(): ReactNode {
+  const text = useText();
+  const id = useId();
+  const openFile = use(OpenFileContext);
+  const [sheet] = useState(() => scenarioHash(newSheet()));
+  return (
+    <section className="own" aria-labelledby={id}>
+      <h2 id={id}>
+        {text('gallery.own')} <span>{text('gallery.own.lead')}</span>
+      </h2>
+      <a href={sheet} aria-label={text('gallery.draw')} aria-describedby={`${id}draw`}>
+        <Icon name="pen" />
+        <strong>{text('gallery.draw')}</strong>
+        <span id={`${id}draw`}>{text('gallery.draw.lead')}</span>
+      </a>
+      <button type="button" onClick={openFile} aria-label={text('open.file')} aria-describedby={`${id}open`}>
+        <Icon name="open" />
+        <strong>{text('open.file')}</strong>
+        <span id={`${id}open`}>{text('gallery.open.lead')}</span>
+      </button>
+    </section>
+  );
+}

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { catalog } from '../../protocols/registry.ts';
+import { searchOf } from './search.ts';
+
+const families = await catalog.families();
+const search = searchOf(families);
+const idsFor = (query: string): readonly string[] => search(query).scenarios.map(({ id }) => id);
+
+test.each([
+  ['weighted round-robin', 'balance-weighted'],
+  ['WRR', 'balance-weighted'],
+  ['加权轮询', 'balance-weighted'],
+  ['round robin', 'balance-round-robin'],
+  ['async', 'message-wait-or-send'],
+  ['异步', 'message-wait-or-send'],
+  ['pub/sub', 'message-slow-subscriber'],
+  ['PubSub', 'message-slow-subscriber'],
+  ['发布订阅', 'message-slow-subscriber'],
+  ['gRPC', 'message-deadline'],
+  ['BGP', 'routing-policies-agree'],
+  ['OSPF', 'routing-abilene'],
+  ['Consul', 'coordination-service-gone'],
+  ['2PC', 'commit-two-phase'],
+  ['shortest path', 'routing-textbook'],
+  ['Dijkstra算法', 'routing-textbook'],
+  ['split brain', 'raft-wrong-side'],
+  ['脑裂', 'raft-wrong-side'],
+  ['Kafka', 'broker-partitions'],
+  ['raft algorithm', 'raft-election'],
+  ['kafka lag', 'broker-lag'],
+  ['unclean.leader.election.enable', 'broker-unclean-election'],
+  ['how does paxos', 'paxos-round'],
+])('"%s" finds %s first', (query, id) => {
+  expect(idsFor(query)[0]).toBe(id);
+});
+
+test.each([
+  ['dijsktra', 'routing-textbook'],
+  ['kafak', 'broker-partitions'],
+  ['zookeper', 'coordination-lock'],
+  ['rabitmq', 'broker-work-queue'],
+])('"%s" is a typo, and finds %s among the first three', (query, id) => {
+  expect(idsFor(query).slice(0, 3)).toContain(id);
+});
+
+test.each(['zookeeper', 'kafka', 'rabbitmq', 'mqtt', 'consul'])(
+  '"%s" finds every scenario that runs it',
+  (protocol) => {
+    const running = families
+      .flatMap(({ scenarios }) => scenarios)
+      .filter(({ processes }) => processes.some((process) => process.protocol === protocol));
+    expect(idsFor(protocol)).toEqual(expect.arrayContaining(running.map(({ id }) => id)));
+  },
+);
+
+test('nonsense, and no word at all, find nothing', () => {
+  expect(['qqqqxz', '', ' ? '].flatMap(idsFor)).toEqual([]);
+});
+
+test('every scenario that a topic names is one of its family', () => {
+  const unknown = families.flatMap(({ topics = [], scenarios }) =>
+    topics.flatMap((topic) => topic.scenarios.filter((id) => !scenarios.some((scenario) => scenario.id === id))),
+  );
+  expect(unknown).toEqual([]);
+});

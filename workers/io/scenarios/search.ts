@@ -1,0 +1,123 @@
+/** The one index of the built-in scenarios, for the gallery, the palette and `netsplit list --search`. */
+import MiniSearch from 'minisearch';
+import type { Family } from '../../core/model/presentation/family.ts';
+import type { Topic } from '../../core/model/presentation/topic.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+
+export type Found = {
+  /** The topic that has the query as one of its names. */
+  readonly topic: Topic | null;
+  /** The best first. */
+  readonly scenarios: readonly Scenario[];
+};
+
+/** The scenarios of a topic, the introductory one first. */
+export function scenariosOf({ scenarios: ids, protocol }: Topic, { scenarios }: Family): readonly Scenario[] {
+  const named = ids.flatMap((id) => scenarios.filter((scenario) => scenario.id === id));
+  const running = scenarios.filter(({ processes }) => processes.some((process) => process.protocol === protocol));
+  return [...new Set([...named, ...running])];
+}
+
+function namesOf({ name, aliases }: Topic): readonly string[] {
+  return [name.en, name.zh, ...aliases.split(',')];
+}
+
+function folded(text: string): string {
+  return text.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase();
+}
+
+/** Without case, spaces, hyphens and slashes: `Pub/Sub` is `pubsub`. */
+function squeezed(text: string): string {
+  return folded(text).replaceAll(/[^\p{L}\p{N}]/gu, '');
+}
+
+/** Words; of Chinese, which has no spaces, each pair of characters. */
+function tokensOf(text: string): string[] {
+  const runs = folded(text).match(/\p{Script=Han}+|[^\P{L}\p{Script=Han}]+\d*|\d+[a-z]*/gu) ?? [];
+  return runs.flatMap((run) =>
+    /\p{Script=Han}/u.test(run) && run.length > 2
+      ? Array.from({ length: run.length - 1 }, (_pair, at) => run.slice(at, at + 2))
+      : [run],
+  );
+}
+
+/** Words of a question that name no subject. */
+const fillers = new Set(
+  'a an the of in on to for and or vs is are does do how what why my with algorithm protocol 算法 协议 什么 原理'.split(
+    ' ',
+  ),
+);
+
+type Placed = { readonly topic: Topic; readonly scenarios: readonly Scenario[] };
+
+function documentOf(scenario: Scenario, family: Family, topics: readonly Placed[]) {
+  const { id, text, processes, parameters } = scenario;
+  const names = topics.filter(({ scenarios }) => scenarios.includes(scenario)).flatMap(({ topic }) => namesOf(topic));
+  const settings = [...parameters.map(({ name }) => name), ...processes.flatMap(({ config }) => Object.keys(config))];
+  return {
+    id,
+    title: `${text.en.title} ${text.zh.title}`,
+    topics: [...names, ...names.map(squeezed), family.name.en, family.name.zh, id].join(' '),
+    settings: [...settings, ...settings.map((name) => name.replaceAll(/[A-Z]/g, ' $&'))].join(' '),
+    text: [text.en.watch, text.zh.watch, ...processes.map(({ protocol }) => protocol)].join(' '),
+  };
+}
+
+/** A short word with one other letter is another word. */
+function typosAllowed(word: string): number {
+  return word.length >= 8 ? 2 : word.length >= 5 ? 1 : 0;
+}
+
+/** The word, and what it would be if two neighbouring letters had been swapped, which counts as two typos. */
+function withSwaps(word: string): readonly string[] {
+  if (!/^[a-z]{4,7}$/.test(word)) return [word];
+  const swapAt = (at: number): string => word.slice(0, at) + word[at + 1] + word[at] + word.slice(at + 2);
+  return [word, ...Array.from({ length: word.length - 1 }, (_swap, at) => swapAt(at))];
+}
+
+/** Longer queries are cut. */
+const QUERY_MAX = 200;
+
+/** @returns a search that lists the scenarios of the topic of that name, and then those that have all words */
+export function searchOf(families: readonly Family[]): (query: string) => Found {
+  const topics = families.flatMap((family) =>
+    (family.topics ?? []).map((topic): Placed => ({ topic, scenarios: scenariosOf(topic, family) })),
+  );
+  const byId = new Map(families.flatMap(({ scenarios }) => scenarios.map((scenario) => [scenario.id, scenario])));
+  const index = new MiniSearch({
+    fields: ['title', 'topics', 'settings', 'text'],
+    tokenize: tokensOf,
+    processTerm: (term) => (fillers.has(term) ? null : term),
+    searchOptions: { boost: { title: 4, topics: 3, settings: 2 }, combineWith: 'AND' },
+  });
+  index.addAll(families.flatMap((family) => family.scenarios.map((scenario) => documentOf(scenario, family, topics))));
+  // The introductory scenario of a topic wins among equals.
+  const introductions = new Set(topics.filter(({ topic }) => topic.listed).map(({ scenarios }) => scenarios[0]?.id));
+  const boostDocument = (id: string): number => (introductions.has(id) ? 2 : 1);
+  const withWords = (query: string): readonly Scenario[] => {
+    const exact = index.search(query, { boostDocument, prefix: (_word, at, all) => at === all.length - 1 });
+    const queries = tokensOf(query)
+      .filter((word) => !fillers.has(word))
+      .map((word) => ({
+        combineWith: 'OR' as const,
+        queries: [word, { queries: withSwaps(word).slice(1), combineWith: 'OR' as const, fuzzy: 0 }],
+      }));
+    const found =
+      exact.length > 0 ? exact : index.search({ combineWith: 'AND', queries }, { boostDocument, fuzzy: typosAllowed });
+    return found.map(({ id }) => byId.get(String(id))!);
+  };
+  return (typed) => {
+    const query = typed.slice(0, QUERY_MAX);
+    const name = squeezed(query.replace(/(\s(algorithm|protocol)|算法|协议)\s*$/i, ''));
+    const named = topics
+      .filter(({ topic }) => namesOf(topic).some((other) => [name, squeezed(query)].includes(squeezed(other))))
+      // A topic's own name counts more than another one's alias.
+      .toSorted((a, b) => Number(isCalled(b.topic, name)) - Number(isCalled(a.topic, name)));
+    const scenarios = new Set([...named.flatMap((placed) => placed.scenarios), ...withWords(query)]);
+    return { topic: named[0]?.topic ?? null, scenarios: [...scenarios] };
+  };
+}
+
+function isCalled({ name, listed }: Topic, sought: string): boolean {
+  return listed === true && (squeezed(name.en) === sought || squeezed(name.zh) === sought);
+}

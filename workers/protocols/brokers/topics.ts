@@ -1,0 +1,79 @@
+import type { Topic } from '../../core/model/presentation/topic.ts';
+
+export const topics: readonly Topic[] = [
+  {
+    name: { en: 'Kafka', zh: 'Kafka' },
+    aliases: 'Apache Kafka, partition, event streaming, commit log, offset, 卡夫卡, 分区, 位移, 偏移量',
+    scenarios: ['broker-partitions'],
+    protocol: 'kafka',
+    listed: true,
+    step: { number: 8, gist: { en: 'Keys pick partitions', zh: '键决定分区' } },
+  },
+  {
+    name: { en: 'RabbitMQ', zh: 'RabbitMQ' },
+    aliases: 'AMQP, message queue, MQ, work queue, task queue, message broker, 消息队列, 消息中间件',
+    scenarios: ['broker-work-queue', 'broker-same-job'],
+    protocol: 'rabbitmq',
+    listed: true,
+  },
+  {
+    name: { en: 'MQTT', zh: 'MQTT' },
+    aliases: 'mosquitto, EMQX, IoT, QoS, 物联网',
+    scenarios: ['broker-sensors'],
+    protocol: 'mqtt',
+    listed: true,
+  },
+  {
+    name: { en: 'ZeroMQ', zh: 'ZeroMQ' },
+    aliases: 'ZMQ, 0MQ, ØMQ',
+    scenarios: ['broker-slow-subscriber'],
+    protocol: 'zeromq',
+    listed: true,
+  },
+  {
+    name: { en: 'Publish/subscribe', zh: '发布订阅' },
+    aliases: 'pub/sub, fan-out, topic, subscriber',
+    scenarios: [
+      'broker-topic-exchange',
+      'broker-retained',
+      'broker-sensors',
+      'broker-slow-joiner',
+      'broker-slow-subscriber',
+    ],
+  },
+  {
+    name: { en: 'Consumer group', zh: '消费者组' },
+    aliases: 'rebalance, rebalancing, 消费组, 再均衡, 重平衡',
+    scenarios: ['broker-rebalance', 'broker-dead-consumer', 'broker-partitions'],
+  },
+  {
+    name: { en: 'Consumer lag', zh: '消费积压' },
+    aliases: 'backlog, lag, slow consumer, 消息积压, 消息堆积',
+    scenarios: ['broker-lag', 'broker-prefetch'],
+  },
+  {
+    name: { en: 'Message loss', zh: '消息丢失' },
+    aliases: 'lost messages, data loss, durability, acks, ISR, publisher confirms, 丢消息, 数据丢失, 持久化',
+    scenarios: ['broker-dead-leader', 'broker-unclean-election', 'broker-restart', 'broker-unroutable'],
+  },
+  {
+    name: { en: 'Exactly once', zh: '精确一次' },
+    aliases: 'EOS, Kafka transactions, duplicate messages, idempotent producer, 恰好一次, 重复消费, 事务消息',
+    scenarios: ['broker-exactly-once', 'broker-dead-consumer'],
+  },
+  {
+    name: { en: 'Dead-letter queue', zh: '死信队列' },
+    aliases: 'DLQ, DLX, poison message, 死信',
+    scenarios: ['broker-poison', 'broker-expiry'],
+  },
+  {
+    name: { en: 'Message ordering', zh: '消息顺序' },
+    aliases: 'order by key, 顺序消息, 顺序消费',
+    scenarios: ['broker-partitions'],
+  },
+  {
+    name: { en: 'Backpressure', zh: '背压' },
+    aliases: 'prefetch, high-water mark, queue full',
+    scenarios: ['broker-prefetch', 'broker-full-queue', 'broker-slow-subscriber'],
+  },
+];

@@ -1,0 +1,121 @@
+import type { Topic } from '../../core/model/presentation/topic.ts';
+
+export const topics: readonly Topic[] = [
+  {
+    name: { en: 'Sync vs async', zh: '同步与异步' },
+    aliases:
+      'synchronous, asynchronous, sync, async, blocking, non-blocking, request-response, stop and wait, 同步, 异步, 阻塞, 非阻塞',
+    scenarios: ['message-wait-or-send', 'message-slow-subscriber'],
+    listed: true,
+    step: { number: 4, gist: { en: 'Wait, or keep sending', zh: '等应答，还是继续发' } },
+  },
+  {
+    name: { en: 'Publish/subscribe', zh: '发布订阅' },
+    aliases: 'pub/sub, fan-out, topic, subscriber, publisher, 发布者, 订阅者, 主题',
+    scenarios: ['message-slow-subscriber'],
+    listed: true,
+    step: { number: 5, gist: { en: 'One sends, many receive', zh: '一处发送，多处接收' } },
+  },
+  {
+    name: { en: 'Broadcast', zh: '广播' },
+    aliases: 'multicast, flooding, spanning tree, STP, broadcast storm, 组播, 多播, 生成树, 广播风暴',
+    scenarios: ['message-broadcast', 'message-storm'],
+    listed: true,
+  },
+  {
+    name: { en: 'TCP', zh: 'TCP' },
+    aliases: 'socket, transmission control protocol, three-way handshake, 套接字, 三次握手, 四次挥手, 传输控制协议',
+    scenarios: ['message-hello', 'message-slow-start', 'message-socket', 'message-window'],
+    listed: true,
+  },
+  {
+    name: { en: 'HTTP', zh: 'HTTP' },
+    aliases: 'HTTP/1.1, HTTP/2, h2, REST, web, browser, page load, 网页, 浏览器',
+    scenarios: ['message-phases', 'message-page-load'],
+    protocol: 'http',
+    listed: true,
+  },
+  {
+    name: { en: 'gRPC', zh: 'gRPC' },
+    aliases: 'RPC, remote procedure call, microservices, 远程过程调用, 微服务',
+    scenarios: ['message-deadline', 'message-cancellation', 'message-stream'],
+    listed: true,
+  },
+  {
+    name: { en: 'TLS', zh: 'TLS' },
+    aliases: 'SSL, HTTPS, encryption, certificate, 加密, 证书',
+    scenarios: ['message-eavesdropper', 'message-phases'],
+    listed: true,
+  },
+  {
+    name: { en: 'DNS', zh: 'DNS' },
+    aliases: 'name resolution, 域名解析',
+    scenarios: ['message-phases'],
+  },
+  {
+    name: { en: 'QUIC', zh: 'QUIC' },
+    aliases: 'HTTP/3, h3, UDP',
+    scenarios: ['message-over-udp'],
+  },
+  {
+    name: { en: 'Congestion control', zh: '拥塞控制' },
+    aliases: 'slow start, congestion window, cwnd, AIMD, Reno, CUBIC, 慢启动, 拥塞窗口, 拥塞避免',
+    scenarios: ['message-slow-start', 'message-socket'],
+  },
+  {
+    name: { en: 'Packet loss', zh: '丢包' },
+    aliases: 'retransmission, fast retransmit, SACK, RTO, 重传, 快速重传',
+    scenarios: ['message-socket', 'message-delivery', 'message-raft-over-tcp', 'message-page-load'],
+  },
+  {
+    name: { en: 'Flow control', zh: '流量控制' },
+    aliases: 'sliding window, receive window, bandwidth-delay product, BDP, 滑动窗口, 带宽时延积, 流控',
+    scenarios: ['message-window', 'message-flow-control', 'message-stream'],
+  },
+  {
+    name: { en: "Nagle's algorithm", zh: 'Nagle 算法' },
+    aliases: 'TCP_NODELAY, delayed ACK, 延迟确认',
+    scenarios: ['message-hello'],
+  },
+  {
+    name: { en: 'Head-of-line blocking', zh: '队头阻塞' },
+    aliases: 'HOL blocking, multiplexing, pipelining, 多路复用',
+    scenarios: ['message-pipelining', 'message-page-load', 'message-over-udp', 'message-raft-over-tcp'],
+  },
+  {
+    name: { en: 'Backpressure', zh: '背压' },
+    aliases: 'slow consumer, 反压',
+    scenarios: ['message-slow-subscriber', 'message-stream'],
+  },
+  {
+    name: { en: 'Delivery guarantees', zh: '投递语义' },
+    aliases:
+      'at least once, at most once, duplicate messages, acknowledgement, ack, 至少一次, 至多一次, 消息重复, 消息确认',
+    scenarios: ['message-delivery', 'message-receipt'],
+  },
+  {
+    name: { en: 'Causal order', zh: '因果顺序' },
+    aliases: 'happens before, vector clock, message ordering, total order, 因果一致性, 向量时钟, 消息顺序',
+    scenarios: ['message-causal-order'],
+  },
+  {
+    name: { en: 'Delay', zh: '延迟' },
+    aliases: 'latency, RTT, bandwidth, throughput, propagation delay, transmission delay, 时延, 带宽, 吞吐量',
+    scenarios: ['message-end-to-end', 'message-phases', 'message-window'],
+  },
+  {
+    name: { en: 'Serialisation', zh: '序列化' },
+    aliases: 'serialization, encoding, JSON, Protobuf, Protocol Buffers, CBOR, MessagePack, 编码',
+    scenarios: ['message-encodings'],
+  },
+  {
+    name: { en: 'Timeout', zh: '超时' },
+    aliases: 'deadline, deadline propagation, cancellation, 截止时间, 取消',
+    scenarios: ['message-deadline', 'message-cancellation'],
+  },
+  {
+    name: { en: 'Graceful shutdown', zh: '优雅停机' },
+    aliases: 'GOAWAY, connection draining',
+    scenarios: ['message-go-away'],
+  },
+];

@@ -1,0 +1,31 @@
+import type { Topic } from '../../core/model/presentation/topic.ts';
+
+export const topics: readonly Topic[] = [
+  {
+    name: { en: 'Paxos', zh: 'Paxos' },
+    aliases: 'single-decree Paxos, basic Paxos, Synod, proposer, acceptor, ballot, consensus, 共识, 提议者, 接受者',
+    scenarios: ['paxos-round', 'paxos-multi'],
+    protocol: 'paxos',
+    listed: true,
+    step: { number: 7, gist: { en: 'Majorities overlap', zh: '多数派必有交集' } },
+  },
+  {
+    name: { en: 'Multi-Paxos', zh: 'Multi-Paxos' },
+    aliases: 'Chubby, Raft vs Paxos',
+    scenarios: ['paxos-multi', 'paxos-beside-raft'],
+    protocol: 'multi-paxos',
+    listed: true,
+  },
+  {
+    name: { en: 'Viewstamped Replication', zh: 'Viewstamped Replication' },
+    aliases: 'VR, VSR, view change, TigerBeetle, 视图变更, 视图切换',
+    scenarios: ['paxos-view-change'],
+    protocol: 'viewstamped',
+    listed: true,
+  },
+  {
+    name: { en: 'Livelock', zh: '活锁' },
+    aliases: 'duelling proposers, dueling proposers, FLP',
+    scenarios: ['paxos-two-proposers', 'paxos-back-off'],
+  },
+];
