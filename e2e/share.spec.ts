@@ -83,7 +83,7 @@ test('a damaged link opens the scenario and says what cannot be read', async ({ 
   await expect(page.getByRole('alert')).toHaveText(
     'The recording in this link cannot be read, so the original scenario is shown. The recording in the link is incomplete or was changed.',
   );
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('A loop that ends by itself');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('OSPF: a routing loop that ends by itself');
   await page.goto('#/routing-ring?r=abc%25d');
   await expect(page.getByRole('alert')).toContainText('character 4 is "%"');
 });

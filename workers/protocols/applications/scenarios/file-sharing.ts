@@ -52,13 +52,13 @@ export const manyPeers = sharingScenario({
   id: 'application-file-sharing',
   text: {
     en: {
-      title: 'A file from many peers',
+      title: 'BitTorrent: a file from many peers',
       watch:
         'Four peers download a file of 12 pieces that only “origin” has. In A they also upload to each other. In B all download from origin and share its bandwidth.',
       try: 'Once p1 in A has a piece, click p1 and choose “Damage a piece on its disk”: who notices it, and how?',
     },
     zh: {
-      title: '从许多节点下载一个文件',
+      title: 'BitTorrent：从多个节点下载文件',
       watch:
         '只有 origin 有这个文件，共 12 个分片，另外四个节点要下载它。A 中节点之间也互相上传；B 中所有节点都只从 origin 下载，分摊它的带宽。',
       try: '等 A 中的 p1 有了分片，点它并损坏其中一个：谁会发现？怎么发现的？',
@@ -72,13 +72,13 @@ export const lastCopy = sharingScenario({
   id: 'application-last-copy',
   text: {
     en: {
-      title: 'Gone with the only copy',
+      title: 'BitTorrent: rarest first saves the file',
       watch:
         'At 0.62 s the peer “origin” leaves. In A the peers fetched the rarest pieces first: together they have every piece, and complete the file. In B they asked in order, and all lack the same pieces.',
       try: 'Step back and crash origin a little earlier. Can the peers in A still complete the file?',
     },
     zh: {
-      title: '唯一的副本走了',
+      title: 'BitTorrent：最稀有优先保住了文件',
       watch:
         '0.62 s 时 origin 离开。A 中各节点优先下载最稀有的分片，合起来拥有全部分片，所以都能下载完。B 中按顺序下载，各节点缺的是同样几片。',
       try: '后退几步，让 origin 早一点崩溃。A 里的节点还能下完整个文件吗？',
@@ -93,13 +93,13 @@ export const damagedPieces = sharingScenario({
   id: 'application-damaged-pieces',
   text: {
     en: {
-      title: 'Late peers and damaged pieces',
+      title: 'BitTorrent: hashes catch damaged pieces',
       watch:
         'p1 has the whole file when a disk error damages half of its pieces (×). The other peers join from 1 s on. They check the hash of each piece, drop a damaged one and fetch it elsewhere.',
       try: 'In the settings, turn off the rule that a piece is accepted only if its hash matches. Which peers accept a damaged piece?',
     },
     zh: {
-      title: '后加入的节点与损坏的分片',
+      title: 'BitTorrent：哈希校验发现坏块',
       watch:
         'p1 下完整个文件后，磁盘故障损坏了它的一半分片（×）。其他节点从 1 s 起陆续加入，它们校验每个分片的哈希，丢弃损坏的，再向别的节点请求。',
       try: '在设置里关掉“哈希正确的分片才算数”。谁会收下损坏的分片？',

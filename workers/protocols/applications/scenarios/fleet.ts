@@ -16,13 +16,13 @@ export const sensorFleet = scenarioOf(
     family: 'application',
     text: {
       en: {
-        title: 'Three thousand sensors and an alarm',
+        title: 'IoT batching: an alarm among 3,000 sensors',
         watch:
           'Each gateway batches the readings of 1,000 sensors. An alarm must reach the log within a second, but waits for its batch. From 10 s to 20 s the gateway “port” is cut off, and its full buffer drops readings.',
         try: 'In the settings, turn on “alarms do not wait for a batch”. Which alarms are still late, and why?',
       },
       zh: {
-        title: '三千个传感器和一次警报',
+        title: '物联网批量上报：三千个传感器里的一次告警',
         watch:
           '每个网关接收一千个传感器的读数，分批写入日志。警报必须在一秒内送达，却要等所在的批次一起发送。10 s 到 20 s 之间网关 port 断线：缓冲区渐满，最旧的读数被丢弃。',
         try: '在设置里打开“警报不等批次”。哪些警报仍然迟到？为什么？',
@@ -58,13 +58,13 @@ export const fleetBroker = scenarioOf(
     family: 'application',
     text: {
       en: {
-        title: 'Sensors, a broker and a log that is cut off',
+        title: 'IoT over MQTT: alarms wait for TCP’s back-off',
         watch:
           'The batches of 3,000 sensors go through an MQTT broker over TCP. The log is cut off from 10 s to 14 s, but alarms reach it only at 17.2 s: TCP doubles its timeout after each failed attempt.',
         try: 'When “alarms late” appears at the top left, click it and follow the causes through the broker and TCP to the cut.',
       },
       zh: {
-        title: '传感器、中间件和掉线的日志',
+        title: 'MQTT 物联网：告警卡在 TCP 的退避上',
         watch:
           '三千个传感器的读数分批通过 TCP 发送，由 MQTT broker 转发。10 s 到 14 s 之间日志服务器断线，警报却到 17.2 s 才送到：TCP 每重传失败一次，超时时间就加倍。',
         try: '等左上角出现“警报迟到”后点击它，沿着原因经过 broker 和 TCP，一直追到断线。',

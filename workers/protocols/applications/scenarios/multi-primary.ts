@@ -47,13 +47,13 @@ export const twoPrimaries = multiPrimaryScenario({
   id: 'application-two-primaries',
   text: {
     en: {
-      title: 'Two primaries, one cart',
+      title: 'Multi-primary: two databases, one cart',
       watch:
         'Mia and Leo share a shopping cart, and each changes it in the database nearby. A cut separates the databases, and both keep accepting writes. Afterwards the later timestamp wins, and the other cart’s changes are lost.',
       try: 'When “items lost” appears at the top left, click it to trace the loss back to the cut.',
     },
     zh: {
-      title: '两个主库，一个购物车',
+      title: '多主复制：两个库，一个购物车',
       watch:
         'Mia 和 Leo 共用一个购物车，各自在附近的数据库里修改。两个数据库断开后，两边照常写入。恢复后以时间戳较晚的购物车为准，另一边的修改就丢了。',
       try: '等左上角提示有商品丢失后，点击这条提示，一步步追溯到那次切断。',
@@ -67,13 +67,13 @@ export const whoMerges = multiPrimaryScenario({
   id: 'application-siblings',
   text: {
     en: {
-      title: 'I removed it. Why is it back?',
+      title: 'Multi-primary: removed items come back',
       watch:
         'A cut separates two primaries. In A they keep both versions of the cart and a client takes their union, so removed items come back. In B the cart is a set that merges item by item, so removals hold.',
       try: 'When “removed items are back” appears in A, click it to see which database missed the removal.',
     },
     zh: {
-      title: '明明删掉了，怎么又出现？',
+      title: '多主复制：删掉的商品又回来了',
       watch:
         '两个主库之间的链路被切断。A 保留购物车的两个版本，由客户端取并集，于是删掉的商品又出现了。B 的购物车是逐件合并的集合，删除不会被撤销。',
       try: '等 A 中显示“删掉的商品又出现”后点击这条提示，看看哪个数据库错过了删除。',
@@ -88,13 +88,13 @@ export const fastClock = multiPrimaryScenario({
   id: 'application-fast-clock',
   text: {
     en: {
-      title: 'A clock that is two seconds fast',
+      title: 'Last write wins: a fast clock discards writes',
       watch:
         'The later timestamp wins, and the clock of the database “west” is two seconds ahead. Mia’s changes on “east” are confirmed as saved but discarded, because their timestamps look older.',
       try: 'In the settings, resolve conflicts by vector clocks: they do not depend on the time of day, so nothing is lost.',
     },
     zh: {
-      title: '一个快了两秒的时钟',
+      title: '最后写入胜出：偏快的时钟吞掉写入',
       watch:
         '冲突时以时间戳较晚的为准，而 west 的时钟被拨快了两秒。Mia 在 east 上的修改都显示“已保存”，却因为时间戳显得更旧而被丢弃。',
       try: '在设置里改用向量时钟解决冲突：它不依赖物理时间，所以不会丢失修改。',

@@ -74,13 +74,13 @@ export const lostWrite = replicationScenario({
   id: 'application-lost-write',
   text: {
     en: {
-      title: 'Saved, and lost',
+      title: 'Async replication: a confirmed write is lost',
       watch:
         'db1 tells the shop “saved” before any replica has the write. Then a cut separates db1 from the others, db2 takes over, and what only db1 has is lost.',
       try: 'When “writes lost” appears at the top left, click it to trace the loss back to the cut.',
     },
     zh: {
-      title: '已保存，却丢了',
+      title: '异步复制：已确认的写入丢了',
       watch:
         'db1 还没等副本收到，就告诉 shop“已保存”。随后 db1 与其他节点断开，db2 接管，只存在于 db1 上的写入就丢了。',
       try: '等左上角出现“写入丢失”后点击它，一步步追溯到那次切断。',
@@ -95,13 +95,13 @@ export const semiSynchronous = replicationScenario({
   id: 'application-semi-synchronous',
   text: {
     en: {
-      title: 'Wait for one replica, but how long?',
+      title: 'Semi-sync replication: how long to wait?',
       watch:
         'The primary confirms a write when one replica has it. In A it waits for ever: after the cut the shop gets no answer, and nothing is lost. In B it gives up after 400 ms, confirms alone, and loses writes.',
       try: 'Set the mode to “asynchronous” in A: the shop never waits for a replica, and more writes are lost.',
     },
     zh: {
-      title: '等一个副本，但等多久？',
+      title: '半同步复制：等从库要等多久？',
       watch:
         '有一个副本收到写入后，主库才确认。A 中主库一直等：切断后 shop 得不到答复，但不会丢失写入。B 中主库等 400 ms 就放弃，直接确认，结果丢了写入。',
       try: '把 A 的模式改成“异步”：shop 不必等待副本，但丢失的写入更多。',
@@ -117,13 +117,13 @@ export const ownWrites = replicationScenario({
   id: 'application-own-writes',
   text: {
     en: {
-      title: 'I saved it. Why do I see the old one?',
+      title: 'Replication lag: reading your own writes',
       watch:
         'Each client writes a value to the primary and reads it back from a replica, which needs 30 ms to apply a write. In A the replica answers at once, with an old value. In B it waits until it has applied what the client wrote.',
       try: 'Let clients read from the primary: they get the latest value, but the replicas no longer share the read load.',
     },
     zh: {
-      title: '明明保存了，怎么还是旧的？',
+      title: '复制延迟：读不到自己刚写的数据',
       watch:
         '客户端写主库，然后从副本读回来；副本应用一次写入要 30 ms。A 的副本立刻答复，给的是旧值。B 的副本等到应用了客户端的写入才答复。',
       try: '改为从主库读：读到的是最新值，但副本无法再分担读负载。',

@@ -6,12 +6,12 @@ export const balance = balanceScenario({
   id: 'balance',
   text: {
     en: {
-      title: 'A load balancer, step by step',
+      title: 'Load balancing: how each server is picked',
       watch: 'LB chooses a server for each request; the caption shows the arithmetic of its choice.',
       try: 'Choose Smooth weighted round-robin at the top, then click S1 and set its weight to 5: its five turns are spread over each cycle, as in nginx.',
     },
     zh: {
-      title: '负载均衡器，一步一步看',
+      title: '负载均衡：每一次怎样选服务器',
       watch: 'LB 为每个请求选择一台服务器，说明文字会给出计算过程。',
       try: '在上方选平滑加权轮询，再点 S1，把它的权重设为 5：和 nginx 一样，S1 在每个周期里被选中五次，且分散开来。',
     },

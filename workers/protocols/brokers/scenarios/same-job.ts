@@ -7,13 +7,13 @@ export const sameJob = kafkaScenario({
   id: 'broker-same-job',
   text: {
     en: {
-      title: 'The same job for Kafka and RabbitMQ',
+      title: 'Kafka vs RabbitMQ: the same worker crashes',
       watch:
         'Two workers handle the same orders, and w1 crashes. In A (Kafka) nobody reads its partition until its session has timed out; then w2 begins again at the last commit. In B (RabbitMQ) the queue gets the unacknowledged orders back as soon as the connection is gone, and w2 goes on at once.',
       try: 'Compare in both runs: how long does an order wait, and which orders are handled twice?',
     },
     zh: {
-      title: '同一份工作，Kafka 和 RabbitMQ 各做一遍',
+      title: 'Kafka 与 RabbitMQ：同一个消费者崩溃',
       watch:
         '两个消费者处理同样的订单，w1 崩溃了。A（Kafka）里，会话到期之前没有消费者读它的分区，之后 w2 从上次提交处重新开始。B（RabbitMQ）里连接一断，未确认的订单就回到队列，w2 马上接着处理。',
       try: '比较两边：订单要等多久？哪些订单被处理了两次？',

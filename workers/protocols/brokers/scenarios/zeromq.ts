@@ -15,13 +15,13 @@ const slowReader = zeromqScenario({
   id: 'broker-slow-subscriber',
   text: {
     en: {
-      title: 'A slow subscriber and the high-water mark',
+      title: 'ZeroMQ: a slow subscriber hits the high-water mark',
       watch:
         'The camera publishes 20 pictures a second. The recorder keeps up, but the phone needs 200 ms for each. Its messages pile up: at the phone, in TCP, then at the camera. Once that queue reaches the high-water mark, the camera drops further pictures for the phone.',
       try: 'Set the pattern to PUSH/PULL: nothing is dropped now, but each picture goes to only one of the two.',
     },
     zh: {
-      title: '慢订阅者与高水位线',
+      title: 'ZeroMQ：慢订阅者触及高水位',
       watch:
         '摄像头每秒发布 20 张图片。录像机跟得上，手机每张要 200 ms。手机的消息越积越多：先在手机上，再在 TCP 里，最后在摄像头上。到了高水位线，摄像头就丢弃后续发给手机的图片。',
       try: '把模式改成 PUSH/PULL：现在不再丢弃，但每张图片只发给其中一方。',
@@ -49,13 +49,13 @@ const slowJoiner = zeromqScenario({
   id: 'broker-slow-joiner',
   text: {
     en: {
-      title: 'The slow joiner misses the first messages',
+      title: 'ZeroMQ: a slow joiner misses the first messages',
       watch:
         'The ticker publishes from the start, and both screens connect at the same moment. Until a subscription has reached the ticker, it drops every message: ZeroMQ filters at the publisher.',
       try: 'Set the time of the first message to 100 ms. Is anything missing now?',
     },
     zh: {
-      title: '慢加入者错过了最初的消息',
+      title: 'ZeroMQ：刚加入的订阅者错过开头',
       watch:
         '行情源 ticker 一开始就发布，两个屏幕也在同一刻连接。订阅到达 ticker 之前发布的消息都被丢弃：ZeroMQ 在发布端过滤消息。',
       try: '把第一条消息推迟到 100 ms。现在还缺消息吗？',
@@ -93,13 +93,13 @@ const stuck = zeromqScenario({
   id: 'broker-stuck-request',
   text: {
     en: {
-      title: 'REQ waits for ever for a server that died',
+      title: 'ZeroMQ: REQ waits for ever for a dead server',
       watch:
         'The shop asks two servers in turn. s2 crashes while it works on a request. Nobody sends that request again, and the shop may not send another one before it has its answer: it is stuck, although s1 is idle and s2 comes back.',
       try: 'Set the pattern to DEALER/ROUTER, which can send again without waiting for an answer.',
     },
     zh: {
-      title: 'REQ 永远等着一个挂掉的服务器',
+      title: 'ZeroMQ：REQ 一直等待已宕机的服务器',
       watch:
         '商店轮流请求两个服务器。s2 在处理请求时崩溃。没有人重发这个请求，而商店得到应答之前不能再发：它卡住了，尽管 s1 闲着，s2 也已恢复。',
       try: '把模式改成 DEALER/ROUTER：它不必等到应答就能继续。',
@@ -114,13 +114,13 @@ const unstuck = zeromqScenario({
   id: 'broker-dealer',
   text: {
     en: {
-      title: 'DEALER goes on when a server dies',
+      title: 'ZeroMQ: DEALER goes on when a server dies',
       watch:
         'A shop asks two servers in turn through a DEALER socket, which does not wait for answers. When s2 crashes, the request it was handling is lost. Every second request after that waits at the shop until s2 is back, and the others are answered.',
       try: 'Restart s2 later or never, and count the requests that wait for it at the shop.',
     },
     zh: {
-      title: '服务器挂了，DEALER 继续工作',
+      title: 'ZeroMQ：服务器宕机，DEALER 照常工作',
       watch:
         '商店用 DEALER 套接字轮流请求两个服务器，不等应答。s2 崩溃时，它正在处理的请求丢了。之后每两个请求就有一个在商店等 s2 恢复，其余的都得到应答。',
       try: '让 s2 晚些重启，或者不重启，数一数有多少发给它的请求积压在 shop。',

@@ -13,13 +13,13 @@ export const count = commitScenario({
   id: 'commit-count',
   text: {
     en: {
-      title: 'Every way a commit can go',
+      title: 'Two-phase commit: model checking every order',
       watch:
         'Two-phase commit as Gray and Lamport specify it. “Try every order” (⋯) visits every state that it can reach.',
       try: 'Open “Try every order” (⋯) and start it. Then turn off “Only a yes from everybody commits” and start again.',
     },
     zh: {
-      title: '提交的所有可能走向',
+      title: '两阶段提交：用模型检测穷举所有顺序',
       watch: '按 Gray 和 Lamport 的规约实现的两阶段提交。“穷举所有顺序”（⋯）会访问它能到达的每一个状态。',
       try: '打开“穷举所有顺序”（⋯）并开始。再关掉“全体赞成才提交”这条规则，重新穷举。',
     },

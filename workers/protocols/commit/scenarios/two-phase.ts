@@ -7,13 +7,13 @@ export const twoPhase = commitScenario({
   id: 'commit-two-phase',
   text: {
     en: {
-      title: 'All or nothing, in two phases',
+      title: 'Two-phase commit: all or nothing',
       watch:
         'TM asks three managers to do their part and to vote. When all have voted yes, it decides to commit and tells them.',
       try: 'Crash one manager before it has voted: the others have to undo their part. Then crash one after its vote, and see what it does when it is back.',
     },
     zh: {
-      title: '两阶段提交：全部或全不',
+      title: '两阶段提交：要么全做，要么全不做',
       watch: 'TM 请三个资源管理器执行各自的部分并投票。只有全部赞成，它才决定提交，并通知各资源管理器。',
       try: '让一个资源管理器在投票前崩溃：其他的必须撤销各自的部分。再让一个在投票后崩溃，看看它恢复后怎么做。',
     },
@@ -28,13 +28,13 @@ export const refused = commitScenario({
   id: 'commit-refused',
   text: {
     en: {
-      title: 'One no is enough',
+      title: 'Two-phase commit: one no aborts all',
       watch:
         'Every manager has 25 ms for its part. R3 needs 40 ms, so it gives up and votes no. TM aborts, and the two that had voted yes undo their part.',
       try: 'In the settings, set “longest time for its work” to 50 ms: now all vote yes. Which is decided sooner, a commit or an abort?',
     },
     zh: {
-      title: '一票反对就足够',
+      title: '两阶段提交：一票否决',
       watch:
         '每个资源管理器有 25 ms 完成自己的部分。R3 需要 40 ms，于是放弃并投反对票。TM 中止事务，另外两个投过赞成票的要撤销各自的部分。',
       try: '在设置里把“工作的最长时间”改成 50 ms。这样就会全体赞成。提交和中止，哪个更早决定？',
@@ -54,13 +54,13 @@ export const blocked = commitScenario({
   id: 'commit-blocked',
   text: {
     en: {
-      title: 'Everybody said yes, and nobody may go on',
+      title: 'Two-phase commit: a crashed coordinator blocks all',
       watch:
         'TM crashes when all votes are in. The managers ask each other, but none of them knows whether TM has decided. Until it is back, they hold their locks and wait.',
       try: 'Play on until the managers are blocked, then restart TM: what does it decide?',
     },
     zh: {
-      title: '全体赞成，却没有人能继续',
+      title: '两阶段提交：协调者崩溃，全体阻塞',
       watch:
         '投票刚收齐，TM 就崩溃了。资源管理器互相询问，但都不知道 TM 是否已作出决定。在 TM 恢复之前，它们只能持锁等待。',
       try: '继续播放，直到资源管理器被阻塞，再重启 TM：它会怎样决定？',
@@ -75,13 +75,13 @@ export const threePhase = commitScenario({
   id: 'commit-three-phase',
   text: {
     en: {
-      title: 'A third phase, and nobody waits for ever',
+      title: 'Three-phase commit: a crash blocks nobody',
       watch:
         'TM crashes in both runs when all votes are in. With two phases (B) the managers are blocked. With three (A), a commit has to follow a pre-commit. No manager has received one, so they can safely abort.',
       try: 'Play on until the managers time out: in A, R1 takes over and aborts; in B they block. Then restart TM to release those in B.',
     },
     zh: {
-      title: '多一个阶段，就没有人一直等待',
+      title: '三阶段提交：崩溃不再造成阻塞',
       watch:
         '两边的 TM 都在投票收齐时崩溃。两阶段提交（B）下，资源管理器被阻塞。三阶段提交（A）下，必须先预提交才能提交；此时资源管理器都没有收到预提交，所以可以安全地中止。',
       try: '继续播放，直到资源管理器超时：A 里 R1 接替 TM 并中止事务，B 里它们被阻塞。再重启 TM，解除 B 里的阻塞。',
@@ -101,13 +101,13 @@ export const backup = commitScenario({
   id: 'commit-backup',
   text: {
     en: {
-      title: 'A pre-commit that reaches only one',
+      title: 'Three-phase commit: a backup coordinator takes over',
       watch:
         'TM crashes while it sends the pre-commit, and only R3 gets it. R1 takes over as backup coordinator, hears of the pre-commit from R3, and has everybody commit.',
       try: 'Play it once. Then go back and crash R3 as well, just after the pre-commit has reached it: what do the other two decide?',
     },
     zh: {
-      title: '只送达一个节点的预提交',
+      title: '三阶段提交：备用协调者接手',
       watch: 'TM 在发送预提交的途中崩溃，只有 R3 收到。R1 作为后备协调者接手，从 R3 得知预提交，于是让所有节点提交。',
       try: '先播放一遍。再退回来，在 R3 刚收到预提交时让它也崩溃：另外两个会怎样决定？',
     },
@@ -125,13 +125,13 @@ export const split = commitScenario({
   id: 'commit-split',
   text: {
     en: {
-      title: 'Can you make them disagree?',
+      title: 'Three-phase commit: a partition splits the decision',
       watch:
         'Three-phase commit assumes that a timeout means a crash, but a partition causes timeouts too. TM has just sent the pre-commit to R1, R2 and R3.',
       try: 'Make one manager commit and another one abort: cut R3 off from all others before the pre-commit reaches it, and play on.',
     },
     zh: {
-      title: '你能让它们得出不同的结果吗？',
+      title: '三阶段提交：网络分区让决定不一致',
       watch: '三阶段提交假定超时就意味着崩溃，但网络分区同样会导致超时。TM 刚刚向 R1、R2 和 R3 发出预提交。',
       try: '让一个资源管理器提交，另一个中止：在预提交到达 R3 之前，把它与其他所有节点断开，然后继续播放。',
     },

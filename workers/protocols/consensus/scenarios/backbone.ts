@@ -18,13 +18,13 @@ export const backbone = raftScenario({
   id: 'raft-backbone',
   text: {
     en: {
-      title: 'Raft over a backbone',
+      title: 'Raft: five cities over a routed backbone',
       watch:
         'Five Raft servers in five cities, connected by a network with Link-State routing. At 14 s the fibre Denver–Kansas City is cut.',
       try: 'See which heartbeats are lost before the routers have recomputed their routes. Then set “initial SPF delay” to 1 s: now an election timeout expires.',
     },
     zh: {
-      title: '骨干网上的 Raft',
+      title: 'Raft：跨骨干网的五个城市',
       watch: '五台 Raft 服务器位于五座城市，由运行链路状态路由的网络相连。14 s 时，Denver–Kansas City 的光纤被切断。',
       try: '看看路由器重新计算路由之前丢失了哪些心跳。再把“初始 SPF 延迟”设为 1 s：这时会有服务器选举超时。',
     },

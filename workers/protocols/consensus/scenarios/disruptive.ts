@@ -27,13 +27,13 @@ export const disruptive = raftScenario({
   id: 'raft-disruptive',
   text: {
     en: {
-      title: 'A disruptive server',
+      title: 'Raft: a returning server deposes the leader',
       watch:
         'S5 is cut off at 1 s, and each failed election raises its term. Its links are restored at 3 s: the higher term makes a healthy leader step down.',
       try: 'Watch S1 step down although it can reach every server. Then turn PreVote on in the settings.',
     },
     zh: {
-      title: '扰乱集群的服务器',
+      title: 'Raft：重新连上的节点逼领导者下台',
       watch: '1 s 时 S5 被隔离，每次选举失败都让它的任期增加。3 s 时链路恢复，这个更高的任期使正常工作的领导者退位。',
       try: '观察 S1 明明能联系所有服务器，却仍然退位。再到设置里打开预投票（PreVote）。',
     },
@@ -48,13 +48,13 @@ export const preVote = raftScenario({
   id: 'raft-prevote',
   text: {
     en: {
-      title: 'The disruptive server, asked first',
+      title: 'Raft PreVote: the leader stays',
       watch:
         'S5 is cut off until 3 s. In run A it asks whether it could win before it raises its term (PreVote), so the leader stays. In run B it makes S1 step down.',
       try: 'Follow S5 when its links are restored at 3 s: in run A its term is still 1, so it accepts the next heartbeat and follows S1 again.',
     },
     zh: {
-      title: '用预投票避免扰乱',
+      title: 'Raft 预投票：领导者不受干扰',
       watch:
         'S5 在 3 s 之前被隔离。运行 A 启用了预投票（PreVote）：S5 先询问自己能否当选，再提高任期，恢复连接后不会扰乱集群。运行 B 里它迫使 S1 退位。',
       try: '在运行 A 中跟踪 S5 在 3 s 链路恢复后的过程：它的任期仍是 1，收到下一次心跳后就重新跟随 S1。',

@@ -33,13 +33,13 @@ export const figure7 = raftScenario({
   id: 'raft-figure-7',
   text: {
     en: {
-      title: 'Seven logs, one truth',
+      title: 'Raft: repairing divergent logs (figure 7)',
       watch:
         'Figure 7 of the Raft paper: L leads term 8. Followers a to f lack entries, have extra ones, or both. One new entry makes all logs equal.',
       try: 'Open “Logs” in the drawer and step: each refusal moves the leader’s nextIndex back until the logs match. Then f’s conflicting entries are deleted.',
     },
     zh: {
-      title: '七份日志，最终一致',
+      title: 'Raft：修复不一致的日志（图 7）',
       watch:
         'Raft 论文的图 7：L 是任期 8 的领导者。跟随者 a 到 f 有的缺少条目，有的有多余条目，有的两者皆有。复制一条新条目后，所有日志变得一致。',
       try: '打开抽屉里的“日志”并单步前进：每次拒绝都使领导者的 nextIndex 后退，直到两份日志匹配，随后 f 中冲突的条目被删除。',

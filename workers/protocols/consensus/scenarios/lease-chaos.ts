@@ -38,13 +38,13 @@ export const leaseChaos = raftScenario({
   id: 'raft-lease-chaos',
   text: {
     en: {
-      title: 'Leases that change hands',
+      title: 'Raft leases: the leader keeps changing',
       watch:
         'The leader changes every half second. Each answers reads locally while its lease lasts, and no read may be stale.',
       try: 'Turn off the rule that a server which has just heard from a leader does not vote (⋯). Then let “Find a bug…” look for a stale read.',
     },
     zh: {
-      title: '不断易手的租约',
+      title: 'Raft 租约：领导者不断更换',
       watch: '每半秒换一次领导者。租约期内，领导者在本地直接答复读请求，但任何一次读取都不能返回旧值。',
       try: '到设置（⋯）里关掉“刚收到过领导者消息的服务器不投票”这条规则，再用“找出错误…”查找读到旧值的情况。',
     },

@@ -24,13 +24,13 @@ export const membership = raftScenario({
   id: 'raft-membership',
   text: {
     en: {
-      title: 'Members come and go',
+      title: 'Raft: adding and removing servers',
       watch:
         'Three servers at first. S4 joins at 2 s and S5 at 3 s, each after its log has caught up. At 4 s the leader S1 is asked to remove itself.',
       try: 'Watch the majority grow from 2 to 3 as the new configuration enters the log. When does S1 step down, and why not earlier?',
     },
     zh: {
-      title: '成员变更',
+      title: 'Raft：增删成员',
       watch:
         '起初有三台服务器。S4 在 2 s、S5 在 3 s 请求加入，日志追上之后才成为成员。4 s 时，领导者 S1 被要求移除自己。',
       try: '观察新配置写入日志时，多数派怎样从 2 台变成 3 台。S1 什么时候退位？为什么不能更早？',
@@ -55,13 +55,13 @@ export const joint = raftScenario({
   id: 'raft-joint',
   text: {
     en: {
-      title: 'Two majorities at once',
+      title: 'Raft joint consensus: two majorities at once',
       watch:
         'At 2 s the members change from S1, S2, S3 to S3, S4, S5 at once. While C_old,new is in force, every decision needs a majority of both sets.',
       try: 'Cut S4 and S5 off during the change: the old majority alone can no longer decide anything.',
     },
     zh: {
-      title: '同时需要两个多数派',
+      title: 'Raft 联合共识：同时需要两个多数派',
       watch:
         '2 s 时，成员从 S1、S2、S3 一次变更为 S3、S4、S5。C_old,new 生效期间，每个决定都需要新旧两组各自的多数派同意。',
       try: '在变更过程中隔离 S4 和 S5：仅凭旧的多数派，无法再作出任何决定。',
@@ -84,13 +84,13 @@ export const transfer = raftScenario({
   id: 'raft-transfer',
   text: {
     en: {
-      title: 'Handing over',
+      title: 'Raft: transferring leadership',
       watch:
         'At 2 s S1 is asked to hand leadership to S3. It brings S3’s log up to date, then tells S3 to start an election at once.',
       try: 'Compare with a crash: step back to before 2 s, crash S1 instead, and measure how long there is no leader.',
     },
     zh: {
-      title: '移交领导权',
+      title: 'Raft：转移领导权',
       watch: '2 s 时 S1 被要求把领导权移交给 S3：它先让 S3 的日志追上，再通知 S3 立即发起选举。',
       try: '与崩溃比较：回到 2 s 之前，改为让 S1 崩溃，测量有多长时间没有领导者。',
     },
@@ -122,13 +122,13 @@ export const bug2015 = raftScenario({
   id: 'raft-bug-2015',
   text: {
     en: {
-      title: 'The bug of 2015',
+      title: 'Raft: the membership bug of 2015',
       watch:
         'S1 adds S5 while the two are cut off from the rest. The new leader S2 is asked to remove S1. By a rule from 2015, it must first commit an entry of its own term.',
       try: 'See S2 refuse at 1.6 s. Then turn that rule off in the settings (⋯): two disjoint majorities then decide independently.',
     },
     zh: {
-      title: '2015 年发现的错误',
+      title: 'Raft：2015 年的成员变更缺陷',
       watch:
         'S1 和 S5 被隔离时，S1 把 S5 加入集群；其他服务器选出的 S2 又被要求移除 S1。按 2015 年补充的规则，S2 必须先提交一条本任期的条目。',
       try: '观察 S2 在 1.6 s 拒绝请求。再到设置（⋯）里关掉这条规则：两个没有交集的多数派会各自作出决定。',

@@ -10,13 +10,13 @@ export const small = raftScenario({
   id: 'raft-small',
   text: {
     en: {
-      title: 'Three servers, every order of events',
+      title: 'Raft: model checking three servers',
       watch:
         'Three servers elect a leader. “Try every order” (⋯) checks each way in which their messages and timeouts can interleave, with one crash at any moment.',
       try: 'In “Try every order” (⋯), turn off the rule that a vote is stored before it is answered: eight steps lead to two leaders in one term.',
     },
     zh: {
-      title: '三台服务器，事件的所有顺序',
+      title: 'Raft：对三个节点做模型检测',
       watch: '三台服务器选举领导者。“穷举所有顺序”（⋯）会尝试消息和超时的所有顺序，其间任何时刻都可能有一次崩溃。',
       try: '在“穷举所有顺序”（⋯）里关掉“投票先写入磁盘，再答复”：八步之后，同一任期就有两个领导者。',
     },

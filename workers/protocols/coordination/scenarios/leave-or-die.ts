@@ -7,13 +7,13 @@ export const leaveOrDie = gossipScenario({
   id: 'coordination-leave-or-die',
   text: {
     en: {
-      title: 'Leaving is not dying',
+      title: 'Gossip: leaving vs failing',
       watch:
         'At 2 s m2 leaves and m6 loses power. m2 announces it, and all know within a second. m6 is declared dead only after a probe has failed and the suspicion has timed out.',
       try: 'Restart m6 after it was declared dead: it rejoins and announces that it is alive, with a higher incarnation number.',
     },
     zh: {
-      title: '离开不等于死亡',
+      title: 'Gossip：主动离开与故障',
       watch:
         '2 s 时，m2 离开，m6 断电。m2 主动通告，所有成员一秒内就知道。m6 则要等对它的探测失败、怀疑超时之后，才被判定失效。',
       try: '等 m6 被判定失效后重启它：它重新加入，并用更高的 incarnation 编号宣告自己存活。',

@@ -7,13 +7,13 @@ export const lockDelay = registryScenario({
   id: 'coordination-lock-delay',
   text: {
     en: {
-      title: 'A lock waits for its last holder',
+      title: 'Consul: lock-delay after the holder dies',
       watch:
         'db1 and db2 compete for a lock. At 8 s the holder db1 loses power. Its session ends once gossip declares it dead; the lock-delay then keeps db2 waiting for at least 5 s more.',
       try: 'When db2 has the lock, restart db1 and cut db2 off. db2 lets go only when its connection has timed out, so for a while both believe that they have the lock.',
     },
     zh: {
-      title: '锁要等上一个持有者',
+      title: 'Consul：持锁者宕机后的 lock-delay',
       watch:
         'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电。gossip 判定它失效后，会话结束；由于 lock-delay，db2 至少还要再等 5 s。',
       try: '等 db2 拿到锁后，重启 db1，再切断 db2 的所有链路。db2 要等连接超时才放手，所以有一段时间两者都认为自己持有锁。',

@@ -6,13 +6,13 @@ export const lock = zookeeperScenario({
   id: 'coordination-lock',
   text: {
     en: {
-      title: 'A lock and its waiting line',
+      title: 'ZooKeeper: clients queue for a lock',
       watch:
         'Each program creates an ephemeral sequential node, and the lowest number holds the lock. The others each watch the node just before their own, so a release wakes only one.',
       try: 'Crash the program that has the lock. Its node stays until its session has ended; only then does the next one get the lock.',
     },
     zh: {
-      title: '一把锁和它的等待队列',
+      title: 'ZooKeeper：客户端排队等锁',
       watch: '每个程序创建一个临时顺序节点，序号最小的持有锁。其余的只监视自己前面那个节点，所以每次释放只唤醒一个。',
       try: '让持有锁的程序崩溃。它的节点要等会话结束才消失，之后下一个才拿到锁。',
     },

@@ -10,13 +10,13 @@ const herd = zookeeperScenario({
   id: 'coordination-herd',
   text: {
     en: {
-      title: 'The herd: everybody wakes for one lock',
+      title: 'ZooKeeper: one lock wakes the whole herd',
       watch:
         'Every waiting program watches the whole queue. Each release notifies all of them, and all read the queue again, although only one can get the lock.',
       try: 'Count the programs that a release wakes. Then, in the settings, let each watch only the one before it, and count again.',
     },
     zh: {
-      title: '惊群：一把锁惊动所有人',
+      title: 'ZooKeeper：一把锁引发惊群',
       watch: '排队的程序都监视整个队列。每次释放锁，所有程序都收到通知并重读队列，而能拿到锁的只有一个。',
       try: '数一数一次释放唤醒了几个程序。再在设置里改成只监视前一个，重新数一遍。',
     },
@@ -33,13 +33,13 @@ const session = zookeeperScenario({
   id: 'coordination-session',
   text: {
     en: {
-      title: 'A session ends',
+      title: 'ZooKeeper: a session expires',
       watch:
         'A crashes at 5 s while holding the lock. ZooKeeper cannot tell a crashed client from a slow one, so A’s node stays until its session expires. Then B is notified.',
       try: 'Shorten the session timeout. The lock is free sooner, but a slow network now ends sessions of programs that are alive.',
     },
     zh: {
-      title: '会话结束',
+      title: 'ZooKeeper：会话过期',
       watch: 'A 在 5 s 时持锁崩溃。ZooKeeper 无法区分崩溃和缓慢，所以 A 的节点要保留到会话过期，那时 B 才收到通知。',
       try: '缩短会话超时。锁会更早空出来，但网络一慢，正常运行的程序也会失去会话。',
     },
@@ -57,13 +57,13 @@ const leader = zookeeperScenario({
   id: 'coordination-leader',
   text: {
     en: {
-      title: 'Programs elect their leader',
+      title: 'ZooKeeper: clients elect a leader',
       watch:
         'The program with the lowest sequence number leads. A loses power at 6 s; when its session expires, its node is deleted and the next in the queue takes over.',
       try: 'Now crash the leader of the ZooKeeper servers. The programs keep their leader, because their sessions survive.',
     },
     zh: {
-      title: '程序选出自己的领导者',
+      title: 'ZooKeeper：客户端选主',
       watch: '序号最小的程序是领导者。A 在 6 s 时断电；会话过期后，它的节点被删除，由队列里的下一个接任。',
       try: '再让 ZooKeeper 服务器中的领导者崩溃。各程序选出的领导者不变，因为它们的会话仍然有效。',
     },
@@ -81,13 +81,13 @@ const asleep = zookeeperScenario({
   id: 'coordination-fencing',
   text: {
     en: {
-      title: 'Asleep with the lock',
+      title: 'ZooKeeper: a fencing token stops a paused holder',
       watch:
         'A pauses for 14 s while holding the lock. Its session expires and B gets the lock. When A resumes and writes, the storage rejects its outdated fencing token.',
       try: 'In the settings, turn off “storage compares tokens”: A now overwrites B’s data, and the lock cannot prevent it.',
     },
     zh: {
-      title: '拿着锁睡着了',
+      title: 'ZooKeeper：fencing token 挡住停顿过的持锁者',
       watch: 'A 持锁停顿了 14 s，会话过期，锁归了 B。A 恢复后继续写入，存储因它的隔离令牌（fencing token）过旧而拒绝。',
       try: '在设置里关掉令牌比较：这时 A 会覆盖 B 写的内容，单靠锁防不住。',
     },
@@ -106,13 +106,13 @@ const oldRead = zookeeperScenario({
   id: 'coordination-old-read',
   text: {
     en: {
-      title: 'Close by, and out of date',
+      title: 'ZooKeeper: stale reads from an observer',
       watch:
         'The writer increments a counter every second. The reader, 150 ms away, reads from the nearby observer O and gets stale values. From 6.5 s on it calls sync first and gets the latest one.',
       try: 'Click “old values read” at the top left. Then compare how long a read takes with sync: the newest value has to come from far away.',
     },
     zh: {
-      title: '离得近，却过时了',
+      title: 'ZooKeeper：从观察者读到旧数据',
       watch:
         'writer 每秒把计数器加一。reader 与它相隔 150 ms，从附近的观察者 O 读取，得到的是旧值。从 6.5 s 起，它先调用 sync，读到的就是最新值。',
       try: '点左上角的“读到旧值”。再看加上 sync 后读一次要多久：最新值需要从远处传来。',
@@ -146,13 +146,13 @@ const oldLeader = zookeeperScenario({
   id: 'coordination-old-leader',
   text: {
     en: {
-      title: 'It still believes that it leads',
+      title: 'ZooKeeper: a deposed leader still answers',
       watch:
         'At 3 s the leader S3 is cut off. Its clock is slow, so it stays leader long after S2 is elected. From 6 s the reader can reach only S3, which refuses it: the reader has seen a later transaction.',
       try: 'Select S3 and set the drift of its clock to 0. How soon does it notice that it has no followers?',
     },
     zh: {
-      title: '它还以为自己是领导者',
+      title: 'ZooKeeper：旧领导者仍在应答',
       watch:
         '3 s 时，领导者 S3 被隔离。它的时钟走得慢，S2 当选很久之后它仍未退位。6 s 起 reader 只能连到 S3，却被拒绝，因为 reader 已见过较新的事务。',
       try: '选中 S3，把它的时钟漂移设为 0。它多久才发现自己没有跟随者？',

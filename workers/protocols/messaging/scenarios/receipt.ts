@@ -7,13 +7,13 @@ export const receipt = patternsScenario({
   id: 'message-receipt',
   text: {
     en: {
-      title: 'A message and its receipt',
+      title: 'Acknowledgements: a message and its receipt',
       watch:
         'Ann sends Ben a message twice a second, and Ben confirms each one. Without a receipt within 200 ms, Ann sends the message again.',
       try: 'Click a message on its way and press Drop. Then drop a receipt instead: what does Ben do with the message when it comes again?',
     },
     zh: {
-      title: '一条消息和它的回执',
+      title: '消息确认：消息和它的回执',
       watch: 'Ann 每秒给 Ben 发两条消息，Ben 每收到一条就回一张回执。200 ms 内没有回执，Ann 就把消息再发一次。',
       try: '点一条在途的消息，选“丢弃”。再试着丢掉一张回执：同一条消息再次到来时，Ben 会怎么做？',
     },

@@ -7,13 +7,13 @@ export const storm = patternsScenario({
   id: 'message-storm',
   text: {
     en: {
-      title: 'A storm of broadcasts',
+      title: 'Broadcast storm: copies circle in a loop',
       watch:
         'A single message is broadcast, and each node forwards every copy to all its other neighbours. Around a loop the copies come back and are copied again, until the links are full. This happens to Ethernet switches in a ring without a spanning tree. In B the nodes keep a spanning tree, and the same message needs only 11 copies.',
       try: 'Cut c–g in A, then one link of the ring that is left: without a loop the storm dies out.',
     },
     zh: {
-      title: '广播风暴',
+      title: '广播风暴：副本在环路里打转',
       watch:
         '只广播一条消息，但每个节点都把收到的每份副本转发给其他所有邻居。副本沿环路绕回来，又被复制，直到链路塞满。以太网交换机接成环而没有生成树协议时，就会这样。B 里节点维护一棵生成树，同一条消息只要 11 份副本。',
       try: '在 A 里切断 c–g，再切断剩余环路上的一条链路：没有环路，风暴就会平息。',

@@ -14,13 +14,13 @@ export const count: Scenario = paxosScenario({
   id: 'paxos-count',
   text: {
     en: {
-      title: 'Small enough to try everything',
+      title: 'Paxos: model checking three servers',
       watch:
         'Three servers propose, accept and learn; two clients each propose a different value. The system is small enough to check every state it can reach.',
       try: 'Open “Try every order” (⋯) and start it. Then turn off one of the first three rules: ten steps lead to a disagreement.',
     },
     zh: {
-      title: '小到可以穷举',
+      title: 'Paxos：对三个节点做模型检测',
       watch: '三台服务器都能提议、接受和学习；两个客户端各提议一个值。系统足够小，可以检查它能到达的每一个状态。',
       try: '打开“穷举所有顺序”（⋯）并开始。再关掉前三条规则中的任意一条：十步就会出现分歧。',
     },

@@ -10,13 +10,13 @@ export const forgetful = paxosScenario({
   id: 'paxos-memory',
   text: {
     en: {
-      title: 'What an acceptor must not forget',
+      title: 'Paxos: what an acceptor must not forget',
       watch:
         'S3 and S4 have accepted “tea”. S4 crashes and restarts with its disk intact. Only S4’s promise then tells S2 about tea, so S2 has to propose tea.',
       try: 'Play it once. Then go back, right-click S4 and choose “Crash, losing the disk”: now coffee is chosen as well.',
     },
     zh: {
-      title: '接受者不能忘记的事',
+      title: 'Paxos：接受者不能忘记什么',
       watch:
         'S3 和 S4 接受了“tea”，所以 tea 已被选定。S4 崩溃后重启，磁盘完好。接着 S2 询问 S4 和 S5，只从 S4 得知 tea，于是必须提议它。',
       try: '先播放一遍。再退回来，右键点 S4，选“崩溃并丢失磁盘”：这次 coffee 也会被选定。',
@@ -50,13 +50,13 @@ export const learner = paxosScenario({
   id: 'paxos-learner',
   text: {
     en: {
-      title: 'A learner that missed it',
+      title: 'Paxos: a learner missed the decision',
       watch:
         'Tea is chosen while S2 and S5 are cut off. Nobody tells them later. When the links are back, S2 proposes “water”, and finds out that tea has been chosen.',
       try: 'Before S2 proposes, select it and look at what it knows. Then propose a value of your own at S2: can any value other than tea be chosen?',
     },
     zh: {
-      title: '错过结果的学习者',
+      title: 'Paxos：学习者错过了决议',
       watch:
         'tea 被选定时，S2 和 S5 与其他节点断开，之后也没有收到通知。链路恢复后，S2 提议“water”，才发现 tea 早已被选定。',
       try: '在 S2 提议之前选中它，看看它知道什么。然后在 S2 提议你自己的值：除了 tea，还有别的值能被选定吗？',

@@ -23,13 +23,13 @@ export const multi = paxosScenario({
   id: 'paxos-multi',
   text: {
     en: {
-      title: 'Multi-Paxos: ask once, decide often',
+      title: 'Multi-Paxos: prepare once, accept often',
       watch:
         'S1 asks for promises once, for all slots of the log. After that each command takes one round trip: an Accept and its reply.',
       try: 'Count the messages of the first command and of the second. Then crash S1: what does the next leader have to do first?',
     },
     zh: {
-      title: 'Multi-Paxos：请求一次，决定多次',
+      title: 'Multi-Paxos：准备一次，接受多次',
       watch: 'S1 只请求一次承诺，适用于日志的所有槽位。此后每条命令只需一次往返：发出 Accept，收到答复。',
       try: '数一数第一条和第二条命令各用了多少消息。然后让 S1 崩溃：下一个领导者首先要做什么？',
     },
@@ -47,13 +47,13 @@ export const gap = paxosScenario({
   id: 'paxos-gap',
   text: {
     en: {
-      title: 'A gap in the log',
+      title: 'Multi-Paxos: a gap in the log',
       watch:
         'Every Accept for the first command is lost; the second command arrives. Then S1 crashes. The next leader finds a value for slot 2 but none for slot 1, and fills the gap with a no-op.',
       try: 'Restart S1. Which command does it find in slot 1, and what becomes of its own?',
     },
     zh: {
-      title: '日志中的空缺',
+      title: 'Multi-Paxos：日志里的空洞',
       watch:
         '第一条命令的 Accept 全部丢失，第二条正常到达，随后 S1 崩溃。新的领导者发现槽位 2 有值而槽位 1 没有，于是用空操作填补空缺。',
       try: '重启 S1。它在槽位 1 里会看到什么命令，它自己的那条又怎样了？',
@@ -115,13 +115,13 @@ export const failover = paxosScenario({
   id: 'paxos-failover',
   text: {
     en: {
-      title: 'Multi-Paxos when its leader fails',
+      title: 'Multi-Paxos: the leader is cut off',
       watch:
         'C1 reads, C2 writes. At 1 s the leader S1 is cut off together with C1, and the others elect a new one. S1 still acts as leader, but no majority answers it, so C1 waits.',
       try: 'In the settings, turn off the rule that a leader asks whether it still leads: C1 now reads stale values.',
     },
     zh: {
-      title: 'Multi-Paxos 的领导者失联',
+      title: 'Multi-Paxos：领导者被隔离',
       watch:
         'C1 读，C2 写。1 s 时，领导者 S1 连同 C1 被隔离，其余服务器选出新的领导者。S1 仍认为自己是领导者，却得不到多数派的答复，C1 只能等待。',
       try: '在设置里关掉“领导者在答复读请求之前确认自己仍在领导”：C1 就会读到旧值。',
@@ -153,16 +153,16 @@ export const chaos = paxosScenario({
   id: 'paxos-chaos',
   text: {
     en: {
-      title: 'The same store, on Multi-Paxos',
+      title: 'Multi-Paxos: a linearizable store under faults',
       watch:
         'Three clients read and write two keys, replicated on five servers by Multi-Paxos. Whichever servers and links fail, the clients must see one consistent store.',
-      try: 'Crash the leader, and see how long the clients wait. Then open the Raft scenario “Chaos, and a store that stays one” and do the same.',
+      try: 'Crash the leader, and see how long the clients wait. Then open the Raft scenario “Raft: a linearizable store under faults” and do the same.',
     },
     zh: {
-      title: '同一个存储，改用 Multi-Paxos',
+      title: 'Multi-Paxos：故障下依然线性一致的存储',
       watch:
         '三个客户端读写两个键，数据由 Multi-Paxos 复制到五台服务器。无论哪些服务器或链路出故障，客户端看到的数据都必须一致。',
-      try: '让领导者崩溃，看客户端要等多久。然后打开 Raft 的“故障不断，数据始终一致”，做同样的事。',
+      try: '让领导者崩溃，看客户端要等多久。然后打开 Raft 的“Raft：故障下依然线性一致的存储”，做同样的事。',
     },
   },
   topology: {
@@ -192,13 +192,13 @@ export const besideRaft = paxosScenario({
   id: 'paxos-beside-raft',
   text: {
     en: {
-      title: 'Raft and Multi-Paxos, side by side',
+      title: 'Raft vs Multi-Paxos: the same crash',
       watch:
         'Run A uses Raft and run B Multi-Paxos, with the same clients and the same faults. S1 leads in both and crashes at 2 s. Compare how long the clients get no answer, and what the next leader does first.',
       try: 'Play on past the crash, then read the tab “Compare”: messages, bytes and the time without a leader.',
     },
     zh: {
-      title: 'Raft 与 Multi-Paxos 并排比较',
+      title: 'Raft 与 Multi-Paxos：同一次崩溃',
       watch:
         '运行 A 用 Raft，运行 B 用 Multi-Paxos，客户端和故障都相同。两边都由 S1 领导，它在 2 s 时崩溃。比较客户端多久得不到答复，以及下一个领导者首先做什么。',
       try: '播放到崩溃之后，再看“比较”页：消息数、字节数和没有领导者的时长。',

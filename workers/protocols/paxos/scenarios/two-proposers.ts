@@ -8,13 +8,13 @@ export const twoProposersNoDecision = paxosScenario({
   id: 'paxos-two-proposers',
   text: {
     en: {
-      title: 'Two proposers, no decision',
+      title: 'Paxos: two proposers livelock',
       watch:
         'S4 is in both majorities. Each time S1 asks it to accept, S4 has just promised S2 a higher ballot, and the other way round. Nothing is ever chosen.',
       try: 'Crash one proposer, or delay its Prepare to S4: the other one gets its value chosen.',
     },
     zh: {
-      title: '两个提议者，没有结果',
+      title: 'Paxos：两个提议者陷入活锁',
       watch:
         'S4 同时属于两个提议者的多数派。每当 S1 请它接受提案时，S4 刚刚向 S2 承诺了更高的轮次；反过来也一样。于是永远选不出值。',
       try: '让一个提议者崩溃，或推迟它发给 S4 的 Prepare：另一个就能让值被选定。',
@@ -33,14 +33,15 @@ export const backOff = paxosScenario({
   id: 'paxos-back-off',
   text: {
     en: {
-      title: 'A pause at random ends the duel',
+      title: 'Paxos: random back-off ends the livelock',
       watch:
-        'The proposers begin as in “Two proposers, no decision”. But here a proposer that is refused waits a random time before its next ballot, so that the other one can finish.',
+        'The proposers begin as in “Paxos: two proposers livelock”. But here a proposer that is refused waits a random time before its next ballot, so that the other one can finish.',
       try: 'Run it with other seeds: how long does the decision take? Then set the longest back-off to 0.',
     },
     zh: {
-      title: '随机等待结束争斗',
-      watch: '开局与“两个提议者，没有结果”相同。但这里被拒绝的一方会随机等待一段时间再发起下一轮，让另一方有机会完成。',
+      title: 'Paxos：随机退避打破活锁',
+      watch:
+        '开局与“Paxos：两个提议者陷入活锁”相同。但这里被拒绝的一方会随机等待一段时间再发起下一轮，让另一方有机会完成。',
       try: '换几个种子运行：要多久才能选定？然后把“首次被拒后的最长等待”设为 0。',
     },
   },
@@ -57,13 +58,13 @@ export const distinguished = paxosScenario({
   id: 'paxos-distinguished',
   text: {
     en: {
-      title: 'One proposer for all',
+      title: 'Paxos: one distinguished proposer',
       watch:
         'S2 forwards its request to S1, the only proposer. There are no competing ballots, so one round is enough. That is why practical systems elect a leader.',
       try: 'Crash S1 before it is done: now nobody proposes. Then restart it: does any node still remember “tea”?',
     },
     zh: {
-      title: '只由一个节点提议',
+      title: 'Paxos：只留一个提议者',
       watch: 'S2 把收到的请求转交给 S1，只有 S1 提议。没有竞争，一轮就够了。这就是实际系统要选举领导者的原因。',
       try: '在 S1 完成之前让它崩溃：这时就没有节点提议了。再重启它：还有节点记得“tea”吗？',
     },

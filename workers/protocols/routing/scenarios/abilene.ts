@@ -9,13 +9,13 @@ export const abilene = routingScenario({
   id: 'routing-abilene',
   text: {
     en: {
-      title: 'Flood, then recompute',
+      title: 'OSPF: traffic reroutes after a cut',
       watch:
         'The Abilene backbone of 2004: eleven routers, with link costs as commonly cited. Each floods its links to all others, then computes its own routes.',
       try: 'Cut Denver–Kansas City (DNVR–KSCY): the probes from Seattle to New York are lost until the routers have recomputed their routes.',
     },
     zh: {
-      title: '先泛洪，再重算',
+      title: 'OSPF：断线之后流量改道',
       watch:
         '2004 年的 Abilene 骨干网：十一台路由器，链路代价取常见引用值。每台路由器先泛洪自己的链路状态，再独立计算路由。',
       try: '切断 Denver–Kansas City（DNVR–KSCY）：在路由器重新计算路由之前，从 Seattle 发往 New York 的探测包都会丢失。',

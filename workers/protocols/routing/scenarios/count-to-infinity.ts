@@ -14,13 +14,13 @@ export const countToInfinity = routingScenario({
   id: 'routing-count-to-infinity',
   text: {
     en: {
-      title: 'Counting to infinity',
+      title: 'RIP: counting to infinity',
       watch:
         'C is cut off, but A advertises its old route to C before B can report the failure. B accepts it, although it leads through B itself, so both count up to 16. In run B, poisoned reverse prevents this.',
       try: 'Step forward after the cut and read the distances beside the routers. Why does the count end at 16?',
     },
     zh: {
-      title: '计数到无穷',
+      title: 'RIP：无穷计数',
       watch:
         'C 被切断后，B 还没来得及通告故障，A 就通告了自己到 C 的旧路由。这条路由其实经过 B，B 却采用了，于是两者的距离交替增加到 16。运行 B 启用了毒性逆转，不会出现这种情况。',
       try: '切断之后单步前进，看路由器旁边的距离。为什么距离增加到 16 就停止了？',

@@ -34,13 +34,13 @@ export const designatedRouter = routingScenario({
   id: 'routing-designated-router',
   text: {
     en: {
-      title: 'A designated router for a shared segment',
+      title: 'OSPF: electing a designated router',
       watch:
         'Five routers share one Ethernet segment. They elect a designated router (DR) and a backup (BDR), and exchange databases only with those two. At 20 s the DR is switched off, and the backup takes its place.',
       try: 'Select a router that is neither DR nor BDR: how many of its neighbours are “Full”, and how many stay at “2-Way”?',
     },
     zh: {
-      title: '共享网段上的指定路由器',
+      title: 'OSPF：选举指定路由器',
       watch:
         '五台路由器接在同一个以太网段上。它们选出指定路由器（DR）和备份（BDR），只和这两台交换数据库。20 s 时 DR 关机，由备份接替。',
       try: '选中一台既不是 DR 也不是 BDR 的路由器：它的邻居有几个是“Full”，几个只到“2-Way”？',

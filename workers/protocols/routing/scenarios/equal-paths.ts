@@ -10,13 +10,13 @@ export const equalPaths = routingScenario({
   id: 'routing-equal-paths',
   text: {
     en: {
-      title: 'Three ways, six streams',
+      title: 'ECMP: six flows hashed onto three paths',
       watch:
         'L has three equal-cost paths to R. A hash of sender and receiver assigns each stream to one of them, so that its packets stay in order.',
       try: 'Cut L–M1 and see where its streams go. Do streams that never used M1 change their path too?',
     },
     zh: {
-      title: '三条路，六路数据流',
+      title: '等价多路径：六条流散列到三条路上',
       watch:
         '从 L 到 R 有三条等价路径。每个数据流固定走其中一条，这样数据包不会乱序；走哪条，由发送方和接收方的哈希值决定。',
       try: '切断 L–M1，看原来经过它的数据流改走哪条路径。原本不经过 M1 的数据流，路径会不会也改变？',

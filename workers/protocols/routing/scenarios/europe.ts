@@ -10,13 +10,13 @@ export const europe = routingScenario({
   id: 'routing-europe',
   text: {
     en: {
-      title: 'Europe’s research network',
+      title: 'OSPF: link load in Europe’s research network',
       watch:
         'Five streams of data cross a simplified GÉANT network. The thicker a link is drawn, the more data it carries.',
       try: 'Cut Frankfurt–Geneva (FRA–GVA), and see which links grow thicker as they take over its traffic.',
     },
     zh: {
-      title: '欧洲科研网络',
+      title: 'OSPF：欧洲科研网的链路负载',
       watch: '五路数据流穿过一个按 GÉANT 简化的网络。链路画得越粗，承载的数据越多。',
       try: '切断 Frankfurt–Geneva（FRA–GVA），看哪些链路变粗：它们分担了这条链路原有的流量。',
     },

@@ -50,13 +50,13 @@ export const goodGadget = gadget(
   'routing-policies-agree',
   {
     en: {
-      title: 'Three policies that agree',
+      title: 'BGP: three policies converge',
       watch:
         'Networks 1 and 2 prefer to reach 0 through a neighbour; 3 uses its direct link. After a few updates, each has the best route that the others’ choices allow.',
       try: 'Cut the link 0–3 once the routes have converged: which networks have to choose a new route?',
     },
     zh: {
-      title: '能够达成一致的三种策略',
+      title: 'BGP：三条策略最终收敛',
       watch: '网络 1 和 2 优先经邻居到达 0，3 则直连。几轮更新之后，每个网络都选定了现有条件下最优的路由。',
       try: '等路由收敛后，切断链路 0–3：哪些网络需要重新选择路由？',
     },
@@ -69,13 +69,13 @@ export const undecidedGadget = gadget(
   'routing-policies-two-outcomes',
   {
     en: {
-      title: 'Two policies, two outcomes',
+      title: 'BGP: two policies, two stable outcomes',
       watch:
         'To reach 0, network 1 prefers the route through 2, and 2 the route through 1. Only one of them gets its preferred route, depending on whose update arrives first.',
       try: 'Change the seed in the settings and see which network gets its preferred route.',
     },
     zh: {
-      title: '两种策略，两种结局',
+      title: 'BGP：两条策略，两种稳定结果',
       watch:
         '去往 0 时，网络 1 优先选经过 2 的路由，网络 2 优先选经过 1 的路由。两者只能满足一个，取决于谁的更新先到达。',
       try: '在设置里换一个随机种子，看这次哪个网络用上了首选路由。',
@@ -93,13 +93,13 @@ export const badGadget = gadget(
   'routing-policies-never-settle',
   {
     en: {
-      title: 'Three policies that never settle',
+      title: 'BGP: routes that oscillate for ever',
       watch:
         'Networks 1, 2 and 3 each prefer to reach 0 through a neighbour. Whenever one switches to that route, another loses its own, so the routes oscillate for ever.',
       try: 'Open “Metrics”: how many stable states does this network have? Then cut the link 1–3.',
     },
     zh: {
-      title: '永远达不成一致的三种策略',
+      title: 'BGP：永不收敛的路由振荡',
       watch: '三个网络都优先经邻居到达 0。每当一个改用这样的路由，另一个就失去自己的路由，因此路由永远振荡。',
       try: '打开“指标”：这个网络有几个稳定状态？再切断链路 1–3 试试。',
     },

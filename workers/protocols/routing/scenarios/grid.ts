@@ -14,13 +14,13 @@ export const grid = routingScenario({
   id: 'routing-grid',
   text: {
     en: {
-      title: 'Many ways of one length',
+      title: 'ECMP: many paths of equal cost in a grid',
       watch:
         'In a grid of equal links, most destinations can be reached over two next hops at the same cost. The forwarding table holds both.',
       try: 'Cut one of the two links of r11: its forwarding table then has a single next hop for every destination.',
     },
     zh: {
-      title: '多条等价路径',
+      title: '等价多路径：网格里有许多一样短的路',
       watch: '网格中所有链路的代价相同，到多数目的节点都有两个等价的下一跳，转发表里两个都会保留。',
       try: '切断 r11 两条链路中的一条：它的转发表里，每个目的节点就只剩一个下一跳。',
     },

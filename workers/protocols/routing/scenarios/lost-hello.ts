@@ -9,13 +9,13 @@ export const lostHello = routingScenario({
   id: 'routing-lost-hello',
   text: {
     en: {
-      title: 'Only silence tells',
+      title: 'OSPF: missing Hellos reveal a failure',
       watch:
         'These routers detect a failed link only by missing Hellos. One Hello is lost at 20 s: nothing happens. At 32 s C–B is cut, and B is declared down only after 40 s without a Hello. In run B, Hellos come every second.',
       try: 'Compare for how long probes are lost in both runs. How many more Hellos does run B send?',
     },
     zh: {
-      title: '只能靠沉默判断',
+      title: 'OSPF：靠 Hello 超时发现故障',
       watch:
         '这些路由器只能靠 Hello 超时发现链路故障。20 s 时丢了一个 Hello，什么也没发生。32 s 时 C–B 被切断，要等 40 s 收不到 Hello，才判定 B 失效。运行 B 中，Hello 每秒发一次。',
       try: '比较两次运行里丢包持续了多久。运行 B 多发了多少 Hello？',

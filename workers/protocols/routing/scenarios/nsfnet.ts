@@ -14,13 +14,13 @@ export const nsfnet = routingScenario({
   id: 'routing-nsfnet',
   text: {
     en: {
-      title: 'One line less',
+      title: 'OSPF: NSFNET survives any single failure',
       watch:
         'NSFNET around 1991, as it is commonly drawn: 14 routers and 21 T1 lines. If any one router or line fails, all others still reach each other.',
       try: 'Crash Houston (TX). See which routers detect it, which learn of it from others, and how San Diego (CA2) then reaches Atlanta (GA).',
     },
     zh: {
-      title: '少一条线路',
+      title: 'OSPF：NSFNET 经得起任何单点故障',
       watch:
         '按常见画法重现的 1991 年前后的 NSFNET：14 台路由器、21 条 T1 线路。任意一台路由器或一条线路故障，其余路由器仍然互通。',
       try: '让 Houston（TX）崩溃，看哪些路由器直接检测到故障，哪些从别处得知，之后 San Diego（CA2）又怎样到达 Atlanta（GA）。',

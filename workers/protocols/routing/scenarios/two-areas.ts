@@ -13,13 +13,13 @@ export const twoAreas = routingScenario({
   id: 'routing-two-areas',
   text: {
     en: {
-      title: 'Two areas and a border router',
+      title: 'OSPF: two areas and a border router',
       watch:
         'D belongs to both areas. Into each, it advertises distances to the routers of the other, but no links. At 12 s E–F is cut in area 1: Dijkstra runs again for area 1, but not for area 0.',
       try: 'Select A: its database has no link of area 1. Then cut A–B: which routers run Dijkstra now?',
     },
     zh: {
-      title: '两个区域和一台边界路由器',
+      title: 'OSPF：两个区域和一台边界路由器',
       watch:
         'D 同时属于两个区域。它向每个区域通告到另一区域各路由器的距离，但不通告具体链路。12 s 时区域 1 的 E–F 被切断：区域 1 要重新运行 Dijkstra 算法，区域 0 不需要。',
       try: '选中 A：它的数据库里没有区域 1 的链路。再切断 A–B：这次哪些路由器要运行 Dijkstra 算法？',

@@ -10,13 +10,13 @@ export const twoCuts = routingScenario({
   id: 'routing-two-cuts',
   text: {
     en: {
-      title: 'Two cuts at once',
+      title: 'OSPF: a network partition heals',
       watch:
         'Both links between west and east are cut at 11 s. At 25 s one is restored, and its ends exchange the LSAs that each side missed. The other routers use the link 10 s later: they wait 5 s for a retransmitted LSA and 5 s for the SPF back-off.',
       try: 'Step to the moment at which Denver (DNVR) and Kansas City (KSCY) become neighbours again: who asks whom for which LSAs?',
     },
     zh: {
-      title: '同时切断两处',
+      title: 'OSPF：网络分区后重新合并',
       watch:
         'Abilene 只有两条线路连接东西两边，11 s 时同时断开。25 s 时其中一条修复，两端的路由器互相补上缺少的 LSA。其他路由器要再过 10 s 才用上它：等待 LSA 重传用 5 s，SPF 退避再用 5 s。',
       try: '单步走到 Denver（DNVR）和 Kansas City（KSCY）重新建立邻接关系的时刻：谁向谁请求了哪些 LSA？',

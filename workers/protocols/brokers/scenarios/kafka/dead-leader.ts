@@ -7,13 +7,13 @@ export const deadLeader = kafkaScenario({
   id: 'broker-dead-leader',
   text: {
     en: {
-      title: 'The leader dies. What was confirmed?',
+      title: 'Kafka acks: what survives the leader’s crash',
       watch:
         'b1 leads the only partition. It is cut off from its followers, and crashes soon after. In A it confirms an order as soon as it has it (acks=1): orders that no follower has are lost, although they were confirmed. In B it waits for all in-sync replicas (acks=all), so the shop sends those orders again.',
       try: 'Continue until b1 restarts at 20 s: what does it do with the orders that only it had? Compare the messages lost in both runs.',
     },
     zh: {
-      title: 'leader 挂了，确认过的还在吗？',
+      title: 'Kafka acks：leader 崩溃后还剩什么',
       watch:
         'b1 是唯一分区的领导者，先与跟随者断开，不久又崩溃了。A 里它自己写入订单后就确认（acks=1）：尚未复制的订单都丢了，商店却已收到确认。B 里它要等所有同步副本（acks=all），所以商店会把这些订单重新发送。',
       try: '继续播放，直到 b1 在 20 s 时重启：那些没来得及复制的订单，它会怎么处理？比较两边丢失的消息。',

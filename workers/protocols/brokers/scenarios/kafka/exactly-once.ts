@@ -7,13 +7,13 @@ export const exactlyOnce = kafkaScenario({
   id: 'broker-exactly-once',
   text: {
     en: {
-      title: 'One order, one bill',
+      title: 'Kafka transactions: exactly once',
       watch:
         'The billing program reads orders and writes a bill for each. It crashes after writing some bills, but before committing its offsets. In A it begins again at the last commit, and writes these bills a second time. In B bills and offsets share one transaction: the unfinished transaction is aborted, and the consumer “books” never sees its bills.',
       try: 'Count the duplicate bills that “books” handles. Then crash billing at other moments: can you get a duplicate bill in B?',
     },
     zh: {
-      title: '一份订单，一张账单',
+      title: 'Kafka 事务：精确一次',
       watch:
         'billing 程序读订单，为每份订单写一张账单。它写了几张账单之后、提交偏移量之前崩溃了。A 里它从上次提交处重来，这几张账单又写了一遍。B 里账单和偏移量属于同一个事务：未提交的事务被中止，消费者 books 看不到其中的账单。',
       try: '数一数 books 处理了多少张重复的账单。再让 billing 在别的时刻崩溃：你能让 B 出现重复账单吗？',

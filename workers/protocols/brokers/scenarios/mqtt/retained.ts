@@ -6,13 +6,13 @@ export const retained = mqttScenario({
   id: 'broker-retained',
   text: {
     en: {
-      title: 'A retained message and a late subscriber',
+      title: 'MQTT: a late subscriber gets the retained message',
       watch:
         'The door reports its state every 4 s, and the broker retains the last report. The phone subscribes at 6 s, between two reports, and still learns the state at once.',
       try: 'Turn “retain messages” off and run it again: how long does the phone wait now?',
     },
     zh: {
-      title: '保留消息与迟到的订阅者',
+      title: 'MQTT：晚来的订阅者收到保留消息',
       watch:
         '门每 4 s 报告一次状态，broker 保留最近的一次。手机到 6 s 才订阅，正好在两次报告之间，却立刻知道了当前状态。',
       try: '关掉“保留消息”再运行一次：手机现在要等多久？',

@@ -7,13 +7,13 @@ export const session = mqttScenario({
   id: 'broker-session',
   text: {
     en: {
-      title: 'A subscriber dies and comes back to its session',
+      title: 'MQTT: a subscriber resumes its session',
       watch:
         'The printer crashes at 3 s with a label that it has not acknowledged, and starts again at 6 s. The broker has kept its session, so it sends that label again, and then those that were published meanwhile.',
       try: 'Run it with a clean session, then with QoS 0. Which labels are missing each time?',
     },
     zh: {
-      title: '订阅者挂了，又回到自己的会话',
+      title: 'MQTT：订阅者恢复会话',
       watch:
         '打印机在 3 s 时崩溃，此时还有一张标签没有确认，6 s 时重新启动。它的会话一直留在 broker 上，所以 broker 先重发这张标签，再发这期间新发布的。',
       try: '先开启“清除会话”运行，再用 QoS 0 运行。每次各缺了哪些标签？',

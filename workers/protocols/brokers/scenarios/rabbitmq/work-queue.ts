@@ -7,13 +7,13 @@ export const workQueue = rabbitScenario({
   id: 'broker-work-queue',
   text: {
     en: {
-      title: 'A worker crashes mid-task',
+      title: 'RabbitMQ: a worker crashes mid-task',
       watch:
         'Two workers share one queue. A delivered message keeps its place in the queue, drawn dashed, until the worker acknowledges it. Then w1 crashes: what will happen to its messages?',
       try: 'Watch w1 crash. Then step back, select w1 and choose “Power failure” instead: nobody closes its connection, so the broker notices only when its heartbeats stop.',
     },
     zh: {
-      title: '消费者处理到一半崩溃',
+      title: 'RabbitMQ：消费者处理到一半崩溃',
       watch:
         '两个消费者共用队列 work。消费者拿到的消息在确认之前仍留在队列里，位置用虚线表示。随后 w1 崩溃：它尚未确认的消息会怎样？',
       try: '先看 w1 崩溃，再退回去，选中 w1，改用“断电”。这次没有人关闭它的连接：broker 要等心跳超时才会发现。',

@@ -50,13 +50,13 @@ function callsScenario(
 export const deadline = callsScenario(
   'message-deadline',
   {
-    title: 'A deadline that the server does not notice',
+    title: 'gRPC: the deadline follows the call',
     watch:
       'The phone waits 100 ms at most. Each call carries the time that is left: 100, then 80, then 50 ms, but the service “stock” needs 60 ms. In A the handlers stop when the time is up. In B they do not check, and finish work that nobody waits for.',
     try: 'Set the deadline to 150 ms: the answer comes in time, and no work is wasted in either run.',
   },
   {
-    title: '服务端没有察觉的截止时间',
+    title: 'gRPC：截止时间随调用传递',
     watch:
       'phone 最多等 100 ms。每次调用都带上剩余时间，依次是 100、80、50 ms，而服务 stock 需要 60 ms。A 里时间一到，处理程序就停止；B 里它们不检查，继续处理，尽管已经没有人等待结果。',
     try: '把截止时间设为 150 ms：答复及时到达，两次运行里都没有白费的工作。',
@@ -68,13 +68,13 @@ export const deadline = callsScenario(
 export const cancellation = callsScenario(
   'message-cancellation',
   {
-    title: 'Cancelled, and still at work',
+    title: 'gRPC: cancelled, and still at work',
     watch:
       'After 80 ms the phone no longer wants the answer. Its cancellation follows the call from service to service. In A each one stops and tells the next; in B the service “cart” does not check for it, so “orders” and “stock” are never told, and the work of all three is wasted.',
     try: 'In A, step to just before the cancellation and cut the link between “cart” and “orders”. Can “stock” still learn of the cancellation?',
   },
   {
-    title: '已经取消，却还在干活',
+    title: 'gRPC：已经取消，却还在干活',
     watch:
       '80 ms 后 phone 不再需要答复。取消沿着调用的路径逐个服务传下去。A 里每个服务都停下并通知下一个；B 里 cart 不检查，orders 和 stock 也就无从得知，三个服务的工作都白费了。',
     try: '在 A 里单步走到取消之前，切断 cart 和 orders 之间的链路：stock 还能得知调用已取消吗？',

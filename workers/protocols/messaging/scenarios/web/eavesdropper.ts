@@ -14,13 +14,13 @@ export const eavesdropper = scenarioOf(
     family: 'message',
     text: {
       en: {
-        title: 'What an eavesdropper sees',
+        title: 'TLS: what an eavesdropper sees',
         watch:
           'The browser C loads a page from S over TLS 1.3. Click a packet: after ClientHello and ServerHello, its bytes reveal nothing of the content but its length.',
         try: 'Hold a packet with data and change its contents: S or C notices, and ends the session. Then run it again without encryption, and read the packets.',
       },
       zh: {
-        title: '窃听者能看到什么',
+        title: 'TLS：窃听者能看到什么',
         watch:
           '浏览器 C 通过 TLS 1.3 从 S 加载网页。点开一个数据包：ClientHello 和 ServerHello 之后，从字节里只能看出它有多长。',
         try: '按住一个带数据的包，修改它的内容：接收方会发现，并结束会话。然后关闭加密重新运行，就能直接读到内容。',

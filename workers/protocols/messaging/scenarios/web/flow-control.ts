@@ -6,13 +6,13 @@ export const flowControl = webScenario({
   id: 'message-flow-control',
   text: {
     en: {
-      title: 'One film stops everything',
+      title: 'HTTP/2 flow control: one stream stalls the rest',
       watch:
         'The browser C asks for a film (file-1), which it does not read for 600 ms, and for two pictures. Each stream has a window of 65,535 bytes. In A the window of the whole connection is no larger, so the film uses it up, and the pictures wait. In B the connection has a larger window.',
       try: 'Make the window of each stream smaller than that of the connection in A, say 30,000 bytes: do the pictures come now?',
     },
     zh: {
-      title: '一部影片，挡住一切',
+      title: 'HTTP/2 流量控制：一条流拖住其余的流',
       watch:
         '浏览器 C 请求一部影片（file-1）和两张图片，影片要过 600 ms 才开始读取。每个流的窗口是 65,535 字节。A 里整条连接的窗口也只有这么大，影片把它占满，图片只好等；B 里连接的窗口更大。',
       try: '在 A 里把每个流的窗口设得比连接的小，例如 30,000 字节：这次图片还要等吗？',
