@@ -5,8 +5,8 @@ import { openStoppedAt, settle } from './support/person.ts';
 import { expect, test, testInOpenPage } from './support/test.ts';
 
 const words = {
-  en: { network: 'Network', drawer: 'Space–time' },
-  zh: { network: '网络', drawer: '时空图' },
+  en: { network: 'Network', drawer: 'Timeline' },
+  zh: { network: '网络', drawer: '时间线' },
 } as const;
 
 async function speakChinese(page: Page): Promise<void> {
@@ -31,6 +31,10 @@ for (const language of ['en', 'zh'] as const) {
     for (const tab of await page.getByRole('tab').all()) {
       await tab.click();
       await isAccessible(page, '.drawer');
+      for (const view of await page.locator('.drawer .views [aria-pressed]').all()) {
+        await view.click();
+        await isAccessible(page, '.drawer');
+      }
     }
     const link = page.getByRole('group', { name: network }).getByRole('button', { name: /DNVR–KSCY/ });
     await link.focus();

@@ -1,6 +1,7 @@
 // The same as backbone-by-mouse.spec.ts, without ever touching the pointer.
 import type { Locator, Page } from 'playwright/test';
 import {
+  drawerView,
   button,
   caption,
   cutLinks,
@@ -104,8 +105,8 @@ test('a person without a mouse cuts a link, watches, steps back, cuts another, a
 
   await test.step('the ends of the branches are compared in the drawer', async () => {
     await page.keyboard.press('s');
-    await press(page, 'Tab', page.getByRole('tab', { name: /^Space–time/ }));
-    await press(page, 'ArrowRight', page.getByRole('tab', { name: /^Branches/ }));
+    await press(page, 'Tab', drawerView(page, 'Branches'));
+    await page.keyboard.press('Enter');
     await press(page, 'Tab', button(page, 'Compare the ends'));
     await page.keyboard.press('Enter');
     await expect(page.locator('.digest')).toHaveCount(3);

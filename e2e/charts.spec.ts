@@ -2,7 +2,7 @@
 // side.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { button, drawer, goTo, openScenario, openStoppedAt, settle } from './support/person.ts';
+import { drawerView, button, drawer, goTo, openScenario, openStoppedAt, settle } from './support/person.ts';
 import { expect, testInOpenPage as test } from './support/test.ts';
 
 /** Shows a chart as its table. */
@@ -75,9 +75,9 @@ test('numbers are those up to the playhead, of both runs', async ({ page }) => {
     .filter({ has: page.getByRole('rowheader', { name: 'Requests arrived', exact: true }) })
     .getByRole('cell');
   await expect(arrived).toHaveCount(2);
-  const [a, b] = await arrived.allInnerTexts();
-  // The same arrivals: what A has received, B has.
-  expect(a).toBe(b);
+  // The same arrivals: what one run has received, the other has. Each is measured by itself, so one may come first.
+  await expect.poll(async () => new Set(await arrived.allInnerTexts()).size).toBe(1);
+  const [a] = await arrived.allInnerTexts();
   // Letters are names of tabs while one of them has the focus.
   await button(page, 'Step forward').click();
   await goTo(page, '4 s');
@@ -142,7 +142,7 @@ test('charts and tables can be read by everybody', async ({ page }) => {
   );
 });
 
-test('on a phone each chart is a tab', async ({ page }) => {
+test('on a phone each chart has a view of its own', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openScenario(page, 'balance-unequal');
   for (const [tab, title] of [
@@ -150,14 +150,14 @@ test('on a phone each chart is a tab', async ({ page }) => {
     ['Queues', 'Waiting at each server'],
     ['Shares', 'Share of requests'],
   ] as const) {
-    await page.getByRole('tab', { name: tab, exact: true }).click();
+    await drawerView(page, tab).click();
     const figures = page.locator('.charts figure');
     await expect(figures).toHaveCount(1);
     await expect(figures.getByRole('button', { name: `Table: ${title}` })).toBeVisible();
     await expect(figures.locator('svg.chart')).toBeVisible();
   }
   await settle(page);
-  await page.getByRole('tab', { name: 'More', exact: true }).click();
+  await drawerView(page, 'More').click();
   await expect(page.locator('.charts figure').filter({ hasText: 'Requests a second' })).toHaveCount(1);
   await expect(button(page, 'Table: Latency percentiles since the start')).toHaveCount(0);
 });

@@ -34,9 +34,13 @@ test('a scenario speaks Chinese: every region, the caption at every step, the in
   await expect(inspector).toContainText(/[\u4e00-\u9fff]/);
   expect(await inspector.innerText()).not.toMatch(ENGLISH);
 
-  await button(page, '时空图').click();
-  for (const name of ['时空图', '数据包', '分叉', '检查', '指标', '事件']) {
-    await page.getByRole('tab', { name: new RegExp(`^${name}`) }).click();
+  await button(page, '时间线').click();
+  for (const name of ['时空图', '分叉', '数据包', '检查', '指标', '事件']) {
+    const named = { name: new RegExp(`^${name}`) };
+    await page
+      .getByRole('tab', named)
+      .or(page.getByRole('group', { name: '视图' }).getByRole('button', named))
+      .click();
     const region = page.getByRole('region', { name, exact: true });
     await expect(region).toBeVisible();
     expect(await region.innerText()).not.toMatch(ENGLISH);
@@ -54,7 +58,7 @@ test('the gallery speaks Chinese and turns dark; both choices are kept', async (
   await expect(page.getByRole('heading', { level: 1, name: '把网络拆开来看。' })).toBeVisible();
   await expect(html).toHaveAttribute('lang', 'zh-Hans');
   await expect(html).toHaveAttribute('data-theme', 'dark');
-  await expect(page.getByRole('link', { name: '先泛洪，再重算' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'OSPF：断线之后流量改道' })).toBeVisible();
   await button(page, 'English').click();
   await expect(html).toHaveAttribute('lang', 'en');
   await button(page, 'Light theme').click();

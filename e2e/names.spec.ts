@@ -104,8 +104,12 @@ for (const scenario of new Set([...ofEachFamily, overTcp])) {
     await drawer(page, 'Events');
     for (const tab of await page.getByRole('tab').all()) {
       await tab.click();
-      await settle(page);
-      await expect(page.locator('main')).not.toContainText(/native code|\[object /);
+      const views = await page.locator('.drawer .views [aria-pressed]').all();
+      for (const view of views.length > 0 ? views : [tab]) {
+        await view.click();
+        await settle(page);
+        await expect(page.locator('main')).not.toContainText(/native code|\[object /);
+      }
     }
     await expect(page.getByRole('alert')).toHaveCount(0);
   });

@@ -1,6 +1,7 @@
 // The space–time diagram: opened by S, walked by pointer and keys, zoomed, and pulled by its arrows.
 import type { Locator, Page } from 'playwright/test';
 import {
+  drawerView,
   button,
   caption,
   clickAt,
@@ -24,8 +25,8 @@ async function opened(page: Page, scenario: string, where: string): Promise<void
   await openStoppedAt(page, scenario, where);
   await drawer(page, 'Space–time');
   await expect(diagram(page)).toBeVisible();
-  // In the list of tabs, keys are the tabs'.
-  await page.getByRole('tab', { name: 'Space–time' }).blur();
+  // On a button, Space is the button's.
+  await drawerView(page, 'Space–time').blur();
 }
 
 /** Where the brackets stand on the rail (px). */
@@ -46,7 +47,7 @@ async function atPlayhead(page: Page, label: string): Promise<Place> {
 testAlone('S opens and closes it, and it is the first page of the drawer', async ({ page }) => {
   await openStoppedAt(page, 'raft-wrong-side', '2.4 s');
   await page.keyboard.press('s');
-  await expect(page.getByRole('tab', { name: 'Space–time' })).toHaveAttribute('aria-selected', 'true');
+  await expect(drawerView(page, 'Space–time')).toHaveAttribute('aria-pressed', 'true');
   await expect(lifeline(page, 'S1')).toHaveAccessibleName('S1, Leader');
   await page.keyboard.press('s');
   await expect(diagram(page)).toBeHidden();
@@ -159,14 +160,14 @@ test('an arrow pulled by its head to the right arrives later, below the lifeline
   await drag(page, { x: head.x - 1, y: head.y - 1 }, { x: head.x + 120, y: head.y });
   await settle(page);
   await expect(caption(page)).toContainText('later by');
-  await expect(page.getByRole('tab', { name: /^Branches/ })).toContainText('2');
+  await expect(drawerView(page, 'Branches')).toContainText('2');
   await button(page, /^Undo/).click();
   await settle(page);
   await goTo(page, String(event));
   const again = await atPlayhead(page, receiver);
   await drag(page, { x: again.x - 1, y: again.y - 1 }, { x: again.x + 10, y: (await atPlayhead(page, 'S5')).y + 24 });
   await settle(page);
-  await expect(page.getByRole('tab', { name: /^Branches/ })).toContainText('3');
+  await expect(drawerView(page, 'Branches')).toContainText('3');
   await expect(caption(page)).toContainText('dropped');
 });
 

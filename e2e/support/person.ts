@@ -155,6 +155,22 @@ export async function cutByScissors(page: Page, ends: string, fraction: number):
   await takeTool(page, 'Select and move');
 }
 
+/** The button of a page in a tab that has several. */
+export function drawerView(page: Page, name: string): Locator {
+  return page.getByRole('group', { name: 'View', exact: true }).getByRole('button', { name: new RegExp(`^${name}`) });
+}
+
+const drawerPlaces: { readonly [Name in DrawerPage]?: readonly [tab: string, view?: string] } = {
+  Metrics: ['Metrics', 'Overview'],
+  Charts: ['Metrics', 'Charts'],
+  Compare: ['Metrics', 'Compare'],
+  'On one clock': ['Timeline', 'Activity'],
+  'Both ends': ['Timeline', 'Byte streams'],
+  'Space–time': ['Timeline', 'Space–time'],
+  Operations: ['Timeline', 'Operations'],
+  Branches: ['Timeline', 'Branches'],
+};
+
 export type DrawerPage =
   | 'On one clock'
   | 'Both ends'
@@ -170,12 +186,14 @@ export type DrawerPage =
 
 /** Turns the drawer to a page, opening it if it is closed. @returns the page's region. */
 export async function drawer(page: Page, name: DrawerPage): Promise<Locator> {
-  const tab = page.getByRole('tab', { name: new RegExp(`^${name}`) });
+  const [tabName, view] = drawerPlaces[name] ?? [name];
+  const tab = page.getByRole('tab', { name: new RegExp(`^${tabName}`) });
   // A drawer that is open from the start is there once its script is.
-  const opener = button(page, /^(Space–time|On one clock|Both ends|Charts|Compare)$/);
+  const opener = button(page, /^(Timeline|Metrics)$/);
   await expect(tab.or(opener).first()).toBeVisible();
   if (!(await tab.isVisible())) await opener.click();
   await tab.click();
+  if (view) await drawerView(page, view).click();
   const region = page.getByRole('region', { name: name.replace('–', '-'), exact: true });
   await expect(region).toBeVisible();
   return region;

@@ -16,7 +16,7 @@ import { changedProtocols, violationFindings, type Finding } from '../io/recordi
 import { warningsOf } from '../io/scenarios/warnings.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../core/tape/keyframes.ts';
 import { edited, Tape, type Steps } from '../core/tape/tape.ts';
-import { behavioursOf } from '../core/kernel/folds.ts';
+import { behavioursOf, headlineOf } from '../core/kernel/folds.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../core/model/intervention.ts';
 import { firstViolations } from '../core/model/invariant.ts';
 import type { ProtocolEntry, Registry } from '../core/model/protocol.ts';
@@ -101,6 +101,7 @@ export class Run {
       warnings,
       ...(fixed && { fixed }),
       bugs,
+      subject: headlineOf(scenario, entries).subject,
       charts,
       chartTabs,
       figures,

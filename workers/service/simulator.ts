@@ -296,6 +296,7 @@ class Service implements Simulator {
       time: world.time,
       metrics: folds.metricValues(world),
       drops: world.drops,
+      headline: folds.headline(world),
       ...folds.chartReading(world, worldView),
     };
   }

@@ -1,6 +1,7 @@
 import { Suspense, use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { modelsOf } from '../../base/protocols/appearance.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { BrandMark, Icon } from '../../base/ui/icons.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
@@ -45,6 +46,7 @@ export function Bar({ actions, opened, open }: Props): ReactNode {
         <ScenarioMenu id={scenario.id} title={scenario.text[language].title} />
       </h1>
       <span className="sub">{text(pair ? 'app.seed.two' : 'app.seed', { seed: scenario.seed })}</span>
+      <span className="sub models">{modelsOf(scenario)[0]}</span>
       {scenario.bugs.length > 0 ? (
         <span className="sub rulesoff">{text('rules.off', { count: scenario.bugs.length })}</span>
       ) : null}

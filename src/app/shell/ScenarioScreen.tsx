@@ -155,6 +155,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
     DrawerOpener,
     WelcomeBanner,
     Inspector,
+    LiveMetrics,
     keepRun,
     writePlayheadAttributes,
     StageTable,
@@ -168,8 +169,11 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   );
   return (
     <OpenMenuContext value={open}>
-      <div className={`app ${family}`}>
+      <div className={classes(`app ${family}`, { compares: pair !== null })}>
         <Bar actions={actions} opened={opened} open={open} />
+        <RetryBoundary>
+          <LiveMetrics session={session} />
+        </RetryBoundary>
         <main ref={main} className="main">
           <WelcomeBanner session={session} className="only-phone" />
           <section className={classes('stage', { two: pair !== null })}>

@@ -2,6 +2,7 @@
 export { Caption } from '../../panels/caption/Caption.tsx';
 export { Drawer, DrawerOpener } from '../../panels/drawer/Drawer.tsx';
 export { StageTable } from '../../panels/drawer/StageTable.tsx';
+export { LiveMetrics } from '../../panels/headline/LiveMetrics.tsx';
 export { Inspector } from '../../panels/inspector/Inspector.tsx';
 export { mountGestures } from '../../stage/input/gestures.ts';
 export { mountKeyboard } from '../../stage/input/keyboard.ts';

@@ -23,6 +23,7 @@ export const placeholders: typeof DeferredUi = {
       </div>
     ),
   Inspector: ({ session }) => (session.store.getState().selection ? <section className="inspector only-desk" /> : null),
+  LiveMetrics: () => <div className="livemetrics" />,
   keepRun: () => () => {},
   mountGestures: () => () => {},
   mountKeyboard: () => () => {},

@@ -39,6 +39,8 @@ export type Preferences = {
   readonly columns: readonly string[] | null;
   /** The drawer as it was left, for each family of scenarios. */
   readonly drawers: { readonly [family: string]: DrawerPage };
+  /** In px; null: the usual height. */
+  readonly drawerHeight: number | null;
 };
 
 /** Chinese for whoever's browser asks for it, otherwise English. */
@@ -77,6 +79,7 @@ function soundOf(stored: unknown): Partial<Preferences> {
     greeted,
     columns,
     drawers: left,
+    drawerHeight,
   }: { readonly [Name in keyof Preferences]?: Preferences[Name] | null } = stored;
   return {
     ...(theme && themes.includes(theme) && { theme }),
@@ -85,6 +88,7 @@ function soundOf(stored: unknown): Partial<Preferences> {
     ...(typeof large === 'boolean' && { large }),
     ...(typeof greeted === 'boolean' && { greeted }),
     ...(Array.isArray(columns) && { columns: columns.map(String) }),
+    ...(typeof drawerHeight === 'number' && { drawerHeight }),
     ...(left && {
       drawers: Object.fromEntries(Object.entries(left).filter(([, drawer]) => drawerPages.includes(drawer))),
     }),
@@ -101,6 +105,7 @@ export const preferences = createStore<Preferences>()(
       greeted: false,
       columns: null,
       drawers: {},
+      drawerHeight: null,
     }),
     {
       name: KEY,
@@ -135,7 +140,8 @@ const THEME_KEY = 'netsplit.theme';
  * root element.
  */
 export function applyPreferences(root: HTMLElement): () => void {
-  const apply = ({ theme, large }: Preferences): void => {
+  const apply = ({ theme, large, drawerHeight }: Preferences): void => {
+    root.style.setProperty('--drawer-chosen', drawerHeight === null ? null : `${drawerHeight}px`);
     root.dataset['size'] = large ? 'large' : 'usual';
     if (theme === 'system') delete root.dataset['theme'];
     else root.dataset['theme'] = theme;
@@ -149,6 +155,7 @@ export function applyPreferences(root: HTMLElement): () => void {
   apply(preferences.getState());
   // Even the same values, written again, have the browser find the styles of the whole page anew.
   return preferences.subscribe((now, before) => {
-    if (now.theme !== before.theme || now.large !== before.large) apply(now);
+    if (now.theme !== before.theme || now.large !== before.large || now.drawerHeight !== before.drawerHeight)
+      apply(now);
   });
 }

@@ -140,3 +140,8 @@ export function glyphOf(whole: Json, carrier: string): MessageGlyph {
   const appearance = views.get(process);
   return appearance?.glyph?.(message) ?? appearance?.glyphs?.[messageName(message, process)] ?? plainGlyph;
 }
+
+/** The real systems that a scenario's protocols follow, the highest layer first: `Kafka 4.0`. */
+export function modelsOf({ processes }: Pick<Scenario, 'processes'>): readonly string[] {
+  return [...new Set(processes.toReversed().flatMap(({ protocol }) => appearanceOf(protocol)?.models ?? []))];
+}

@@ -72,7 +72,7 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
     <section
       ref={page}
       className={classes('drawerpage scrolls activity', { keyabove: isKeyAbove })}
-      aria-label={text('drawer.activity')}
+      aria-label={text('drawer.activity.region')}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
       tabIndex={0}
     >

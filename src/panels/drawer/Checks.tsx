@@ -4,6 +4,7 @@ import { brokenLine, invariantLine } from '../../run/checks/violations.ts';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
+import { modelsOf } from '../../base/protocols/appearance.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
@@ -17,10 +18,12 @@ export function Checks({ session }: { readonly session: Session }): ReactNode {
   const index = useStore(session.store, (state) => state.index);
   // Whoever comes by a red chip looks for what is broken, and a drawer shows few lines.
   const invariants = index?.invariants.toSorted((a, b) => Number(b.broken) - Number(a.broken)) ?? [];
+  const models = modelsOf(session.store.getState().info.scenario);
   const rested = index?.marks.some(({ kind }) => kind === 'settled') ?? false;
   return (
     <Page name={text('drawer.checks')}>
       {invariants.length === 0 ? <p className="empty">{text('drawer.checks.none')}</p> : null}
+      {models.length > 0 ? <p className="muted">{text('drawer.checks.models', { models })}</p> : null}
       <FindBug />
       <ul className="checks">
         {invariants.map(({ name, source, broken, atRest, lapsedAt = null }) => {

@@ -4,7 +4,6 @@ import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
-import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { firstPage } from '../shared/drawer-pages.ts';
 
@@ -33,10 +32,9 @@ export function Drawer({ session }: { readonly session: Session }): ReactNode {
 export function DrawerOpener({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const closed = useStore(session.store, (state) => state.drawer === 'closed');
-  const runs = useRuns(session);
   if (!closed) return null;
   const page = firstPage(session);
-  const name = text(page === 'charts' && runs.length > 1 ? 'drawer.compare' : `drawer.${page}`);
+  const name = text(page === 'charts' ? 'drawer.metrics' : 'drawer.timeline');
   return (
     <button
       type="button"

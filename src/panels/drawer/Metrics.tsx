@@ -6,6 +6,7 @@ import { useText, type Translate, translateOr } from '../../base/i18n/text.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
+import { HeadlineCharts } from '../headline/HeadlineCharts.tsx';
 import { Page } from '../shared/Page.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
@@ -37,6 +38,7 @@ export function Metrics({ session }: { readonly session: Session }): ReactNode {
   const high = Math.ceil(numbers.length / columns);
   return (
     <Page name={text('drawer.metrics')} className="metrics">
+      <HeadlineCharts session={session} />
       <h2>{text('drawer.metrics.numbers')}</h2>
       <div ref={box} className="numbers">
         {Array.from({ length: columns }, (_column, index) => numbers.slice(index * high, (index + 1) * high))

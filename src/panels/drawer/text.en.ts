@@ -25,6 +25,7 @@ export const texts = {
 
   'drawer.taller': 'Enlarge the panel',
   'drawer.lower': 'Show the network again',
+  'drawer.checks.models': 'The simulation follows {models}.',
   'drawer.checks.none': 'This scenario has no checks.',
   'drawer.checks.holds-at-rest': 'holds at rest',
   'drawer.checks.at-rest': 'judged at rest',

@@ -25,6 +25,7 @@ export const texts = {
 
   'drawer.taller': '放大面板',
   'drawer.lower': '重新显示网络',
+  'drawer.checks.models': '模拟以 {models} 为准。',
   'drawer.checks.none': '这个场景没有检查项。',
   'drawer.checks.holds-at-rest': '网络静止时成立',
   'drawer.checks.at-rest': '网络静止后判断',

@@ -36,7 +36,7 @@ export function Moments({ session }: { readonly session: Session }): ReactNode {
     shown.current?.scrollIntoView({ block: 'nearest' });
   }, [current]);
   return (
-    <Page name={text('drawer.moments')}>
+    <Page name={text('drawer.moments.region')}>
       {items.length === 0 ? <p className="empty">{text('drawer.moments.none')}</p> : null}
       <ol className="moments">
         {items.map(({ event, time, kind, line, action }, at) => (

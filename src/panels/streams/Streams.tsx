@@ -33,7 +33,7 @@ export function Streams({ session }: { readonly session: Session }): ReactNode {
   const ends = frame && endsIn(frame);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
-    <section className="drawerpage scrolls streams" aria-label={text('drawer.streams')} tabIndex={0}>
+    <section className="drawerpage scrolls streams" aria-label={text('drawer.streams.region')} tabIndex={0}>
       <div ref={box}>
         {ends ? (
           <Strips session={session} ends={ends} width={width} />

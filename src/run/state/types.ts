@@ -111,6 +111,8 @@ export type SessionState = {
   readonly tool: Tool;
   readonly stroke?: Stroke | null;
   readonly drawer: DrawerPage;
+  /** The live metric that was clicked last. Each click makes a new object. */
+  readonly figure?: { readonly id: string };
   /** The story that is told in this run. */
   readonly story?: StoryAt | null;
   /** A display filter, and the packets that match it; null while that is not known. */

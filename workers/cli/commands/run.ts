@@ -40,6 +40,7 @@ export type RunOptions = {
 
 function summaryOf(scenario: Scenario, kernel: Kernel, digest: string) {
   const { world, folds } = kernel;
+  const { delayMeanMs, delayP50Ms, delayP99Ms, throughputPerS, reliability } = folds.headline(world)!;
   return {
     scenario: scenario.id,
     seed: scenario.seed,
@@ -48,6 +49,7 @@ function summaryOf(scenario: Scenario, kernel: Kernel, digest: string) {
     digest,
     violations: world.violations,
     losses: world.losses,
+    headline: { delayMeanMs, delayP50Ms, delayP99Ms, throughputPerS, reliability },
     metrics: folds.metricValues(world),
     drops: world.drops,
   };
@@ -83,6 +85,7 @@ function summaryTable(summary: ReturnType<typeof summaryOf>): string {
     ['violations', violationsText(summary.violations)],
     ...(summary.losses.length === 0 ? [] : [['losses', violationsText(summary.losses)] as const]),
     ['drops', entriesText(Object.entries(summary.drops))],
+    ['headline', entriesText(Object.entries(summary.headline))],
     ...Object.entries(summary.metrics).map(([name, value]) => [name, rounded(value)] as const),
   ];
   return table(['scenario', summary.scenario], rows);

@@ -1,4 +1,5 @@
 /** Descriptions of an open run and of its branches. */
+import type { HeadlineSubject } from '../model/headline.ts';
 import type { ChartTab } from '../model/presentation/chart.ts';
 import type { NoteArgs } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
@@ -38,6 +39,8 @@ export type RunFacts = {
   readonly bugs?: readonly BugSwitch[];
   /** The run replays a capture, and accepts no interventions. */
   readonly fixed?: boolean;
+  /** What the live metrics measure. */
+  readonly subject?: HeadlineSubject;
   /** The run has charts. */
   readonly charts?: boolean;
   /** The charts that get their own tab on a phone, in order. */

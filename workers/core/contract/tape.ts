@@ -1,4 +1,5 @@
 /** Event chunks, the index of a tape, and measurements of a tape. */
+import type { HeadlineReading } from '../model/headline.ts';
 import type { ChartReading } from '../model/presentation/chart.ts';
 import type { Clock } from '../model/clock.ts';
 import type { LinkState, NoteArgs, TapeEvent } from '../model/event.ts';
@@ -126,6 +127,8 @@ export type TapeIndex = {
   readonly dropped: readonly number[];
   /** Number of events before each bucket's start. */
   readonly eventsBefore: readonly number[];
+  /** The headline's readings over the computed part of the run. */
+  readonly headlines?: readonly HeadlineReading[];
   readonly marks: readonly Mark[];
   /** The last 200 events with a note of at least `MOMENT_WEIGHT`. */
   readonly moments: readonly Moment[];
@@ -172,4 +175,5 @@ export type Measures = ChartReading & {
   readonly time: Nanoseconds;
   readonly metrics: { readonly [name: string]: number | null };
   readonly drops: { readonly [reason: string]: number };
+  readonly headline?: HeadlineReading | null;
 };

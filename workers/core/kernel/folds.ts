@@ -2,9 +2,17 @@
 import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../model/event.ts';
 import {
+  figuresOf,
+  packetHeadline,
+  type Headline,
+  type HeadlineReading,
+  type HeadlineSubject,
+} from '../model/headline.ts';
+import {
   LOSSES_MAX,
   VIOLATIONS_MAX,
   type Circumstances,
+  type Fold,
   type Invariant,
   type WorldView,
   type Metric,
@@ -94,6 +102,10 @@ export class KernelWorldView implements WorldView {
     return found === undefined ? undefined : this.#world.processes[found];
   }
 
+  dropped(process: string): number {
+    return this.#world.dropsByProtocol[process] ?? 0;
+  }
+
   routes(node: NodeId): Routes {
     const index = findNode(this.#world, node);
     return (index < 0 ? null : this.#world.nodes[index]!.routes) ?? emptyTable();
@@ -108,6 +120,18 @@ export function protocolsOf(scenario: Scenario, registry: Registry): readonly Pr
   return names.map((name) => findEntry(registry, name));
 }
 
+/** The headline of a scenario's highest layer, and the key metric of the highest layer that has one. */
+export function headlineOf(
+  scenario: Scenario,
+  entries: readonly ProtocolEntry[],
+): { fold: Headline; subject: HeadlineSubject } {
+  const top = entries.at(-1);
+  const isOwn = top?.headline && (top.headline.concerns?.(scenario) ?? true);
+  const fold = isOwn ? top.headline : packetHeadline(top?.protocol.name ?? '');
+  const keyMetric = entries.findLast((entry) => entry.keyMetric)?.keyMetric ?? null;
+  return { fold, subject: { unit: fold.unit, keyMetric } };
+}
+
 /** The `behaviour` of each protocol that a scenario runs, by its name. */
 export function behavioursOf(scenario: Scenario, registry: Registry): { readonly [protocol: string]: number } {
   return Object.fromEntries(protocolsOf(scenario, registry).map(({ protocol }) => [protocol.name, protocol.behaviour]));
@@ -118,6 +142,8 @@ export class Folds {
   readonly invariants: readonly Invariant[];
   readonly metrics: readonly Metric[];
   readonly charts: readonly ChartFold[];
+  readonly subject: HeadlineSubject;
+  readonly #headline: Headline | null;
   /** Invariants that have a deadline, the soonest first. */
   readonly #deadlines: readonly {
     readonly invariant: Invariant;
@@ -128,8 +154,8 @@ export class Folds {
    * The first metric or chart of each shared fold. Metrics and charts with the same `on`, `initial` and `step` share
    * one value.
    */
-  readonly #records: readonly (Metric | ChartFold)[];
-  /** For each metric and then each chart, the index of its fold in `#records`. */
+  readonly #records: readonly Fold<Json>[];
+  /** For each metric, each chart and the headline, the index of its fold in `#records`. */
   readonly #recordOf: readonly number[];
   readonly #interested = new Map<string, number[]>();
   /** For each fold, the value of `#steps` at the fold's last run, so that a fold runs once for each event. */
@@ -139,7 +165,11 @@ export class Folds {
   readonly #broken: readonly Broken[];
   #now: { readonly world: World; readonly event: TapeEvent } | null = null;
 
-  constructor(entries: readonly ProtocolEntry[], wanted: Setup['folds'] = 'all') {
+  constructor({ scenario, registry, folds: wanted = 'all' }: Setup) {
+    const entries = protocolsOf(scenario, registry);
+    const { fold: headline, subject } = headlineOf(scenario, entries);
+    this.#headline = wanted === 'all' ? headline : null;
+    this.subject = subject;
     this.invariants = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
     this.metrics = wanted === 'all' ? entries.flatMap((entry) => entry.metrics) : [];
     // Charts are listed from the highest layer down, and those of connections last.
@@ -153,7 +183,7 @@ export class Folds {
         owned.invariant.deadline === undefined ? [] : [{ ...owned, deadline: owned.invariant.deadline }],
       )
       .sort((a, b) => a.deadline - b.deadline);
-    const readers = [...this.metrics, ...this.charts];
+    const readers = [...this.metrics, ...this.charts, ...(this.#headline ? [headline] : [])];
     const leads = readers.map((reader) =>
       readers.findIndex(
         (other) => other.step === reader.step && other.initial === reader.initial && other.on === reader.on,
@@ -254,6 +284,25 @@ export class Folds {
     );
   }
 
+  /** Reads the headline at the world's current time; null if the run computes no metrics. */
+  headline(world: World): HeadlineReading | null {
+    if (!this.#headline) return null;
+    const worldView = new KernelWorldView(world);
+    const metric = (name: string | null): number | null => {
+      const index = this.metrics.findIndex((candidate) => candidate.name === name);
+      return this.metrics[index]?.read(this.#recorded(world, index), worldView) ?? null;
+    };
+    const value = this.#recorded(world, this.metrics.length + this.charts.length);
+    const outcomes = this.#headline.read(value, metric, worldView);
+    return {
+      ...figuresOf(outcomes, world.time),
+      time: world.time,
+      delivered: outcomes.delays.histogram.count,
+      lost: outcomes.lost,
+      key: metric(this.subject.keyMetric),
+    };
+  }
+
   /** Reads all charts at the world's current time. */
   chartReading(world: World, worldView: WorldView): ChartReading {
     const readings = this.charts.map((chart, index) =>
@@ -275,7 +324,7 @@ export class Folds {
 
   /**
    * The current value of the fold behind a metric or chart.
-   * @param reader an index into the metrics, followed by the charts
+   * @param reader an index into the metrics, followed by the charts and the headline
    */
   #recorded(world: World, reader: number): Json {
     return world.folds[this.invariants.length + this.#recordOf[reader]!]!;

@@ -229,7 +229,7 @@ export class Handlers {
     position: number | null,
   ): Handled {
     const world = this.#world;
-    countDrop(world, reason);
+    countDrop(world, packet, reason);
     const input: Input = {
       kind: 'drop',
       packet: packet.id,

@@ -8,7 +8,7 @@ import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { createWorld } from './create.ts';
 import { seedKey } from './draws.ts';
-import { Folds, protocolsOf, KernelWorldView } from './folds.ts';
+import { Folds, KernelWorldView } from './folds.ts';
 import { Handlers, type Handled } from './handlers.ts';
 import { InterventionRunner, tellProcesses } from './interventions.ts';
 import { isDirectionUsable, isUp } from './network.ts';
@@ -49,7 +49,7 @@ export class Kernel {
   /** @param world The state to continue from, which the kernel mutates. Default: the state before the first event. */
   constructor(setup: Setup, world?: World) {
     this.setup = setup;
-    this.folds = new Folds(protocolsOf(setup.scenario, setup.registry), setup.folds);
+    this.folds = new Folds(setup);
     this.world = world ?? createWorld(setup, this.folds.initial);
     this.worldView = new KernelWorldView(this.world);
     this.#handlers = new Handlers(setup, seedKey(setup.seed), this.world);

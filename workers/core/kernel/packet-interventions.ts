@@ -12,7 +12,16 @@ import {
 } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { copyOf, stageOf, stageTime } from './network.ts';
-import { findNode, replaced, schedule, transitWith, type QueueEntry, type Transit, type World } from './world.ts';
+import {
+  findNode,
+  replaced,
+  schedule,
+  transitWith,
+  type Packet,
+  type QueueEntry,
+  type Transit,
+  type World,
+} from './world.ts';
 
 /** Recomputes what happens next to each packet on a link. */
 export function restage(world: World, link: number): void {
@@ -31,7 +40,7 @@ export function takeOff(world: World, packet: PacketId): Effect | null {
   if (!found) return null;
   if (!found.entry.background) world.foreground--;
   world.eventQueue.rewrite((entry) => (entry === found.entry ? null : entry));
-  countDrop(world, 'hand');
+  countDrop(world, found.transit.packet, 'hand');
   const { flight } = found.transit;
   return { kind: 'lost', packet, link: flight.link, position: positionAt(flight, world.time).tail };
 }
@@ -166,8 +175,10 @@ export function silence(world: World, node: number, by: string): void {
   });
 }
 
-/** Counts a dropped packet, in total and by reason. */
-export function countDrop(world: World, reason: DropReason): void {
+/** Counts a dropped packet, in total, by reason and by protocol. A duplicate is no packet of its protocol. */
+export function countDrop(world: World, { process, copy }: Packet, reason: DropReason): void {
+  const { dropsByProtocol: before } = world;
+  if (copy === 0) world.dropsByProtocol = { ...before, [process]: (before[process] ?? 0) + 1 };
   world.dropped++;
   world.drops = { ...world.drops, [reason]: (world.drops[reason] ?? 0) + 1 };
 }

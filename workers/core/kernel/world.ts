@@ -265,6 +265,7 @@ export type World = {
   sent: number;
   dropped: number;
   drops: { readonly [reason: string]: number };
+  dropsByProtocol: { readonly [protocol: string]: number };
   /** Values of the folds, invariants first, in the registry's order. */
   folds: Json[];
   violations: readonly Violation[];

@@ -45,6 +45,8 @@ export interface WorldView {
    */
   config(node: NodeId, process: string): Json | undefined;
   routes(node: NodeId): Routes;
+  /** How many packets of a protocol have been dropped so far. */
+  dropped(process: string): number;
 }
 
 /** `node` never received the data that event number `from` produced. "Why?" starts its search there. */

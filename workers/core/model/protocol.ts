@@ -2,6 +2,7 @@ import type { AnyMessageBytes, ProtocolBytes } from './bytes.ts';
 import type { ChartFold } from './presentation/chart.ts';
 import type { NoteArgs } from './event.ts';
 import type { Family } from './presentation/family.ts';
+import type { Headline } from './headline.ts';
 import type { Invariant, Metric } from './invariant.ts';
 import type { Json } from '../util/json.ts';
 import type { CarriedMessage } from './packet.ts';
@@ -209,6 +210,10 @@ export interface ProtocolEntry {
   readonly view: AnyProtocolView;
   readonly invariants: readonly Invariant[];
   readonly metrics: readonly Metric[];
+  /** Measures a run of which this protocol is the highest layer. */
+  readonly headline?: Headline;
+  /** The metric that stands beside delay, throughput and reliability. */
+  readonly keyMetric?: string;
   readonly charts?: readonly ChartFold[];
   readonly bugs: readonly BugSwitch[];
   /** How messages are encoded in packets. Without this, the protocol's messages do not appear in captures. */

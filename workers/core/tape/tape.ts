@@ -10,6 +10,7 @@ import { BLOCK_EVENTS, Digest } from './digest.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { keyframeBefore, type Keyframe, type KeyframeStore, type Strip } from './keyframes.ts';
 import { Moments } from './moments.ts';
+import { HeadlineHistory } from './headlines.ts';
 import { TapeRates } from './rates.ts';
 import { copyWorld, type Setup, type World } from '../kernel/world.ts';
 
@@ -36,6 +37,7 @@ export class Tape {
   /** The kernel at the furthest computed event. */
   readonly #head: Kernel;
   readonly #rates: TapeRates;
+  #headlines = new HeadlineHistory();
   #marks: Mark[];
   readonly #moments: Moments;
   /** Digests of the blocks so far, shared with branches. */
@@ -108,6 +110,7 @@ export class Tape {
       blocks,
     );
     fork.#waypoints = waypoints;
+    fork.#headlines = this.#headlines.copyTo(last.event);
     return fork;
   }
 
@@ -159,6 +162,7 @@ export class Tape {
     }
     this.#moments.add(event);
     this.#rates.add(event.time, world);
+    this.#headlines.add(event.event, event.time, () => this.#head.folds.headline(world));
     this.#store.keep(this.#strip, world);
     return event;
   }
@@ -261,6 +265,7 @@ export class Tape {
       computing,
       ended: this.nextTime === null,
       ...this.#rates.read(),
+      headlines: this.#headlines.read(),
       marks: [...this.#marks, ...violations].sort((a, b) => a.event - b.event),
       moments: this.#moments.all,
       violations: world.violations,

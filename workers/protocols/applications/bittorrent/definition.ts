@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { bittorrentHeadline } from './headline.ts';
 import { bittorrentBytes } from './bytes.ts';
 import { bittorrentCharts } from './charts.ts';
 import { bittorrentBugs, bittorrentInvariants, bittorrentMetrics } from './checks.ts';
@@ -14,6 +15,8 @@ export const bittorrentDefinition = defineProtocol({
   invariants: bittorrentInvariants,
   metrics: bittorrentMetrics,
   charts: bittorrentCharts,
+  headline: bittorrentHeadline,
+  keyMetric: 'filesComplete',
   bugs: bittorrentBugs,
   bytes: bittorrentBytes,
   limit: { nodes: 50 },

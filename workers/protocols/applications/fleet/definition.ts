@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { fleetHeadline } from './headline.ts';
 import { fleetBytes } from './bytes.ts';
 import { fleetCharts } from './charts.ts';
 import { fleetBugs, fleetInvariants, fleetMetrics } from './checks.ts';
@@ -13,6 +14,8 @@ export const fleetDefinition = defineProtocol({
   invariants: fleetInvariants,
   metrics: fleetMetrics,
   charts: fleetCharts,
+  headline: fleetHeadline,
+  keyMetric: 'readingsDropped',
   bugs: fleetBugs,
   bytes: fleetBytes,
   limit: { nodes: 1_000 },

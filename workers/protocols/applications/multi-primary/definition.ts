@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { multiPrimaryHeadline } from './headline.ts';
 import { multiPrimaryBytes } from './bytes.ts';
 import { multiPrimaryCharts } from './charts.ts';
 import { multiPrimaryBugs, multiPrimaryInvariants, multiPrimaryMetrics } from './checks.ts';
@@ -13,6 +14,8 @@ export const multiPrimaryDefinition = defineProtocol({
   invariants: multiPrimaryInvariants,
   metrics: multiPrimaryMetrics,
   charts: multiPrimaryCharts,
+  headline: multiPrimaryHeadline,
+  keyMetric: 'conflicts',
   bugs: multiPrimaryBugs,
   bytes: multiPrimaryBytes,
   limit: { nodes: 50 },

@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { replicationHeadline } from './headline.ts';
 import { replicationBytes } from './bytes.ts';
 import { replicationCharts } from './charts.ts';
 import { replicationBugs, replicationInvariants, replicationMetrics } from './checks.ts';
@@ -15,6 +16,8 @@ export const replicationDefinition = defineProtocol({
   invariants: replicationInvariants,
   metrics: replicationMetrics,
   charts: replicationCharts,
+  headline: replicationHeadline,
+  keyMetric: 'staleReads',
   bugs: replicationBugs,
   limit: { nodes: 500 },
 });

@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { balanceHeadline } from './checks/headline.ts';
 import { balanceBytes } from './bytes.ts';
 import { balanceCharts } from './charts.ts';
 import { balanceBugs, balanceInvariants, balanceMetrics } from './checks.ts';
@@ -16,6 +17,8 @@ export const balanceDefinition = defineProtocol({
   metrics: balanceMetrics,
   charts: balanceCharts,
   bytes: balanceBytes,
+  headline: balanceHeadline,
+  keyMetric: 'waitMeanMs',
   bugs: balanceBugs,
   placements: [balancePlacement],
   limit: { nodes: 1_000 },

@@ -1,5 +1,6 @@
 /** What has become of each message, as a fold over the notes that all brokers write (`notes.ts`). */
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import { noDelays, withDelay, type DelaySamples } from '../../../core/model/headline.ts';
 import { extended } from '../../../core/util/json.ts';
 import { escapedName } from '../../../core/util/names.ts';
 import {
@@ -21,6 +22,7 @@ import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flyi
 import { deliveryNotes } from './notes.ts';
 import {
   isAwaited,
+  publishedAtOf,
   withAllEnded,
   withCopy,
   withDeadLetter,
@@ -77,6 +79,8 @@ export type Ledger = {
   readonly done: Table<Copy>;
   readonly flying: Flying;
   readonly unhandled: Unhandled;
+  /** From publishing to the end of the first handling, of each copy. */
+  readonly delays: DelaySamples;
 };
 
 export const noLedger: Ledger = {
@@ -93,6 +97,7 @@ export const noLedger: Ledger = {
   done: emptyTable(),
   flying: emptyTable(),
   unhandled: emptyTable(),
+  delays: noDelays,
 };
 
 /** So many copies are remembered whose end is known. */
@@ -208,7 +213,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
     case 'broker.work':
       return kept(ledger, withAttempt(tried(copy, node, time), node, { workedFrom: time }));
     case 'broker.handle':
-      return handled(ledger, withAttempt(tried(copy, node, time), node, { until: time, end: 'handled' }));
+      return handled(ledger, withAttempt(tried(copy, node, time), node, { until: time, end: 'handled' }), time);
     case 'broker.reject':
     case 'broker.forget':
       return kept(ledger, withAttempt(copy, node, { until: time, end: 'returned' }));
@@ -247,7 +252,7 @@ function published(ledger: Ledger, { node, number, sure, groups }: NoteArgs, eve
   const after = {
     ...ledger,
     published: ledger.published + 1,
-    unhandled: withPublished(ledger.unhandled, name, groups),
+    unhandled: withPublished(ledger.unhandled, name, groups, event.time),
   };
   return sure === false ? flown(after, name, packetWith(event, name), event) : after;
 }
@@ -308,14 +313,15 @@ function kept(ledger: Ledger, copy: Copy): Ledger {
   };
 }
 
-function handled(ledger: Ledger, copy: Copy): Ledger {
+function handled(ledger: Ledger, copy: Copy, time: Nanoseconds): Ledger {
   const name = { origin: copy.origin, topic: copy.group, number: copy.number };
   const again = isHandled(ledger, copy);
   // A broker may have lost a message while its consumer was still at work.
   const after = copy.lost ? kept({ ...ledger, lost: ledger.lost - 1 }, { ...copy, lost: null }) : kept(ledger, copy);
   if (again) return { ...after, again: after.again + 1, repeaters: [...new Set([...after.repeaters, copy.group])] };
   const had = hasSeen(after.had, name) ? after.had : withSeen(after.had, name);
-  return { ...after, handled: after.handled + 1, had, unhandled: withoutCopy(after.unhandled, copy) };
+  const delays = withDelay(after.delays, time - (publishedAtOf(after.unhandled, copy) ?? copy.storedAt));
+  return { ...after, handled: after.handled + 1, had, delays, unhandled: withoutCopy(after.unhandled, copy) };
 }
 
 function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason: string): Ledger {

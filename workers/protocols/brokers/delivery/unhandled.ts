@@ -3,6 +3,7 @@
  * `accounts.ts` finds out.
  */
 import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
@@ -15,6 +16,9 @@ export type Awaited = { readonly group: string; readonly end: 'refused' | 'lost'
 export type UnhandledMessage = {
   readonly origin: NodeId;
   readonly number: number;
+
+  /** Null for a message that a further group gets after all others had handled it. */
+  readonly publishedAt: Nanoseconds | null;
   readonly copies: readonly Awaited[];
 };
 export type Unhandled = Table<UnhandledMessage>;
@@ -23,9 +27,19 @@ export function messageKey({ origin, number }: Omit<CopyName, 'group'>): string 
   return `${numberKey(number)} ${origin}`;
 }
 
-function withCopies(unhandled: Unhandled, { origin, number }: CopyName, copies: readonly Awaited[]): Unhandled {
-  const key = messageKey({ origin, number });
-  return copies.length === 0 ? tableRemove(unhandled, key) : tableSet(unhandled, key, { origin, number, copies });
+function withCopies(
+  unhandled: Unhandled,
+  name: CopyName,
+  copies: readonly Awaited[],
+  publishedAt = publishedAtOf(unhandled, name),
+): Unhandled {
+  const { origin, number } = name;
+  if (copies.length === 0) return tableRemove(unhandled, messageKey(name));
+  return tableSet(unhandled, messageKey(name), { origin, number, publishedAt, copies });
+}
+
+export function publishedAtOf(unhandled: Unhandled, name: CopyName): Nanoseconds | null {
+  return tableGet(unhandled, messageKey(name))?.publishedAt ?? null;
 }
 
 function copiesOf(unhandled: Unhandled, name: CopyName): readonly Awaited[] {
@@ -37,10 +51,15 @@ export function isAwaited(unhandled: Unhandled, name: CopyName): boolean {
 }
 
 /** A message is published: for `groups`, if its note names them. */
-export function withPublished(unhandled: Unhandled, name: CopyName, groups: NoteArgs[string] | undefined): Unhandled {
+export function withPublished(
+  unhandled: Unhandled,
+  name: CopyName,
+  groups: NoteArgs[string] | undefined,
+  time: Nanoseconds,
+): Unhandled {
   const names = Array.isArray(groups) && groups.length > 0 ? groups.map(String) : [''];
   const copies = names.map((group) => ({ group, end: null }));
-  return withCopies(unhandled, name, copies);
+  return withCopies(unhandled, name, copies, time);
 }
 
 /** A group has a copy, which takes the place of the copy without a group. */

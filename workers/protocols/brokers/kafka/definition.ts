@@ -1,5 +1,6 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
 import { accounting } from '../delivery/accounting.ts';
+import { deliveryHeadline } from '../delivery/headline.ts';
 import { handledRate } from '../delivery/throughput.ts';
 import { kafkaUnsimulated } from '../unsimulated.ts';
 import { kafkaBytes } from './bytes.ts';
@@ -26,6 +27,8 @@ export const kafkaDefinition = defineProtocol({
   invariants: [...kafkaInvariants, accounts.invariant],
   metrics: [...accounts.metrics, consumerLag, ...surpriseMetrics],
   charts: [leaderless, kafkaLag, handledRate, accounts.deliveries, ...surpriseWarnings, underReplicated],
+  headline: deliveryHeadline,
+  keyMetric: 'consumerLag',
   bugs: kafkaBugs,
   limit: { nodes: 200 },
 });

@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { deliveryHeadline } from '../delivery/headline.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { mqttUnsimulated } from '../unsimulated.ts';
 import { mqttBytes } from './bytes.ts';
@@ -19,6 +20,8 @@ export const mqttDefinition = defineProtocol({
   invariants: mqttInvariants,
   metrics: mqttAccounting.metrics,
   charts: [mqttDeliveries, publishedRate, handledRate],
+  headline: deliveryHeadline,
+  keyMetric: 'messagesStored',
   bugs: mqttBugs,
   warnings: mqttWarnings,
   limit: { nodes: 500 },

@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { deliveryHeadline } from '../delivery/headline.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { zeromqUnsimulated } from '../unsimulated.ts';
 import { zeromqBytes } from './bytes.ts';
@@ -18,6 +19,8 @@ export const zeromqDefinition = defineProtocol({
   invariants: zeromqInvariants,
   metrics: zeromqMetrics,
   charts: [zeromqAccounting.deliveries, publishedRate, handledRate],
+  headline: deliveryHeadline,
+  keyMetric: 'messagesStored',
   bugs: zeromqBugs,
   warnings: zeromqWarnings,
   limit: { nodes: 200 },

@@ -17,6 +17,7 @@ export const commitDefinition = defineProtocol({
   metrics: commitMetrics,
   charts: commitCharts,
   bytes: commitBytes,
+  keyMetric: 'decisionMs',
   bugs: commitBugs,
   placements: [commitPlacement],
   limit: { nodes: 100 },

@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { kvHeadline } from './headline.ts';
 import { kvBytes } from './bytes.ts';
 import { kvInvariants, kvMetrics } from './checks.ts';
 import { kvView } from './panels.ts';
@@ -13,6 +14,8 @@ export const kvDefinition = defineProtocol({
   invariants: kvInvariants,
   metrics: kvMetrics,
   bytes: kvBytes,
+  headline: kvHeadline,
+  keyMetric: 'operationGapMaxMs',
   bugs: [],
   limit: { nodes: 200 },
 });

@@ -18,6 +18,7 @@ const nowhere: WorldView = {
   event: 0,
   disk: () => undefined,
   messages: () => [],
+  dropped: () => 0,
   isLinkUsable: () => false,
   state: () => undefined,
   config: () => undefined,

@@ -62,6 +62,7 @@ function judge(name: string, happenings: readonly Happening[]): NoteArgs[] {
       event: 0,
       disk: () => undefined,
       messages: () => [],
+      dropped: () => 0,
       isLinkUsable: () => true,
       state: (id) => states.get(id),
       config: () => undefined,

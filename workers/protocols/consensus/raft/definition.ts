@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { logHeadline } from '../../shared/folds/headline.ts';
 import { raftBytes } from './bytes.ts';
 import { raftCharts } from './charts.ts';
 import { raftBugs, raftInvariants, raftMetrics } from './checks.ts';
@@ -16,6 +17,8 @@ export const raftDefinition = defineProtocol({
   metrics: raftMetrics,
   charts: raftCharts,
   bytes: raftBytes,
+  headline: logHeadline('raft', 'propose', ['index', 'term']),
+  keyMetric: 'leaderElections',
   bugs: raftBugs,
   placements: [raftPlacement],
   limit: { nodes: 100 },

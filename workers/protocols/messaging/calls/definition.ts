@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { callsHeadline } from './headline.ts';
 import { callsBytes } from './bytes.ts';
 import { callsCharts } from './charts.ts';
 import { callsBugs, callsInvariants, callsMetrics } from './checks.ts';
@@ -14,6 +15,8 @@ export const callsDefinition = defineProtocol({
   invariants: callsInvariants,
   metrics: callsMetrics,
   charts: callsCharts,
+  headline: callsHeadline,
+  keyMetric: 'handlersInVain',
   bugs: callsBugs,
   limit: { nodes: 1_000 },
 });

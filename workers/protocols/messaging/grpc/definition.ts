@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { grpcHeadline } from './headline.ts';
 import { grpcStreamBytes } from './bytes.ts';
 import { grpcCharts } from './charts.ts';
 import { grpcBugs, grpcInvariants, grpcMetrics } from './checks.ts';
@@ -13,6 +14,8 @@ export const grpcDefinition = defineProtocol({
   invariants: grpcInvariants,
   metrics: grpcMetrics,
   charts: grpcCharts,
+  headline: grpcHeadline,
+  keyMetric: 'handledMessages',
   bugs: grpcBugs,
   bytes: grpcStreamBytes,
   limit: { nodes: 1_000 },

@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { httpHeadline } from './headline.ts';
 import { httpBytes } from './bytes.ts';
 import { httpCharts } from './charts.ts';
 import { httpBugs, httpInvariants, httpMetrics } from './checks.ts';
@@ -13,6 +14,8 @@ export const httpDefinition = defineProtocol({
   invariants: httpInvariants,
   metrics: httpMetrics,
   charts: httpCharts,
+  headline: httpHeadline,
+  keyMetric: 'pageCompleteMs',
   bugs: httpBugs,
   bytes: httpBytes,
   limit: { nodes: 1_000 },

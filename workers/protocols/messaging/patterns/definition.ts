@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { patternsHeadline } from './headline.ts';
 import { patternsBytes } from './bytes.ts';
 import { patternsActivity } from './charts/activity.ts';
 import { patternsBugs, patternsInvariants, patternsMetrics } from './checks.ts';
@@ -17,6 +18,8 @@ export const patternsDefinition = defineProtocol({
   metrics: patternsMetrics,
   charts: [patternsActivity, patternsSums],
   bytes: patternsBytes,
+  headline: patternsHeadline,
+  keyMetric: 'messagesOnTheWay',
   bugs: patternsBugs,
   placements: patternsPlacements,
   limit: { nodes: 200 },

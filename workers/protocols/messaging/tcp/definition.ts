@@ -17,6 +17,7 @@ export const tcpDefinition = defineProtocol({
   metrics: tcpMetrics,
   charts: tcpCharts,
   bytes: tcpBytes,
+  keyMetric: 'throughputMbps',
   bugs: tcpBugs,
   warnings: tcpWarnings,
   limit: { nodes: 500 },

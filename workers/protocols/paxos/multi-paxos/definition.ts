@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { logHeadline } from '../../shared/folds/headline.ts';
 import { multiPaxosBytes } from './bytes.ts';
 import { multiPaxosBugs } from './bugs.ts';
 import { multiPaxosCharts } from './charts.ts';
@@ -17,6 +18,8 @@ export const multiPaxosDefinition = defineProtocol({
   metrics: multiPaxosMetrics,
   charts: multiPaxosCharts,
   bytes: multiPaxosBytes,
+  headline: logHeadline('multi-paxos', 'propose', ['slot', 'command']),
+  keyMetric: 'longestSilenceMs',
   bugs: multiPaxosBugs,
   placements: [multiPaxosPlacement],
   limit: { nodes: 100 },

@@ -17,6 +17,7 @@ export const paxosDefinition = defineProtocol({
   metrics: paxosMetrics,
   charts: paxosCharts,
   bytes: paxosBytes,
+  keyMetric: 'ballots',
   bugs: paxosBugs,
   placements: [paxosPlacement],
   limit: { nodes: 200 },

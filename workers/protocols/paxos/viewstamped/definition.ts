@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { logHeadline } from '../../shared/folds/headline.ts';
 import { viewstampedBugs } from './bugs.ts';
 import { viewstampedBytes } from './bytes.ts';
 import { viewstampedCharts } from './charts.ts';
@@ -17,6 +18,8 @@ export const viewstampedDefinition = defineProtocol({
   metrics: viewstampedMetrics,
   charts: viewstampedCharts,
   bytes: viewstampedBytes,
+  headline: logHeadline('viewstamped', 'prepare', ['op', 'view']),
+  keyMetric: 'longestSilenceMs',
   bugs: viewstampedBugs,
   placements: [viewstampedPlacement],
   warnings: ({ processes, topology }) => {

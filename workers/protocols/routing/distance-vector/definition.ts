@@ -20,6 +20,7 @@ export const distanceVectorDefinition = defineProtocol({
   charts: [distanceCharts, exchangeConvergence('distance-vector')],
   bytes: distanceVectorBytes,
   placements: [distanceVectorPlacement],
+  keyMetric: 'convergenceTimeMs',
   bugs: distanceVectorBugs,
   warnings: distanceVectorWarnings,
   limit: { nodes: 500, links: 1_000, memory: distanceVectorMemory },

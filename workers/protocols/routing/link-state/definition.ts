@@ -18,6 +18,7 @@ export const linkStateDefinition = defineProtocol({
   metrics: linkStateMetrics,
   charts: linkStateCharts,
   bytes: linkStateBytes,
+  keyMetric: 'convergenceTimeMs',
   bugs: linkStateBugs,
   warnings: linkStateWarnings,
   placements: [linkStatePlacement],

@@ -19,6 +19,7 @@ export const pathVectorDefinition = defineProtocol({
   charts: [exchangeConvergence('path-vector')],
   bytes: pathVectorBytes,
   placements: [pathVectorPlacement],
+  keyMetric: 'convergenceTimeMs',
   bugs: pathVectorBugs,
   warnings: pathVectorWarnings,
   limit: { nodes: 200, links: 400, memory: pathVectorMemory },

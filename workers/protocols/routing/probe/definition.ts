@@ -1,4 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { probeHeadline } from './headline.ts';
 import { discardBytes } from '../../shared/packets/discard.ts';
 import { probeCharts } from './charts.ts';
 import { probeMetrics } from './checks.ts';
@@ -14,6 +15,7 @@ export const probeDefinition = defineProtocol({
   metrics: probeMetrics,
   charts: probeCharts,
   bytes: discardBytes,
+  headline: probeHeadline,
   bugs: [],
   limit: { nodes: 1_000 },
 });

@@ -7,7 +7,7 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { newest, none, pairs, withNewest, type Newest } from '../../../core/util/newest.ts';
 import { millisecondsOf, MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { emptyHistogram, percentile, withSample, type Histogram } from './histogram.ts';
+import { emptyHistogram, percentile, withSample, type Histogram } from '../../../core/model/histogram.ts';
 
 /** The keys of the notes by which a protocol reports its elections and its log. */
 export type Election = {

@@ -1,4 +1,4 @@
-/** Rows of "On one clock" in which each node does one thing at a time. */
+/** Rows of "Activity" in which each node does one thing at a time. */
 import type { ActivityRow } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';

@@ -4,7 +4,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { LaneChoice } from '../../../../core/model/presentation/view.ts';
 import type { Candidate, PolicyId } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
-import { isSame } from '../../../shared/folds/counts.ts';
+import { isSame } from '../../../../core/util/counts.ts';
 import type { BalancerState, Config, Known, Message, Timer } from '../state.ts';
 import { exp, ln } from '../../../shared/variates.ts';
 

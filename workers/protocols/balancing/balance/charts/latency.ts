@@ -9,7 +9,7 @@ import {
   percentile,
   withSample,
   type Histogram,
-} from '../../../shared/charts/histogram.ts';
+} from '../../../../core/model/histogram.ts';
 import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
 
 type Latencies = { readonly all: Histogram; readonly slices: Slices<Histogram> };

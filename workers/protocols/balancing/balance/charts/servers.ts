@@ -5,7 +5,7 @@ import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.t
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
-import { countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../../../shared/folds/counts.ts';
+import { countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
 import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
 import type { ServerState } from '../state.ts';

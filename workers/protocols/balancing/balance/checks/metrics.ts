@@ -8,7 +8,7 @@ import { failedLatelyMetric } from '../charts/flow.ts';
 import { FAILED_LATELY, latencyMetric, recentLatencyMetric } from '../charts/latency.ts';
 import { lineMetrics } from '../charts/servers.ts';
 import { keyOf } from '../client.ts';
-import { countAt, noCounts, withCount, type Counts } from '../../../shared/folds/counts.ts';
+import { countAt, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
 
 /** By reason: time ran out, error, no room, rate limit, forgotten by a client that crashed. */
@@ -52,7 +52,7 @@ function inSystem(requests: Requests): number {
   return requests.arrived - requests.done - dropped(requests);
 }
 
-const timeOf = (args: NoteArgs, slot: string): Nanoseconds => Math.round(Number(args[slot]) * MILLISECOND);
+export const timeOf = (args: NoteArgs, slot: string): Nanoseconds => Math.round(Number(args[slot]) * MILLISECOND);
 
 function followed(before: Requests, event: TapeEvent): Requests {
   let { arrived, done, drops, retries, latencySum } = before;
@@ -178,7 +178,7 @@ function lostWithServer(worldView: WorldView, since: Nanoseconds = 0): number {
 }
 
 /** The requests lost with a server that will never end: no timeout applies, and no connection is closed. */
-function lostForGood(worldView: WorldView, since: Nanoseconds): number {
+export function lostForGood(worldView: WorldView, since: Nanoseconds): number {
   const { timeout = 0, attemptTimeout = 0, closeOnDown = false, healthInterval = 0 } = commonConfig(worldView) ?? {};
   return timeout > 0 || attemptTimeout > 0 || (closeOnDown && healthInterval > 0)
     ? 0

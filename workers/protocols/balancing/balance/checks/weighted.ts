@@ -4,7 +4,7 @@ import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
 import { commonDivisor } from '../../policies/policy.ts';
 import { weightOf } from '../balancer/available.ts';
-import { countAt, isSame, noCounts, withCount, type Counts } from '../../../shared/folds/counts.ts';
+import { countAt, isSame, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
 

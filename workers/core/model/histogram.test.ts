@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { build } from 'hdr-histogram-js';
 import { expect, test } from 'vitest';
-import { MICROSECOND, SECOND } from '../../../core/model/time.ts';
+import { MICROSECOND, SECOND } from './time.ts';
 import { emptyHistogram, mergedHistograms, percentile, withSample, type Histogram } from './histogram.ts';
 
 const percents = [0, 1, 25, 50, 75, 90, 92.5, 95, 99, 99.5, 99.9, 100];

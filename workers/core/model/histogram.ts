@@ -2,8 +2,8 @@
  * Counts of latencies in classes, so that a percentile is right to within 1 %, in bounded memory: the layout of
  * HdrHistogram (G. Tene) with two significant digits, 128 classes to each doubling, as JSON that a fold can keep.
  */
-import type { Nanoseconds } from '../../../core/model/time.ts';
-import { COUNTS_CHUNK, countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../folds/counts.ts';
+import type { Nanoseconds } from './time.ts';
+import { COUNTS_CHUNK, countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../util/counts.ts';
 
 /** How many samples there are, and how many in each class. */
 export type Histogram = { readonly count: number; readonly classes: Counts };

@@ -1,0 +1,79 @@
+import { useEffect, useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Session } from '../../run/state/types.ts';
+import { formatTick } from '../charts/amounts.ts';
+import { Curves, topOf } from './Curves.tsx';
+import type { Figure } from './figures.ts';
+import { useHeadlines, type Headlines } from './useHeadlines.ts';
+import { Values } from './Values.tsx';
+import './headline.css';
+
+/** The figures of the strip, each with its chart and its formula. */
+export function HeadlineCharts({ session }: { readonly session: Session }): ReactNode {
+  const { figures, runs, end } = useHeadlines(session);
+  const asked = useStore(session.store, (state) => state.figure);
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (asked) box.current?.querySelector('[data-asked=true]')?.scrollIntoView({ block: 'nearest' });
+  }, [asked]);
+  return (
+    <div ref={box} className="headlinecharts">
+      {figures.map((figure) => (
+        <FigureChart key={figure.id} figure={figure} runs={runs} end={end} isAsked={figure.id === asked?.id} />
+      ))}
+    </div>
+  );
+}
+
+type ChartProps = Pick<Headlines, 'runs' | 'end'> & { readonly figure: Figure; readonly isAsked: boolean };
+
+function FigureChart({ figure, runs, end, isAsked }: ChartProps): ReactNode {
+  const top = topOf(figure.series, runs);
+  return (
+    <figure data-asked={isAsked}>
+      <figcaption className="figurename">
+        {figure.name} <small>{figure.about}</small>
+      </figcaption>
+      {runs.map((run) => (
+        <Values key={run.letter} figure={figure} run={run} />
+      ))}
+      <div className="plot" aria-hidden="true">
+        <span className="top">{figure.format(top)}</span>
+        <Curves series={figure.series} runs={runs} end={end} />
+        <SeriesLabels figure={figure} run={runs.at(-1)!} top={top} />
+        <span className="from">0</span>
+        <span className="until">{formatTick(end, end)}</span>
+      </div>
+      {runs.map(({ letter, now }) =>
+        now && figure.shown(now).length > 0 ? (
+          <p key={letter} className="formula" data-run={letter}>
+            {figure.formula(now)}
+          </p>
+        ) : null,
+      )}
+    </figure>
+  );
+}
+
+/** Labels of two lines keep so far apart, as a share of the chart's height. */
+const LABEL_GAP = 0.2;
+
+/** The names of the lines, at their right ends. */
+function SeriesLabels(props: {
+  readonly figure: Figure;
+  readonly run: Headlines['runs'][number];
+  readonly top: number;
+}): ReactNode {
+  const { figure, run, top } = props;
+  const last = run.history.at(-1);
+  const [lower, upper] = figure.series;
+  if (!last || !lower || !upper) return null;
+  const high = Math.max(LABEL_GAP, (upper.value(last) ?? 0) / top);
+  const low = Math.min(high - LABEL_GAP, (lower.value(last) ?? 0) / top);
+  return (
+    <span className="serieslabels">
+      <span style={{ bottom: `${100 * high}%` }}>{upper.name}</span>
+      <span style={{ bottom: `${100 * low}%` }}>{lower.name}</span>
+    </span>
+  );
+}

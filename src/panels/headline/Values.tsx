@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react';
+import { useText } from '../../base/i18n/text.ts';
+import type { Figure } from './figures.ts';
+import type { RunHeadline } from './useHeadlines.ts';
+
+/** A figure's numbers at the playhead, for one run. */
+export function Values({ figure, run }: { readonly figure: Figure; readonly run: RunHeadline }): ReactNode {
+  const text = useText();
+  const shown = run.now ? figure.shown(run.now) : [];
+  return (
+    <span className="figurevalues" data-run={run.letter}>
+      {run.letter ? <b className="runlabel">{run.letter} </b> : null}
+      {shown.length === 0 ? <small className="none">{text('headline.none')}</small> : null}
+      {shown.map(({ label, number, unit }, at) => (
+        <span key={label ?? ''}>
+          {label ? <small className="before">{label} </small> : null}
+          <b>{number}</b> {unit === shown[at + 1]?.unit ? null : <small className="after">{unit}</small>}{' '}
+        </span>
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,86 @@
+// Each headline against a count made from the tape, which shares no code with it.
+import { expect, test } from 'vitest';
+import type { NoteArgs, TapeEvent } from '../core/model/event.ts';
+import { builtinScenarios } from './registry.ts';
+import { run } from './routing/testing/run.ts';
+
+type Pair = { readonly begins: string; readonly ends: string; readonly of: (args: NoteArgs) => string };
+
+const by =
+  (...slots: readonly string[]) =>
+  (args: NoteArgs): string =>
+    slots.map((slot) => args[slot]).join();
+const ofOrigin = (args: NoteArgs): string => `${args['origin'] ?? args['node']} ${args['topic']} ${args['number']}`;
+const brokers: Pair = {
+  begins: 'broker.publish',
+  ends: 'broker.handle',
+  of: (args) => `${args['origin'] ?? args['node']} ${args['number']}`,
+};
+
+const pairs: { readonly [scenario: string]: Pair } = {
+  'routing-two-cuts': { begins: 'probe.sent', ends: 'probe.received probe.gap', of: by('number') },
+  'balance-retry-storm': { begins: 'balance.arrive', ends: 'balance.done', of: by('client', 'request') },
+  'raft-wrong-side': { begins: 'raft.propose', ends: 'raft.apply', of: by('index', 'term') },
+  'paxos-failover': { begins: 'client.invoke', ends: 'client.ok', of: by('client', 'request') },
+  'message-slow-subscriber': { begins: 'patterns.send', ends: 'patterns.handled', of: ofOrigin },
+  'message-page-load': { begins: 'http.get', ends: 'http.done', of: by('path') },
+  'application-file-sharing': { begins: 'bittorrent.ask', ends: 'bittorrent.piece', of: by('node', 'piece') },
+  'broker-dead-leader': brokers,
+  'broker-partitions': brokers,
+  'broker-sensors': brokers,
+  'broker-slow-subscriber': brokers,
+};
+
+/** Milliseconds from each beginning to its first end for each receiver or group. */
+function delaysIn(events: readonly TapeEvent[], { begins, ends, of }: Pair): number[] {
+  const begun = new Map<string, number>();
+  const delays = new Map<string, number>();
+  for (const { time, effects } of events) {
+    for (const note of effects.filter((effect) => effect.kind === 'note')) {
+      const name = of(note.args);
+      if (note.key === begins && !begun.has(name)) begun.set(name, time);
+      const copy = `${name} ${note.key === 'patterns.handled' ? note.args['node'] : note.args['group']}`;
+      if (ends.split(' ').includes(note.key) && begun.has(name) && !delays.has(copy)) {
+        delays.set(copy, (time - begun.get(name)!) / 1e6);
+      }
+    }
+  }
+  return [...delays.values()].sort((a, b) => a - b);
+}
+
+function runOf(id: string) {
+  const scenario = builtinScenarios.find((candidate) => candidate.id === id)!;
+  const { kernel, events } = run(scenario, scenario.horizon);
+  return { events, headline: kernel.folds.headline(kernel.world)! };
+}
+
+test.each(Object.entries(pairs))('%s: delay and throughput are those of its own messages', (id, pair) => {
+  const { events, headline } = runOf(id);
+  const delays = delaysIn(events, pair);
+  expect(delays.length).toBeGreaterThan(5);
+  expect(headline.delivered).toBe(delays.length);
+  expect(headline.delayMeanMs).toBeCloseTo(delays.reduce((sum, delay) => sum + delay) / delays.length, 1);
+  for (const [found, part] of [
+    [headline.delayP50Ms!, 0.5],
+    [headline.delayP99Ms!, 0.99],
+  ] as const) {
+    expect(Math.abs(found / delays[Math.ceil(part * delays.length) - 1]! - 1)).toBeLessThan(0.01);
+  }
+  expect(headline.throughputPerS).toBeCloseTo(delays.length / (events.at(-1)!.time / 1e9), 6);
+});
+
+test('reliability is delivered ÷ (delivered + lost): here, of the packets that arrive and that are dropped', () => {
+  const { events, headline } = runOf('paxos-memory');
+  const arrived = events.filter(({ input, node }) => input.kind === 'receive' && input.from !== node).length;
+  const dropped = events.filter(({ input }) => input.kind === 'drop').length;
+  expect(dropped).toBeGreaterThan(0);
+  expect(headline.reliability).toBe(arrived / (arrived + dropped));
+});
+
+test('a run without messages has no figures', () => {
+  expect(runOf('routing-textbook').headline).toMatchObject({
+    delayP50Ms: null,
+    throughputPerS: null,
+    reliability: null,
+  });
+});
