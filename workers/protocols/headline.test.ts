@@ -26,6 +26,7 @@ const pairs: { readonly [scenario: string]: Pair } = {
   'message-page-load': { begins: 'http.get', ends: 'http.done', of: by('path') },
   'application-file-sharing': { begins: 'bittorrent.ask', ends: 'bittorrent.piece', of: by('node', 'piece') },
   'broker-dead-leader': brokers,
+  'broker-work-queue': brokers,
   'broker-partitions': brokers,
   'broker-sensors': brokers,
   'broker-slow-subscriber': brokers,

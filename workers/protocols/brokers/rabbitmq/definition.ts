@@ -1,5 +1,6 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
 import { accounting } from '../delivery/accounting.ts';
+import { deliveryHeadline } from '../delivery/headline.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { rabbitmqUnsimulated } from '../unsimulated.ts';
 import { rabbitmqBytes } from './bytes.ts';
@@ -22,6 +23,8 @@ export const rabbitmqDefinition = defineProtocol({
   invariants: [...rabbitmqInvariants, invariant],
   metrics,
   charts: [deliveries, publishedRate, handledRate],
+  headline: deliveryHeadline,
+  keyMetric: 'messagesStored',
   bugs: rabbitmqBugs,
   warnings: rabbitmqWarnings,
   limit: { nodes: 500 },
