@@ -143,5 +143,9 @@ export function glyphOf(whole: Json, carrier: string): MessageGlyph {
 
 /** The real systems that a scenario's protocols follow, the highest layer first: `Kafka 4.0`. */
 export function modelsOf({ processes }: Pick<Scenario, 'processes'>): readonly string[] {
-  return [...new Set(processes.toReversed().flatMap(({ protocol }) => appearanceOf(protocol)?.models ?? []))];
+  const named = processes.toReversed().flatMap(({ protocol, config }) => {
+    const models = appearanceOf(protocol)?.models;
+    return typeof models === 'function' ? models(config) : (models ?? []);
+  });
+  return [...new Set(named)];
 }

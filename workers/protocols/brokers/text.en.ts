@@ -94,7 +94,6 @@ export const texts = {
   'broker.warning.offline': '{count} only on a node that is down',
   'broker.warning.refused': '{count} refused',
   'broker.warning.again': '{count} handled again ({groups})',
-  'broker.warning.both': '{lost} lost, {again} handled again',
   'broker.chart.published': 'Published (messages a second)',
   'broker.chart.handled': 'Handled (messages a second)',
   'broker.node.producer': 'producer',

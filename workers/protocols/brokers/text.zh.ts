@@ -81,7 +81,6 @@ export const texts = {
   'broker.warning.offline': '{count} 条只存在于宕机的节点上',
   'broker.warning.refused': '{count} 条被拒绝',
   'broker.warning.again': '重复处理 {count} 条（{groups}）',
-  'broker.warning.both': '丢失 {lost} 条，重复处理 {again} 条',
   'broker.chart.published': '发布速率（条/秒）',
   'broker.chart.handled': '处理速率（条/秒）',
   'broker.node.producer': '生产者',

@@ -120,8 +120,8 @@ export interface ProtocolAppearance<Message, Request = Json> {
   readonly seenThrough?: true;
   /** The drawer opens at the charts instead of the activity timeline. */
   readonly opensAtCharts?: true;
-  /** The real system or standard that the protocol follows, with its version: `Kafka 4.1`. */
-  readonly models?: string;
+  /** The real system or standard that the protocol follows, with its version: `Kafka 4.0`. */
+  readonly models?: string | ((config: JsonObject) => string);
   /** The protocol's views describe byte streams (`View.stream`). */
   readonly streams?: true;
   /** The protocol depends on its disk, so the menu offers crashes that lose data. Implied if a view has a `strip`. */

@@ -14,9 +14,6 @@ const DONE_MAX = 5;
 /** How many hidden rows are supplied, so that the page can continue the rows that it showed earlier. */
 const OTHERS_MAX = 64;
 
-/** Groups that a warning names. */
-const NAMED_MAX = 3;
-
 function spansOf({ storedAt, attempts, lost, deadAt, keeper }: Copy): readonly Span[] {
   const starts = [storedAt, ...attempts.map(({ until }) => until)];
   const waits = starts.flatMap((from, at): Span[] => {
@@ -76,14 +73,6 @@ function changedAt({ attempts, lost, deadAt, storedAt }: Copy): Nanoseconds {
   return lost?.at ?? deadAt ?? attempts.at(-1)?.until ?? storedAt;
 }
 
-function warningsOf({ lost, again, repeaters }: Ledger): readonly TextRef[] {
-  if (lost > 0 && again > 0) return [{ key: 'broker.warning.both', args: { lost, again } }];
-  if (lost > 0) return [{ key: 'broker.warning.lost', args: { count: lost } }];
-  return again > 0
-    ? [{ key: 'broker.warning.again', args: { count: again, groups: repeaters.slice(0, NAMED_MAX) } }]
-    : [];
-}
-
 export const deliveries: ChartFold<Ledger> = {
   name: 'broker.deliveries',
   activity: true,
@@ -116,6 +105,6 @@ export const deliveries: ChartFold<Ledger> = {
     const others = [...over.slice(DONE_MAX, DONE_MAX + OTHERS_MAX), ...all.slice(ROWS_MAX, OTHERS_MAX)].map(
       (copy): ActivityRow => ({ ...rowOf(copy, several), aside: true }),
     );
-    return { charts: [], warnings: warningsOf(ledger), activity: [...shown, ...others] };
+    return { charts: [], warnings: [], activity: [...shown, ...others] };
   },
 };

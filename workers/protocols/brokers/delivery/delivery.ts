@@ -3,14 +3,13 @@
  *
  * A broker's protocol writes the notes of `notes.ts` and says in its `definition.ts`:
  *
- *     metrics: [...deliveryMetrics, …]
- *     charts: [deliveries, publishedRate, handledRate, …]
+ *     metrics, chart and check from `accounting(holdings)`
  *     invariants: [handledOnce({ source: 'MQTT 5.0, 4.3.3', promised: … }), nothingLost({ source: …, keeps: … }), …]
  *
  * and in its `view.ts`: `notes: { ...deliveryNotes, … }`. The texts stand in this family's `text.*.ts`.
  */
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, WorldView, Metric, Fold } from '../../../core/model/invariant.ts';
+import type { Invariant, WorldView, Fold } from '../../../core/model/invariant.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { tableValues } from '../../../core/util/table.ts';
 import { hasSeen } from '../../shared/streams/duplicates.ts';
@@ -22,18 +21,6 @@ export const fold: Fold<Ledger> = {
   initial: noLedger,
   step: record,
 };
-
-function metric(name: string, read: (ledger: Ledger) => number): Metric<Ledger> {
-  return { name, ...fold, read };
-}
-
-export const deliveryMetrics: readonly Metric[] = [
-  metric('messagesPublished', ({ published }) => published),
-  metric('messagesConfirmed', ({ confirms }) => confirms),
-  metric('messagesHandled', ({ handled }) => handled),
-  metric('messagesHandledAgain', ({ again }) => again),
-  metric('messagesLost', ({ lost }) => lost),
-];
 
 /**
  * A promise that depends on a setting is judged until somebody changes that: messages of both kinds are under way from

@@ -2,6 +2,7 @@ import { defineProtocol } from '../../../core/model/protocol.ts';
 import { consulBytes } from './bytes.ts';
 import { answerChart, lockChart } from './charts.ts';
 import { consulBugs, consulInvariants, consulMetrics } from './checks.ts';
+import { consulHeadline } from './headline.ts';
 import { consulView } from './panels.ts';
 import { consul } from './protocol.ts';
 import { consulRequests, consulSettings, consulUnsimulated } from './settings.ts';
@@ -18,6 +19,8 @@ export const consulDefinition = defineProtocol({
   invariants: consulInvariants,
   metrics: consulMetrics,
   charts: [answerChart, lockChart],
+  headline: consulHeadline,
+  keyMetric: 'refusedWithoutLeader',
   bugs: consulBugs,
   limit: { nodes: 500 },
 });

@@ -17,6 +17,7 @@ export const gossipDefinition = defineProtocol({
   invariants: gossipInvariants,
   metrics: gossipMetrics,
   charts: [rumourCharts, accusationChart],
+  keyMetric: 'declaredDead',
   bugs: gossipBugs,
   limit: { nodes: 2_000 },
 });

@@ -1,7 +1,9 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
+import { counter } from '../../shared/folds/notes.ts';
 import { zookeeperBytes } from './bytes.ts';
 import { zookeeperCharts } from './charts.ts';
 import { zookeeperBugs, zookeeperInvariants } from './checks.ts';
+import { zookeeperHeadline } from './headline.ts';
 import { zookeeperView } from './panels.ts';
 import { zookeeper } from './protocol.ts';
 import { zookeeperRequests, zookeeperSettings, zookeeperUnsimulated } from './settings.ts';
@@ -16,8 +18,10 @@ export const zookeeperDefinition = defineProtocol({
   warnings: zookeeperWarnings,
   requests: zookeeperRequests,
   invariants: zookeeperInvariants,
-  metrics: [],
+  metrics: [counter('sessionsExpired', 'zookeeper.expired')],
   charts: zookeeperCharts,
+  headline: zookeeperHeadline,
+  keyMetric: 'sessionsExpired',
   bugs: zookeeperBugs,
   limit: { nodes: 200 },
 });

@@ -227,4 +227,5 @@ export const texts = {
   'rule.zookeeper-older-server': '服务器拒绝见过更新内容的客户端',
   'rule.lock-without-looking': '收到通知后先重读队列，再获取锁',
   'rule.lock-token-ignored': '存储拒绝旧令牌',
+  'metric.sessionsExpired': '过期的会话',
 } as const;

@@ -87,7 +87,8 @@ class Stopwatch {
     }
   }
 
-  crash(node: NodeId): void {
+  /** Fails all requests of this client. */
+  failAllOf(node: NodeId): void {
     tableForEach(this.pending, ({ client }, key) => {
       if (client === node) this.fail(key);
     });
@@ -97,21 +98,26 @@ class Stopwatch {
 type Timed = Pick<Headline, 'unit' | 'concerns'> & {
   /** What each note means. */
   readonly notes: { readonly [key: string]: (watch: Stopwatch, args: NoteArgs) => void };
+  /** For requests that have no notes: sees every input of a process, after the notes. */
+  readonly observe?: (watch: Stopwatch, event: TapeEvent) => void;
   /** For losses of which no note speaks. */
   readonly lost?: (metric: MetricReader) => number;
 };
 
-export function timedByNotes({ notes, lost: moreLost, ...subject }: Timed): Headline<Timings> {
+const processInputs = ['start', 'receive', 'timer', 'request', 'told', 'stop'];
+
+export function timedByNotes({ notes, observe, lost: moreLost, ...subject }: Timed): Headline<Timings> {
   return {
     ...subject,
-    on: [...Object.keys(notes).sort(), 'intervention'],
+    on: [...Object.keys(notes).sort(), 'intervention', ...(observe ? processInputs : [])],
     initial: { pending: emptyTable(), delays: noDelays, lost: 0 },
     step(timings, event) {
       const watch = new Stopwatch(timings, event);
       for (const effect of event.effects) {
         if (effect.kind === 'note') notes[effect.key]?.(watch, effect.args);
-        else if (effect.kind === 'node' && !effect.up) watch.crash(effect.node);
+        else if (effect.kind === 'node' && !effect.up) watch.failAllOf(effect.node);
       }
+      observe?.(watch, event);
       return { pending: watch.pending, delays: watch.delays, lost: watch.lost };
     },
     read: ({ delays, lost }, metric) => ({ delays, lost: lost + (moreLost?.(metric) ?? 0) }),
