@@ -8,7 +8,7 @@ export const texts = {
   'headline.reliability': '可靠性',
   'headline.delivered': '送达率',
   'headline.answered': '成功率',
-  'headline.of': '{delivered}／{all}',
+  'headline.of': '{all} 个中 {delivered} 个',
   'headline.delay.formula': '平均值 = 合计 {sum} ÷ {delivered} = {mean}',
   'headline.throughput.formula': '{delivered} ÷ {seconds} s = {rate}',
   'headline.reliability.formula': '送达 {delivered} ÷（{delivered} + 丢失 {lost}）= {percent}%',
