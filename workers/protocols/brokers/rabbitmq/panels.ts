@@ -24,7 +24,7 @@ function firstOf({ ready, held }: Queue, count: number): readonly Placed[] {
 }
 
 /** The head of a queue is at the right. */
-function rowOf(queue: Queue, { definitions, leads }: BrokerState): Row {
+function rowOf(queue: Queue, { definitions, leads, memory }: BrokerState): Row {
   const { name, ready, held } = queue;
   const cells = firstOf(queue, CELLS_MAX).map(({ item: { number, attempts, redelivered }, state }): QueueCell => ({
     text: String(number),
@@ -54,7 +54,7 @@ function rowOf(queue: Queue, { definitions, leads }: BrokerState): Row {
     ...(sources.length > 0 && { sources }),
     cells: cells.toReversed(),
     length: ready.size + held.size,
-    says,
+    says: memory.alarm ? { key: 'rabbitmq.says.alarm', args: { ready: ready.size } } : says,
   };
 }
 
@@ -193,7 +193,6 @@ export const rabbitmqView: ProtocolView<State, Message> = {
       );
       return {
         glyph: 'broker',
-        ...(state.memory.alarm && { says: { key: 'rabbitmq.says.alarm' } }),
         queues: queues.map((queue) => rowOf(queue, state)),
         numbers: {
           ready: queues.reduce((sum, { ready }) => sum + ready.size, 0),
@@ -211,7 +210,7 @@ export const rabbitmqView: ProtocolView<State, Message> = {
         numbers: { published: number, unconfirmed: unconfirmed.size },
       };
     }
-    return { glyph: part, ...blocked, queues: [placesOf(state)], numbers: { delivered: line.length, handled } };
+    return { glyph: part, queues: [{ ...placesOf(state), ...blocked }], numbers: { delivered: line.length, handled } };
   },
   ring: (state) => (state.role === 'client' && state.until !== null ? 'handled' : null),
   panels: (state) =>

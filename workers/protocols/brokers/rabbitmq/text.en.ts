@@ -51,7 +51,7 @@ export const texts = {
   'rabbitmq.timer.tick.next': '{node} sends a tick to the other brokers',
   'rabbitmq.timer.resend.next': '{node} sends unanswered commands to the leader again',
   'rabbitmq.timer.exit.next': '{node} exits',
-  'rabbitmq.says.alarm': 'memory alarm',
+  'rabbitmq.says.alarm': 'alarm, {ready} ready',
   'rabbitmq.says.blocked': 'blocked',
   'rabbitmq.resubscribe.sentence':
     '<n>{node}</n> reconnects with a prefetch of <b>{prefetch}</b>: a new prefetch applies only to new subscriptions.',
