@@ -77,7 +77,8 @@ const STEPS_PER_EVENT = 2;
 
 function accounted(holdings: Holdings): Invariant<Audit> {
   const removals = holdings.removals ?? [];
-  const removes = ({ effects }: TapeEvent): boolean =>
+  const removes = ({ input, effects }: TapeEvent): boolean =>
+    (input.kind === 'drop' && input.reason === 'connection' && removals.includes('drop')) ||
     effects.some((effect) =>
       effect.kind === 'note' ? removals.includes(effect.key) : effect.kind === 'node' || effect.kind === 'removed-node',
     );

@@ -37,7 +37,10 @@ export interface Holdings<State = Json, Disk = Json, Message = Json> {
   inMessage(message: Message): readonly Holding[];
   /** What a node that is down holds outside this protocol's disk, such as in its Raft log. */
   elsewhere?(node: NodeId, worldView: WorldView): readonly Holding[];
-  /** Notes of events that may remove messages without naming them, as a crash does: a log's retention, for one. */
+  /**
+   * Notes of events that may remove messages without naming them, as a crash does: a log's retention, for one. 'drop'
+   * stands for a message that is discarded with its connection.
+   */
   readonly removals?: readonly string[];
 }
 

@@ -74,5 +74,6 @@ export const kafkaHoldings: Holdings<State, BrokerDisk | number, Message> = {
     message.kind === 'Produce' && message.acks === '0'
       ? message.batches.flatMap(({ batch }) => held(batch.entries, ''))
       : [],
-  removals: ['kafka.retention', 'kafka.compact', 'kafka.truncate', 'kafka.revoke', 'kafka.seek'],
+  // With `acks=0`, TCP's send buffer may have the last copy of what a leader has appended and then lost.
+  removals: ['drop', 'kafka.retention', 'kafka.compact', 'kafka.truncate', 'kafka.revoke', 'kafka.seek'],
 };

@@ -283,6 +283,32 @@ test('a marker that waits for a dead follower times out like any other write', (
   expect(huntSeed({ scenario, registry, faults: survivableFaults }, 5).outcome.result).toBe('fine');
 });
 
+test('read_committed skips the rest of an aborted transaction that begins before the fetch (CompletedFetch)', () => {
+  const done = play(
+    9,
+    {
+      topics: [{ name: 'orders' }, { name: 'bills' }],
+      'num.partitions': 1,
+      messages: 10,
+      publishRate: 1000,
+      'session.timeout.ms': 6000,
+    },
+    [
+      [0.7, { kind: 'crash', node: 'c1' }],
+      [1, { kind: 'restart', node: 'c1' }],
+    ],
+    {
+      b1: { 'transactional.id': 't' },
+      b2: { 'transactional.id': 't' },
+      b3: { 'transactional.id': 't' },
+      c1: { output: 'bills', 'transactional.id': 't', handling: [100 * MILLISECOND] },
+      c2: { topic: 'bills', 'group.id': 'books', 'isolation.level': 'read_committed', 'max.partition.fetch.bytes': 1 },
+    },
+  );
+  expect(metric(done, 'messagesRefused')).toBeGreaterThan(1);
+  expect([numbersHandled(done, 'c2').length, violations(done)]).toEqual([10, []]);
+});
+
 test('a tombstone deletes the older messages of its key, and goes itself after log.cleaner.delete.retention.ms', () => {
   const compact = {
     'num.partitions': 1,

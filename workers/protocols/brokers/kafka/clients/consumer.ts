@@ -156,7 +156,9 @@ function noteSkipped(self: Process, { partition, start, highWatermark, markers }
  * What the program gets to see of an answer: records from the wanted offset on, without those of aborted transactions.
  */
 function recordsIn({ partition, batches, aborted }: Fetched, from: number, ignored: boolean): readonly Taken[] {
-  const bad = new Set<number>();
+  // An answer may begin in the middle of an aborted transaction (`CompletedFetch.consumeAbortedTransactionsUpTo`).
+  const begun = ignored ? [] : aborted.filter(({ first }) => first < from);
+  const bad = new Set(begun.map(({ producer }) => producer));
   return batches.flatMap((batch) => {
     for (const { producer, first } of ignored ? [] : aborted) {
       if (producer === batch.producer && first >= batch.base && first < endOf(batch)) bad.add(producer);
