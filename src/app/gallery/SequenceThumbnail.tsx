@@ -11,12 +11,18 @@ type Props = {
 };
 
 const MARGIN = 30;
+const PACKETS_MAX = 60;
 
 /** A space–time diagram in small. Two nodes and a link look the same in every scenario, but their packets do not. */
 export function SequenceThumbnail({ nodes, packets, width, height }: Props): ReactNode {
-  const from = Math.min(...packets.map(({ flight }) => flight.transmitStart));
-  const until = Math.max(from + 1, ...packets.map(({ flight }) => flight.arrive));
-  const xOf = (time: number): number => Math.round(MARGIN / 2 + ((width - MARGIN) * (time - from)) / (until - from));
+  const shown = packets.slice(0, PACKETS_MAX);
+  const times = [...new Set(shown.flatMap(({ flight }) => [flight.transmitStart, flight.arrive]))].sort((a, b) => a - b);
+  // A pause longer than the longest flight is cut down to that, or all arrows would stand upright.
+  const pauseMax = Math.max(1, ...shown.map(({ flight }) => flight.arrive - flight.transmitStart));
+  const places = [0];
+  for (const [at, time] of times.slice(1).entries()) places.push(places[at]! + Math.min(pauseMax, time - times[at]!));
+  const xOf = (time: number): number =>
+    Math.round(MARGIN / 2 + ((width - MARGIN) * places[times.indexOf(time)]!) / Math.max(1, places.at(-1)!));
   const yOf = (node: string): number =>
     MARGIN + ((height - 2 * MARGIN) * nodes.findIndex(({ id }) => id === node)) / (nodes.length - 1);
   return (
@@ -27,7 +33,7 @@ export function SequenceThumbnail({ nodes, packets, width, height }: Props): Rea
           {label}
         </text>
       ))}
-      {packets.map(({ packet, flight, message, process }) => (
+      {shown.map(({ packet, flight, message, process }) => (
         <path
           key={packet}
           className={`arrow k-${glyphOf(message, process).hue}`}

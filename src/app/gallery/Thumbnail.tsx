@@ -33,7 +33,8 @@ export function Thumbnail({ scenario, poster }: Props): ReactNode {
     [topology, processes],
   );
   // A chain has no shape to show.
-  if (poster?.packets?.length && !scene && topology.links.length < topology.nodes.length) {
+  const isChain = topology.links.length < topology.nodes.length && (!scene || topology.nodes.length === 2);
+  if (poster?.packets?.length && isChain) {
     return <SequenceThumbnail nodes={topology.nodes} packets={poster.packets} width={WIDTH} height={HEIGHT} />;
   }
   return scene ? (
