@@ -1,5 +1,6 @@
 /** What is said on the stage: names of its marks for those who hear them, its tools, chips and key. */
 export const texts = {
+  'stage.log.empty': 'empty',
   'stage.network': 'Network',
   'stage.separator': ', ',
   'stage.node': 'node',

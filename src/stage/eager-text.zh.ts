@@ -1,5 +1,6 @@
 /** 画面上的文字：各个标记的名称、工具、状态条和图例。 */
 export const texts = {
+  'stage.log.empty': '空',
   'stage.network': '网络',
   'stage.separator': '，',
   'stage.node': '节点',

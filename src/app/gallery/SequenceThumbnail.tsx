@@ -16,7 +16,9 @@ const PACKETS_MAX = 60;
 /** A space–time diagram in small. Two nodes and a link look the same in every scenario, but their packets do not. */
 export function SequenceThumbnail({ nodes, packets, width, height }: Props): ReactNode {
   const shown = packets.slice(0, PACKETS_MAX);
-  const times = [...new Set(shown.flatMap(({ flight }) => [flight.transmitStart, flight.arrive]))].sort((a, b) => a - b);
+  const times = [...new Set(shown.flatMap(({ flight }) => [flight.transmitStart, flight.arrive]))].sort(
+    (a, b) => a - b,
+  );
   // A pause longer than the longest flight is cut down to that, or all arrows would stand upright.
   const pauseMax = Math.max(1, ...shown.map(({ flight }) => flight.arrive - flight.transmitStart));
   const places = [0];

@@ -68,7 +68,8 @@ function wayOf(link: LinkMark, { places, reach }: LanePlan): Curve | null {
   const rank = ({ spec }: NodeMark): number => places.get(spec.id) ?? -1;
   const [a, b] = link.ends;
   const [left, right] = rank(a) < rank(b) ? [a, b] : [b, a];
-  if (rank(left) < 0 || rank(right) === rank(left)) return null;
+  if (rank(left) < 0) return null;
+  if (rank(right) === rank(left)) return wayBeside(a, b);
   if (rank(right) - rank(left) > 1) return wayAround(a, b);
   const isBox = right.outline === 'box';
   const beside = right.links.filter(({ ends }) => ends.some((end) => rank(end) === rank(left)));
@@ -101,6 +102,20 @@ function wayAround(a: NodeMark, b: NodeMark): Curve | null {
   const [from, to] = [endOf(a), endOf(b)];
   const height = edge + side * (CLEAR + 0.7 * Math.abs(endOf(other).y - edge));
   return { from, first: { x: from.x, y: height }, second: { x: to.x, y: height }, to, straight: false };
+}
+
+/** Between frames of one column that are no neighbours: a bow at their left, past those between them. */
+function wayBeside(a: NodeMark, b: NodeMark): Curve | null {
+  const apart = b.box.y - a.box.y;
+  if (a.outline !== 'frame' || b.outline !== 'frame' || Math.abs(apart) < 4 * a.box.halfHeight) return null;
+  const x = a.box.x - a.box.halfWidth;
+  const inward = (Math.sign(apart) * a.box.halfHeight) / 2;
+  const [from, to] = [
+    { x, y: a.box.y + inward },
+    { x, y: b.box.y - inward },
+  ];
+  const bow = x - Math.min(CLEAR, x / 4) - Math.abs(apart) / 20;
+  return { from, first: { x: bow, y: from.y }, second: { x: bow, y: to.y }, to, straight: false };
 }
 
 function sCurve(from: Curve['from'], to: Curve['to']): Curve {

@@ -6,6 +6,7 @@ import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { textWidth, type Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { HEAD } from './frames.ts';
+import { drawLogs } from './logs.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import './sources.css';
 
@@ -52,7 +53,8 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
             .attr('transform', `translate(${mark.box.x.toFixed(1)} ${mark.box.y.toFixed(1)})`)
             .selectChildren()
             .remove();
-          if (mark.outline === 'frame') {
+          if (mark.outline === 'frame' && next.queues.some(({ isLog }) => isLog)) drawLogs(group, next.queues, mark);
+          else if (mark.outline === 'frame') {
             drawFrame(group, scene.lanes?.band ? unnamed(next.queues) : next.queues, mark, labelsAt(mark, scene.nodes));
           } else drawBeside(group, next.queues, mark, roomAt(mark, scene.nodes, width));
         });

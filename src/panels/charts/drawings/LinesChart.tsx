@@ -8,6 +8,7 @@ import { lineName, ofKind, withLetter, type ChartGroup, type RunChart } from '..
 import { drawnLines, highest, within, type DrawnLine } from './lines.ts';
 import { apart, periodScale, timeScale, valueScale, type Scale } from '../scales.ts';
 import { LABEL_HEIGHT, TICK_GAP, labelWidth, type ChartSize } from '../dimensions.ts';
+import { huesOf } from '../../../base/ui/hues.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 
 /** The time at the end of the axis reaches so far beyond it (px). */
@@ -72,6 +73,9 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
     LABEL_HEIGHT,
     bottom + 4,
   );
+  // Two runs are told apart by their dashes; the lines of one run by their hues.
+  const hues = huesOf(runs.length === 1 ? runs[0]!.chart.lines.map(({ name }) => name) : []);
+  const hueOf = ({ name }: ChartLine): string => (hues.has(name) ? `hued ${hues.get(name)}` : '');
   return (
     <svg
       className="chart"
@@ -89,7 +93,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
       {drawn.map(({ letter, line, isHeavy }) => (
         <path
           key={`${letter ?? ''} ${line.name}`}
-          className={`${letter === 'A' ? 'ca' : 'cb'} ${isHeavy ? 'main' : ''}`}
+          className={`${letter === 'A' ? 'ca' : 'cb'} ${isHeavy ? 'main' : ''} ${hueOf(line)}`}
           d={pathOf(line, x, y, now)}
         />
       ))}
@@ -102,7 +106,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
       {labelled.map((each, index) => (
         <text
           key={nameOf(each)}
-          className={each.isHeavy ? 'endname' : 'endname faint'}
+          className={`endname ${each.isHeavy ? '' : 'faint'} ${hueOf(each.line)}`}
           x={x(now) + 5}
           y={places[index]}
         >

@@ -132,6 +132,8 @@ export type Queue = {
   readonly room?: number;
   /** The replica's state: leader (`solid`), follower (`open`), or lagging (`hatched`). */
   readonly look?: 'solid' | 'open' | 'hatched';
+  /** A replica of a log. Its leader's cells are the newest records, with their keys; a follower has none. */
+  readonly isLog?: true;
   /** The position of each reader, as the number of cells before that position. */
   readonly readers?: readonly { readonly name: string; readonly after: number }[];
   /** A short status beside the queue. */
@@ -146,6 +148,8 @@ export type QueueCell = {
   readonly text: string;
   readonly state: 'waits' | 'works' | 'held' | 'over';
   readonly attempt?: number;
+  /** Of a record in a log. */
+  readonly offset?: number;
 };
 
 /**

@@ -6,7 +6,7 @@ import type { Queue, QueueCell, View } from '../../../core/model/presentation/vi
 import { registrationOf } from './metadata.ts';
 import { isInternal, topicOf } from './topics.ts';
 import type { Message } from './messages.ts';
-import type { BrokerState, ClientState, ConsumerState, Partition, State, Taken } from './state.ts';
+import type { BrokerState, ClientState, ConsumerState, Partition, Replica, State, Taken } from './state.ts';
 import { kafkaAppearance } from './view.ts';
 
 /** Cells of a row, and rows of a table. */
@@ -35,6 +35,29 @@ function standing(id: string, { leader, isr }: Partition): 'leads' | 'in-sync' |
 
 const looks = { leads: 'solid', 'in-sync': 'open', out: 'hatched' } as const;
 
+/** Records in a row, and letters of a key. */
+const RECORDS_MAX = 14;
+const KEY_MAX = 8;
+
+/** A record is `held` until all in-sync replicas have it. */
+function newestRecords({ log, highWatermark }: Replica): readonly QueueCell[] {
+  const batches = log.chunks
+    .slice(-2)
+    .flatMap((chunk) => chunk.slice(-RECORDS_MAX))
+    .slice(-RECORDS_MAX);
+  const cells = batches.flatMap(({ base, entries }) =>
+    entries.slice(-RECORDS_MAX).map(({ key, number = '', delta }): QueueCell => {
+      const offset = base + delta;
+      return {
+        text: key.slice(0, KEY_MAX) || String(number),
+        offset,
+        state: offset < highWatermark ? 'waits' : 'held',
+      };
+    }),
+  );
+  return cells.slice(-RECORDS_MAX);
+}
+
 /** The partitions of the topic of which a broker has a copy, a row each. */
 function partitionsOf(state: BrokerState): readonly Queue[] {
   const rows: Queue[] = [];
@@ -42,7 +65,15 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
     const replica = tableGet(state.replicas, name);
     if (isInternal(name) || !replica || !partition.replicas.includes(state.id)) return;
     const how = standing(state.id, partition);
-    rows.push({ name, cells: [], length: replica.log.end, look: looks[how], says: { key: `kafka.says.${how}` } });
+    const cells = how === 'leads' ? newestRecords(replica) : [];
+    rows.push({
+      name,
+      cells,
+      isLog: true,
+      length: replica.log.end,
+      look: looks[how],
+      says: { key: `kafka.says.${how}` },
+    });
   });
   // Partitions of several topics need their whole names.
   return hasSeveralTopics(tableKeys(state.metadata.partitions))
@@ -159,7 +190,9 @@ function readingOf({ reading, uncommitted, polled, fetched }: ConsumerState): re
   return reading.map(({ partition }) => {
     const of = (records: readonly Taken[], state: QueueCell['state']): readonly QueueCell[] =>
       records.flatMap((record) =>
-        record.partition === partition ? [{ text: String(record.entry.number ?? record.offset), state }] : [],
+        record.partition === partition
+          ? [{ text: record.entry.key.slice(0, 3) || String(record.entry.number ?? record.offset), state }]
+          : [],
       );
     const done = of(uncommitted, 'over');
     const open = [...of(polled.slice(0, 1), 'works'), ...of([...polled.slice(1), ...fetched], 'waits')];

@@ -101,7 +101,7 @@ export const texts = {
   'kafka.timeout.sentence': '<n>{node}</n> gets no answer from <n>{broker}</n> in time, and closes the connection.',
   'kafka.timeout.why': '<v>{request}</v> sent <b>{waited}</b> ms ago; requests under way <b>{requests}</b>',
 
-  'kafka.says.leads': 'leads',
+  'kafka.says.leads': 'leader',
   'kafka.says.in-sync': 'in sync',
   'kafka.says.out': 'out of sync',
   'kafka.says.reading': '{partition}: {uncommitted} uncommitted, {fetched} waiting',
@@ -190,7 +190,7 @@ export const texts = {
   'kafka.warning.leaderless_other': '{count} partitions have no leader',
   'kafka.warning.under-replicated_one': '{count} partition is under-replicated',
   'kafka.warning.under-replicated_other': '{count} partitions are under-replicated',
-  'kafka.chart.offsets': 'Offsets committed by each group',
+  'kafka.chart.offsets': 'Log end offset, and each group’s committed offset',
   'kafka.chart.lag': 'Lag: messages not committed by the group',
   'metric.consumerLag': 'Lag of the consumers',
   'rule.aborted-read': 'Messages of aborted transactions are left out',

@@ -174,7 +174,7 @@ export const texts = {
   'kafka.warning.leaderless_other': '{count} 个分区没有领导者',
   'kafka.warning.under-replicated_one': '{count} 个分区副本不足',
   'kafka.warning.under-replicated_other': '{count} 个分区副本不足',
-  'kafka.chart.offsets': '各消费者组已提交到哪里',
+  'kafka.chart.offsets': '日志末端位移与各消费者组已提交的位移',
   'kafka.chart.lag': '积压：消费者组尚未提交的消息',
   'metric.consumerLag': '消费者积压',
   'rule.aborted-read': '读取时跳过已中止事务的消息',
