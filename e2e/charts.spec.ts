@@ -157,7 +157,7 @@ test('on a phone each chart has a view of its own', async ({ page }) => {
     await expect(figures.locator('svg.chart')).toBeVisible();
   }
   await settle(page);
-  await drawerView(page, 'More').click();
+  await drawerView(page, 'Other charts').click();
   await expect(page.locator('.charts figure').filter({ hasText: 'Requests a second' })).toHaveCount(1);
   await expect(button(page, 'Table: Latency percentiles since the start')).toHaveCount(0);
 });

@@ -7,6 +7,7 @@ import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 const GalleryPage = lazyComponent(
   async () => (await Promise.all([import('./GalleryPage.tsx'), loadDeferredTexts()]))[0],
   (module) => module.GalleryPage,
+  () => <main className="gal" aria-busy="true" />,
 );
 
 /** All scenarios, to choose from. */

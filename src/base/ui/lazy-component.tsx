@@ -1,34 +1,43 @@
-import { Component, createElement, lazy, useState, type ComponentType, type ReactNode } from 'react';
+import { Component, createElement, useEffect, type ComponentType, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { useText } from '../i18n/text.ts';
 import { failedImports, lazyImport, ImportError, retryFailedImports } from '../util/lazy-import.ts';
+
+type Loading<Props> = { readonly Loaded?: ComponentType<Props>; readonly failed?: unknown };
 
 /**
  * A component that is loaded when it is first rendered. A failure is shown in the component's place, with a button to
  * try again; the rest of the page stays.
+ *
+ * React's `lazy` renders what has arrived at the lowest priority, and begins again after every other update: on a slow
+ * machine a playing run would keep it from ever finishing.
+ * @param placeholder keeps the component's place meanwhile
  */
 export function lazyComponent<Module, Props extends object>(
   load: () => Promise<Module>,
   pick: (module: Module) => ComponentType<Props>,
+  placeholder?: (props: Props) => ReactNode,
 ): ComponentType<Props> {
-  const begin = (): ComponentType<Props> => lazy(async () => ({ default: pick(await lazyImport(load)) }));
-  let newest = begin();
+  const store = createStore<Loading<Props> | null>(() => null);
+  const begin = (): void => {
+    store.setState({}, true);
+    lazyImport(load).then(
+      (module) => store.setState({ Loaded: pick(module) }, true),
+      (failed: unknown) => store.setState({ failed }, true),
+    );
+  };
   return function Part(props) {
-    const [Shown, show] = useState(() => newest);
-    const loadAgain = (): void => {
-      // Another place that shows the same may have had it meanwhile.
-      if (Shown === newest) newest = begin();
-      show(() => newest);
-    };
-    return <RetryBoundary again={loadAgain}>{createElement(Shown, props)}</RetryBoundary>;
+    const { Loaded, failed } = useStore(store) ?? {};
+    useEffect(() => {
+      if (store.getState() === null) begin();
+    }, []);
+    if (failed !== undefined) return <Missing failed={failed} again={begin} />;
+    return Loaded ? <RetryBoundary>{createElement(Loaded, props)}</RetryBoundary> : placeholder?.(props);
   };
 }
 
-type GuardProps = {
-  /** Called before what failed is drawn again. */
-  readonly again?: () => void;
-  readonly children: ReactNode;
-};
+type GuardProps = { readonly children: ReactNode };
 
 /** An error boundary for one region of the page: shows the error in the region's place, and offers to try again. */
 export class RetryBoundary extends Component<GuardProps, { readonly failed: unknown }> {
@@ -41,11 +50,7 @@ export class RetryBoundary extends Component<GuardProps, { readonly failed: unkn
   override render(): ReactNode {
     const { failed } = this.state;
     if (failed === null) return this.props.children;
-    const drawAgain = (): void => {
-      this.props.again?.();
-      this.setState({ failed: null });
-    };
-    return <Missing failed={failed} again={drawAgain} />;
+    return <Missing failed={failed} again={() => this.setState({ failed: null })} />;
   }
 }
 

@@ -11,6 +11,11 @@ import './open.css';
 const OpenDialog = lazyComponent(
   async () => (await Promise.all([import('./OpenDialog.tsx'), loadDeferredTexts()]))[0],
   (module) => module.OpenDialog,
+  ({ file }) => (
+    <div className="dropsheet">
+      <p>{file.name}</p>
+    </div>
+  ),
 );
 
 /** Asks for a file, as a button "Open a file" does. */

@@ -30,10 +30,12 @@ import './caption.css';
 const StoryCaption = lazyComponent(
   () => import('../stories/StoryCaption.tsx'),
   (module) => module.StoryCaption,
+  () => <div className="say" />,
 );
 const CaptionOfTwo = lazyComponent(
   () => import('./CaptionOfTwo.tsx'),
   (module) => module.CaptionOfTwo,
+  () => <div className="say" />,
 );
 
 /** One sentence about the event under the playhead, one line of arithmetic, and what comes next. */

@@ -7,7 +7,7 @@ export const texts = {
   'charts.table': 'Table: {title}',
   'charts.capacity': 'capacity',
   'charts.more-in-table': '{count} more in the table',
-  'charts.others': 'More',
+  'charts.others': 'Other charts',
   'charts.column.line': 'Line',
   'charts.column.now': 'now',
   'charts.column.most': 'at most',

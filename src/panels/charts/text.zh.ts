@@ -7,7 +7,7 @@ export const texts = {
   'charts.table': '表格：{title}',
   'charts.capacity': '处理能力',
   'charts.more-in-table': '表格里还有 {count} 项',
-  'charts.others': '更多',
+  'charts.others': '其他图表',
   'charts.column.line': '曲线',
   'charts.column.now': '当前值',
   'charts.column.most': '最大值',

@@ -10,8 +10,9 @@ import { firstPage } from '../shared/drawer-pages.ts';
 // The first screen is shown before anybody opens the drawer.
 /** Drawings in it are made once, so their words have to be there. */
 const panels = () => import('./DrawerPanels.tsx');
-const DesktopDrawer = lazyComponent(panels, (module) => module.DesktopDrawer);
-const PhonePanel = lazyComponent(panels, (module) => module.PhonePanel);
+const empty = (): ReactNode => <div className="drawer" />;
+const DesktopDrawer = lazyComponent(panels, (module) => module.DesktopDrawer, empty);
+const PhonePanel = lazyComponent(panels, (module) => module.PhonePanel, empty);
 
 /**
  * Lists below the caption: events, packets, branches, checks, numbers. On a phone always there, with the inspector as a

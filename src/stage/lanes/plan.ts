@@ -120,13 +120,19 @@ type Column = {
   readonly nodes: readonly NodeId[];
 };
 
-function columnsOf(kinds: ReadonlyMap<NodeId, NodeKind>): readonly Column[] {
+/** Frames that prefer one column need so much height each, besides the stage's margins (px). */
+const STACKED = { frame: 44, margins: 96 };
+
+function columnsOf(kinds: ReadonlyMap<NodeId, NodeKind>, { height }: Size): readonly Column[] {
+  const stackable = [...kinds.values()].filter(({ abreast }) => abreast === 'where-low').length;
+  const isLow = stackable <= ABREAST_MAX && height < STACKED.margins + stackable * STACKED.frame;
   const columns = new Map<
     string,
     { readonly number: number; readonly shape: Shape; readonly abreast: boolean; readonly nodes: NodeId[] }
   >();
-  for (const [id, { column: number, outline, abreast = false }] of kinds) {
+  for (const [id, { column: number, outline, abreast: when }] of kinds) {
     if (number === undefined) continue;
+    const abreast = when === true || (when === 'where-low' && isLow);
     const key = abreast ? `${number} ${id}` : String(number);
     const column = columns.get(key) ?? { number, shape: shapes[outline], abreast, nodes: [] };
     column.nodes.push(id);
@@ -153,7 +159,7 @@ export function planLanes(
   given: Ground | null = null,
   rows: ReadonlyMap<NodeId, number> = new Map(),
 ): LanePlan | null {
-  const columns = columnsOf(kinds);
+  const columns = columnsOf(kinds, size);
   const last = columns.at(-1);
   if (
     !last ||

@@ -34,8 +34,8 @@ export type NodeKind = {
   readonly outline: 'tag' | 'disc' | 'circle' | 'diamond' | 'box' | 'frame';
   /** The column of this kind of node. A network with several columns is laid out from left to right. */
   readonly column?: number;
-  /** Nodes of this kind are placed side by side instead of one below the other. */
-  readonly abreast?: true;
+  /** Nodes of this kind are placed side by side instead of one below the other: always, or on a low stage. */
+  readonly abreast?: true | 'where-low';
   /** Nodes of this kind are end hosts, and forward no packets. */
   readonly end?: true;
   /**

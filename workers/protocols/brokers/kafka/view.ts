@@ -94,7 +94,7 @@ export const kafkaAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Kafka', zh: 'Kafka 分区日志' },
   nodes: {
     producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
-    broker: { name: 'broker.node.broker', outline: 'frame', column: 1, setting: 'brokers' },
+    broker: { name: 'broker.node.broker', outline: 'frame', column: 1, abreast: 'where-low', setting: 'brokers' },
     controller: { name: 'kafka.node.controller', outline: 'tag', column: 0, setting: 'controllers' },
     consumer: { name: 'broker.node.consumer', outline: 'circle', column: 2, setting: 'consumers' },
   },
