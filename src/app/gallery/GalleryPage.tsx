@@ -59,11 +59,11 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
     () => (isLoaded && query.trim() !== '' ? findScenarios(families, query) : null),
     [families, isLoaded, query],
   );
+  const asked = (found ?? chosen)?.scenarios;
   const pictured = useMemo(() => {
     const told = scenarios.filter(({ id }) => stories.some(({ scenario }) => scenario === id));
-    const asked = (found ?? chosen)?.scenarios ?? [];
-    return [...new Set([...asked, ...path.map(({ scenario }) => scenario), ...featured, ...told])];
-  }, [scenarios, stories, path, featured, found, chosen]);
+    return [...new Set([...(asked ?? []), ...path.map(({ scenario }) => scenario), ...featured, ...told])];
+  }, [scenarios, stories, path, featured, asked]);
   const posters = usePosters(simulator, pictured, recent);
   const openBest = (): void => {
     if (found?.scenarios[0]) location.hash = scenarioHash(found.scenarios[0].id);

@@ -66,12 +66,13 @@ function drawLabel(group: Group, text: string, { left, right, middle, height }: 
     .attr('width', right - left)
     .attr('height', height)
     .attr('rx', Math.min(5, height / 3));
-  if (height >= LETTERS)
+  if (height >= LETTERS) {
     group
       .append('text')
       .attr('x', (left + right) / 2)
       .attr('y', middle + 4)
       .text(text);
+  }
 }
 
 /** Each with its log end offset, in as many lines as there is room for above `bottom`. */
