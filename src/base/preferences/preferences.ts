@@ -155,7 +155,8 @@ export function applyPreferences(root: HTMLElement): () => void {
   apply(preferences.getState());
   // Even the same values, written again, have the browser find the styles of the whole page anew.
   return preferences.subscribe((now, before) => {
-    if (now.theme !== before.theme || now.large !== before.large || now.drawerHeight !== before.drawerHeight)
+    if (now.theme !== before.theme || now.large !== before.large || now.drawerHeight !== before.drawerHeight) {
       apply(now);
+    }
   });
 }

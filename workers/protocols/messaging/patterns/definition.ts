@@ -7,6 +7,7 @@ import { patternsView } from './panels.ts';
 import { patterns } from './protocol.ts';
 import { patternsPlacements } from './placement.ts';
 import { patternsSums } from './charts/sums.ts';
+import { patternsWaiting } from './charts/waiting.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
 
 export const patternsDefinition = defineProtocol({
@@ -16,7 +17,7 @@ export const patternsDefinition = defineProtocol({
   requests: patternsRequests,
   invariants: patternsInvariants,
   metrics: patternsMetrics,
-  charts: [patternsActivity, patternsSums],
+  charts: [patternsActivity, patternsSums, patternsWaiting],
   bytes: patternsBytes,
   headline: patternsHeadline,
   keyMetric: 'messagesOnTheWay',

@@ -56,8 +56,9 @@ export const texts = {
   'patterns.timer.gap.next': '{node} stops waiting for a missing message',
   'patterns.says.waits': 'waits',
   'patterns.says.holds': 'holds back {messages}',
+  'patterns.sum.waiting': '<v>wait at the receiver</v> = {sum} ms ÷ {begun} messages = <b>{mean} ms</b>',
   'patterns.sum.delay':
-    '<v>delay</v> = queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
+    '<v>network delay</v> = queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
   'patterns.sum.throughput': '<v>throughput</v> {bytes} B ÷ {time} ms = <b>{rate} kB/s</b>',
   'patterns.sum.reliability': '<v>reliability</v> {delivered} ÷ {sent} = <b>{part} %</b>',
   'patterns.sum.copies':

@@ -48,7 +48,9 @@ export const texts = {
   'patterns.timer.gap.next': '{node} 不再等待缺少的消息',
   'patterns.says.waits': '等待中',
   'patterns.says.holds': '暂存 {messages} 条',
-  'patterns.sum.delay': '<v>时延</v> = 排队 {queueing} + 发送 {transmission} + 传播 {propagation} = <b>{delay} ms</b>',
+  'patterns.sum.waiting': '<v>在接收方等待</v> = {sum} ms ÷ {begun} 条 = <b>{mean} ms</b>',
+  'patterns.sum.delay':
+    '<v>网络时延</v> = 排队 {queueing} + 发送 {transmission} + 传播 {propagation} = <b>{delay} ms</b>',
   'patterns.sum.throughput': '<v>吞吐量</v> {bytes} B ÷ {time} ms = <b>{rate} kB/s</b>',
   'patterns.sum.reliability': '<v>可靠性</v> {delivered} ÷ {sent} = <b>{part} %</b>',
   'patterns.sum.copies': '<v>代价</v> {copies} 份副本 ÷ {wanted} 次送达 = <b>{each}</b>',
