@@ -131,7 +131,7 @@ export function PhonePanel({ session }: Props): ReactNode {
   const figure = useStore(session.store, (state) => state.figure);
   // What has just been selected is what one wants to read about, until one turns to another tab or to a figure.
   // A run that has charts is read in them, whatever its opening has selected.
-  const [left, setLeft] = useState({ selection: firstPage(session) === 'charts' ? selection : null, figure });
+  const [left, setLeft] = useState({ selection: figure || firstPage(session) === 'charts' ? selection : null, figure });
   if (figure !== left.figure) setLeft({ selection, figure });
   const isInspecting = selection !== null && left.selection !== selection;
   const [tall, setTall] = useState(false);
