@@ -14,6 +14,7 @@ import type { KeyLine } from './lanes/LaneKey.tsx';
 import type { LanesDescription } from './scene/description.ts';
 import { RingKey } from './RingKey.tsx';
 import type { Size } from './layout/geometry.ts';
+import { isPacketShown } from '../run/frames/hidden.ts';
 
 const LaneKey = lazyComponent(
   () => import('./lanes/LaneKey.tsx'),
@@ -188,9 +189,10 @@ type Seen = {
 
 const nothing: Seen = { kinds: new Set(), empty: new Set(), replies: new Set(), refused: new Set(), news: false };
 
-/** Follows the chunks: a kind that never occurs needs no line. */
+/** Follows the chunks: a kind that never occurs, or is hidden, needs no line. */
 function useSeen(session: Session): Seen {
   const [seen, setSeen] = useState(nothing);
+  const hidden = useStore(session.store, (state) => state.hidden);
   useEffect(() => {
     let last: EventChunk | null = null;
     let met = nothing;
@@ -200,10 +202,9 @@ function useSeen(session: Session): Seen {
       const chunk = session.player.chunk();
       if (!chunk || chunk === last) return;
       last = chunk;
-      const before = met;
-      met = withChunk(before, chunk);
+      met = withChunk(met, chunk, hidden);
       // Not by a function of what is seen: React would keep it, and the chunk with it, until this is drawn again.
-      if (met !== before) setSeen(met);
+      setSeen(met);
     };
     look();
     // There is much in the chunk of a large network: it is looked through beside the drawing, not while that waits.
@@ -214,17 +215,18 @@ function useSeen(session: Session): Seen {
       stop();
       clearTimeout(timer);
     };
-  }, [session]);
+  }, [session, hidden]);
   return seen;
 }
 
-function withChunk(before: Seen, chunk: EventChunk): Seen {
+function withChunk(before: Seen, chunk: EventChunk, hidden: readonly string[] | undefined): Seen {
   const kinds = new Set(before.kinds);
   const empty = new Set(before.empty);
   const replies = new Set(before.replies);
   const refused = new Set(before.refused);
   let { news } = before;
   const meet = (message: EventChunk['opening']['flights'][number]['message'], process: string): void => {
+    if (!isPacketShown({ message, process }, hidden)) return;
     const kind = `${visibleMessageOf(message, process).process} ${messageName(message, process)}`;
     const isEmpty = marksOf(message, process).small === true && !glyphOf(message, process).hollow;
     (isEmpty ? empty : kinds).add(kind);

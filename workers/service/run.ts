@@ -24,6 +24,7 @@ import { RECORDING_VERSION } from '../core/model/recording.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
 import { progressOf, progressUntil, type Track, untracked } from './tasks.ts';
+import { layersBelowSubject } from '../core/model/presentation/layers.ts';
 
 export type Branch = { info: BranchInfo; readonly tape: Tape; /** How far to compute ahead. */ wanted: Nanoseconds };
 
@@ -84,7 +85,9 @@ export class Run {
       ),
     );
     const charts = folds.some(({ logs: ofLogs, activity: ofActivity, tracks }) => !ofLogs && !ofActivity && !tracks);
-    const logs = folds.some((fold) => fold.logs);
+    const logs = entries
+      .filter((entry) => entry.charts?.some((fold) => fold.logs && folds.includes(fold)))
+      .map(({ protocol }) => protocol.name);
     const activity = folds.some((fold) => fold.activity);
     const loads = entries.some(
       (entry) =>
@@ -108,6 +111,10 @@ export class Run {
       logs,
       activity,
       loads,
+      belowSubject: layersBelowSubject(
+        scenario,
+        (name) => entries.find(({ protocol }) => protocol.name === name)?.view,
+      ),
       behaviours,
     };
   }

@@ -18,6 +18,8 @@ export type MenuItem = {
   readonly heading?: string;
   /** One of several of which this one holds now. */
   readonly checked?: boolean;
+  /** Several items can be checked at once. */
+  readonly isCheckbox?: boolean;
   readonly onSelect: () => void;
 };
 
@@ -133,7 +135,7 @@ function Row({
       )}
       <button
         type="button"
-        role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
+        role={item.checked === undefined ? 'menuitem' : item.isCheckbox ? 'menuitemcheckbox' : 'menuitemradio'}
         aria-checked={item.checked}
         tabIndex={-1}
         className={item.isIntervention ? 'hand' : undefined}

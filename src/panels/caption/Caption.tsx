@@ -22,7 +22,7 @@ import { sceneOf } from './scene.ts';
 import { strokeLines } from './stroke.ts';
 import { ProblemBanner } from './ProblemBanner.tsx';
 import { useOpening } from './useOpening.ts';
-import { useTopic, type Topic } from './useTopic.ts';
+import { useTopic, withoutStep, type Topic } from './useTopic.ts';
 import { brokenLine, invariantText } from '../../run/checks/violations.ts';
 import './caption.css';
 
@@ -180,7 +180,7 @@ function Description({
 function speak(topic: Topic | null, scene: CaptionContext | null): EventDescription | null {
   if (!topic || !scene) return null;
   if (topic.event) return describe(topic.event, scene);
-  return { sentence: { key: 'caption.before', args: {} }, why: null, weight: 0 };
+  return { sentence: withoutStep(topic), why: null, weight: 0 };
 }
 
 type NextProps = {
@@ -193,9 +193,9 @@ type NextProps = {
 function Next({ session, topic, scene, lost }: NextProps): ReactNode {
   const text = useText();
   const playing = useStore(session.store, (state) => state.playing);
-  if (!topic || !scene || topic.next === undefined) return null;
+  if (!topic || !scene) return null;
   if (topic.next === null) return <p className="nextb over">{text('caption.next.nothing')}</p>;
-  const line: Sentence = describeNext(topic.next, scene);
+  const line: Sentence = topic.next ? describeNext(topic.next, scene) : { key: 'caption.next.later', args: {} };
   const go = (): void => {
     session.player.pause();
     session.player.step(1);

@@ -4,7 +4,7 @@ import { LiveRegion, type Announcement } from './LiveRegion.tsx';
 import { describeNext } from './describe.ts';
 import { CaptionText } from './CaptionText.tsx';
 import { sceneOf } from './scene.ts';
-import { useTopic, type Topic } from './useTopic.ts';
+import { useTopic, withoutStep, type Topic } from './useTopic.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
@@ -82,7 +82,7 @@ function leadOf(spoken: readonly Spoken[], session: Session): Spoken | undefined
 function say(spoken: readonly Spoken[], session: Session): PairDescription {
   const lead = leadOf(spoken, session);
   const event = lead?.topic.event;
-  if (!event) return { sentences: [{ run: null, line: { key: 'caption.before', args: {} } }], whys: [], weight: 0 };
+  if (!event) return { sentences: [{ run: null, line: withoutStep(lead?.topic) }], whys: [], weight: 0 };
   const told = spoken.flatMap(({ run, topic }): EventOfRun[] => {
     const counterpart = run === lead.run ? event : counterpartOf(event, topic.chunk, run.session.player.playhead.event);
     return counterpart

@@ -9,15 +9,16 @@ import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { isMet } from './challenge.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import { useLayers } from '../shared/useLayers.ts';
 
 /**
- * "Break it": a button in the caption and the list that it opens below it; neither where the run's protocols set no
+ * "Break it": a button in the caption and the list that it opens below it; neither where the layers that are shown set no
  * task.
  */
 export function useChallenges(session: Session): { readonly button: ReactNode; readonly list: ReactNode } {
   const [open, setOpen] = useState(false);
-  const { processes } = session.store.getState().info.scenario;
-  const challenges = [...new Set(processes.flatMap(({ protocol }) => appearanceOf(protocol)?.challenges ?? []))];
+  const { shown } = useLayers(session);
+  const challenges = [...new Set(shown.toReversed().flatMap((layer) => appearanceOf(layer)?.challenges ?? []))];
   if (challenges.length === 0) return { button: null, list: null };
   return {
     button: <ChallengesButton open={open} toggle={() => setOpen(!open)} />,

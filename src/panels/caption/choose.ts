@@ -36,8 +36,15 @@ export function isRoutine(event: TapeEvent): boolean {
 /**
  * The weightiest of the events `first` to `last` of a chunk, the latest of equals; null where the chunk has none of
  * them.
+ * @param isShown passes over the events of hidden layers
  */
-export function chooseWeightiest(chunk: EventChunk, first: number, last: number, carried = false): TapeEvent | null {
+export function chooseWeightiest(
+  chunk: EventChunk,
+  first: number,
+  last: number,
+  carried = false,
+  isShown: (event: number) => boolean = () => true,
+): TapeEvent | null {
   const start = chunk.opening.event + 1;
   let best: TapeEvent | null = null;
   let bestWeight = -1;
@@ -45,6 +52,7 @@ export function chooseWeightiest(chunk: EventChunk, first: number, last: number,
   for (let index = from - start; index <= last - start; index++) {
     const event = chunk.events[index];
     if (!event) break;
+    if (!isShown(event.event)) continue;
     const weight = weigh(event) * (carried && isCarrier(event) ? CARRIER_SHARE : 1);
     if (weight < bestWeight) continue;
     best = event;

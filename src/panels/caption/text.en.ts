@@ -1,9 +1,11 @@
 /** What is said about events that carry no note of a protocol, and about what your hand does. */
 export const texts = {
   'caption.before': 'Nothing has happened yet: the network is built, but no process has started.',
+  'caption.quiet': 'Nothing has happened lately in the layers that are shown.',
   'caption.about': 'What to watch, and a first thing to try',
   'caption.of': '{run}: ',
   'caption.next': 'Next',
+  'caption.next.later': 'a later step',
   'caption.next.nothing': 'Nothing more will happen',
   'caption.broken': '<b>Broken: {name}.</b>',
   'caption.play-on': 'Play on anyway',

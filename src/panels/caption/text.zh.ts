@@ -1,9 +1,11 @@
 /** 对没有协议注解的事件、以及你亲手所做之事的说明。 */
 export const texts = {
   'caption.before': '运行尚未开始：网络已经搭好，进程还没有启动。',
+  'caption.quiet': '当前显示的层最近没有动静。',
   'caption.about': '看什么，先试什么',
   'caption.of': '{run}：',
   'caption.next': '下一步',
+  'caption.next.later': '稍后的一步',
   'caption.next.nothing': '不会再发生什么了',
   'caption.broken': '<b>不再成立：{name}。</b>',
   'caption.play-on': '仍然继续播放',

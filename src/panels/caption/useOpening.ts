@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import { chooseWeightiest, isCarried, weigh } from './choose.ts';
+import { isStep } from '../../run/frames/hidden.ts';
 
 /** The first thing to try stays for so long while a scenario plays from its opening (ms). */
 const STAY = 12_000;
@@ -39,9 +40,12 @@ export function useOpening(
     };
     const passed = (event: number): boolean => {
       const chunk = session.player.chunk();
+      const state = session.store.getState();
       const weightiest =
         chunk && event > last
-          ? chooseWeightiest(chunk, last + 1, event, isCarried(session.store.getState().info.scenario))
+          ? chooseWeightiest(chunk, last + 1, event, isCarried(state.info.scenario), (each) =>
+              isStep(chunk, each, state),
+            )
           : null;
       last = event;
       return weightiest !== null && weigh(weightiest) >= WEIGHTY;

@@ -4,14 +4,17 @@ import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
 import { MOMENT_WEIGHT } from '../../../workers/core/model/presentation/appearance.ts';
 import { chooseWeightiest, isCarried, isRoutine, weigh } from './choose.ts';
+import { isStep } from '../../run/frames/hidden.ts';
+import type { Sentence } from '../../run/interventions/sentences.ts';
 
 /** The event that the caption speaks of, and the picture it was taken from. */
 export type Topic = {
+  /** Null before the first event, and where the loaded chunks hold no step before the playhead. */
   readonly event: TapeEvent | null;
   readonly chunk: EventChunk;
   /** The picture after that event; null where the playhead has gone on since. */
   readonly frame: Frame | null;
-  /** What comes after it; null where nothing more will happen, undefined where it has not been loaded. */
+  /** The next step; null where nothing more will happen, undefined where it has not been loaded. */
   readonly next: TapeEvent | null | undefined;
 };
 
@@ -42,10 +45,13 @@ export function useTopic(session: Session): Topic | null {
     const showWeightiest = (): void => {
       const { playhead } = session.player;
       const chunk = session.player.chunk();
-      const carried = isCarried(session.store.getState().info.scenario);
-      const event =
-        chunk && playhead.event > spoken ? chooseWeightiest(chunk, spoken + 1, playhead.event, carried) : null;
-      if (carried && event && isRoutine(event)) {
+      const state = session.store.getState();
+      const carried = isCarried(state.info.scenario);
+      const hasMoved = chunk !== null && playhead.event > spoken;
+      const event = hasMoved
+        ? chooseWeightiest(chunk, spoken + 1, playhead.event, carried, (each) => isStep(chunk, each, state))
+        : null;
+      if (event ? carried && isRoutine(event) : hasMoved) {
         // The last sentence stays until there is something to say.
         timer = undefined;
         spoken = playhead.event;
@@ -67,7 +73,7 @@ export function useTopic(session: Session): Topic | null {
     const stopFrames = session.player.onFrame(update);
     // Who pauses wants to know what has just happened, at once.
     const stopStore = session.store.subscribe((state, before) => {
-      if (before.playing && !state.playing) show(topicAtPlayhead(session));
+      if ((before.playing && !state.playing) || before.hidden !== state.hidden) show(topicAtPlayhead(session));
     });
     return () => {
       stopFrames();
@@ -78,21 +84,28 @@ export function useTopic(session: Session): Topic | null {
   return topic;
 }
 
+/** Between two steps the caption stays with the earlier one. */
 function topicAtPlayhead(session: Session): Topic | null {
-  const chunk = session.player.chunk();
-  const frame = session.player.frame();
-  return chunk && frame ? topicOf(session, chunk, frame.current) : null;
+  const { player } = session;
+  const chunk = player.chunk();
+  if (!chunk) return null;
+  const step = player.loadedStep(player.playhead.event + 1, -1);
+  return topicOf(session, step?.chunk ?? chunk, step?.event ?? null);
 }
 
-function topicOf(session: Session, chunk: EventChunk, event: TapeEvent | null): Topic {
-  const frame = session.player.frame();
-  const number = event?.event ?? session.player.playhead.event;
-  const next = chunk.events[number - chunk.opening.event];
-  const ended = number >= chunk.opening.event + chunk.events.length && chunk.nextTime === null;
+function topicOf({ player }: Session, chunk: EventChunk, event: TapeEvent | null): Topic {
+  const frame = player.frame();
+  const number = event?.event ?? player.playhead.event;
+  const next = player.loadedStep(player.playhead.event, 1)?.event;
   return {
     event,
     chunk,
     frame: frame?.playhead.event === number ? frame : null,
-    next: next ?? (ended ? null : undefined),
+    next: next ?? (player.chunk()?.nextTime === null ? null : undefined),
   };
+}
+
+/** What is said of a topic that has no event. */
+export function withoutStep(topic: Topic | undefined): Sentence {
+  return { key: (topic?.frame?.playhead.event ?? -1) < 0 ? 'caption.before' : 'caption.quiet', args: {} };
 }

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
@@ -12,20 +13,26 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import { useRowWindow } from '../../base/ui/useRowWindow.ts';
 import type { Session } from '../../run/state/types.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
+import { isStep } from '../../run/frames/hidden.ts';
 
 /** Height of a row (px), as in drawer.css; rows outside the window are not drawn. */
 const ROW = 26;
 
-/** The events of the piece of tape that is loaded, in sentences. A click goes there; the list follows the playhead. */
+/** The steps of the piece of tape that is loaded, in sentences. A click goes there; the list follows the playhead. */
 export function Events({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const frame = useFrame(session);
   const chunk = session.player.chunk();
   // Empty: all nodes, as the value of its option.
   const [only, setOnly] = useState<NodeId>('');
+  const hidden = useStore(session.store, (state) => state.hidden);
+  const index = useStore(session.store, (state) => state.index);
   const events = useMemo(
-    () => (chunk ? chunk.events.filter((event) => only === '' || event.node === only) : []),
-    [chunk, only],
+    () =>
+      chunk?.events.filter(
+        ({ event, node }) => (only === '' || node === only) && isStep(chunk, event, { hidden: hidden ?? [], index }),
+      ) ?? [],
+    [chunk, only, hidden, index],
   );
   // Hundreds of nodes, and a new picture ten times a second: the choices change with the network only.
   const topology = frame?.topology;

@@ -13,6 +13,7 @@ import { Branches } from './Branches.tsx';
 import { Checks } from './Checks.tsx';
 import { Events } from './Events.tsx';
 import { Metrics } from './Metrics.tsx';
+import { useLayers } from '../shared/useLayers.ts';
 
 export type Page = Exclude<SessionState['drawer'], 'closed'>;
 
@@ -80,13 +81,14 @@ function hasClients(session: Session): boolean {
 
 /** @returns the pages of a tab that have something to show of this run, whatever happens in it */
 export function usePages(session: Session): (tab: TabId) => readonly Page[] {
+  const { shown } = useLayers(session);
   const phone = useMedia(PHONE);
   const follow = useCallback((changed: () => void) => session.player.onFrame(changed), [session]);
   const searches = useSyncExternalStore(follow, () => {
     const frame = session.player.frame();
     return frame !== null && searchIn(frame) !== null;
   });
-  const { logs = false, activity = false } = session.store.getState().info;
+  const { logs = [], activity = false } = session.store.getState().info;
   const absent: { readonly [Id in Page]?: boolean } = {
     // A larger screen shows the search on the stage.
     search: !phone || !searches,
@@ -94,7 +96,7 @@ export function usePages(session: Session): (tab: TabId) => readonly Page[] {
     activity: !activity,
     streams: !hasStreams(session),
     layers: !isStacked(session),
-    logs: !logs,
+    logs: !shown.some((layer) => logs.includes(layer)),
   };
   return (tab) => pagesOfTabs[tab].filter((page) => absent[page] !== true);
 }

@@ -26,7 +26,8 @@ type Item = {
 export function Moments({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);
-  const items = useMemo(() => (index ? itemsOf(index, session) : []), [index, session]);
+  const hidden = useStore(session.store, (state) => state.hidden);
+  const items = useMemo(() => (index ? itemsOf(index, session, hidden) : []), [index, session, hidden]);
   const now = useFrame(session)?.playhead.event ?? -1;
   const current = items.findLastIndex(({ event }) => event <= now);
   const shown = useRef<HTMLLIElement>(null);
@@ -58,9 +59,14 @@ export function Moments({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
-function itemsOf({ moments, marks, violations }: TapeIndex, session: Session): readonly Item[] {
+function itemsOf(
+  { moments, marks, violations }: TapeIndex,
+  session: Session,
+  hidden: readonly string[] = [],
+): readonly Item[] {
   const names = sessionNames(session);
-  const notes = moments.map(({ event, time, node, key, args }): Item => ({
+  const shown = moments.filter(({ process }) => process === null || !hidden.includes(process));
+  const notes = shown.map(({ event, time, node, key, args }): Item => ({
     event,
     time,
     kind: 'note',

@@ -3,6 +3,9 @@ import { useStore } from 'zustand';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
+import { layersOf } from '../../../workers/core/model/presentation/layers.ts';
+import { stepsIn, stepsUntil } from './step-count.ts';
+import { shownName } from './StepBy.tsx';
 
 /** While a run plays, nobody reads digits that change more often (ms), and each change lays out the bar anew. */
 const INTERVAL = 80;
@@ -13,7 +16,8 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
   const seconds = useRef<HTMLSpanElement>(null);
   const long = useRef<HTMLSpanElement>(null);
   const short = useRef<HTMLSpanElement>(null);
-  const events = useStore(session.store, (state) => state.index?.events ?? 0);
+  const index = useStore(session.store, (state) => state.index);
+  const hidden = useStore(session.store, (state) => state.hidden);
   useEffect(() => {
     let shown = NaN;
     let written = -Infinity;
@@ -23,8 +27,10 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       setText(seconds.current, formatInstant(time).replace(' s', ''));
       if (event === shown) return;
       shown = event;
-      const places = { step: formatCount(event), last: formatCount(Math.max(0, event, events - 1)) };
-      setText(long.current, event < 0 ? text('timeline.step.start') : text('timeline.step', places));
+      const { step, last, layers } = countOf(session);
+      const places = { step: formatCount(step), last: formatCount(Math.max(0, step, last)), layers };
+      const key = layers === null ? 'timeline.step' : 'timeline.step.of-layers';
+      setText(long.current, event < 0 ? text('timeline.step.start') : text(key, places));
       setText(short.current, event < 0 ? `– / ${places.last}` : text('timeline.step.short', places));
     };
     write();
@@ -40,7 +46,7 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       stopFrames();
       stopStore();
     };
-  }, [session, text, events]);
+  }, [session, text, index, hidden]);
   return (
     <button
       type="button"
@@ -57,6 +63,16 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       <span ref={short} className="only-phone" />
     </button>
   );
+}
+
+/** With all layers shown a step is an event, and has the event's number. Otherwise `layers` names what is counted. */
+function countOf({ store, player }: Session): { step: number; last: number; layers: string | null } {
+  const { info, index, hidden = [] } = store.getState();
+  const { event } = player.playhead;
+  const chunk = player.chunk();
+  if (hidden.length === 0 || !chunk) return { step: event, last: (index?.events ?? 0) - 1, layers: null };
+  const shown = layersOf(info.scenario).filter((layer) => !hidden.includes(layer));
+  return { step: stepsUntil(chunk, event, shown), last: stepsIn(index?.steps, shown), layers: shownName(shown) };
 }
 
 /** The text node is kept: with a new one the browser would match selectors anew, up to the root. */

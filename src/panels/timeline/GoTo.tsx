@@ -1,4 +1,5 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
+import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import type { Session } from '../../run/state/types.ts';
@@ -44,6 +45,9 @@ export function GoTo({ session, close }: { readonly session: Session; readonly c
         <button type="submit" className="btn primary">
           {text('timeline.go-to.go')}
         </button>
+        {session.store.getState().hidden?.length ? (
+          <small>{text('timeline.go-to.all-layers', { step: formatCount(session.player.playhead.event) })}</small>
+        ) : null}
         {wrong ? (
           <p id={`${id}-wrong`} role="alert">
             {text('timeline.go-to.wrong')}

@@ -9,6 +9,7 @@ import { Clock } from './Clock.tsx';
 import { ForkButton } from './ForkButton.tsx';
 import { Rail } from './Rail.tsx';
 import { SpeedList } from './SpeedList.tsx';
+import { StepBy } from './StepBy.tsx';
 import { useRepeat } from './useRepeat.ts';
 import './transport.css';
 
@@ -28,6 +29,7 @@ export function Transport({ session, asking, ask }: Props): ReactNode {
   return (
     <footer className="transport" aria-label={text('timeline.transport')}>
       <Keys session={session} />
+      <StepBy session={session} />
       <SpeedList session={session} />
       <Clock session={session} goTo={() => ask('go-to')} />
       <Rail session={session} />

@@ -9,7 +9,8 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
-import { layerName, layerOf, layersOf, sentenceOfStep, useAnswer, wayIn } from './reasons.ts';
+import { useLayers } from '../shared/useLayers.ts';
+import { layerName, layerOf, sentenceOfStep, useAnswer, wayIn } from './reasons.ts';
 import './layers.css';
 
 /**
@@ -34,8 +35,8 @@ type Place = {
 };
 
 /**
- * The protocols that stand on each other, each a lane, and the way from an effect down to its cause. What is hidden is
- * passed over, here and in space–time.
+ * The protocols that stand on each other, each a lane, and the way from an effect down to its cause. Their names show and
+ * hide them, as "Step by" does.
  */
 export function Layers({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
@@ -43,9 +44,8 @@ export function Layers({ session }: { readonly session: Session }): ReactNode {
   const width = useWidth(box);
   const asked = useStore(session.store, (state) => state.asked ?? null);
   const answer = useAnswer(session, asked);
-  const hidden = useStore(session.store, (state) => state.hidden) ?? [];
-  const all = layersOf(session);
-  const shown = all.filter((layer) => !hidden.includes(layer));
+  const { all, shown } = useLayers(session);
+  const hidden = all.filter((layer) => !shown.includes(layer));
   const steps = answer ? wayIn(answer) : [];
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
@@ -65,11 +65,9 @@ export function Layers({ session }: { readonly session: Session }): ReactNode {
       </div>
       {hidden.length === 0 ? null : (
         <div className="hiddenlayers">
-          {all
-            .filter((layer) => hidden.includes(layer))
-            .map((layer) => (
-              <Layer key={layer} session={session} layer={layer} />
-            ))}
+          {hidden.map((layer) => (
+            <Layer key={layer} session={session} layer={layer} />
+          ))}
         </div>
       )}
     </section>
@@ -78,7 +76,7 @@ export function Layers({ session }: { readonly session: Session }): ReactNode {
 
 /** The name of a layer shows and hides it. */
 function Layer({
-  session: { store },
+  session,
   layer,
   style,
 }: {
@@ -87,17 +85,10 @@ function Layer({
   readonly style?: CSSProperties;
 }): ReactNode {
   const language = useLanguage();
-  const hidden = useStore(store, (state) => state.hidden) ?? [];
-  const isShown = !hidden.includes(layer);
+  const { shown, toggle } = useLayers(session);
   return (
     <div className="layerlane" style={style}>
-      <button
-        type="button"
-        aria-pressed={isShown}
-        onClick={() =>
-          store.setState({ hidden: isShown ? [...hidden, layer] : hidden.filter((each) => each !== layer) })
-        }
-      >
+      <button type="button" aria-pressed={shown.includes(layer)} onClick={() => toggle(layer)}>
         <Icon name="eye" size={14} />
         {layerName(layer, language)}
       </button>

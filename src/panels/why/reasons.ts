@@ -17,11 +17,6 @@ export function layerName(protocol: string, language: Language): string {
   return appearanceOf(protocol)?.title?.[language] ?? protocolName(protocol);
 }
 
-/** The protocols of a run, the highest first. */
-export function layersOf({ store }: Session): readonly string[] {
-  return [...new Set(store.getState().info.scenario.processes.map(({ protocol }) => protocol))].toReversed();
-}
-
 /** In which layer a step happened; null: in the network itself. */
 export function layerOf({ event, packet }: Reason): string | null {
   const process = packet ? visibleMessageOf(packet.message, packet.process).process : event.process;

@@ -2,6 +2,7 @@
  * The few chunks that the page holds: the one under the playhead, and what lies ahead of it in the direction of travel.
  */
 import type { BranchId, EventChunk, ChunkRequest, RunId, Simulator } from '../../../workers/service/contract.ts';
+import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { eventAt, prepare } from './frame.ts';
@@ -98,18 +99,18 @@ export class ChunkCache {
   }
 
   /**
-   * The next event of a node from `from` on (not that one itself), or else the first that is not there to be looked at.
+   * The next wanted event from `from` on (not that one itself), or else the first that is not there to be looked at.
    */
-  findOf(
+  find(
     branch: BranchId,
-    node: NodeId,
+    isWanted: (event: TapeEvent, chunk: EventChunk) => boolean,
     from: number,
     direction: 1 | -1,
   ): { readonly event: number; readonly found: boolean } {
     for (let event = from + direction; ; event += direction) {
       const chunk = event < 0 ? null : this.get(branch, event);
       if (!chunk) return { event, found: false };
-      if (eventAt(chunk, event)?.node === node) return { event, found: true };
+      if (isWanted(eventAt(chunk, event)!, chunk)) return { event, found: true };
     }
   }
 

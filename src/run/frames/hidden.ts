@@ -1,10 +1,32 @@
-import { visibleMessageOf } from '../../base/protocols/appearance.ts';
-import type { Frame } from '../state/types.ts';
+/** What is left of a run when some of its layers are hidden. */
+import type { EventChunk } from '../../../workers/service/contract.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
+import type { Frame, SessionState } from '../state/types.ts';
+
+type Packet = Pick<Frame['flights'][number], 'message' | 'process'>;
+
+/** A packet is shown with its own layer, and with that of the message inside. */
+export function isPacketShown({ message, process }: Packet, hidden: readonly string[] = []): boolean {
+  if (!hidden.includes(process)) return true;
+  const held = appearanceOf(process)?.holds?.(message);
+  return held !== undefined && isPacketShown(held, hidden);
+}
 
 /** The picture without the messages of these protocols. */
 export function withoutHidden(frame: Frame, hidden: readonly string[] = []): Frame {
   if (hidden.length === 0) return frame;
-  const isShown = ({ message, process }: Frame['flights'][number] | Frame['torn'][number]): boolean =>
-    !hidden.includes(visibleMessageOf(message, process).process);
+  const isShown = (packet: Packet): boolean => isPacketShown(packet, hidden);
   return { ...frame, flights: frame.flights.filter(isShown), torn: frame.torn.filter(isShown) };
+}
+
+/** Whether an event of a chunk is a step of the layers that are shown. A violation or a loss is one in any layer. */
+export function isStep(
+  { layers, opening }: EventChunk,
+  event: number,
+  { hidden = [], index }: Pick<SessionState, 'hidden' | 'index'>,
+): boolean {
+  if (hidden.length === 0) return true;
+  const layer = layers?.[event - opening.event - 1];
+  if (typeof layer === 'string' && !hidden.includes(layer)) return true;
+  return [index?.violations, index?.losses].some((wrong) => wrong?.some((each) => each.event === event));
 }

@@ -101,21 +101,24 @@ export class Playback {
     this.tellIdle();
   }
 
-  /** One event of a run, forward or back; the others go along. */
+  /** One step of a run, forward or back; the others go along. */
   step(run: Screen, direction: 1 | -1): void {
     this.beginStep(direction);
     this.steps.step(run, direction);
+    this.tellIdle();
   }
 
   /** To a node's next event in one run; the others go along. */
   stepTo(run: Screen, node: NodeId, direction: 1 | -1): void {
     this.beginStep(direction);
     this.steps.stepTo(run, node, direction);
+    this.tellIdle();
   }
 
   /** To a later place of a run, passing what lies between in so many ms; the others go along. */
   passTo(run: Screen, { event, time }: Playhead, duration: number): void {
     this.beginStep(1);
+    this.steps.stopSearching();
     const { branch } = run;
     const place =
       branch === null || this.target || event < run.playhead.event ? null : placeWith(this.runs, run, branch, event);
@@ -240,7 +243,6 @@ export class Playback {
     this.pause();
     this.finishGlide();
     this.direction = direction;
-    this.steps.stopSearching();
   }
 
   private stepTowards(place: MergedPosition, atOnce: boolean): void {
@@ -310,7 +312,8 @@ export class Playback {
 
   private tellIdle(): void {
     this.tellArrived();
-    const still = this.target === null && this.awaited === 0 && !this.starved && (this.playing || this.glide === null);
+    const waits = this.target !== null || this.awaited > 0 || this.starved || this.steps.isSearching;
+    const still = !waits && (this.playing || this.glide === null);
     const idle = still && this.runs.every((run) => run.isSettled(this.playing));
     if (this.runs.some(({ store }) => store.getState().idle !== idle)) this.tell({ idle });
   }

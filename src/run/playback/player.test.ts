@@ -327,3 +327,38 @@ describe('playing', () => {
     expect(clock.waiting).toBe(false);
   });
 });
+
+describe('stepping with a hidden layer', () => {
+  const steps = [3, 4, 250, 320];
+  const layered: Tape = {
+    ...tape,
+    events: tape.events.map((event) => ({ ...event, process: steps.includes(event.event) ? 'upper' : 'lower' })),
+  };
+
+  /** Where the playhead is after steps that were all asked for before any chunk came. */
+  async function after(from: number, directions: readonly (1 | -1)[], state = {}): Promise<number> {
+    const { clock, fake, player, set } = await opened(layered, from);
+    set({ hidden: ['lower'], ...state });
+    for (const direction of directions) player.step(direction);
+    await fake.answerAll();
+    clock.run(500);
+    return player.playhead.event;
+  }
+
+  test('goes to the next event of the other layer, however many chunks away, and loses no step', async () => {
+    expect(await after(0, [1])).toBe(3);
+    expect(await after(0, [1, 1, 1])).toBe(250);
+    expect(await after(0, [1, 1, 1, 1])).toBe(320);
+    expect(await after(4, [1, -1])).toBe(4);
+    expect(await after(320, [-1, -1])).toBe(4);
+  });
+
+  test('goes to an end of the tape where no step is left', async () => {
+    expect(await after(3, [-1])).toBe(-1);
+    expect(await after(320, [1])).toBe(tape.events.length - 1);
+  });
+
+  test('stops at a violation in the hidden layer', async () => {
+    expect(await after(4, [1], { index: { ...emptyIndex, violations: [{ event: 40 }] } })).toBe(40);
+  });
+});

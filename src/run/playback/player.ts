@@ -2,9 +2,11 @@
 import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { eventAt } from '../frames/frame.ts';
+import { isStep } from '../frames/hidden.ts';
 import { Playback, type PlaybackOptions } from './playback.ts';
 import { Screen, type ScreenOptions } from './screen.ts';
-import type { Frame, Player, Playhead } from '../state/types.ts';
+import type { Frame, LoadedStep, Player, Playhead } from '../state/types.ts';
 
 export class TapePlayer implements Player {
   readonly screen: Screen;
@@ -58,6 +60,15 @@ export class TapePlayer implements Player {
   step(direction: 1 | -1, node?: NodeId): void {
     if (node === undefined) this.shared.step(this.screen, direction);
     else this.shared.stepTo(this.screen, node, direction);
+  }
+
+  loadedStep(from: number, direction: 1 | -1): LoadedStep | null {
+    const { branch, chunks, store } = this.screen;
+    if (branch === null) return null;
+    const state = store.getState();
+    const { event, found } = chunks.find(branch, (each, chunk) => isStep(chunk, each.event, state), from, direction);
+    const chunk = found ? chunks.get(branch, event) : null;
+    return chunk && { chunk, event: eventAt(chunk, event)! };
   }
 
   seekTime(time: Nanoseconds): void {

@@ -1,6 +1,8 @@
 /** Steps from event to event, also where they lead beyond what is loaded. */
-import type { BranchId } from '../../../workers/service/contract.ts';
+import type { BranchId, EventChunk } from '../../../workers/service/contract.ts';
+import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { isStep } from '../frames/hidden.ts';
 import type { Destination } from './destination.ts';
 import type { MergedPosition } from './merge.ts';
 import type { Screen } from './screen.ts';
@@ -16,37 +18,49 @@ export type Mover = {
   readonly goTo: (stops: ReadonlyMap<Screen, Stop>) => void;
 };
 
+/** A search for an event, which may have to wait for chunks. */
+type Search = {
+  readonly run: Screen;
+  readonly isWanted: (event: TapeEvent, chunk: EventChunk) => boolean;
+  readonly direction: 1 | -1;
+  readonly from: number;
+  /** Whether the playhead goes to the end of the tape if nothing is found. */
+  readonly toEnd: boolean;
+};
+
 export class Steps {
   private readonly mover: Mover;
-  /** Steps of a run that were asked for while a target was waited for. */
+  /** Steps of a run that were asked for while a target or a search was waited for. */
   private owed: { readonly run: Screen; readonly steps: number } | null = null;
-  /** A search for a node's next event that has left the loaded chunks. */
-  private search: {
-    readonly run: Screen;
-    readonly node: NodeId;
-    readonly direction: 1 | -1;
-    readonly from: number;
-  } | null = null;
+  /** A search that has left the loaded chunks. */
+  private search: Search | null = null;
 
   constructor(mover: Mover) {
     this.mover = mover;
   }
 
-  /** One event of a run. */
+  get isSearching(): boolean {
+    return this.search !== null;
+  }
+
+  /** To the next event of the layers that are shown. */
   step(run: Screen, direction: 1 | -1): void {
-    if (this.mover.target()) this.owed = { run, steps: (this.owed?.run === run ? this.owed.steps : 0) + direction };
+    if (!this.search?.toEnd) this.search = null;
+    if (this.isWaiting) this.owed = { run, steps: (this.owed?.run === run ? this.owed.steps : 0) + direction };
     else this.walk(run, direction, false);
   }
 
-  /** To a node's next event. */
+  /** To a node's next event in the layers that are shown. */
   stepTo(run: Screen, node: NodeId, direction: 1 | -1): void {
-    this.search = { run, node, direction, from: this.mover.target()?.eventOf(run) ?? run.playhead.event };
-    this.goOnSearching();
+    const state = run.store.getState();
+    const isWanted: Search['isWanted'] = (event, chunk) => event.node === node && isStep(chunk, event.event, state);
+    const from = this.mover.target()?.eventOf(run) ?? run.playhead.event;
+    this.look({ run, isWanted, direction, from, toEnd: false }, false);
   }
 
-  /** Takes the steps that were asked for on the way to a target, until one leads to another target. */
+  /** Takes the steps that were asked for on the way to a target, until one has to wait again. */
   payOwed(): void {
-    while (this.owed && !this.mover.target()) {
+    while (this.owed && this.owed.steps !== 0 && !this.isWaiting) {
       const { run, steps } = this.owed;
       const direction = steps > 0 ? 1 : -1;
       this.walk(run, direction, true);
@@ -54,23 +68,18 @@ export class Steps {
     }
   }
 
-  /** Looks for the searched node's event in chunk after chunk, until it is found or the tape ends. */
+  /** Looks through the chunks that have come. */
   goOnSearching(): void {
-    if (!this.search) return;
-    const { run, node, direction, from } = this.search;
-    const { branch, chunks } = run;
-    if (branch === null) return;
-    const { event, found } = chunks.findOf(branch, node, from, direction);
-    this.search = null;
-    if (found) this.go(run, branch, event, false);
-    else if (event >= 0 && !chunks.isBeyondEnd(branch, event)) {
-      this.search = { run, node, direction, from: event - direction };
-      chunks.want(branch, event, direction);
-    }
+    const { search, owed } = this;
+    if (!search) return;
+    this.look(search, owed !== null && owed.steps !== 0);
+    // Going to a target forgets what is owed.
+    this.owed = owed;
+    this.payOwed();
   }
 
   stopSearching(): void {
-    this.search = null;
+    if (this.search) this.forget();
   }
 
   /** Nothing that was asked for is done any more. */
@@ -84,10 +93,38 @@ export class Steps {
     if (this.search?.run === run) this.search = null;
   }
 
+  private get isWaiting(): boolean {
+    return this.mover.target() !== null || this.isSearching;
+  }
+
   private walk(run: Screen, direction: 1 | -1, atOnce: boolean): void {
-    const { branch, chunks } = run;
-    const event = run.playhead.event + direction;
+    const { branch, chunks, playhead } = run;
+    const state = run.store.getState();
+    if (state.hidden?.length) {
+      const isWanted: Search['isWanted'] = ({ event }, chunk) => isStep(chunk, event, state);
+      return this.look({ run, isWanted, direction, from: playhead.event, toEnd: true }, atOnce);
+    }
+    const event = playhead.event + direction;
     if (branch !== null && event >= -1 && !chunks.isBeyondEnd(branch, event)) this.go(run, branch, event, atOnce);
+  }
+
+  /** Goes to the wanted event, or asks for the next chunk. Heartbeats never end, so a search gives up after a horizon. */
+  private look(search: Search, atOnce: boolean): void {
+    const { run, isWanted, direction, from, toEnd } = search;
+    const { branch, chunks, playhead } = run;
+    this.search = null;
+    if (branch === null) return;
+    const limit = playhead.time + run.store.getState().info.scenario.horizon;
+    const endsAt: Search['isWanted'] = (event, chunk) => isWanted(event, chunk) || event.time > limit;
+    const { event, found } = chunks.find(branch, endsAt, from, direction);
+    if (found) return this.go(run, branch, event, atOnce);
+    if (event >= 0 && !chunks.isBeyondEnd(branch, event)) {
+      this.search = { ...search, from: event - direction };
+      chunks.want(branch, event, direction);
+      return;
+    }
+    const end = direction === 1 ? event - 1 : -1;
+    if (toEnd && end !== playhead.event) this.go(run, branch, end, atOnce);
   }
 
   private go(run: Screen, branch: BranchId, event: number, atOnce: boolean): void {

@@ -14,6 +14,7 @@ import { createSession, type OpenSession, type PairDelegate } from './session.ts
 import type { Source } from '../state/source.ts';
 import { currentStop, type Stop } from '../playback/shared-clock.ts';
 import type { Frame, Selection, SessionState } from '../state/types.ts';
+import { haveSameLayers } from '../state/layers.ts';
 
 export type PairOptions = {
   /** Whether such an action belongs to the run alone in which it is done: it sets what is compared. */
@@ -135,6 +136,9 @@ export class Pair implements PairDelegate {
     const [first, second] = this.runs;
     const { speed, drawer, tool, selection } = first.store.getState();
     second.store.setState({ speed, drawer, tool, selection });
+    if (haveSameLayers(first.store.getState(), second.store.getState())) {
+      second.store.setState({ hidden: first.store.getState().hidden ?? [] });
+    }
     this.stops = this.runs.map((run) => run.store.subscribe((now, before) => this.share(run, now, before)));
     for (const run of this.runs) run.pair = this;
     first.player.join(second.player);

@@ -30,6 +30,7 @@ import type { ScreenOptions } from '../playback/screen.ts';
 import { openRun, type Source } from '../state/source.ts';
 import type { Stop } from '../playback/shared-clock.ts';
 import type { Selection, Session, SessionState } from '../state/types.ts';
+import { haveSameLayers } from '../state/layers.ts';
 
 export type SessionOptions = {
   readonly clock?: AnimationClock;
@@ -142,8 +143,9 @@ export class OpenSession implements Session {
       opening.select === undefined || story ? null : { kind: 'node', id: opening.select };
     const branches = withFacts(info);
     const current = recorded?.branch ?? branches[0]?.branch ?? 0;
+    const facts = { ...info, ...factsOf(branches, current) };
     this.store = createStore<SessionState>(() => ({
-      info: { ...info, ...factsOf(branches, current), ...(recorded && { recorded }) },
+      info: { ...facts, ...(recorded && { recorded }) },
       branches,
       branch: current,
       undone: recorded?.undone ?? [],
@@ -154,6 +156,8 @@ export class OpenSession implements Session {
       positions: recorded?.positions ?? {},
       comment: recorded?.comment ?? '',
       story,
+      // A story is told in whatever layer it needs.
+      hidden: story ? [] : (facts.belowSubject ?? []),
       hover: null,
       tool: 'select',
       drawer,
@@ -398,6 +402,9 @@ export class OpenSession implements Session {
     if (now.selection !== before.selection || now.story?.id !== before.story?.id) {
       this.chunks.setWatch(this.watched(now));
       this.player.playback.chunksChanged();
+    }
+    if (now.info !== before.info && !haveSameLayers(now, before)) {
+      this.store.setState({ hidden: now.info.belowSubject ?? [] });
     }
     if (now.branch !== before.branch) this.store.setState({ index: null, interrupted: null });
     if (now.branch !== before.branch || (now.playing && !before.playing)) this.index.poll();

@@ -102,7 +102,7 @@ export type SessionState = {
   readonly comment?: string;
   /** Somebody asks why this happened, or why this was lost. */
   readonly asked?: WhyQuestion | null;
-  /** Protocols whose messages are not drawn, and which are passed over where causes are told. */
+  /** The layers that are not shown: steps, captions and causes pass over them, and their messages are not drawn. */
   readonly hidden?: readonly string[];
   /** What the pointer or the focus is on. */
   readonly hover: Selection | null;
@@ -140,6 +140,8 @@ export type SessionState = {
   readonly stoppedAt: number | null;
 };
 
+export type LoadedStep = { readonly event: TapeEvent; readonly chunk: EventChunk };
+
 /** The one clock of the page: moves playheads, and tells who draws. */
 export interface Player {
   readonly playhead: Playhead;
@@ -158,8 +160,13 @@ export interface Player {
   inNextFrame(work: () => void): () => void;
   play(): void;
   pause(): void;
-  /** One event forward or back; immediate when it is in a loaded chunk. With `node`, to that node's next event. */
+  /**
+   * To the next or previous event of the layers that are shown; immediate when it is in a loaded chunk. With `node`,
+   * to that node's next such event.
+   */
   step(direction: 1 | -1, node?: NodeId): void;
+  /** Where a step from an event leads; null where the loaded chunks hold no such step. */
+  loadedStep(from: number, direction: 1 | -1): LoadedStep | null;
   seekTime(time: Nanoseconds): void;
   /** @param time after the event and before the next; the event's own where none is given */
   seekEvent(event: number, time?: Nanoseconds): void;

@@ -114,6 +114,7 @@ export function chunkOf(tape: Tape, first: number, length: number): EventChunk {
     branch: 0,
     opening: pictureAfter(tape, first - 1),
     events,
+    layers: events.map(({ process }) => process),
     panels: [],
     watch: null,
     nextTime: tape.events[first + events.length]?.time ?? null,

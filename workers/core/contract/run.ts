@@ -47,10 +47,12 @@ export type RunFacts = {
   readonly chartTabs?: readonly ChartTab[];
   /** The run has figures over a sliding window, which are shown beside the run's name. */
   readonly figures?: boolean;
-  /** The run has replicated logs that can be shown side by side. */
-  readonly logs?: boolean;
+  /** The protocols whose replicated logs can be shown side by side. */
+  readonly logs?: readonly string[];
   /** The run has an activity timeline. */
   readonly activity?: boolean;
+  /** The layers that are hidden at first. */
+  readonly belowSubject?: readonly string[];
   /** The load of each link is drawn as the link's width. */
   readonly loads?: boolean;
   /** Each protocol's behaviour version (`Protocol.behaviour`), by protocol name. */

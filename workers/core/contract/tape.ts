@@ -9,6 +9,7 @@ import type { Json } from '../util/json.ts';
 import type { Flight, PacketId } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
+import type { StepCounts, StepLayer } from '../model/presentation/layers.ts';
 import type { Panel } from '../model/presentation/panel.ts';
 import type { View } from '../model/presentation/view.ts';
 import type { BranchId } from './branch.ts';
@@ -44,6 +45,8 @@ export type LinkFrame = { readonly spec: LinkSpec; readonly state: LinkState };
 export type Opening = {
   readonly event: number;
   readonly time: Nanoseconds;
+  /** The steps up to and including this event. */
+  readonly steps?: StepCounts;
   readonly nodes: readonly NodeFrame[];
   readonly links: readonly LinkFrame[];
   readonly flights: readonly PacketInFlight[];
@@ -62,6 +65,8 @@ export type EventChunk = {
   readonly branch: BranchId;
   readonly opening: Opening;
   readonly events: readonly TapeEvent[];
+  /** The layer in which each of the events is a step. */
+  readonly layers?: readonly StepLayer[];
   /** The watched node's panels after each of that node's events. */
   readonly panels: readonly { readonly event: number; readonly panels: ProcessPanels }[];
   readonly watch: NodeId | null;
@@ -107,6 +112,7 @@ export type Moment = {
   readonly event: number;
   readonly time: Nanoseconds;
   readonly node: NodeId | null;
+  readonly process: string | null;
   readonly key: string;
   readonly args: NoteArgs;
 };
@@ -117,6 +123,7 @@ export type TapeIndex = {
   /** Events computed so far, and the time of the last of them. */
   readonly events: number;
   readonly time: Nanoseconds;
+  readonly steps?: StepCounts;
   /** Whether the worker is still computing ahead; false at the horizon, or when the tape has ended. */
   readonly computing: boolean;
   /** The tape has no further events. */

@@ -186,6 +186,7 @@ export function createWorld(setup: Setup, folds: readonly Json[]): World {
     sweepAt: SWEEP_MIN,
     sent: 0,
     dropped: 0,
+    steps: {},
     drops: {},
     dropsByProtocol: {},
     folds: folds.slice(),

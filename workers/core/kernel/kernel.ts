@@ -4,6 +4,7 @@
  */
 import type { TapeEvent } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
+import { EVERY_LAYER, type StepLayer } from '../model/presentation/layers.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { createWorld } from './create.ts';
@@ -13,6 +14,7 @@ import { Handlers, type Handled } from './handlers.ts';
 import { InterventionRunner, tellProcesses } from './interventions.ts';
 import { isDirectionUsable, isUp } from './network.ts';
 import { isAnyAwaitingRelease } from './packet-interventions.ts';
+import { stepLayerOf } from './step-layer.ts';
 import { passAlarm, sweepTimers } from './timers.ts';
 import { viewOf } from './views.ts';
 import { isRunning, type QueueEntry, type Halt, type Setup, type World } from './world.ts';
@@ -43,6 +45,8 @@ export class Kernel {
    * that point.
    */
   rest: { readonly event: number; readonly time: Nanoseconds } | null = null;
+  /** The layer in which the last computed event is a step. */
+  layer: StepLayer = null;
   readonly #handlers: Handlers;
   readonly #breakpoints = new Breakpoints();
 
@@ -206,6 +210,7 @@ export class Kernel {
     world.intervention++;
     const applied = interventionRunner.effects.length > 0;
     if (applied) this.#disturbed();
+    this.#countStep(EVERY_LAYER);
     return this.#record(null, intervention.id, {
       node: null,
       process: null,
@@ -245,7 +250,14 @@ export class Kernel {
     if (world.eventQueue.size > EVENT_QUEUE_MAX) {
       world.halt = { key: 'kernel.storm', args: { time: world.time, entries: EVENT_QUEUE_MAX } };
     }
+    this.#countStep(stepLayerOf(world, this.setup.registry, entry, handled));
     return this.#record(entry.cause, entry.by, handled);
+  }
+
+  #countStep(layer: StepLayer): void {
+    const { steps } = this.world;
+    this.layer = layer;
+    if (layer !== null) steps[layer] = (steps[layer] ?? 0) + 1;
   }
 
   /** Ends a node's graceful stop. */

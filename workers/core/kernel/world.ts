@@ -264,6 +264,8 @@ export type World = {
   /** Packets sent and dropped so far, for the timeline. */
   sent: number;
   dropped: number;
+  /** Steps so far, by layer. */
+  readonly steps: { [layer: string]: number };
   drops: { readonly [reason: string]: number };
   dropsByProtocol: { readonly [protocol: string]: number };
   /** Values of the folds, invariants first, in the registry's order. */
@@ -368,6 +370,7 @@ export function copyWorld(world: World): World {
     })),
     eventQueue: world.eventQueue.copy(),
     folds: world.folds.slice(),
+    steps: { ...world.steps },
   };
 }
 

@@ -10,6 +10,7 @@ import type {
 } from '../contract/types.ts';
 import { isTrue } from '../model/clock.ts';
 import type { TapeEvent } from '../model/event.ts';
+import type { StepLayer } from '../model/presentation/layers.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Steps, Tape } from './tape.ts';
@@ -30,11 +31,13 @@ export function* recordChunk(tape: Tape, request: ChunkRequest): Steps<EventChun
   const opening = openingOf(kernel, watch);
   kernel.detail = { views: true, states: false };
   const events: TapeEvent[] = [];
+  const layers: StepLayer[] = [];
   const panels: { event: number; panels: ProcessPanels }[] = [];
   while (events.length < request.length) {
     const event = kernel.step();
     if (!event) break;
     events.push(event);
+    layers.push(kernel.layer);
     if (watch !== null && event.node === watch && event.process !== null) {
       for (const shown of panelsOf(kernel.world, watch, event.process)) {
         panels.push({ event: event.event, panels: shown });
@@ -44,7 +47,7 @@ export function* recordChunk(tape: Tape, request: ChunkRequest): Steps<EventChun
   }
   const nextTime = kernel.halt ? null : kernel.nextTime;
   tape.leave(kernel.world);
-  return { run: request.run, branch: request.branch, opening, events, panels, watch, nextTime };
+  return { run: request.run, branch: request.branch, opening, events, layers, panels, watch, nextTime };
 }
 
 function openingOf(kernel: Kernel, watch: NodeId | null): Opening {
@@ -52,6 +55,7 @@ function openingOf(kernel: Kernel, watch: NodeId | null): Opening {
   return {
     event: world.event - 1,
     time: world.time,
+    steps: { ...world.steps },
     nodes: world.nodes
       .filter((node) => !node.removed)
       .map((node): NodeFrame => ({

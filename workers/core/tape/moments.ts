@@ -21,7 +21,7 @@ export class Moments {
     this.list = before;
   }
 
-  add({ event, time, node, effects }: TapeEvent): void {
+  add({ event, time, node, process, effects }: TapeEvent): void {
     let most = 0;
     let moment: Moment | null = null;
     for (const effect of effects) {
@@ -29,7 +29,7 @@ export class Moments {
       const weight = this.weights.get(effect.key) ?? 0;
       if (weight <= most) continue;
       most = weight;
-      moment = { event, time, node, key: effect.key, args: effect.args };
+      moment = { event, time, node, process, key: effect.key, args: effect.args };
     }
     if (moment) this.list = [...this.list.slice(1 - MOMENTS_MAX), moment];
   }

@@ -262,6 +262,7 @@ export class Tape {
       branch,
       events: world.event,
       time: world.time,
+      steps: { ...world.steps },
       computing,
       ended: this.nextTime === null,
       ...this.#rates.read(),

@@ -6,6 +6,9 @@ export const texts = {
     '<n>{node}</n> publishes message <b>{number}</b> to its subscribers, if it has any.',
   'broker.publish.sentence_keyed':
     '<n>{node}</n> sends message <b>{number}</b> with the key <b>{key}</b> to <n>{to}</n>.',
+  'broker.publish.sentence_hashed':
+    '<n>{node}</n> sends message <b>{number}</b> to <b>{to}</b>, like every message with the key <b>{key}</b>.',
+  'broker.publish.why_hashed': '<v>murmur2({key}) mod partitions</v>= {hash} mod {partitions} = <b>{index}</b>',
   'broker.send.sentence':
     '<n>{node}</n> sends message <b>{number}</b> to <n>{to}</n>, and will not learn whether it arrives.',
   'broker.repeat.sentence':
@@ -24,6 +27,10 @@ export const texts = {
   'broker.work.sentence': '<n>{node}</n> starts handling message <b>{number}</b> from <n>{origin}</n>.',
   'broker.work.why': '<v>takes</v> <b>{takes}</b> ms; delivery <b>{attempt}</b>',
   'broker.work.why_log': '<v>takes</v> <b>{takes}</b> ms',
+  'broker.work.sentence_keyed':
+    '<n>{node}</n> starts handling message <b>{number}</b> (key <b>{key}</b>), from offset <b>{offset}</b> of <b>{partition}</b>.',
+  'broker.work.why_keyed':
+    'one consumer of {group} reads {partition}, offset by offset: messages with the key <b>{key}</b> keep the order of the log',
   'broker.handle.sentence': '<n>{node}</n> has finished handling message <b>{number}</b> from <n>{origin}</n>.',
   'broker.handle.why': '<v>delivery</v>= <b>{attempt}</b>; still waiting at <n>{node}</n>: <b>{waiting}</b>',
   'broker.handle.why_log':

@@ -4,6 +4,9 @@ export const texts = {
   'broker.publish.why': '<v>消息体</v>= <b>{bytes}</b> 字节',
   'broker.publish.sentence_subscribers': '<n>{node}</n> 发布消息 <b>{number}</b>，只有已订阅的一方会收到。',
   'broker.publish.sentence_keyed': '<n>{node}</n> 把键为 <b>{key}</b> 的消息 <b>{number}</b> 发给 <n>{to}</n>。',
+  'broker.publish.sentence_hashed':
+    '<n>{node}</n> 把消息 <b>{number}</b> 发往 <b>{to}</b>：键为 <b>{key}</b> 的消息都进这个分区。',
+  'broker.publish.why_hashed': '<v>murmur2({key}) mod 分区数</v>= {hash} mod {partitions} = <b>{index}</b>',
   'broker.send.sentence': '<n>{node}</n> 把消息 <b>{number}</b> 发给 <n>{to}</n>，但无法得知它是否送达。',
   'broker.repeat.sentence': '<n>{node}</n> 没有收到消息 <b>{number}</b> 的确认，再次把它发给 <n>{to}</n>。',
   'broker.repeat.why': '如果 broker 已经收到过这条消息，现在就有两份',
@@ -19,6 +22,10 @@ export const texts = {
   'broker.work.sentence': '<n>{node}</n> 开始处理 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.work.why': '<v>需要</v> <b>{takes}</b> ms；第 <b>{attempt}</b> 次投递',
   'broker.work.why_log': '<v>需要</v> <b>{takes}</b> ms',
+  'broker.work.sentence_keyed':
+    '<n>{node}</n> 开始处理消息 <b>{number}</b>（键 <b>{key}</b>），它位于 <b>{partition}</b> 的偏移量 <b>{offset}</b>。',
+  'broker.work.why_keyed':
+    '{group} 组里只有一个消费者读 {partition}，并且按偏移量依次读，所以键为 <b>{key}</b> 的消息保持日志里的顺序',
   'broker.handle.sentence': '<n>{node}</n> 处理完 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.handle.why': '<v>投递次数</v>= <b>{attempt}</b>；<n>{node}</n> 处还有 <b>{waiting}</b> 条在等',
   'broker.handle.why_log': '<v>处理过未提交</v>= <b>{uncommitted}</b> 条：<n>{node}</n> 若此时崩溃，这些消息会重复处理',

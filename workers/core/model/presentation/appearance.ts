@@ -118,6 +118,13 @@ export interface ProtocolAppearance<Message, Request = Json> {
    * When a carrier transports this protocol's messages, the page draws these messages instead of the carrier's packets.
    */
   readonly seenThrough?: true;
+  /** The protocol puts the layer below to work, as probes do for routing: at first both layers are shown. */
+  readonly workload?: true;
+  /**
+   * Messages and timers that write no note are routine, such as heartbeats and empty fetches. Steps pass over them
+   * unless all layers are shown.
+   */
+  readonly stepsAtNotes?: true;
   /** The drawer opens at the charts instead of the activity timeline. */
   readonly opensAtCharts?: true;
   /** The real system or standard that the protocol follows, with its version: `Kafka 4.0`. */

@@ -11,6 +11,9 @@ export const texts = {
   'kafka.append.sentence':
     '<n>{node}</n> appends messages from <n>{producer}</n> to <b>{partition}</b> at offset <b>{offset}</b>.',
   'kafka.append.why': '<v>messages</v>= <b>{records}</b>; in-sync replicas <b>{inSync}</b>',
+  'kafka.append.sentence_keyed':
+    '<n>{node}</n> appends message <b>{number}</b> (key <b>{key}</b>) to the end of <b>{partition}</b>, behind all earlier ones.',
+  'kafka.append.why_keyed': '<v>offset</v>= <b>{offset}</b>; in-sync replicas <b>{inSync}</b>',
   'kafka.known.sentence':
     '<n>{node}</n> already has this batch for <b>{partition}</b>, and confirms it without appending it again.',
   'kafka.known.why': '<v>sequence number</v>= <b>{sequence}</b>, already at offset <b>{offset}</b>',

@@ -49,6 +49,7 @@ function isRequest(request: Json): request is Request {
 
 /** How the store and its clients look and how heavy their notes are. */
 export const kvAppearance: ProtocolAppearance<Message> = {
+  workload: true,
   spelling: 'KV',
   nodes: { disc: server, client },
   glyphs: {

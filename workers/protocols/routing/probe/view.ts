@@ -4,6 +4,7 @@ import type { Message } from './state.ts';
 
 /** How it looks and how heavy its notes are. */
 export const probeAppearance: ProtocolAppearance<Message> = {
+  workload: true,
   nodes,
   glyphs: { Probe: { shape: 'square', hue: 'blue' } },
   versionsIn: () => [],

@@ -148,7 +148,10 @@ function noteAppended(
   offset: number,
 ): void {
   const inSync = tableGet(state.metadata.partitions, partition)?.isr.length ?? 0;
-  self.note('kafka.append', { node: self.id, producer: from, partition, offset, records: entries.length, inSync });
+  const args = { node: self.id, producer: from, partition, offset, records: entries.length, inSync };
+  const { key = '', number } = entries[0] ?? {};
+  const isOneKeyed = entries.length === 1 && key !== '' && number !== undefined;
+  self.note('kafka.append', isOneKeyed ? { ...args, form: 'keyed', number, key } : args);
 }
 
 /**

@@ -40,9 +40,14 @@ export function murmur2(text: string): number {
   return hash ^ (hash >>> 15);
 }
 
+/** The hash of a key, made positive. */
+export function hashOfKey(key: string): number {
+  return murmur2(key) & 0x7fffffff;
+}
+
 /** The number of the partition in which a key's messages stand. */
 export function partitionOfKey(key: string, partitions: number): number {
-  return (murmur2(key) & 0x7fffffff) % partitions;
+  return hashOfKey(key) % partitions;
 }
 
 /** `String.hashCode` of Java, made positive: by it a group finds its partition of `__consumer_offsets`. */

@@ -81,7 +81,9 @@ function work(self: Process, before: ClientState): ClientState {
       number: next.entry.number!,
       group: self.config['group.id'],
       takes: takes / MILLISECOND,
-      form: 'log',
+      ...(next.entry.key === ''
+        ? { form: 'log' }
+        : { form: 'keyed', key: next.entry.key, partition: next.partition, offset: next.offset }),
     });
     self.setTimer('handled', takes);
     const left = polledAt + self.config['max.poll.interval.ms'] * MILLISECOND - self.monotonic;

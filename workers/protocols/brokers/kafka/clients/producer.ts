@@ -7,13 +7,14 @@ import { gapAfter, keyAt } from '../../workload.ts';
 import type { Entry } from '../log.ts';
 import { anyBroker, ask, expanded, leaderOf, reachableLeader, refresh, seekLeader } from './client.ts';
 import { isOf, partitionName, topicOf, topicSetting } from '../topics.ts';
-import { partitionOfKey } from './murmur2.ts';
+import { hashOfKey, partitionOfKey } from './murmur2.ts';
 import { batchOf, BATCH_HEAD, estimatedBytes, messageEntry, valueBytesOf } from '../records.ts';
 import { forgetWork } from './consumer.ts';
 import { noteLost, readersOf } from '../readers.ts';
 import { kafkaSettings } from '../settings.ts';
 import type { ResponseBody, ErrorName } from '../messages.ts';
 import type { ClientState, Config, Pending, ProducerState, Process, Queued } from '../state.ts';
+import type { NoteArgs } from '../../../../core/model/event.ts';
 
 export const newProducer: ProducerState = {
   producer: null,
@@ -109,7 +110,8 @@ function send(
   const to = size > limit ? topic : after.produces!.queue.at(-1)!.partition;
   const readers = readersOf(self, topic);
   const groups = readers.map(({ group }) => group);
-  self.note('broker.publish', { node: self.id, number, to, bytes: bytes ?? 0, groups, ...keyed(key) });
+  const choice = key === '' || size > limit ? keyed(key) : hashed(key, partitionCount(self, counted, topic));
+  self.note('broker.publish', { node: self.id, number, to, bytes: bytes ?? 0, groups, ...choice });
   if (bytes === null) self.note('kafka.tombstone', { node: self.id, partition: to, number, key });
   if (size > limit) {
     // `KafkaProducer.ensureValidRecordSize` throws `RecordTooLargeException`.
@@ -456,4 +458,9 @@ function backoffOf({ 'retry.backoff.ms': first }: Config, attempts: number): Nan
 /** A batch is retried until `retries` or `delivery.timeout.ms` is used up. */
 function hasTime(config: Config, batch: Queued, after: Nanoseconds): boolean {
   return batch.attempts <= config.retries && after < deadlineOf(config, batch);
+}
+
+/** What `broker.publish` says of how a key picks its partition. */
+function hashed(key: string, partitions: number): NoteArgs {
+  return { form: 'hashed', key, hash: hashOfKey(key), partitions, index: partitionOfKey(key, partitions) };
 }
