@@ -135,6 +135,20 @@ testAlone.describe('with a finger', () => {
       ).toBeVisible();
     },
   );
+
+  testAlone('all tabs are in view; the description, the legend and the costs open on a tap', async ({ page }) => {
+    await openAddress(page, 'routing-abilene');
+    await button(page, 'Read all').tap();
+    await expect(page.getByText('then computes its own routes')).toBeInViewport({ ratio: 1 });
+    await page.locator('.caption').getByRole('button', { name: 'Close' }).tap();
+    for (const name of ['Inspector', 'Metrics', 'Timeline', 'Events', 'Packets', 'Checks']) {
+      await expect(page.getByRole('tab', { name })).toBeInViewport({ ratio: 0.95 });
+    }
+    await expect(page.locator('.mapkey')).toBeHidden();
+    await button(page, 'Legend and details').tap();
+    await expect(page.locator('.mapkey')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.cost', { hasText: '1893' })).toBeVisible();
+  });
 });
 
 test('the buttons of the caption keep their places while one steps and reads the instructions', async ({ page }) => {
@@ -152,4 +166,11 @@ test('the buttons of the caption keep their places while one steps and reads the
   await about.click();
   await expect(why).toBeHidden();
   expect((await about.boundingBox())?.x).toBe(places[0]?.x);
+});
+
+test('at 200% zoom the stage keeps a useful height, and the transport stays in view', async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 450 });
+  await openStoppedAt(page, 'raft-election', '20');
+  await expect.poll(async () => (await page.locator('.stage').boundingBox())?.height).toBeGreaterThan(250);
+  await expect(button(page, 'Step forward')).toBeInViewport({ ratio: 1 });
 });

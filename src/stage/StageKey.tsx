@@ -5,6 +5,7 @@ import { useText } from '../base/i18n/text.ts';
 import { sessionNames } from '../run/state/session-names.ts';
 import { Glyph } from '../base/protocols/Glyph.tsx';
 import { lazyComponent } from '../base/ui/lazy-component.tsx';
+import { PHONE } from '../base/ui/useMedia.ts';
 import { glyphOf, marksOf, messageName, visibleMessageOf, appearanceOf } from '../base/protocols/appearance.ts';
 import type { MessageGlyph, MessageMarks } from '../../workers/core/model/presentation/appearance.ts';
 import type { EventChunk } from '../../workers/service/contract.ts';
@@ -151,7 +152,8 @@ function watchReach(key: HTMLElement, measured: (size: Size) => void): () => voi
   const observer = new ResizeObserver(() =>
     measured({
       width: key.offsetLeft + key.offsetWidth,
-      height: (key.offsetParent?.clientHeight ?? 0) - key.offsetTop,
+      // On a phone the legend stands below the drawing, and covers nothing.
+      height: matchMedia(PHONE).matches ? 0 : (key.offsetParent?.clientHeight ?? 0) - key.offsetTop,
     }),
   );
   observer.observe(key);

@@ -7,6 +7,7 @@ import type { IconName } from '../base/ui/icons.tsx';
 import { lazyComponent } from '../base/ui/lazy-component.tsx';
 import type { Session, Tool } from '../run/state/types.ts';
 import { preferences } from '../base/preferences/preferences.ts';
+import { classes } from './scene/classes.ts';
 import { useIsSheet } from './useIsSheet.ts';
 import type { PartitionDialog } from './PartitionDialog.tsx';
 
@@ -37,6 +38,7 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
   const text = useText();
   const current = useStore(session.store, (state) => state.tool);
   const [dividing, setDividing] = useState(false);
+  const [showsLegend, setShowsLegend] = useState(false);
   const drawing = useIsSheet(session);
   const fixed = useStore(session.store, (state) => state.info.fixed ?? false);
   useEffect(() => {
@@ -79,6 +81,13 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
         <IconButton icon="divide" name={text('stage.tool.partition')} shortcut="⇧P" onClick={() => setDividing(true)} />
       )}
       <IconButton className="fit" icon="fit" name={text('stage.tool.fit')} shortcut="0" onClick={fit} />
+      <IconButton
+        className={classes('legendbutton only-phone', { on: showsLegend })}
+        icon="about"
+        name={text('stage.tool.legend')}
+        aria-pressed={showsLegend}
+        onClick={() => setShowsLegend(!showsLegend)}
+      />
       {dividing ? (
         <Suspense fallback={null}>
           <LazyPartition

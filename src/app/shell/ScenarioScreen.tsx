@@ -156,6 +156,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
     WelcomeBanner,
     Inspector,
     LiveMetrics,
+    keepFocus,
     keepRun,
     writePlayheadAttributes,
     StageTable,
@@ -167,6 +168,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
     () => (main.current ? writePlayheadAttributes(main.current, session) : undefined),
     [writePlayheadAttributes, session],
   );
+  useEffect(() => (main.current ? keepFocus(main.current) : undefined), [keepFocus]);
   return (
     <OpenMenuContext value={open}>
       <div className={classes(`app ${family}`, { compares: pair !== null })}>

@@ -14,3 +14,4 @@ export { Transport } from '../../panels/timeline/Transport.tsx';
 export { Bar } from './Bar.tsx';
 export { WelcomeBanner } from './WelcomeBanner.tsx';
 export { writePlayheadAttributes } from './playhead-attributes.ts';
+export { keepFocus } from './keep-focus.ts';

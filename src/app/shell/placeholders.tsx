@@ -24,6 +24,7 @@ export const placeholders: typeof DeferredUi = {
     ),
   Inspector: ({ session }) => (session.store.getState().selection ? <section className="inspector only-desk" /> : null),
   LiveMetrics: () => <div className="livemetrics" />,
+  keepFocus: () => () => {},
   keepRun: () => () => {},
   mountGestures: () => () => {},
   mountKeyboard: () => () => {},
@@ -41,7 +42,7 @@ function FirstWords({ session }: Props): ReactNode {
   const words = scenario.text[useLanguage()];
   return (
     <div className="caption">
-      <div className="say">
+      <div className="say folded">
         {recorded ? null : (
           <>
             <p>{words.try}</p>

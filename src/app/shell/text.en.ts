@@ -28,7 +28,7 @@ export const texts = {
   'app.size.large': 'Larger, for the back row',
   'app.size.usual': 'Usual size',
   'app.hello': 'Take this network apart: cut a link, and step through what happens.',
-  'app.hello.short': 'Take this network apart.',
+  'app.hello.short': 'New here?',
   'app.hello.acted': 'Share a link: it opens this run at this step, with your changes.',
   'app.hello.acted.short': 'Share this run.',
   'app.hello.stories': 'Start with a story',

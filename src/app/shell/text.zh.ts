@@ -28,7 +28,7 @@ export const texts = {
   'app.size.large': '放大，让后排也看得清',
   'app.size.usual': '恢复平常大小',
   'app.hello': '动手拆解这个网络：切断一条链路，再一步一步看会发生什么。',
-  'app.hello.short': '把这个网络拆开来看。',
+  'app.hello.short': '第一次来？',
   'app.hello.acted': '分享链接，别人就能看到这次运行的这一步和你的改动。',
   'app.hello.acted.short': '分享这次运行。',
   'app.hello.stories': '先看一个小故事',

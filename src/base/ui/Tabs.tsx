@@ -1,6 +1,13 @@
 import { useId, useRef, type KeyboardEvent, type ReactNode } from 'react';
+import { Icon, type IconName } from './icons.tsx';
 
-export type Tab<Id extends string> = { readonly id: Id; readonly name: string; readonly count?: number };
+export type Tab<Id extends string> = {
+  readonly id: Id;
+  readonly name: string;
+  readonly count?: number;
+  /** Is shown instead of the name. */
+  readonly icon?: IconName;
+};
 
 type Props<Id extends string> = {
   /** What the tabs choose between. */
@@ -50,12 +57,13 @@ export function Tabs<Id extends string>({
               role="tab"
               id={`${id}-${tab.id}`}
               className={tabClassName}
+              aria-label={tab.icon && tab.name}
               aria-selected={tab.id === selected}
               aria-controls={`${id}-panel`}
               tabIndex={tab.id === selected ? 0 : -1}
               onClick={() => select(tab.id)}
             >
-              {tab.name}
+              {tab.icon ? <Icon name={tab.icon} /> : tab.name}
               {tab.count ? <span className="tabcount">{tab.count}</span> : null}
             </button>
           ))}

@@ -58,20 +58,19 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
     (named.length > 0 || !haveRoom(drawn, all)) && runs.length > 1 && whole >= runs.length * (NARROW + GAP) - GAP;
   const columns = isBeside ? runs.map((run) => [run]) : [runs];
   const width = Math.floor((whole + GAP) / columns.length) - GAP;
-  const isKeyAbove = isBeside && width < KEYED;
-  const height = all - useHeads(box, isBeside ? 1 : runs.length) - (isKeyAbove ? KEY_HEIGHT : 0);
+  const height = all - useHeads(box, isBeside ? 1 : runs.length) - (isBeside ? KEY_HEIGHT : 0);
   const stretch = useTimeWindow(session, lengthOf);
   const isNarrow = width < NARROW;
   const left = Math.max(isNarrow ? 50 : 74, ...named.map((name) => Math.min(labelWidth(name) + 12, width / 4)));
   const x = scaleLinear(
     [stretch.from, stretch.until],
-    [left, width - (isNarrow ? 8 : width < KEYED ? SAYS_SHORT : SAYS)],
+    [left, width - (isNarrow ? 8 : width < WIDE ? SAYS_SHORT : SAYS)],
   );
   const sizes = sizesFor(isBeside ? drawn.slice(0, 1) : drawn, height);
   return (
     <section
       ref={page}
-      className={classes('drawerpage scrolls activity', { keyabove: isKeyAbove })}
+      className={classes('drawerpage scrolls activity', { keyabove: isBeside })}
       aria-label={text('drawer.activity.region')}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
       tabIndex={0}
@@ -105,10 +104,11 @@ function useHeads(columns: RefObject<HTMLElement | null>, runs: number): number 
 
 /** Below this width (px) there is no room beside the drawing. */
 const NARROW = 440;
-/** A column of this width has room for the key beside its head; otherwise the key takes a line of this height (px). */
-const KEYED = 600;
+/** A column of this width has room for all that is said beside its rows (px). */
+const WIDE = 600;
+/** Above two columns the key takes a line of this height (px). */
 const KEY_HEIGHT = 18;
-/** Room for what is said beside a row, and in a column without room for the key (px). */
+/** Room for what is said beside a row, and in a column that is not wide (px). */
 const [SAYS, SAYS_SHORT] = [176, 132];
 /** Between two runs side by side (px). */
 const GAP = 24;

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -17,6 +17,7 @@ import type { Sentence } from '../../run/interventions/sentences.ts';
 import { describe, describeNext, type CaptionContext, type EventDescription } from './describe.ts';
 import { keepHeight } from './keep-height.ts';
 import { LiveRegion, type Announcement } from './LiveRegion.tsx';
+import { Opening } from './Opening.tsx';
 import { CaptionText } from './CaptionText.tsx';
 import { sceneOf } from './scene.ts';
 import { strokeLines } from './stroke.ts';
@@ -40,7 +41,6 @@ const CaptionOfTwo = lazyComponent(
 
 /** One sentence about the event under the playhead, one line of arithmetic, and what comes next. */
 export function Caption({ session }: { readonly session: Session }): ReactNode {
-  const language = useLanguage();
   const names = sessionNames(session);
   const topic = useTopic(session);
   const violations = useStore(session.store, (state) => state.index?.violations) ?? none;
@@ -50,14 +50,13 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   const broken = violations.find((candidate) => candidate.event === event) ?? null;
   const lost = useStore(session.store, (state) => lossAt(state, event));
   const runs = useRuns(session);
-  const { shown: opening, toggle } = useOpening(runs, broken !== null);
+  const { shown: opening, reading, toggle } = useOpening(runs, broken !== null);
   const violation = opening ? null : broken;
   const two = runs.length > 1 && !opening && !violation;
   const said = speakOf([violation, lost], spoken);
   const stroke = useStore(session.store, (state) => state.stroke ?? null);
   const drawn = stroke ? strokeLines(stroke) : null;
   const text = useText();
-  const words = session.store.getState().info.scenario.text[language];
   const challenges = useChallenges(session);
 
   const story = useStore(session.store, (state) => state.story ?? null);
@@ -83,12 +82,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
         {drawn ? (
           <Description said={drawn} broken={null} />
         ) : opening ? (
-          <div className="say">
-            <p>{words.try}</p>
-            <div className="why">
-              <span>{words.watch}</span>
-            </div>
-          </div>
+          <Opening session={session} reading={reading} close={toggle} />
         ) : two ? (
           <Suspense fallback={<div className="say" />}>
             <CaptionOfTwo session={session} runs={runs} />

@@ -43,6 +43,7 @@ export const texts = {
   'caption.link.why': '<v>detection</v>= <b>{delay}</b> after the link changed',
   'caption.hop': '<n>{node}</n> forwards {message} towards <n>{to}</n>, according to its forwarding table.',
   'caption.hop.why': '<v>TTL</v>= <b>{ttl}</b> {ttl:hop|hops} left',
+  'caption.unfold': 'Read all',
   'caption.why': 'Why?',
   'caption.drop.loss': '{message} for <n>{to}</n> is lost on {link}: the link loses some packets at random.',
   'caption.drop.loss.why': '<v>loss</v>= <b>{loss}</b> of all packets; this one got {position} of the way',

@@ -41,6 +41,7 @@ export const texts = {
   'caption.link.why': '<v>检测用时</v>= 链路变化之后 <b>{delay}</b>',
   'caption.hop': '<n>{node}</n> 根据转发表，转发发往 <n>{to}</n> 的 {message}。',
   'caption.hop.why': '<v>TTL</v>= 还剩 <b>{ttl}</b> 跳',
+  'caption.unfold': '展开',
   'caption.why': '为什么？',
   'caption.drop.loss': '发给 <n>{to}</n> 的 {message} 在 {link} 上丢失：这条链路会随机丢包。',
   'caption.drop.loss.why': '<v>丢包率</v>= <b>{loss}</b>；这个包在全程的 {position} 处丢失',

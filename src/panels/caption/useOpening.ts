@@ -22,7 +22,13 @@ const READ = 8_000;
 export function useOpening(
   [first, second]: readonly RunOnPage[],
   wrong: boolean,
-): { readonly shown: boolean; /** Puts it away, or brings it back. */ readonly toggle: () => void } {
+): {
+  readonly shown: boolean;
+  /** Somebody has asked for it. */
+  readonly reading: boolean;
+  /** Puts it away, or brings it back. */
+  readonly toggle: () => void;
+} {
   const session = first!.session;
   const beside = second?.session ?? null;
   const [over, setOver] = useState(false);
@@ -84,5 +90,5 @@ export function useOpening(
     setOver(true);
     session.store.setState({ reading: !shown });
   };
-  return { shown, toggle };
+  return { shown, reading, toggle };
 }

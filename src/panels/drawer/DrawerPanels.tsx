@@ -135,11 +135,13 @@ export function PhonePanel({ session }: Props): ReactNode {
   if (figure !== left.figure) setLeft({ selection, figure });
   const isInspecting = selection !== null && left.selection !== selection;
   const [tall, setTall] = useState(false);
+  // Six names would not fit the row.
+  const inspectorTab: Tab<'inspector'> = { id: 'inspector', name: text('inspector.title'), icon: 'select' };
   return (
     <section className={classes('drawer phonepanel', { tall })} aria-label={text('drawer.title')}>
       <Tabs
         label={text('drawer.title')}
-        tabs={[...(selection ? [{ id: 'inspector' as const, name: text('inspector.title') }] : []), ...tabs]}
+        tabs={[...(selection ? [inspectorTab] : []), ...tabs]}
         selected={isInspecting ? 'inspector' : tab}
         select={(id) => {
           setLeft({ selection: id === 'inspector' ? null : selection, figure });

@@ -37,7 +37,10 @@ export function mountKeyboard(context: StageContext): () => void {
   );
   document.addEventListener(
     'keydown',
-    offered((event) => preferences.getState().singleKeys && (view(context, event) || intervene(context, event))),
+    offered((event) => {
+      if (event.key === 'Escape') return stepOut(context);
+      return preferences.getState().singleKeys && (view(context, event) || intervene(context, event));
+    }),
     { signal },
   );
   root.addEventListener('focusout', () => carrier.putDown(false), { signal });
@@ -109,11 +112,11 @@ function draw(
   return true;
 }
 
-/** One step outward: from a tool to none, from a selection to none. @returns whether there was one to take. */
+/** One step outward: from a tool to none, from a selection or a "Why?" to none. @returns whether there was one to take. */
 function stepOut({ session }: StageContext): boolean {
-  const { tool, selection } = session.store.getState();
+  const { tool, selection, asked } = session.store.getState();
   if (tool !== 'select') session.store.setState({ tool: 'select' });
-  else if (selection) session.select(null);
+  else if (selection || asked) session.select(null);
   else return false;
   return true;
 }
@@ -128,7 +131,7 @@ function view(context: StageContext, event: KeyboardEvent): boolean {
   else if (key === '0') context.fit();
   else if (key === 'z' && event.shiftKey) context.camera.zoomBy(1 / ZOOM_STEP);
   else if (key === 'z') zoomTo(context);
-  else return key === 'escape' && stepOut(context);
+  else return false;
   return true;
 }
 

@@ -5,6 +5,7 @@ export const texts = {
   'stage.tool.scissors': 'Cut',
   'stage.tool.add': 'Add node',
   'stage.tool.fit': 'Fit',
+  'stage.tool.legend': 'Legend and details',
   'stage.tool.partition': 'Partition',
   'stage.menu.inspect': 'Inspect',
   'stage.menu.join': 'Link to another node',

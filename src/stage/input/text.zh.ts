@@ -5,6 +5,7 @@ export const texts = {
   'stage.tool.scissors': '切断',
   'stage.tool.add': '添加节点',
   'stage.tool.fit': '显示全部',
+  'stage.tool.legend': '图例和细节',
   'stage.tool.partition': '网络分区',
   'stage.menu.inspect': '查看详情',
   'stage.menu.join': '连接到另一个节点',

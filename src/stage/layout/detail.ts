@@ -24,6 +24,14 @@ export function detailFor(nodes: number, width: number, height = Infinity): Deta
   return width < ROOMY_WIDTH || height < nodes * HEIGHT_EACH ? 'compact' : 'full';
 }
 
+/** From this height (px), a narrow stage has room for words above and below its nodes. */
+const TALL_HEIGHT = 380;
+
+/** The detail of the words on a stage. A narrow one that is tall writes values, logs and costs beside small nodes. */
+export function wordDetailFor(detail: Detail, width: number, height: number): Detail {
+  return detail === 'compact' && width < ROOMY_WIDTH && height >= TALL_HEIGHT ? 'full' : detail;
+}
+
 /** Whether every node is labelled, not only those that somebody looks at. */
 export function labelsAll(detail: Detail): boolean {
   return detail === 'full' || detail === 'compact';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { labelsAll } from '../layout/detail.ts';
+import { labelsAll, wordDetailFor } from '../layout/detail.ts';
 import {
   chords,
   lengthOf,
@@ -53,14 +53,15 @@ export function labelPlacer(
   const spoken = new AccessibleNames(appearance);
   return (scene, version, size, taken, cracked) => {
     const words = new Map<NodeId, NodeWords>();
+    const detail = scene.lanes ? scene.detail : wordDetailFor(scene.detail, size.width, size.height);
     for (const node of labelsAll(scene.detail)
       ? scene.nodes
       : appearance.lookedAt.flatMap((id) => scene.node(id) ?? [])) {
-      const said = spoken.of(node, scene.detail);
+      const said = spoken.of(node, detail);
       if (said) words.set(node.spec.id, said);
     }
     const roomy =
-      scene.detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
+      detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
     const priced = roomy && scene.links.length <= PRICED_MAX ? pricesOf(scene, appearance) : [];
     const nextKey = `${version}|${appearance.selectedNode ?? ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${widthOf(block)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
     if (lettering && nextKey === key) return { ...lettering, words };

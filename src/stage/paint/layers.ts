@@ -73,6 +73,6 @@ export function coveredBy({ width }: Size, detail: Detail): readonly Box[] {
   }
   return [
     { x: 75, y: 24, halfWidth: 75, halfHeight: 18 },
-    { x: width - 56, y: 30, halfWidth: 56, halfHeight: 24 },
+    { x: width - 78, y: 30, halfWidth: 78, halfHeight: 24 },
   ];
 }

@@ -1,0 +1,36 @@
+/**
+ * Keeps the keyboard focus from falling to the page. When the focused element is removed (a deleted node, a closed
+ * inspector), the focus goes to the nearest panel around that element that takes it, or else to the network.
+ * @returns an end to it
+ */
+export function keepFocus(main: HTMLElement): () => void {
+  let ancestors: readonly Element[] = [];
+  const observer = new MutationObserver(() => {
+    if (document.activeElement !== document.body || ancestors[0]?.isConnected) return;
+    const panel = ancestors.find((element) => element.isConnected && element.hasAttribute('tabindex'));
+    if (panel instanceof HTMLElement) panel.focus({ preventScroll: true });
+    else focusNetwork(main);
+  });
+  const watch = (event: FocusEvent): void => {
+    ancestors = event.composedPath().filter((target) => target instanceof Element);
+    observer.disconnect();
+    // Not the whole tree: the stage changes in every frame.
+    for (const ancestor of ancestors.slice(1)) observer.observe(ancestor, { childList: true });
+  };
+  document.addEventListener('focusin', watch);
+  // The link or button that opened the scenario is gone. A page that has just been loaded is read from its top.
+  if (document.activeElement === document.body && navigator.userActivation?.hasBeenActive) focusNetwork(main);
+  return () => {
+    document.removeEventListener('focusin', watch);
+    observer.disconnect();
+  };
+}
+
+/** The network as a whole, not a node: a second Delete must not remove a node that nobody has chosen. */
+function focusNetwork(main: HTMLElement): void {
+  const network = main.querySelector<HTMLElement>(':is(.stage:not(.two) > *, [data-focused="true"]) > .sheetview');
+  if (!network) return;
+  network.tabIndex = -1;
+  network.focus({ preventScroll: true });
+  network.addEventListener('blur', () => network.removeAttribute('tabindex'), { once: true });
+}
