@@ -90,22 +90,22 @@ async function focusProbe(page: Page): Promise<void> {
 
 test('a router crashes and is restarted by its menu', async ({ page }) => {
   await choose(page, await placeOfNode(node(page, 'CHIN')), 'Crash');
-  await expect(node(page, 'CHIN')).toHaveAccessibleName(/crashed/);
+  await expect(node(page, 'CHIN')).toHaveAccessibleName(/, down/);
   await isRecorded(page, /You crashed CHIN/, 'Crash CHIN');
   await choose(page, await placeOfNode(node(page, 'CHIN')), 'Restart node');
-  await expect(node(page, 'CHIN')).not.toHaveAccessibleName(/crashed/);
+  await expect(node(page, 'CHIN')).not.toHaveAccessibleName(/, down/);
   await expect(caption(page)).toContainText('You restarted CHIN');
   await page.keyboard.press('Control+z');
-  await expect(node(page, 'CHIN')).toHaveAccessibleName(/crashed/);
+  await expect(node(page, 'CHIN')).toHaveAccessibleName(/, down/);
 });
 
 test('K crashes and restarts the selected router', async ({ page }) => {
   await clickAt(page, await placeOfNode(node(page, 'CHIN')));
   await page.keyboard.press('k');
-  await expect(node(page, 'CHIN')).toHaveAccessibleName(/crashed/);
+  await expect(node(page, 'CHIN')).toHaveAccessibleName(/, down/);
   await settle(page);
   await page.keyboard.press('k');
-  await expect(node(page, 'CHIN')).not.toHaveAccessibleName(/crashed/);
+  await expect(node(page, 'CHIN')).not.toHaveAccessibleName(/, down/);
 });
 
 test('P stops the clock of the selected router and lets it run again; its inspector sets it', async ({ page }) => {
@@ -117,7 +117,7 @@ test('P stops the clock of the selected router and lets it run again; its inspec
   await expect(caption(page)).toContainText('You let the clock of CHIN run');
   await settle(page);
   const inspector = page.getByRole('region', { name: 'Inspector' });
-  await inspector.getByRole('textbox', { name: /^Ahead by/ }).click();
+  await inspector.getByRole('textbox', { name: /^Offset/ }).click();
   await page.keyboard.press('Control+a');
   await page.keyboard.type('-200 ms');
   await page.keyboard.press('Enter');
@@ -137,8 +137,8 @@ test('a packet that is held stays where it is until it is let go', async ({ page
     .getByRole('row', { name: /held by you/ })
     .getByRole('button')
     .click();
-  await page.getByRole('region', { name: 'Inspector' }).getByRole('button', { name: 'Let go' }).click();
-  await expect(caption(page)).toContainText(/You let go of Probe \(packet/);
+  await page.getByRole('region', { name: 'Inspector' }).getByRole('button', { name: 'Release' }).click();
+  await expect(caption(page)).toContainText(/You released Probe \(packet/);
 });
 
 test('X cuts the selected link and H heals it', async ({ page }) => {
@@ -149,8 +149,8 @@ test('X cuts the selected link and H heals it', async ({ page }) => {
   await settle(page);
   await page.keyboard.press('h');
   await expect(link(page, 'ATLA–HSTN')).toHaveAccessibleName(/, up/);
-  await expect(caption(page)).toContainText('You healed Atlanta–Houston');
-  await expect(button(page, 'Undo: Heal Atlanta–Houston')).toBeEnabled();
+  await expect(caption(page)).toContainText('You restored Atlanta–Houston');
+  await expect(button(page, 'Undo: Restore Atlanta–Houston')).toBeEnabled();
 });
 
 test('a link is cut and restored by its menu', async ({ page }) => {
@@ -163,7 +163,7 @@ test('a link is cut and restored by its menu', async ({ page }) => {
 
 test('the pill at a crack heals it, and so does a click on the crack with the scissors', async ({ page }) => {
   await cutByScissors(page, 'ATLA–HSTN', 0.5);
-  await button(page, /^Heal /).click();
+  await button(page, /^Restore /).click();
   await expect(cutLinks(page)).toHaveCount(0);
   await settle(page);
   await page.keyboard.press('Control+z');
@@ -229,7 +229,7 @@ test('the Partition button parts chosen nodes from the others', async ({ page })
   await dialog.getByRole('button', { name: 'Cut 2 links' }).click();
   await expect(cutLinks(page)).toHaveCount(2);
   await isRecorded(page, /You cut 2 links at once/, 'Cut 2 links');
-  await button(page, 'Heal all 2 links of this cut').click();
+  await button(page, 'Restore all 2 links of this cut').click();
   await expect(cutLinks(page)).toHaveCount(0);
 });
 

@@ -107,7 +107,7 @@ test('a person without a mouse cuts a link, watches, steps back, cuts another, a
     await page.keyboard.press('s');
     await press(page, 'Tab', drawerView(page, 'Branches'));
     await page.keyboard.press('Enter');
-    await press(page, 'Tab', button(page, 'Compare the ends'));
+    await press(page, 'Tab', button(page, 'Compare outcomes'));
     await page.keyboard.press('Enter');
     await expect(page.locator('.digest')).toHaveCount(3);
     expect(new Set(await page.locator('.digest').allInnerTexts()).size).toBe(3);
@@ -227,7 +227,7 @@ testAlone('single keys can be turned off, and then only their buttons act', asyn
   await openStopped(page);
   await press(page, 'Tab', button(page, 'More'), 20);
   await page.keyboard.press('Enter');
-  await press(page, 'ArrowDown', page.getByRole('menuitem', { name: 'Turn single keys off' }));
+  await press(page, 'ArrowDown', page.getByRole('menuitem', { name: 'Turn single-key shortcuts off' }));
   await page.keyboard.press('Enter');
   const { event } = await now(page);
   await walkToNode(page, 'DNVR');

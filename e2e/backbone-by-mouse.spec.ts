@@ -111,7 +111,7 @@ test('a person cuts a link, watches, steps back, cuts another, and has both bran
     const lane = page.getByRole('contentinfo').getByRole('button', { name: 'Cut Denver–Kansas City' });
     await expect(lane).toBeVisible();
     const first = await digests(page);
-    expect([...first.keys()]).toEqual(['As the scenario has it', 'Cut Denver–Kansas City', 'Cut Houston–Los Angeles']);
+    expect([...first.keys()]).toEqual(['Original run', 'Cut Denver–Kansas City', 'Cut Houston–Los Angeles']);
     expect(new Set(first.values()).size).toBe(3);
 
     await switchTo(page, 'Cut Denver–Kansas City');
@@ -138,9 +138,9 @@ test('a person cuts a link, watches, steps back, cuts another, and has both bran
 test('a click on a crack with the scissors heals it, and so does the pill beside it', async ({ page }) => {
   await openStoppedAt(page, ABILENE, QUIET);
   await cutByScissors(page, 'DNVR–KSCY', 0.5);
-  await button(page, 'Heal Denver–Kansas City').or(button(page, 'Heal DNVR–KSCY')).click();
+  await button(page, 'Restore Denver–Kansas City').or(button(page, 'Restore DNVR–KSCY')).click();
   await expect(cutLinks(page)).toHaveCount(0);
-  await expect(button(page, 'Undo: Heal Denver–Kansas City')).toBeEnabled();
+  await expect(button(page, 'Undo: Restore Denver–Kansas City')).toBeEnabled();
 });
 
 test('stepping over a recorded cut plays it again, and back takes it away; what to watch can be read at any time', async ({

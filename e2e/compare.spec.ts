@@ -101,7 +101,7 @@ test('what is done to a server is done in both, what is set at a balancer in one
   await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
   await settle(page);
   for (const letter of ['A', 'B'] as const) {
-    await expect(node(page, letter, 'S1')).toHaveAccessibleName(/crashed|down/i);
+    await expect(node(page, letter, 'S1')).toHaveAccessibleName(/, down/);
   }
   await policy(page, 'B').click();
   await page.getByRole('menuitemradio', { name: /^Least connections/ }).click();
@@ -115,17 +115,17 @@ test('what is done to a server is done in both, what is set at a balancer in one
   await settle(page);
   await expect(policy(page, 'B')).toHaveAccessibleName('policy: Power of two choices');
   for (const letter of ['A', 'B'] as const) {
-    await expect(node(page, letter, 'S1')).toHaveAccessibleName(/crashed|down/i);
+    await expect(node(page, letter, 'S1')).toHaveAccessibleName(/, down/);
   }
   await page.keyboard.press('Control+z');
   await settle(page);
   for (const letter of ['A', 'B'] as const) {
-    await expect(node(page, letter, 'S1')).not.toHaveAccessibleName(/crashed|down/i);
+    await expect(node(page, letter, 'S1')).not.toHaveAccessibleName(/, down/);
   }
   await page.keyboard.press('Control+Shift+Z');
   await settle(page);
   for (const letter of ['A', 'B'] as const) {
-    await expect(node(page, letter, 'S1')).toHaveAccessibleName(/crashed|down/i);
+    await expect(node(page, letter, 'S1')).toHaveAccessibleName(/, down/);
   }
 });
 
@@ -160,7 +160,7 @@ test('a run is compared by the menu, and one of the two goes on alone', async ({
   await settle(page);
   expect(await now(page)).toEqual({ event, time });
   await clickAt(page, await placeOfNode(node(page, 'B', 'LB')));
-  await fromMenu(page, /^Go on with run B alone/);
+  await fromMenu(page, /^Keep only run B/);
   await expect(run(page, 'B')).toBeHidden();
   await settle(page);
   await expect(page.locator('.runhead').getByRole('button', { name: /^policy: / })).not.toHaveAccessibleName(
@@ -175,7 +175,7 @@ test('run anew with another rate, both have it, and each keeps its policy', asyn
   await openPair(page);
   await fromMenu(page, /^Settings|^Parameters|^Run with/);
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel(/^arrival rate/).fill('60');
+  await dialog.getByLabel(/^requests per second/).fill('60');
   await dialog.getByRole('button', { name: /^Run/ }).click();
   await expect(run(page, 'B').getByRole('group', { name: 'Network' })).toBeVisible();
   await expect(policy(page, 'A')).toHaveAccessibleName('policy: Round-robin');
@@ -230,7 +230,7 @@ testAlone(
     await page.goto(await dialog.getByRole('textbox').first().inputValue());
     await settle(page);
     for (const letter of ['A', 'B'] as const) {
-      await expect(node(page, letter, 'S4')).toHaveAccessibleName(/crashed|down/i);
+      await expect(node(page, letter, 'S4')).toHaveAccessibleName(/, down/);
     }
     await expect(policy(page, 'A')).toHaveAccessibleName(/Round-robin/);
     await expect(policy(page, 'B')).toHaveAccessibleName(/Power of two choices/);
@@ -238,7 +238,7 @@ testAlone(
     await page.keyboard.press('Control+z');
     await settle(page);
     for (const letter of ['A', 'B'] as const) {
-      await expect(node(page, letter, 'S4')).not.toHaveAccessibleName(/crashed|down/i);
+      await expect(node(page, letter, 'S4')).not.toHaveAccessibleName(/, down/);
     }
   },
 );

@@ -135,10 +135,10 @@ test.describe('in one run', () => {
     await goTo(page, '0.5 s');
     const before = (await now(page)).event;
     await goTo(page, '0.3 s');
-    const rate = panel.getByRole('textbox', { name: /^arrival rate/ });
+    const rate = panel.getByRole('textbox', { name: /^requests per second/ });
     await rate.fill('1000');
     await rate.press('Enter');
-    await expect(caption(page)).toContainText('You set the arrival rate of all (a second) to 1,000.');
+    await expect(caption(page)).toContainText('You set the requests per second to 1,000.');
     await settle(page);
     await rate.blur();
     await goTo(page, '0.5 s');
@@ -235,5 +235,5 @@ test('of two runs side by side, one gets another policy, and both a server that 
 test('the inspector of a worker offers the power failure that its scenario names', async ({ page }) => {
   await openStoppedAt(page, 'broker-work-queue', '2s');
   await (await inspect(page, 'w1')).getByRole('button', { name: 'Power failure' }).click();
-  await expect(node(page, 'w1')).toHaveAccessibleName(/crashed/);
+  await expect(node(page, 'w1')).toHaveAccessibleName(/, down/);
 });

@@ -249,7 +249,7 @@ test('the palette opens a sheet, a node that is dropped on another is linked to 
 
   // A dialog gives the keyboard back.
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog', { name: 'Keyboard' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-link="n1-n2"]')).toBeFocused();
   await page.keyboard.press('l');

@@ -18,7 +18,7 @@ test('with a majority of half, a hunt finds a run that breaks a check, makes it 
   await dialog.getByRole('button', { name: 'Start' }).click();
   await expect(dialog.getByText(/^With seed \d+, a check fails at /)).toBeVisible();
   await expect(dialog.getByText('Reducing the faults …')).toBeHidden({ timeout: 120_000 });
-  await dialog.getByRole('button', { name: 'Open the tape' }).click();
+  await dialog.getByRole('button', { name: 'Open this run' }).click();
   await expect(page).toHaveURL(/#\/raft-chaos\?r=/);
   await settle(page);
   await expect(page.getByText('1 rule off')).toBeVisible();
@@ -34,7 +34,7 @@ test('a hunt says how far it is, and can be stopped', async ({ page }) => {
   await openScenario(page, 'raft-chaos');
   const dialog = await findABug(page);
   await dialog.getByRole('textbox', { name: 'Seeds', exact: true }).fill('5000');
-  await dialog.getByRole('checkbox', { name: 'Clocks are off' }).click();
+  await dialog.getByRole('checkbox', { name: 'Clocks are skewed' }).click();
   await dialog.getByRole('button', { name: 'Start' }).click();
   await expect(dialog.getByText(/^\d+ of 5,000 seeds, [\d.]+ a second\./)).toBeVisible();
   await expect(dialog.getByRole('progressbar', { name: 'Seeds done' })).toBeVisible();
@@ -57,8 +57,8 @@ test('every order of events of a small cluster is tried, and the shortest violat
   await expect(dialog.locator('.huntfound')).toContainText(
     /^A check fails after 10 steps.*Nobody learns of two chosen values/,
   );
-  await expect(dialog.getByRole('button', { name: 'Open the tape' })).toBeFocused();
-  await dialog.getByRole('button', { name: 'Open the tape' }).click();
+  await expect(dialog.getByRole('button', { name: 'Open this run' })).toBeFocused();
+  await dialog.getByRole('button', { name: 'Open this run' }).click();
   await expect(page).toHaveURL(/#\/paxos-count\?r=/);
   await expect(page.locator('.caption')).toContainText('Broken: Nobody learns of two chosen values');
 });

@@ -51,7 +51,7 @@ test('a run that was left is gone on with from the gallery, and can be started a
   await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
 
   await button(page, 'More').click();
-  await page.getByRole('menuitem', { name: 'Start afresh' }).click();
+  await page.getByRole('menuitem', { name: 'Reset scenario' }).click();
   await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, up/);
   await page.getByRole('link', { name: /^Netsplit/ }).click();
   await recent.getByRole('button', { name: /^Remove / }).click();
@@ -184,7 +184,7 @@ test('runs are renamed, removed and brought back, and exported into another brow
   await expect(page.locator('html')).toHaveAttribute('data-persisted', 'asked');
   await openStoppedAt(page, 'routing-ring', '12 s');
   await button(page, 'Share').click();
-  await page.getByLabel('A sentence for whoever opens it').fill('Watch R2.');
+  await page.getByLabel('Comment', { exact: true }).fill('Watch R2.');
   await page.keyboard.press('Escape');
   await page.goto('#/');
   await button(page, 'Rename large.pcap').press('Enter');

@@ -152,7 +152,7 @@ test('lanes take what room there is', async ({ page }) => {
 test('a lane is cut with the scissors and healed', async ({ page }) => {
   await cutByScissors(page, 'LB–S2', 0.5);
   await expect(node(page, 'LB')).toHaveAccessibleName(/, 1 cut$/);
-  await button(page, 'Heal LB–S2').click();
+  await button(page, 'Restore LB–S2').click();
   await settle(page);
   await expect(link(page, 'LB–S2')).toHaveAccessibleName(/^Link LB–S2, up/);
 });
@@ -161,6 +161,6 @@ test('a server that crashes has no line any more', async ({ page }) => {
   await clickAt(page, await placeOfNode(node(page, 'S4')), { button: 'right' });
   await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
   await settle(page);
-  await expect(node(page, 'S4')).toHaveAccessibleName(/^S4, crashed/);
+  await expect(node(page, 'S4')).toHaveAccessibleName(/^S4, down/);
   expect(await slots(page, 'S4')).toBe(0);
 });

@@ -126,7 +126,7 @@ testAlone.describe('with a finger', () => {
       await lift();
       await expect(crash).toBeVisible();
       await crash.tap();
-      await expect(node(page, 'HSTN')).toHaveAccessibleName(/crashed/);
+      await expect(node(page, 'HSTN')).toHaveAccessibleName(/, down/);
 
       const { x, y } = await placeOfNode(node(page, 'ATLA'));
       await page.touchscreen.tap(x, y);

@@ -22,7 +22,7 @@ async function withoutSessions(page: Page): Promise<void> {
   await page.getByRole('menuitem', { name: 'Settings' }).click();
   const dialog = page.getByRole('dialog', { name: 'Settings' });
   await dialog.getByLabel('sessions').uncheck();
-  await dialog.getByRole('button', { name: 'Run anew' }).click();
+  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
   await expect(dialog).toBeHidden();
   await settle(page);
 }
@@ -77,7 +77,7 @@ test('by keyboard: arrows go from one operation to the next, Enter goes to where
 test('a person asks a client to write, and a server to stand for election', async ({ page }) => {
   await openStoppedAt(page, 'raft-retry', '2.2 s');
   const inspector = page.getByRole('region', { name: 'Inspector' });
-  await inspector.getByLabel('What is asked').selectOption('Write a key');
+  await inspector.getByLabel('Request type').selectOption('Write a key');
   await inspector.getByLabel('key').fill('color');
   await inspector.getByLabel('value').fill('blue');
   await isAccessible(page, '.inspector');
@@ -89,7 +89,7 @@ test('a person asks a client to write, and a server to stand for election', asyn
   ).toBeVisible();
 
   await clickAt(page, await placeOfNode(node(page, 'S2')));
-  await inspector.getByLabel('What is asked').selectOption('Start an election now');
+  await inspector.getByLabel('Request type').selectOption('Start an election now');
   await inspector.getByRole('button', { name: 'Ask' }).click();
   await settle(page);
   await expect(page.getByRole('button', { name: 'Undo: Ask S2: campaign' })).toBeVisible();

@@ -28,7 +28,7 @@ test('a part that cannot be had says so in its own place and is had at the next 
   await expect(page.locator('.main').filter({ has: missing })).toBeVisible();
   await button(page, 'Step forward').click();
   await standsAt(page, event + 1);
-  await expect(button(page, 'Load the page again')).toBeVisible();
+  await expect(button(page, 'Reload the page')).toBeVisible();
   await page.unroute(/DrawerPanels/);
   await missing.getByRole('button', { name: 'Try again' }).click();
   await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();

@@ -86,14 +86,14 @@ test('by mouse: a line drawn with ⇧ splits the cluster, the other side elects,
   await expect(caption(page)).toContainText('You cut 6 links at once');
 
   await electsOnTheOtherSide(page);
-  await button(page, 'Heal all 6 links of this cut').click();
+  await button(page, 'Restore all 6 links of this cut').click();
   await settle(page);
   await expect(cutLinks(page)).toHaveCount(0);
   await expect(islands(page)).toHaveCount(0);
   await expect(button(page, /S1 leads but reaches no majority/)).toHaveCount(0);
 
   await test.step('one undo for the healing, one for the split', async () => {
-    await button(page, /^Undo: Heal/).click();
+    await button(page, /^Undo: Restore/).click();
     await settle(page);
     await expect(cutLinks(page)).toHaveCount(6);
     await button(page, /^Undo: Cut 6 links/).click();
@@ -216,7 +216,7 @@ test('with the Figure 8 rule switched off, the page shows where a committed entr
   const rule = page.getByRole('switch', { name: /Figure 8/ });
   await expect(rule).toBeChecked();
   await rule.click();
-  await button(page, 'Run anew').click();
+  await button(page, 'Apply and restart').click();
   await expect(page.getByText('1 rule off')).toBeVisible();
   await pause(page);
   const broken = button(page, 'A leader has every committed entry');

@@ -13,7 +13,7 @@ async function settings(page: Page): Promise<Locator> {
 }
 
 async function runAnew(page: Page, dialog: Locator): Promise<void> {
-  await dialog.getByRole('button', { name: 'Run anew' }).click();
+  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
   await expect(dialog).toBeHidden();
   await settle(page);
 }
@@ -35,7 +35,7 @@ test('a policy that was chosen while it ran is kept when it runs anew with weigh
   await choosePolicy(page, page.locator('.runhead'), /^Smooth weighted/);
   const dialog = await settings(page);
   await expect(dialog.getByLabel('policy', { exact: true })).toHaveValue('smooth-wrr');
-  await expect(dialog.getByRole('button', { name: 'As the scenario has it: Round-robin' })).toBeVisible();
+  await expect(dialog.getByRole('button', { name: 'Reset to Round-robin' })).toBeVisible();
   await dialog.getByLabel('weights', { exact: true }).fill('5,1,1');
   await runAnew(page, dialog);
   await expect(page.locator('.runhead').getByRole('button', { name: /^policy: / })).toHaveAccessibleName(
@@ -44,24 +44,24 @@ test('a policy that was chosen while it ran is kept when it runs anew with weigh
 
   const again = await settings(page);
   await expect(again.getByLabel('weights', { exact: true })).toHaveValue('5, 1, 1');
-  await again.getByRole('button', { name: 'As the scenario has it: 1, 1, 1' }).click();
+  await again.getByRole('button', { name: 'Reset to 1, 1, 1' }).click();
   await expect(again.getByLabel('weights', { exact: true })).toHaveValue('1, 1, 1');
-  await again.getByRole('button', { name: 'As the scenario has it: Round-robin' }).click();
-  await expect(again.getByRole('button', { name: /^As the scenario has it/ })).toHaveCount(0);
+  await again.getByRole('button', { name: 'Reset to Round-robin' }).click();
+  await expect(again.getByRole('button', { name: /^Reset to/ })).toHaveCount(0);
 });
 
 test('what is rarely needed is folded away; what does not fit is said by its name and shown', async ({ page }) => {
   await openScenario(page, 'balance');
   await pause(page);
   const dialog = await settings(page);
-  const attempts = dialog.getByLabel('attempts at most');
+  const attempts = dialog.getByLabel('maximum attempts');
   await expect(attempts).toBeHidden();
   await dialog.getByText('Retries', { exact: true }).click();
   await attempts.fill('0');
   await dialog.getByText('Retries', { exact: true }).click();
   await expect(attempts).toBeHidden();
-  await dialog.getByRole('button', { name: 'Run anew' }).click();
-  await expect(dialog.getByRole('alert')).toHaveText('Attempts at most is 0; at least 1 is expected.');
+  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
+  await expect(dialog.getByRole('alert')).toHaveText('Maximum attempts is 0; at least 1 is expected.');
   await expect(attempts).toBeFocused();
 });
 
@@ -75,7 +75,7 @@ test('of two runs, each keeps the policy that was chosen in it', async ({ page }
   const dialog = await settings(page);
   await expect(dialog).toHaveAccessibleName('Settings of run A');
   await expect(dialog.getByLabel('policy', { exact: true })).toHaveValue('random');
-  await dialog.getByLabel(/^arrival rate/).fill('60');
+  await dialog.getByLabel(/^requests per second/).fill('60');
   await runAnew(page, dialog);
   await expect(run('A').getByRole('button', { name: /^policy: / })).toHaveAccessibleName('policy: Random');
   await expect(run('B').getByRole('button', { name: /^policy: / })).toHaveAccessibleName('policy: Maglev');
@@ -97,7 +97,7 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     await openScenario(page, 'balance');
     const dialog = await settings(page);
-    const anew = dialog.getByRole('button', { name: 'Run anew' });
+    const anew = dialog.getByRole('button', { name: 'Apply and restart' });
     await expect(anew).toBeInViewport({ ratio: 1 });
     for (const summary of await dialog.locator('summary').all()) await summary.click();
     await expect(anew).toBeInViewport({ ratio: 1 });
@@ -105,3 +105,13 @@ for (const viewport of [
     await isAccessible(page, 'dialog');
   });
 }
+
+test('the description says which settings differ from those that it was written for', async ({ page }) => {
+  await openScenario(page, 'balance');
+  const dialog = await settings(page);
+  await dialog.getByLabel(/^requests per second/).fill('61');
+  await runAnew(page, dialog);
+  await expect(page.locator('.caption')).toContainText(
+    'Settings changed (requests per second: 61). With the original settings: LB chooses a server',
+  );
+});

@@ -50,7 +50,7 @@ test('Share puts a link on the clipboard and shows it; opened, all is as its mak
   const before = await now(page);
   const dialog = await share(page);
   const alone = await dialog.getByRole('textbox').first().inputValue();
-  await dialog.getByLabel('A sentence for whoever opens it').fill('R5 has <b>not</b> heard of it yet.');
+  await dialog.getByLabel('Comment', { exact: true }).fill('R5 has <b>not</b> heard of it yet.');
   await expect(dialog.getByRole('textbox').first()).not.toHaveValue(alone);
   const shown = await dialog.getByRole('textbox').first().inputValue();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(shown);

@@ -20,7 +20,7 @@ async function choose(
     .and(dialog.locator('input'))
     .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text, encoding) });
   await expect(dialog.getByText(name)).toBeVisible();
-  await dialog.getByRole('button', { name: 'Run anew' }).click();
+  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
 }
 
 test('a trace is chosen, what is wrong with it is told by its line, and the requests come by it', async ({ page }) => {

@@ -35,7 +35,7 @@ export async function openScenario(page: Page, scenario: string): Promise<void> 
 /** Leaves what was done to a run behind. */
 export async function startAfresh(page: Page): Promise<void> {
   await button(page, 'More').click();
-  await page.getByRole('menuitem', { name: 'Start afresh' }).click();
+  await page.getByRole('menuitem', { name: 'Reset scenario' }).click();
   await settle(page);
 }
 
@@ -218,7 +218,7 @@ export async function stepUntil(page: Page, sentence: RegExp, forward: () => Pro
 /** The digests of all branches to their ends, by the branch's name, computed by the button that is there for it. */
 export async function digests(page: Page): Promise<ReadonlyMap<string, string>> {
   const branches = await drawer(page, 'Branches');
-  await branches.getByRole('button', { name: 'Compare the ends' }).click();
+  await branches.getByRole('button', { name: 'Compare outcomes' }).click();
   const rows = branches.locator('.branchrow');
   await expect(branches.locator('.digest')).toHaveCount(await rows.count());
   const found = await rows.evaluateAll((list) =>

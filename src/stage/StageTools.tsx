@@ -38,7 +38,7 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
   const text = useText();
   const current = useStore(session.store, (state) => state.tool);
   const [dividing, setDividing] = useState(false);
-  const [showsLegend, setShowsLegend] = useState(false);
+  const enlarged = useStore(session.store, (state) => state.enlarged ?? false);
   const drawing = useIsSheet(session);
   const fixed = useStore(session.store, (state) => state.info.fixed ?? false);
   useEffect(() => {
@@ -82,11 +82,11 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
       )}
       <IconButton className="fit" icon="fit" name={text('stage.tool.fit')} shortcut="0" onClick={fit} />
       <IconButton
-        className={classes('legendbutton only-phone', { on: showsLegend })}
+        className={classes('legendbutton only-phone', { on: enlarged })}
         icon="about"
         name={text('stage.tool.legend')}
-        aria-pressed={showsLegend}
-        onClick={() => setShowsLegend(!showsLegend)}
+        aria-pressed={enlarged}
+        onClick={() => session.store.setState({ enlarged: !enlarged })}
       />
       {dividing ? (
         <Suspense fallback={null}>

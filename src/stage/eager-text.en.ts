@@ -7,7 +7,7 @@ export const texts = {
   'stage.node.term': 'term {term}',
   'stage.node.times-out': 'times out in {time}',
   'stage.node.powerless': 'cannot reach a majority',
-  'stage.node.crashed': 'crashed',
+  'stage.node.crashed': 'down',
   'stage.node.fresh': 'has the news',
   'stage.node.distance': 'distance {distance}',
   'stage.node.links_one': '{count} link',
@@ -43,9 +43,9 @@ export const texts = {
   'stage.cost': 'Cost of the link',
 
   'stage.cut': 'cut {time}',
-  'stage.heal': 'Heal',
-  'stage.heal.link': 'Heal {ends}',
-  'stage.heal.links': 'Heal all {links} links of this cut',
+  'stage.heal': 'Restore',
+  'stage.heal.link': 'Restore {ends}',
+  'stage.heal.links': 'Restore all {links} links of this cut',
 
   'stage.island.majority': '{has} of {of}, a majority',
   'stage.island.none': '{has} of {of}, no majority',

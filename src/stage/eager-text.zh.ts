@@ -7,7 +7,7 @@ export const texts = {
   'stage.node.term': '任期 {term}',
   'stage.node.times-out': '{time} 后超时',
   'stage.node.powerless': '联系不上多数派',
-  'stage.node.crashed': '已崩溃',
+  'stage.node.crashed': '已停机',
   'stage.node.fresh': '已收到更新',
   'stage.node.distance': '距离 {distance}',
   'stage.node.links_one': '{count} 条链路',

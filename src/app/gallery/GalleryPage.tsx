@@ -3,6 +3,7 @@ import type { Family } from '../../../workers/core/model/presentation/family.ts'
 import type { Story } from '../../../workers/core/model/presentation/story.ts';
 import type { Found } from '../../../workers/io/scenarios/search.ts';
 import type { Simulator } from '../../../workers/service/contract.ts';
+import { TOUCH, useMedia } from '../../base/ui/useMedia.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { loadFamilies } from '../../base/protocols/scenarios.ts';
@@ -151,7 +152,8 @@ function Results({ found: { topic, scenarios }, query, ...cards }: ResultsProps)
   const language = useLanguage();
   const name = topic?.name[language] ?? query.trim();
   const isAlias = name.toLowerCase() !== query.trim().toLowerCase();
-  const said = text(isAlias ? 'gallery.results.alias' : 'gallery.results', { count: scenarios.length, name, query });
+  const found = text(isAlias ? 'gallery.results.alias' : 'gallery.results', { count: scenarios.length, name, query });
+  const said = useMedia(TOUCH) ? found : found + text('gallery.results.enter');
   return (
     <>
       <output className="nothing">{scenarios.length === 0 ? text('gallery.nothing') : said}</output>

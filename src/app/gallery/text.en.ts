@@ -36,9 +36,9 @@ export const texts = {
   'gallery.loading': 'Loading the scenarios…',
   'gallery.search.loading': 'Search scenarios',
   'gallery.search.examples': '{name}: weighted round-robin, pub/sub, leader election…',
-  'gallery.results': '{count} {count:scenario|scenarios} for “{name}”. Enter opens the first.',
-  'gallery.results.alias':
-    '{count} {count:scenario|scenarios} for “{name}”, found by “{query}”. Enter opens the first.',
+  'gallery.results': '{count} {count:scenario|scenarios} for “{name}”.',
+  'gallery.results.alias': '{count} {count:scenario|scenarios} for “{name}”, found by “{query}”.',
+  'gallery.results.enter': ' Enter opens the first.',
   'gallery.nothing': 'No scenario matches all of these words.',
 } as const;
 

@@ -21,7 +21,7 @@ export const texts = {
   'command.drawer': 'Open or close the drawer',
   'command.table': 'Show the stage as a table',
   'command.palette': 'Search or run',
-  'command.shortcuts': 'Keyboard',
+  'command.shortcuts': 'Keyboard shortcuts',
   'palette.ask': 'A command, a node, an event or a scenario',
   'palette.nothing': 'Nothing matches all of these words.',
   'palette.act': '{act}: {what}',

@@ -21,7 +21,7 @@ export const texts = {
   'command.drawer': '打开或收起抽屉',
   'command.table': '用表格显示舞台',
   'command.palette': '查找或执行',
-  'command.shortcuts': '键盘',
+  'command.shortcuts': '键盘快捷键',
   'palette.ask': '命令、节点、事件或场景',
   'palette.nothing': '没有同时包含这些词的内容。',
   'palette.act': '{act}：{what}',

@@ -147,6 +147,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
     document.title = `${title} · Netsplit`;
   }, [title]);
   const warnings = useStore(session.store, (state) => state.info.warnings);
+  const enlarged = useStore(first.store, (state) => state.enlarged ?? false);
   const deferredUi = useDeferredUi(session);
   const {
     Bar,
@@ -176,7 +177,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
         <RetryBoundary>
           <LiveMetrics session={session} />
         </RetryBoundary>
-        <main ref={main} className="main">
+        <main ref={main} className={classes('main', { enlarged })}>
           <WelcomeBanner session={session} className="only-phone" />
           <section className={classes('stage', { two: pair !== null })}>
             {stages.map((run) => (

@@ -19,7 +19,7 @@ export const texts = {
   'app.again': 'Try again',
   'app.no-worker': 'The simulator did not start: {reason}.',
   'app.failed': 'The page cannot continue because of an error: {reason}.',
-  'app.failed.reload': 'Load it again',
+  'app.failed.reload': 'Reload',
   'app.newer': 'There is a new version of Netsplit.',
   'app.newer.reload': 'Reload for the new version',
   'app.newer.later': 'Later',

@@ -56,6 +56,8 @@ export function slotText(slot: string, args: NoteArgs, names: DisplayNames, insi
   if (value === null || (Array.isArray(value) && value.length === 0)) return '–';
   const called = (item: string): string => {
     if (insideNode || nodeSlots.has(slot)) return isolated(names.node(item));
+    // A packet's id is its sender's id, a dot and a number.
+    if (slot === 'packet') return item.replace(/^.+(?=\.\d+$)/, (sender) => isolated(names.node(sender)));
     return isolated(linkSlots.has(slot) ? names.link(item) : item);
   };
   if (typeof value === 'string') return called(value);

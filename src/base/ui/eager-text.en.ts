@@ -6,7 +6,7 @@ export const texts = {
     'A part of the page could not be loaded. The server may have a newer version; your run is kept while you load the page again.',
   'kit.failed': 'A part of the page ran into an error: {reason}.',
   'kit.try-again': 'Try again',
-  'kit.load-page': 'Load the page again',
+  'kit.load-page': 'Reload the page',
 } as const;
 
 declare module '../i18n/keys.ts' {

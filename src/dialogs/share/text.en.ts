@@ -17,7 +17,7 @@ export const texts = {
   'share.both': 'Both runs are in it, side by side.',
   'share.one':
     'The two runs together are too long for one link. It holds run {run} alone, the one that you used last; a file holds both.',
-  'share.comment': 'A sentence for whoever opens it',
+  'share.comment': 'Comment',
   'share.comment.example': 'Press play and watch what happens next.',
   'share.said': 'From whoever shared this run: “{comment}”',
   'share.files':

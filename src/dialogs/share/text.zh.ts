@@ -13,7 +13,7 @@ export const texts = {
   'share.what': '打开链接会回到当前分叉的这一步，其他分叉也都保留。运行数据保存在链接里，不会上传到服务器。',
   'share.both': '并排的两次运行都在里面。',
   'share.one': '两次运行放不进一个链接。链接里只有你最后操作的运行 {run}；存成文件则两次都在。',
-  'share.comment': '给打开它的人写一句话',
+  'share.comment': '留言',
   'share.comment.example': '点播放，看看接下来会发生什么。',
   'share.said': '分享这次运行的人说：“{comment}”',
   'share.files': '文件的内容与链接相同。如果只保存场景，打开后会从头运行，还可以直接编辑其 JSON。',

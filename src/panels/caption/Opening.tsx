@@ -1,7 +1,14 @@
-import type { ReactNode } from 'react';
+import { Suspense, use, type ReactNode } from 'react';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import type { Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
+
+const ChangedSettings = lazyComponent(
+  () => import('../settings/ChangedSettings.tsx'),
+  (module) => module.ChangedSettings,
+);
 
 type Props = { readonly session: Session; readonly reading: boolean; readonly close: () => void };
 
@@ -9,21 +16,22 @@ type Props = { readonly session: Session; readonly reading: boolean; readonly cl
 export function Opening({ session, reading, close }: Props): ReactNode {
   const text = useText();
   const words = session.store.getState().info.scenario.text[useLanguage()];
+  const source = use(CompareContext).session?.source;
+  // The comparison loads every built-in definition, which a scenario that was just opened by its id does not need.
+  const isUntouched = !reading && source?.kind === 'scenario' && typeof source.request.scenario === 'string';
   const unfold = (): void => session.store.setState({ reading: true });
   return (
     <>
       <div className={classes('say', { folded: !reading })}>
         <p>{words.try}</p>
         <div className="why">
-          <span>{words.watch}</span>
+          <span>
+            <Suspense>{isUntouched ? null : <ChangedSettings session={session} />}</Suspense>
+            {words.watch}
+          </span>
         </div>
       </div>
-      <button
-        type="button"
-        className="unfold only-phone"
-        aria-expanded={reading}
-        onClick={reading ? close : unfold}
-      >
+      <button type="button" className="unfold only-phone" aria-expanded={reading} onClick={reading ? close : unfold}>
         {text(reading ? 'kit.close' : 'caption.unfold')}
       </button>
     </>

@@ -65,5 +65,10 @@ export function withLetter(letter: Letter, name: string): string {
 
 /** What a line is called: by its title, or as the node that it is of. */
 export function lineName({ name, title }: ChartLine, names: DisplayNames, text: Translate): string {
-  return title ? text(runtimeKey(title.key), title.args) : names.node(name);
+  if (title) return text(runtimeKey(title.key), title.args, names);
+  // The line of a connection is named by its two ends.
+  return name
+    .split(' → ')
+    .map((node) => names.node(node))
+    .join(' → ');
 }

@@ -10,7 +10,7 @@ export const texts = {
   'charts.others': 'Other charts',
   'charts.column.line': 'Line',
   'charts.column.now': 'now',
-  'charts.column.most': 'at most',
+  'charts.column.most': 'maximum',
   'charts.column.percentile': 'Percentile',
   'charts.column.node': 'Node',
   'charts.column.share': 'share',

@@ -1,8 +1,9 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import { use, useEffect, useRef, type ReactNode } from 'react';
 import type { Control } from '../../../workers/core/model/presentation/control.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { NamesContext } from '../../base/i18n/names.ts';
 import { useText, translateOr } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { TypedField } from '../../base/ui/TypedField.tsx';
@@ -144,18 +145,19 @@ export function EachField({
   ...rest
 }: SettingProps & { readonly nodes: readonly NodeId[] }): ReactNode {
   const text = useText();
+  const names = use(NamesContext);
   return (
     <fieldset className="each">
       <legend>{name}</legend>
       {nodes.map((node) => (
         <label key={node}>
-          <span aria-hidden="true">{node}</span>
+          <span aria-hidden="true">{names.node(node)}</span>
           <OneField
             {...rest}
             nodes={nodes}
             node={node}
             step={undefined}
-            name={text('setting.of', { setting: name, node })}
+            name={text('setting.of', { setting: name, node }, names)}
           />
         </label>
       ))}

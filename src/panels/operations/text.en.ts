@@ -12,7 +12,7 @@ export const texts = {
   'operations.outcome.ok': 'answered',
   'operations.outcome.fail': 'without effect',
   'operations.outcome.info': 'given up, outcome unknown',
-  'operations.outcome.open': 'under way',
+  'operations.outcome.open': 'in progress',
   'operations.verdict.linearizable': '<b>{key}</b>: one order explains every answer',
   'operations.verdict.violation': '<b>{key}</b>: from {time} on no order explains every answer',
   'operations.verdict.unknown': '<b>{key}</b>: the search was given up',

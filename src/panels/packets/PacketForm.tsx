@@ -10,7 +10,7 @@ export function PacketForm({ className, submit, children }: Props): ReactNode {
     // Not its first field: a phone would cover the form with its keyboard.
     form.current?.focus();
     return () => {
-      if (opener instanceof HTMLElement && document.activeElement === document.body) {
+      if (opener instanceof HTMLElement && document.activeElement?.contains(opener)) {
         opener.focus({ preventScroll: true });
       }
     };

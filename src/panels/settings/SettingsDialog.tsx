@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import type { Answer, OpenRequest, Simulator } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { namingControl } from '../../run/settings/catalogue.ts';
-import { loadScenarios } from '../../base/protocols/scenarios.ts';
 import { capital } from '../../base/i18n/format.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
@@ -26,6 +25,7 @@ import {
   formValuesOf,
   type FormError,
 } from './form-values.ts';
+import { useOriginal } from './useOriginal.ts';
 import './settings.css';
 
 /** So many settings are all shown at once. */
@@ -186,15 +186,6 @@ function leadingFirst(
 ): readonly ParameterSection[] {
   const leads = ({ shown }: ParameterSection): number => Number(shown.some(({ parameter }) => parameter === first));
   return groups.toSorted((a, b) => leads(b) - leads(a));
-}
-
-/** The scenario as it is built in, where it is one of those; until it is known, and for others, as it was opened. */
-function useOriginal(scenario: Scenario): Scenario {
-  const [original, setOriginal] = useState<Scenario | null>(null);
-  useEffect(() => {
-    void loadScenarios().then((scenarios) => setOriginal(scenarios.find(({ id }) => id === scenario.id) ?? null));
-  }, [scenario.id]);
-  return original ?? scenario;
 }
 
 /** Brings a field into view, out of a folded group too. */

@@ -12,7 +12,7 @@ export const texts = {
   'timeline.speed.even': 'even',
   'timeline.speed.even.means': 'the same time for each event',
   'timeline.speed.slow.means': 'slow motion, 1/{times}',
-  'timeline.speed.real.means': 'as in the network',
+  'timeline.speed.real.means': 'real time',
   'timeline.speed.fast.means': 'time lapse',
   'timeline.playhead': 'Playhead',
   'timeline.position': '{time} seconds, step {step}',
@@ -30,8 +30,8 @@ export const texts = {
   'timeline.go-to.go': 'Go',
   'timeline.fork': 'Fork here',
   'timeline.fork.nothing': 'Cut a link or crash a node to begin a branch',
-  'timeline.branch.original': 'As the scenario has it',
-  'timeline.branch.removed': 'With one change taken back',
+  'timeline.branch.original': 'Original run',
+  'timeline.branch.removed': 'With one change undone',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

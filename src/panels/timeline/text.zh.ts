@@ -11,7 +11,7 @@ export const texts = {
   'timeline.speed.even': '均匀',
   'timeline.speed.even.means': '每个事件用时相同',
   'timeline.speed.slow.means': '慢动作，1/{times}',
-  'timeline.speed.real.means': '与网络中的时间相同',
+  'timeline.speed.real.means': '实时',
   'timeline.speed.fast.means': '快进',
   'timeline.playhead': '播放头',
   'timeline.position': '{time} 秒，第 {step} 步',

@@ -4,7 +4,7 @@ export const texts = {
   'why.times': '每一步都由下面一步引起。时间从根本原因算起，单位为 ms。',
   'why.moment': '为什么是在这一刻？',
   'why.network': '网络',
-  'why.none': '点“为什么？”，或在任意一步按 W，这里会画出它的因果链。',
+  'why.none': '在任意一步点“为什么？”，这里会画出它的因果链。',
   'why.which': '第 {at} 个，共 {count} 个',
   'why.at-least': '{counted}（至少）',
   'why.previous': '上一个',

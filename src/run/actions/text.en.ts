@@ -13,7 +13,7 @@ export const texts = {
   'act.stop-clock': 'Pause its clock',
   'act.run-clock': 'Resume its clock',
   'act.hold': 'Hold',
-  'act.release': 'Let go',
+  'act.release': 'Release',
   'act.copy-node': 'Copy with its links',
   'act.remove-node': 'Remove',
   'act.remove-link': 'Remove',

@@ -1,5 +1,6 @@
 import { createContext } from 'react';
 import type { Pair } from './pair.ts';
+import type { OpenSession } from './session.ts';
 import type { BranchId } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Runs } from '../../../workers/core/model/scenario.ts';
@@ -14,8 +15,11 @@ export type Comparing = {
   readonly separate: () => void;
 };
 
-/** The two runs that are compared, if there are two, and how that begins and ends. */
-export const CompareContext = createContext<Comparing & { readonly pair: Pair | null }>({
+/** The run that was opened, the two runs that are compared, if there are two, and how that begins and ends. */
+export const CompareContext = createContext<
+  Comparing & { readonly session: OpenSession | null; readonly pair: Pair | null }
+>({
+  session: null,
   pair: null,
   compare: async () => {},
   compareBranch: async () => {},

@@ -119,6 +119,8 @@ export type SessionState = {
   readonly filter?: { readonly text: string; readonly packets: ReadonlySet<PacketId> | null } | null;
   /** Somebody wants to read again what the scenario says of itself. */
   readonly reading?: boolean;
+  /** On a phone: the stage is enlarged, and shows its legend. */
+  readonly enlarged?: boolean;
   /** Nothing is being loaded for the picture under the playhead. */
   readonly idle: boolean;
   /** Long work besides the picture that somebody waits for, such as a file. */

@@ -34,7 +34,7 @@ export const texts = {
   'draw.shape.grid': 'Grid',
   'draw.shape.mesh': 'Full mesh',
   'draw.shape.geometric': 'Random',
-  'draw.shape.preferential': 'With hubs',
+  'draw.shape.preferential': 'Scale-free',
   'draw.shape.fat-tree': 'Fat tree',
   'draw.list': 'Paste a list',
   'draw.list.how': '“A B 5” per line, or a matrix',

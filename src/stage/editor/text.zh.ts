@@ -33,7 +33,7 @@ export const texts = {
   'draw.shape.grid': '网格',
   'draw.shape.mesh': '全互连',
   'draw.shape.geometric': '随机',
-  'draw.shape.preferential': '带枢纽',
+  'draw.shape.preferential': '无标度',
   'draw.shape.fat-tree': '胖树',
   'draw.list': '粘贴列表',
   'draw.list.how': '每行一条“A B 5”，或代价矩阵',

@@ -81,11 +81,11 @@ export function openField(
  * A name or a cost can be typed before its node or link is in the picture. By then the next field may have the
  * keyboard.
  */
-function focusWhenDrawn({ session, scene, focusOn }: StageContext, target: Selection): void {
+function focusWhenDrawn({ session, root, scene, focusOn }: StageContext, target: Selection): void {
   const give = (): void => {
     if (!(target.kind === 'node' ? scene().node(target.id) : scene().link(target.id))) return;
     stop();
-    if (document.activeElement === document.body) focusOn(target);
+    if (document.activeElement?.contains(root)) focusOn(target);
   };
   const stop = session.player.onFrame(give);
   give();

@@ -20,7 +20,7 @@ export const texts = {
   'stage.chip.powerless': '{node} leads but reaches no majority',
   'stage.chip.since': 'since {time}',
   'stage.chip.agree': '{agree} of {of} databases agree',
-  'stage.key': 'Key',
+  'stage.key': 'Legend',
   'stage.key.reply': 'hollow: reply',
   'stage.key.ring': 'timer running out',
   'stage.key.strip': 'log by terms, committed',

@@ -9,7 +9,7 @@ export const texts = {
   'stage.tool.partition': '网络分区',
   'stage.menu.inspect': '查看详情',
   'stage.menu.join': '连接到另一个节点',
-  'stage.menu.rename': '改名',
+  'stage.menu.rename': '重命名',
   'stage.menu.cost': '修改代价',
   'stage.menu.add-node': '在这里添加节点',
   'stage.menu.fit': '显示整个网络',

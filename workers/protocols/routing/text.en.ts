@@ -12,7 +12,7 @@ export const texts = {
   'routing.panel.settled': 'settled in this order',
   'metric.convergenceTimeMs': 'Last convergence (ms)',
   'setting.destination': 'destination shown',
-  'setting.destination.here': 'Follow ways to here',
+  'setting.destination.here': 'Show paths to here',
 
   'routing.converged': '{time} ms to converge',
   'routing.converged.time': 'time to converge',

@@ -12,7 +12,7 @@ export const texts = {
   'routing.panel.settled': '按确定的先后排列',
   'metric.convergenceTimeMs': '最近一次收敛用时（ms）',
   'setting.destination': '显示的目的节点',
-  'setting.destination.here': '跟踪到这里的路',
+  'setting.destination.here': '显示到这里的路径',
 
   'routing.converged': '{time} ms 完成收敛',
   'routing.converged.time': '收敛时间',

@@ -1,9 +1,10 @@
-import type { ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import type { Lane, Timed } from '../../../../workers/core/model/presentation/chart.ts';
 import { formatAmount, formatTick } from '../amounts.ts';
 import { labelWidth } from '../dimensions.ts';
 import { roundUp, valueScale, type Scale } from '../scales.ts';
 import { formatBandwidth } from '../../../base/i18n/format.ts';
+import { NamesContext } from '../../../base/i18n/names.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 
@@ -160,11 +161,12 @@ function marksPath({ look, marks }: Of<'marks'>, x: Scale): string {
 
 function Spans({ lane: { spans }, x }: { readonly lane: Of<'spans'>; readonly x: Scale }): ReactNode {
   const text = useText();
+  const names = use(NamesContext);
   const [left, right] = x.range() as [number, number];
   return spans.map(({ from, until, look, text: { key, args } }) => {
     const [start, end] = [Math.max(left, x(from)), Math.min(right, x(until ?? x.domain()[1]!))];
     if (end <= start) return null;
-    const says = text(runtimeKey(key), args);
+    const says = text(runtimeKey(key), args, names);
     return (
       <g key={`${from} ${look}`} className={`trackspan ${look}`}>
         <rect x={start} y={4} width={Math.max(1.5, end - start)} height={heights.spans - 8} rx={2} />

@@ -53,7 +53,7 @@ export const texts = {
   'rule.sent-is-stored': 'A gateway keeps readings until the log has answered',
   'setting.fleet.alarmsFirst': 'alarms do not wait for a batch',
   'setting.fleet.linger': 'how long a batch waits for more readings',
-  'setting.fleet.batchSize': 'readings in a batch at most',
+  'setting.fleet.batchSize': 'maximum batch size (readings)',
   'setting.fleet.buffer': 'readings that a gateway can keep',
   'setting.fleet.devices': 'sensors of each gateway',
   'setting.fleet.radioLoss': 'share of readings lost on the radio',

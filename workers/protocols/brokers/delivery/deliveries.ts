@@ -6,7 +6,7 @@ import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import type { Span } from '../../shared/charts/spans.ts';
 import { fold } from './delivery.ts';
-import type { Attempt, Copy, Ledger } from './ledger.ts';
+import { refusals, type Attempt, type Copy, type Ledger } from './ledger.ts';
 
 /** How many rows are shown, and how many of these may be of finished messages. */
 const ROWS_MAX = 12;
@@ -41,6 +41,8 @@ function saysOf({ attempts, lost, deadAt, group, keeper }: Copy, several: Severa
   }
   if (handled.length === 1) return [{ key: 'broker.delivery.handled', args: { node: handled[0]!.node } }];
   if (lost) {
+    const refusal = refusals.get(lost.reason);
+    if (refusal) return [{ key: `broker.delivery.${refusal}`, args: { node: lost.node } }];
     const key = several.groups && group !== '' ? 'broker.delivery.lost-for' : 'broker.delivery.lost';
     return [{ key, args: { node: lost.node, group } }];
   }

@@ -330,10 +330,15 @@ function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason:
 }
 
 /** The producer knows of these ends: the broker has refused the message, or the producer has given it up. */
-const refusals: readonly string[] = ['refused', 'unavailable', 'abandoned', 'aborted'];
+export const refusals: ReadonlyMap<string, 'refused' | 'abandoned' | 'aborted'> = new Map([
+  ['refused', 'refused'],
+  ['unavailable', 'refused'],
+  ['abandoned', 'abandoned'],
+  ['aborted', 'aborted'],
+]);
 
 function ended(ledger: Ledger, name: CopyName, reason: string): Ledger {
-  const end = refusals.includes(reason) ? 'refused' : 'lost';
+  const end = refusals.has(reason) ? 'refused' : 'lost';
   if (name.group === '') return { ...ledger, unhandled: withAllEnded(ledger.unhandled, name, end) };
   return isHandled(ledger, name) ? ledger : { ...ledger, unhandled: withCopy(ledger.unhandled, name, end) };
 }

@@ -98,7 +98,12 @@ function brokerPanels(state: BrokerState): readonly Panel[] {
       { title: 'kafka.column.epoch', align: 'end' },
     ],
     rows: own.map(({ name, leader, isr, epoch }) => ({
-      cells: [{ value: name }, { value: leader ?? '–' }, { value: isr.join(' ') }, { value: epoch }],
+      cells: [
+        { value: name },
+        leader === null ? { value: '–' } : { value: leader, node: leader },
+        { value: null, nodes: isr.map((node) => ({ node })) },
+        { value: epoch },
+      ],
       highlight: leader === state.id,
     })),
   };

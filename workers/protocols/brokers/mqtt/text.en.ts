@@ -83,7 +83,7 @@ export const texts = {
   'role.away': 'Not connected',
   'ask.publish-text': 'Publish a message',
   'ask.subscribe': 'Subscribe',
-  'ask.take-leave': 'Disconnect properly',
+  'ask.take-leave': 'Disconnect gracefully',
   'ask.connect': 'Connect',
   'ask.field.topic': 'topic',
   'ask.field.text': 'text',

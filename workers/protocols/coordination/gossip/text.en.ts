@@ -92,7 +92,7 @@ export const texts = {
   'gossip.chart.totals': 'Suspicions: {suspicions}, declarations of death: {deaths}',
   'role.leaving': 'Leaving',
   'role.left': 'Has left',
-  'ask.gossip.event': 'Tell all members something',
+  'ask.gossip.event': 'Broadcast an event',
   'ask.gossip.leave': 'Leave the cluster',
   'ask.gossip.join': 'Join the cluster',
   'ask.field.rumour': 'text',

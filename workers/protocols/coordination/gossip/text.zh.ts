@@ -86,7 +86,7 @@ export const texts = {
   'gossip.chart.totals': '发起怀疑 {suspicions} 次，判定失效 {deaths} 次',
   'role.leaving': '正在离开',
   'role.left': '已离开',
-  'ask.gossip.event': '告诉所有成员一件事',
+  'ask.gossip.event': '广播一个事件',
   'ask.gossip.leave': '离开集群',
   'ask.gossip.join': '加入集群',
   'ask.field.rumour': '内容',

@@ -9,7 +9,7 @@ export const gossipChaos = gossipScenario({
       title: 'Gossip: membership under faults',
       watch:
         'Six members probe each other five times a second. Crash them, cut them off and bring them back: half a minute after the last fault all must agree on who is alive.',
-      try: 'Split the cluster in two, wait until each side has declared the other dead, and then heal the links.',
+      try: 'Split the cluster in two, wait until each side has declared the other dead, and then restore the links.',
     },
     zh: {
       title: 'Gossip：故障下的成员视图',

@@ -222,10 +222,10 @@ export const texts = {
   'setting.watches': 'whom each program watches',
   'setting.watches.before': 'the one before it',
   'setting.watches.all': 'the whole queue',
-  'setting.keeps': 'how long each keeps the lock (0: for ever)',
+  'setting.keeps': 'lock hold time (0: for ever)',
   'setting.rests': 'pause before it asks for the lock again (0: it does not)',
   'setting.writeInterval': 'time between writes',
-  'setting.fencing': 'storage compares tokens',
+  'setting.fencing': 'storage checks fencing tokens',
   'setting.sync': 'sync before each read',
   'invariant.zookeeper.order': 'All servers deliver the same transactions in the same order',
   'invariant.zookeeper.order.broken':

@@ -200,7 +200,7 @@ export const texts = {
   'setting.keeps': '各自持锁多久（0：一直持有）',
   'setting.rests': '再次请求前休息多久（0：不再请求）',
   'setting.writeInterval': '写入间隔',
-  'setting.fencing': '存储比较令牌',
+  'setting.fencing': '存储检查 fencing 令牌',
   'setting.sync': '每次读之前先 sync',
   'invariant.zookeeper.order': '所有服务器以相同顺序执行相同的事务',
   'invariant.zookeeper.order.broken':

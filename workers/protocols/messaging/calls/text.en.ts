@@ -73,5 +73,5 @@ export const texts = {
   'setting.calls.propagates': 'deadline is passed on',
   'setting.calls.heeds': 'handlers stop when cancelled',
   'setting.calls.shutDownAt': 'the first service shuts down at (0: never)',
-  'setting.calls.handling': 'work of each service',
+  'setting.calls.handling': 'processing time of each service',
 } as const;

@@ -71,7 +71,7 @@ export const texts = {
   'setting.grpc.messages': 'messages in a stream',
   'setting.grpc.contentBytes': 'content of each message (bytes)',
   'setting.grpc.makeInterval': 'time between two messages',
-  'setting.grpc.handling': 'handling a message takes',
+  'setting.grpc.handling': 'processing time per message',
   'setting.grpc.window': 'window of the stream (bytes)',
   'setting.grpc.deadline': 'deadline of the call (0: none)',
   'setting.grpc.cancelAfter': 'the client cancels after so many messages (0: never)',

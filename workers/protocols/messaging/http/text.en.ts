@@ -154,7 +154,7 @@ export const texts = {
   'setting.http.postedAs': 'content type of the order',
   'setting.http.findInterval': 'time from one file to the next in the page',
   'setting.http.pipelined': 'pipelining',
-  'setting.http.making': 'preparing each response takes',
+  'setting.http.making': 'processing time per response',
   'setting.http.body': 'response body',
   'setting.http.body.length': 'Content-Length, known at once',
   'setting.http.body.chunked': 'chunked',

@@ -73,7 +73,7 @@ export const texts = {
   'patterns.panel.order': '向量时钟：各发送者的最新序号',
   'patterns.field.due': '要发',
   'patterns.field.begun': '已发',
-  'patterns.field.stream': '{stream}',
+  'patterns.field.stream': '<n>{stream}</n>',
   'patterns.field.underway': '在途',
   'patterns.field.waits': '正在等待应答',
   'patterns.column.place': '位置',

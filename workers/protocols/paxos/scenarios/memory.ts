@@ -13,13 +13,13 @@ export const forgetful = paxosScenario({
       title: 'Paxos: what an acceptor must not forget',
       watch:
         'S3 and S4 have accepted “tea”. S4 crashes and restarts with its disk intact. Only S4’s promise then tells S2 about tea, so S2 has to propose tea.',
-      try: 'Play it once. Then go back, right-click S4 and choose “Crash, losing the disk”: now coffee is chosen as well.',
+      try: 'Play it once. Then go back, right-click or long-press S4 and choose “Crash, losing the disk”: now coffee is chosen as well.',
     },
     zh: {
       title: 'Paxos：接受者不能忘记什么',
       watch:
         'S3 和 S4 接受了“tea”，所以 tea 已被选定。S4 崩溃后重启，磁盘完好。接着 S2 询问 S4 和 S5，只从 S4 得知 tea，于是必须提议它。',
-      try: '先播放一遍。再退回来，右键点 S4，选“崩溃并丢失磁盘”：这次 coffee 也会被选定。',
+      try: '先播放一遍。再退回来，右键点或长按 S4，选“崩溃并丢失磁盘”：这次 coffee 也会被选定。',
     },
   },
   topology: {

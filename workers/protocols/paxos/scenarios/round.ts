@@ -9,13 +9,13 @@ export const round = paxosScenario({
       title: 'Paxos: one round chooses one value',
       watch:
         'S1 wants “tea”: it collects promises, then asks the acceptors to accept the value. A majority does, so tea is chosen. Later S2 wants “coffee”, but the choice can no longer change.',
-      try: 'Press → to step. Then crash S1 before it has told anybody the outcome, and see which value S2 proposes.',
+      try: 'Step through the round. Then crash S1 before it has told anybody the outcome, and see which value S2 proposes.',
     },
     zh: {
       title: 'Paxos：一轮选定一个值',
       watch:
         'S1 想提议“tea”：它先收集承诺，再请求接受者接受这个值。多数派接受后，tea 就被选定。后来 S2 想提议“coffee”，但结果已无法改变。',
-      try: '按 → 单步前进。然后在 S1 通知其他节点之前让它崩溃，看看 S2 会提议哪个值。',
+      try: '单步看完这一轮。然后在 S1 通知其他节点之前让它崩溃，看看 S2 会提议哪个值。',
     },
   },
   topology: twoAboveThree,

@@ -101,7 +101,7 @@ export const viewChaos = paxosScenario({
       title: 'Viewstamped Replication: the longest log can lose',
       watch:
         'All three replicas get requests, and only the primary accepts them. If it is cut off, it keeps appending to its own log while the others commit in a later view.',
-      try: 'Cut S1 off, wait for the next primary, crash that one, and heal S1’s links. Whose log does the new view take: the longer one, or the one from the later view?',
+      try: 'Cut S1 off, wait for the next primary, crash that one, and restore S1’s links. Whose log does the new view take: the longer one, or the one from the later view?',
     },
     zh: {
       title: 'Viewstamped Replication：最长的日志未必最新',

@@ -66,7 +66,7 @@ export const texts = {
   'viewstamped.timer.heartbeat.next': '{node} sends a heartbeat',
   'viewstamped.says.recovering': '{responses} {responses:answer|answers}',
 
-  'ask.order': 'Have a command carried out',
+  'ask.order': 'Submit a command',
   'ask.change-view': 'Begin a view change now',
   'role.view-primary': 'Primary',
   'role.backup': 'Backup',

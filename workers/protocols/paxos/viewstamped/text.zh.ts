@@ -57,7 +57,7 @@ export const texts = {
   'viewstamped.timer.heartbeat.next': '{node} 向其他副本发送心跳',
   'viewstamped.says.recovering': '{responses} 个答复',
 
-  'ask.order': '执行一条命令',
+  'ask.order': '提交一条命令',
   'ask.change-view': '立即切换视图',
   'role.view-primary': '主副本',
   'role.backup': '备份副本',

@@ -57,7 +57,7 @@ export const texts = {
     '<n>{node}</n> advertised its route to <n>{to}</n> back to <n>{neighbour}</n>, the next hop of that route.',
   'rule.no-split-horizon': 'A neighbour is not told distances whose route leads through it',
   'rule.only-better-believed': 'The next hop is believed, also when its route has become longer',
-  'setting.distance-vector.infinity': 'distance that means “not reachable”',
+  'setting.distance-vector.infinity': 'infinity (the distance that means “unreachable”)',
   'setting.distance-vector.splitHorizon': 'split horizon',
   'setting.splitHorizon': 'split horizon',
   'setting.splitHorizon.group.horizon': 'Of a route that leads through a neighbour, a router tells that neighbour …',
