@@ -29,6 +29,7 @@ const usual = {
       greeted: true,
       columns: null,
       drawers: {},
+      pseudocode: null,
     },
   }),
 };

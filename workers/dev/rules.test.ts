@@ -262,7 +262,7 @@ describe('the repository', () => {
     const exported = /^export (?:declare |abstract |async )*(?:const|function\*?|class|type|interface) (\w+)/gm;
     // What the page finds by the name of its file is used by its own name nowhere.
     const dead = program
-      .filter((file) => !isTest(file.path) && !/\/(view|controls|scenarios|text\.\w+)\.ts$/.test(file.path))
+      .filter((file) => !isTest(file.path) && !/\/(view|controls|pseudocode|scenarios|text\.\w+)\.ts$/.test(file.path))
       .flatMap(({ path: file, text }) =>
         [...text.matchAll(exported)].filter(([, name]) => uses.get(name!) === 1).map(([, name]) => `${file}: ${name}`),
       );

@@ -5,6 +5,8 @@ import type { IconName } from '../../base/ui/icons.tsx';
 import { nextSpeed } from '../../run/playback/speeds.ts';
 import type { Session } from '../../run/state/types.ts';
 import { askWhy } from '../../panels/shared/ask-why.ts';
+import { togglePseudocode } from '../../panels/pseudocode/toggle.ts';
+import { algorithmOf } from '../../panels/pseudocode/visibility.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
 
 export type CommandActions = {
@@ -24,6 +26,8 @@ export type RunCommand = {
   /** As they are written: `⇧→`, `⌘Z` (Ctrl elsewhere). */
   readonly keys: readonly string[];
   readonly icon: IconName;
+  /** Whether the palette offers the command for a run. Default: for every run. */
+  readonly applies?: (session: Session) => boolean;
   readonly execute: (actions: CommandActions) => void;
 };
 
@@ -85,6 +89,14 @@ export const commands: readonly RunCommand[] = [
   { id: 'redo', group: 'run', keys: ['⇧⌘Z'], icon: 'redo', execute: ({ session }) => session.redo() },
   { id: 'drawer', group: 'run', keys: ['S'], icon: 'up', execute: ({ session }) => toggleDrawer(session) },
   { id: 'table', group: 'run', keys: ['T'], icon: 'table', execute: ({ toggleTable }) => toggleTable() },
+  {
+    id: 'pseudocode',
+    group: 'run',
+    keys: ['A'],
+    icon: 'code',
+    applies: (session) => algorithmOf(session) !== null,
+    execute: ({ session }) => togglePseudocode(session),
+  },
   { id: 'palette', group: 'run', keys: ['⌘K'], icon: 'search', execute: ({ palette }) => palette() },
   { id: 'shortcuts', group: 'run', keys: ['?'], icon: 'about', execute: ({ shortcuts }) => shortcuts() },
 ];

@@ -76,7 +76,7 @@ function viewsOf({ actions: { session }, text }: Room): readonly PaletteEntry[] 
 }
 
 function commandsIn({ actions, more, text }: Room): readonly PaletteEntry[] {
-  const own = commands.filter(({ id }) => id !== 'palette');
+  const own = commands.filter(({ id, applies }) => id !== 'palette' && (applies?.(actions.session) ?? true));
   return [
     ...own.map(({ id, icon, keys, execute }): PaletteEntry => ({
       id,

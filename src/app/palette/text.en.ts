@@ -19,6 +19,7 @@ export const texts = {
   'command.undo': 'Undo',
   'command.redo': 'Redo',
   'command.drawer': 'Open or close the drawer',
+  'command.pseudocode': 'Show or hide the pseudocode',
   'command.table': 'Show the stage as a table',
   'command.palette': 'Search or run',
   'command.shortcuts': 'Keyboard shortcuts',

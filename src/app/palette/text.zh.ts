@@ -19,6 +19,7 @@ export const texts = {
   'command.undo': '撤销',
   'command.redo': '重做',
   'command.drawer': '打开或收起抽屉',
+  'command.pseudocode': '显示或隐藏伪代码',
   'command.table': '用表格显示舞台',
   'command.palette': '查找或执行',
   'command.shortcuts': '键盘快捷键',

@@ -11,6 +11,7 @@ import type { Frame, Session } from '../../run/state/types.ts';
 import { useIsSheet } from '../../stage/useIsSheet.ts';
 import { powerless, withoutMajoritySince } from '../../stage/scene/islands.ts';
 import type { VersionSpread } from '../../stage/scene/version-spread.ts';
+import { PseudocodeOpener } from '../../panels/pseudocode/PseudocodeOpener.tsx';
 import type { TextKey } from '../../base/i18n/keys.ts';
 
 // Only where a run is measured as it goes.
@@ -59,6 +60,7 @@ export function StageChips(props: Props): ReactNode {
         </Suspense>
       ) : null}
       <Checks {...props} />
+      <PseudocodeOpener session={props.session} />
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { useLanguage } from '../../base/i18n/text.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
+import { useIsPseudocodeOpen } from '../../panels/pseudocode/visibility.ts';
 import type * as DeferredUi from './deferred-ui.ts';
 import { showsWelcome } from './welcome.ts';
 
@@ -22,7 +23,7 @@ export const placeholders: typeof DeferredUi = {
         <span className="ib" />
       </div>
     ),
-  Inspector: ({ session }) => (session.store.getState().selection ? <section className="inspector only-desk" /> : null),
+  Inspector,
   LiveMetrics: () => <div className="livemetrics" />,
   keepFocus: () => () => {},
   keepRun: () => () => {},
@@ -54,6 +55,11 @@ function FirstWords({ session }: Props): ReactNode {
       </div>
     </div>
   );
+}
+
+function Inspector({ session }: Props): ReactNode {
+  const isOpen = useIsPseudocodeOpen(session);
+  return isOpen || session.store.getState().selection ? <section className="inspector only-desk" /> : null;
 }
 
 function Drawer({ session }: Props): ReactNode {

@@ -17,6 +17,7 @@ const drawerPages = [
   'spacetime',
   'operations',
   'events',
+  'pseudocode',
   'branches',
   'checks',
   'metrics',
@@ -41,6 +42,8 @@ export type Preferences = {
   readonly drawers: { readonly [family: string]: DrawerPage };
   /** In px; null: the usual height. */
   readonly drawerHeight: number | null;
+  /** Whether the pseudocode is shown beside the stage; null: where the stage can spare the room. */
+  readonly pseudocode: boolean | null;
 };
 
 /** Chinese for whoever's browser asks for it, otherwise English. */
@@ -80,6 +83,7 @@ function soundOf(stored: unknown): Partial<Preferences> {
     columns,
     drawers: left,
     drawerHeight,
+    pseudocode,
   }: { readonly [Name in keyof Preferences]?: Preferences[Name] | null } = stored;
   return {
     ...(theme && themes.includes(theme) && { theme }),
@@ -89,6 +93,7 @@ function soundOf(stored: unknown): Partial<Preferences> {
     ...(typeof greeted === 'boolean' && { greeted }),
     ...(Array.isArray(columns) && { columns: columns.map(String) }),
     ...(typeof drawerHeight === 'number' && { drawerHeight }),
+    ...((typeof pseudocode === 'boolean' || pseudocode === null) && { pseudocode }),
     ...(left && {
       drawers: Object.fromEntries(Object.entries(left).filter(([, drawer]) => drawerPages.includes(drawer))),
     }),
@@ -106,6 +111,7 @@ export const preferences = createStore<Preferences>()(
       columns: null,
       drawers: {},
       drawerHeight: null,
+      pseudocode: null,
     }),
     {
       name: KEY,

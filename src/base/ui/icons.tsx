@@ -93,6 +93,7 @@ const drawings = {
       <circle cx="8" cy="8" r="1.9" />
     </>
   ),
+  code: <path d="M5.5 4.5 2 8l3.5 3.5M10.5 4.5 14 8l-3.5 3.5" />,
   table: (
     <>
       <rect x="2.5" y="3" width="11" height="10" rx="1.5" />

@@ -7,6 +7,7 @@ import type { Session, SessionState } from '../../run/state/types.ts';
 import { searchIn } from '../../stage/scene/node-status.ts';
 import { Moments } from '../moments/Moments.tsx';
 import { Operations } from '../operations/Operations.tsx';
+import { algorithmOf } from '../pseudocode/visibility.ts';
 import { hasStreams, isStacked } from '../shared/drawer-pages.ts';
 import { Spacetime } from '../spacetime/Spacetime.tsx';
 import { Branches } from './Branches.tsx';
@@ -24,7 +25,7 @@ export type TabId = (typeof tabIds)[number];
 const pagesOfTabs: { readonly [Id in TabId]: readonly Page[] } = {
   metrics: ['metrics', 'charts'],
   timeline: ['search', 'activity', 'streams', 'spacetime', 'logs', 'layers', 'operations', 'moments', 'branches'],
-  events: ['events'],
+  events: ['events', 'pseudocode'],
   packets: ['packets'],
   checks: ['checks'],
 };
@@ -63,6 +64,10 @@ export const bodies: { readonly [Id in Page]: ComponentType<{ readonly session: 
     () => import('../packets/Traffic.tsx'),
     (module) => module.Traffic,
   ),
+  pseudocode: lazyComponent(
+    () => import('../pseudocode/Pseudocode.tsx'),
+    (module) => module.PseudocodePage,
+  ),
   charts: Charts,
   spacetime: Spacetime,
   moments: Moments,
@@ -92,6 +97,7 @@ export function usePages(session: Session): (tab: TabId) => readonly Page[] {
   const absent: { readonly [Id in Page]?: boolean } = {
     // A larger screen shows the search on the stage.
     search: !phone || !searches,
+    pseudocode: !phone || algorithmOf(session) === null,
     operations: !hasClients(session),
     activity: !activity,
     streams: !hasStreams(session),

@@ -7,6 +7,7 @@ import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Frame, Selection, Session, SessionState } from '../../run/state/types.ts';
+import { useIsPseudocodeOpen } from '../pseudocode/visibility.ts';
 import { NodeInspector } from './NodeInspector.tsx';
 import './inspector.css';
 
@@ -26,17 +27,37 @@ const Why = lazyComponent(
   (module) => module.Why,
 );
 
+const pseudocode = () => import('../pseudocode/Pseudocode.tsx');
+const PseudocodePanel = lazyComponent(pseudocode, (module) => module.PseudocodePanel);
+const CurrentLine = lazyComponent(pseudocode, (module) => module.CurrentLine);
+
 /**
- * Everything about what is selected; it exists only while something is. On a phone it is a tab of the drawer instead.
+ * Everything about what is selected; while nothing is, the pseudocode, if that is open. On a phone both are in the
+ * drawer instead.
  */
 export function Inspector({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const selected = useStore(session.store, (state) => state.selection !== null || isAsked(state));
   const phone = useMedia(PHONE);
-  if (!selected || phone) return null;
+  const isPseudocodeOpen = useIsPseudocodeOpen(session);
+  if (phone) return null;
+  if (!selected) {
+    return isPseudocodeOpen ? (
+      <section className="inspector" aria-label={text('drawer.pseudocode')}>
+        <Suspense>
+          <PseudocodePanel session={session} />
+        </Suspense>
+      </section>
+    ) : null;
+  }
   return (
     <section className="inspector" aria-label={text('inspector.title')}>
       <InspectorBody session={session} />
+      {isPseudocodeOpen ? (
+        <Suspense>
+          <CurrentLine session={session} />
+        </Suspense>
+      ) : null}
     </section>
   );
 }

@@ -150,6 +150,10 @@ export interface ProtocolAppearance<Message, Request = Json> {
    * out in a row below the tickets, with all other nodes below the clients.
    */
   readonly drawsTickets?: (config: JsonObject) => boolean;
+  /** The protocol's folder has a `pseudocode.ts`, which the page loads when the panel is shown. */
+  readonly pseudocode?: true;
+  /** The protocol only gives the layer below something to do, so the page shows that layer's pseudocode. */
+  readonly workload?: true;
   /** Every note that the protocol can write, by key. */
   readonly notes: { readonly [key: string]: NoteKind };
   /** The settings that can be changed during a run and are durations (ns). */

@@ -39,6 +39,7 @@ export const balanceAppearance: ProtocolAppearance<Message> = {
     'serviceMean',
     'timeout',
   ],
+  pseudocode: true,
   notes: {
     'balance.arrive': { weight: 40, slots: [...request, 'key', 'work', 'to'], about },
     'balance.forgotten': { weight: 66, slots: ['node', 'client', 'requests'] },

@@ -40,6 +40,7 @@ export const commitAppearance: ProtocolAppearance<Message> = {
     { id: 'commit.block', roleAfterOneCrash: 'blocked' },
     { id: 'commit.disagree', violates: 'commit.atomic' },
   ],
+  pseudocode: true,
   notes: {
     'commit.begin': { weight: 80, slots: ['node', 'managers'] },
     'commit.work': { weight: 40, slots: ['node', 'from'] },

@@ -55,6 +55,7 @@ export const raftAppearance: ProtocolAppearance<Message> = {
     'pre-candidate': { look: 'dashed', hue: 'orange' },
     follower: { look: 'open', hue: 'slate' },
   },
+  pseudocode: true,
   notes: {
     'raft.start': { weight: 6, slots: ['node', 'term', 'votedFor', 'lastIndex', 'min', 'max', 'timeout'] },
     'raft.recover': { weight: 82, slots: ['node', 'term', 'votedFor', 'lastIndex', 'min', 'max', 'timeout'] },

@@ -8,7 +8,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { lineOf } from '../../../dev/testing/small.ts';
 import { at, notes, run, violations, type Run } from '../../routing/testing/run.ts';
 import { socketScenario } from '../scenarios/tcp/build.ts';
-import { cubeRoot } from './cubic.ts';
+import { cubeRoot } from './congestion/cubic.ts';
 import type { Segment } from './state.ts';
 import { tcpWarnings } from './checks/warnings.ts';
 

@@ -1,6 +1,6 @@
 /** One end of a connection: how each segment and each call of its program changes it (RFC 9293, 3.10). */
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { lowerThreshold } from './congestion.ts';
+import { lowerThreshold } from './congestion/congestion.ts';
 import { agree, established } from './handshake.ts';
 import { answersEarlier, countedFrom, initialOf, isOfPeer } from './initial.ts';
 import { judge, type Verdict } from './loss.ts';

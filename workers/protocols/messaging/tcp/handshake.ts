@@ -2,8 +2,8 @@
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { TCP_TIMESTAMPS } from '../../shared/packets/header-sizes.ts';
-import { initialWindowOf } from './congestion.ts';
-import { freshCubic } from './cubic.ts';
+import { initialWindowOf } from './congestion/congestion.ts';
+import { freshCubic } from './congestion/cubic.ts';
 import { draftOf } from './draft.ts';
 import { initialOf } from './initial.ts';
 import { judge } from './loss.ts';

@@ -2,8 +2,16 @@
  * What an acknowledgement says of the segments under way: which have arrived, and which count as lost (RFC 5681, 6582,
  * 8985).
  */
-import { beginRecovery, collapse, endRecovery, grow, isSlowStart, reduce, undoReduction } from './congestion.ts';
-import { watchSlowStart } from './cubic.ts';
+import {
+  beginRecovery,
+  collapse,
+  endRecovery,
+  grow,
+  isSlowStart,
+  reduce,
+  undoReduction,
+} from './congestion/congestion.ts';
+import { watchSlowStart } from './congestion/cubic.ts';
 import type { Draft, ConnectionEffects, Range, Segment, Sending, Sent } from './state.ts';
 import { measure, relaxMargin } from './timing.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';

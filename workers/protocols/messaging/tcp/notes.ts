@@ -1,5 +1,5 @@
 /** What is said of an event on a connection, with its numbers. */
-import { flyingOf, isSlowStart, windowOf } from './congestion.ts';
+import { flyingOf, isSlowStart, windowOf } from './congestion/congestion.ts';
 import { DUPLICATES, type Verdict } from './loss.ts';
 import type { Arrival } from './receiving.ts';
 import { dataIn, type Outcome } from './sending.ts';

@@ -3,7 +3,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Stream, View } from '../../../core/model/presentation/view.ts';
-import { flyingOf, windowOf } from './congestion.ts';
+import { flyingOf, windowOf } from './congestion/congestion.ts';
 import type { Connection, Segment, State } from './state.ts';
 import { tcpAppearance } from './view.ts';
 

@@ -23,7 +23,7 @@ import {
 } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { IP_HEADERS } from '../../shared/packets/header-sizes.ts';
-import { windowOf } from './congestion.ts';
+import { windowOf } from './congestion/congestion.ts';
 import { abort, acknowledgeLate, arrive, close, refuse, send } from './connection.ts';
 import { draftOf, withConnections } from './draft.ts';
 import { answer, connect } from './handshake.ts';

@@ -1,5 +1,5 @@
 /** What may be sent now, and in which segments. */
-import { flyingOf, judgeUse, restart } from './congestion.ts';
+import { flyingOf, judgeUse, restart } from './congestion/congestion.ts';
 import { countedFrom } from './initial.ts';
 import { acknowledgementIn } from './receiving.ts';
 import type { Connection, Draft, Mutable, ConnectionEffects, Piece, Range, Segment, Sending, Sent } from './state.ts';

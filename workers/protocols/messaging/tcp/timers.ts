@@ -1,6 +1,6 @@
 /** What the sending side waits for, and what it does when that does not come in time. */
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { collapse, flyingOf, windowOf } from './congestion.ts';
+import { collapse, flyingOf, windowOf } from './congestion/congestion.ts';
 import { lose, loseOvertaken, react } from './loss.ts';
 import { noteLate } from './notes.ts';
 import {

@@ -28,6 +28,7 @@ export const tcpAppearance: ProtocolAppearance<Segment> = {
   holds: ({ carries }) => carries?.findLast(({ parcel }) => parcel !== undefined)?.parcel,
   streams: true,
   versionsIn: () => [],
+  pseudocode: true,
   notes: {
     'tcp.connect': { weight: 80, slots: ends },
     'tcp.connect-again': { weight: 84, slots: timeout },

@@ -46,6 +46,7 @@ export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   ],
   challenges: [{ id: 'paxos.disagree', violates: 'paxos.agreement' }],
   requestText: ({ value }) => value,
+  pseudocode: true,
   notes: {
     'paxos.recover': { weight: 82, slots: ['node', 'promised', 'accepted', 'value'] },
     'paxos.recover-chosen': { weight: 82, slots: ['node', 'value'] },

@@ -9,6 +9,7 @@ export const dijkstraAppearance: ProtocolAppearance<never> = {
   admitsNodes: true,
   glyphs: {},
   versionsIn: () => [],
+  pseudocode: true,
   notes: {
     'dijkstra.initialise': { weight: 60, slots: ['source', 'nodes'] },
     'dijkstra.no-source': { weight: 60, slots: ['source'] },

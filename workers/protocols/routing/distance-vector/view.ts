@@ -15,6 +15,7 @@ export const distanceVectorAppearance: ProtocolAppearance<Message> = {
     Request: { shape: 'hexagon', hue: 'violet', hollow: true },
   },
   versionsIn: () => [],
+  pseudocode: true,
   notes: {
     'distance-vector.update': { weight: 12, slots: ['node', 'neighbours', 'entries'] },
     'distance-vector.triggered': { weight: 56, slots: ['node', 'neighbours', 'entries'] },

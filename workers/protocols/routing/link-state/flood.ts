@@ -1,7 +1,7 @@
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { MAX_AGE, PACKET_MAX, TRANSMIT_DELAY } from './constants.ts';
 import { headerOf, lsaSize, olderBy, sharedList } from './lsa.ts';
-import { goesBack, tellShared } from './multicast.ts';
+import { goesBack, tellShared } from './adjacency/multicast.ts';
 import { exchanges, isSynchronizing, neighbourOn, segmentOf, tell, withNeighbour, type Process } from './neighbours.ts';
 import { heldAt, wholeSeconds, withoutRecords } from './records.ts';
 import { withoutAnswered } from './adjacency/requests.ts';

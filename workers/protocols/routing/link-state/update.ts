@@ -16,7 +16,7 @@ import {
   sequenceText,
   subjectOf,
 } from './lsa.ts';
-import { acknowledges } from './multicast.ts';
+import { acknowledges } from './adjacency/multicast.ts';
 import { isSynchronizing, tell, withNeighbour, type Process } from './neighbours.ts';
 import { heldAt, recordOf, wholeSeconds } from './records.ts';
 import { isRequested, withoutAnswered } from './adjacency/requests.ts';

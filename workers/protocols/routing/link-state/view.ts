@@ -37,6 +37,7 @@ export const linkStateAppearance: ProtocolAppearance<Message> = {
     { id: 'return', fields: [], offered: ({ badge }) => badge === WITHDRAWN, request: () => ({ kind: 'return' }) },
   ],
   versionsIn: (message) => (message.kind === 'LinkStateUpdate' ? message.lsas.map(({ lsa }) => versionOfLsa(lsa)) : []),
+  pseudocode: true,
   notes: {
     'link-state.hello-sent': { weight: 2, slots: ['node', 'count', 'interval'] },
     'link-state.hello': { weight: 2, slots: ['node', 'neighbour'] },

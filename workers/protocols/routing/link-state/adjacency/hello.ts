@@ -1,6 +1,6 @@
 import { breakOff } from './adjacency.ts';
 import { secondsOf } from '../lsa.ts';
-import { tellShared } from '../multicast.ts';
+import { tellShared } from './multicast.ts';
 import { overShared, segmentOf, tell, watch, withNeighbour, type Process } from '../neighbours.ts';
 import { electOn } from './segments.ts';
 import { synchronize } from './synchronize.ts';

@@ -1,6 +1,6 @@
 /** What is said once on a shared segment, and heard by several (RFC 2328, sections 13.3 and 13.5). */
-import { exchanges, overShared, segmentOf, type Process } from './neighbours.ts';
-import type { Neighbour, Packet, Segment, State } from './state.ts';
+import { exchanges, overShared, segmentOf, type Process } from '../neighbours.ts';
+import type { Neighbour, Packet, Segment, State } from '../state.ts';
 
 /** The designated router and its backup speak to all, everybody else to those two. Hellos are for all. */
 export function tellShared(self: Process, { link, network, part }: Segment, packet: Packet): void {

@@ -1,7 +1,7 @@
 /** How many segments may be on their way: Reno and CUBIC as Linux counts them (RFC 5681, 6937), and Tahoe. */
-import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { afterLoss, afterPause, BETA, followCurve, freshCubic } from './cubic.ts';
-import type { Config, Congestion, Connection, Draft, ConnectionEffects, Undo } from './state.ts';
+import type { Config, Congestion, Connection, Draft, ConnectionEffects, Undo } from '../state.ts';
 
 /** The smallest threshold, in segments (RFC 5681, equation 4). */
 const THRESHOLD_MIN = 2;

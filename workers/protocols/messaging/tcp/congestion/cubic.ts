@@ -1,6 +1,6 @@
 /** CUBIC (RFC 9438) with Linux's constants, and HyStart, with which Linux leaves slow start before a loss. */
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { Cubic, Draft, Epoch, Round } from './state.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import type { Cubic, Draft, Epoch, Round } from '../state.ts';
 
 /** The share of the window that is left after a loss. */
 export const BETA = 717 / 1024;

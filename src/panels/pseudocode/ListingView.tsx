@@ -1,0 +1,104 @@
+import type { ReactNode } from 'react';
+import type { CodeLine, Listing } from '../../../workers/core/model/presentation/pseudocode.ts';
+import { formatInstant } from '../../base/i18n/format.ts';
+import { hasText, useLanguage } from '../../base/i18n/text.ts';
+import { TemplateText, Text } from '../../base/i18n/Text.tsx';
+import { classes } from '../../stage/scene/classes.ts';
+import type { Position } from './position.ts';
+import type { Algorithm } from './useAlgorithm.ts';
+
+const KEYWORD = /\b(on|every|if|else|for each|while|repeat|until|send|wait)\b/;
+
+/** One listing. The line that ran last is highlighted with its arithmetic, and its variables follow the listing. */
+export function ListingView({
+  listing,
+  algorithm,
+}: {
+  readonly listing: Listing;
+  readonly algorithm: Algorithm;
+}): ReactNode {
+  const language = useLanguage();
+  const position = algorithm.position && listing.lines.includes(algorithm.position.line) ? algorithm.position : null;
+  return (
+    <div className="listing">
+      <div className="listinghead">
+        <h3>{listing.title[language]}</h3>
+        {position ? (
+          <span>
+            <TemplateText
+              text="<n>{node}</n> · {time}"
+              args={{ node: position.event.node, time: formatInstant(position.event.time) }}
+            />
+          </span>
+        ) : null}
+      </div>
+      <ol>
+        {listing.lines.map((line, at) =>
+          line === position?.line ? (
+            <li key={at} ref={reveal} className={classes('ran', { earlier: !algorithm.isCurrent })} aria-current="step">
+              <Code line={line} />
+              <Arithmetic position={position} />
+            </li>
+          ) : (
+            <li key={at}>
+              <Code line={line} />
+            </li>
+          ),
+        )}
+      </ol>
+      {position ? <Variables position={position} /> : null}
+    </div>
+  );
+}
+
+/** Scrolls a line into view within the pseudocode alone: `scrollIntoView` would move the page as well. */
+function reveal(line: HTMLElement | null): void {
+  const panel = line?.closest('.pseudocode');
+  if (!line || !panel) return;
+  const [inner, outer] = [line.getBoundingClientRect(), panel.getBoundingClientRect()];
+  panel.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));
+}
+
+export function Code({ line: { code } }: { readonly line: CodeLine }): ReactNode {
+  const language = useLanguage();
+  const indented = typeof code === 'string' ? code : code[language];
+  const words = indented.trimStart();
+  // Splitting by a group puts the keywords at the odd indices.
+  const parts = words.split(KEYWORD).map((part, at) => (at % 2 === 1 ? <b key={at}>{part}</b> : part));
+  return <code style={{ marginLeft: `${indented.length - words.length}ch` }}>{parts}</code>;
+}
+
+function Arithmetic({ position: { line, note, event } }: { readonly position: Position }): ReactNode {
+  const steps = line.steps === undefined ? null : note.args[line.steps];
+  if (Array.isArray(steps)) {
+    return (
+      <p className="arithmetic steps">
+        {steps.map((step, at) => (
+          <span key={at}>{step}</span>
+        ))}
+      </p>
+    );
+  }
+  const why = `${note.key}.why`;
+  return hasText(why) ? (
+    <p className="arithmetic">
+      <Text id={why} args={{ node: event.node, ...note.args }} />
+    </p>
+  ) : null;
+}
+
+function Variables({ position: { line, note } }: { readonly position: Position }): ReactNode {
+  if (!line.variables) return null;
+  return (
+    <dl className="variables">
+      {Object.entries(line.variables).map(([name, template]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>
+            <TemplateText text={template} args={note.args} />
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,91 @@
+import type { ReactNode } from 'react';
+import { NamesContext } from '../../base/i18n/names.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { setPreference } from '../../base/preferences/preferences.ts';
+import { IconButton } from '../../base/ui/IconButton.tsx';
+import { useRuns } from '../../run/state/runs.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import type { Session } from '../../run/state/types.ts';
+import { Page } from '../shared/Page.tsx';
+import { Code, ListingView } from './ListingView.tsx';
+import { showPseudocode } from './toggle.ts';
+import { useAlgorithm } from './useAlgorithm.ts';
+import { algorithmOf } from './visibility.ts';
+import './pseudocode.css';
+
+type Props = { readonly session: Session };
+
+/** The pseudocode in the inspector's place: of the one run, or of both runs that are compared. */
+export function PseudocodePanel({ session }: Props): ReactNode {
+  const text = useText();
+  const runs = useRuns(session);
+  return (
+    <>
+      <div className="sec ihead">
+        <h2>{text('drawer.pseudocode')}</h2>
+        <IconButton
+          icon="close"
+          name={text('pseudocode.hide')}
+          shortcut="A"
+          onClick={() => setPreference('pseudocode', false)}
+        />
+      </div>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard */}
+      <div className="pseudocode" tabIndex={0}>
+        {runs.map(({ session: run, letter }) => {
+          const protocol = algorithmOf(run);
+          return protocol === null ? null : <Listings key={letter} session={run} protocol={protocol} name={letter} />;
+        })}
+      </div>
+    </>
+  );
+}
+
+/** The pseudocode as a page of the drawer, on a phone. */
+export function PseudocodePage({ session }: Props): ReactNode {
+  const text = useText();
+  return (
+    <Page name={text('drawer.pseudocode')} className="pseudocode">
+      <Listings session={session} protocol={algorithmOf(session)!} name={null} />
+    </Page>
+  );
+}
+
+type ListingsProps = Props & { readonly protocol: string; readonly name: string | null };
+
+/** @param name the name of a compared run. Two runs share the room, so each shows only the listing that ran last. */
+function Listings({ session, protocol, name }: ListingsProps): ReactNode {
+  const algorithm = useAlgorithm(session, protocol);
+  const { listings, position } = algorithm;
+  const running = listings.find(({ lines }) => position && lines.includes(position.line)) ?? listings[0];
+  return (
+    <NamesContext value={sessionNames(session)}>
+      {name === null ? null : <p className="listingrun">{name}</p>}
+      {listings
+        .filter((listing) => name === null || listing === running)
+        .map((listing) => (
+          <ListingView key={listing.title.en} listing={listing} algorithm={algorithm} />
+        ))}
+    </NamesContext>
+  );
+}
+
+/** While a selection fills the inspector, the line that ran last stays in view, and leads back to the pseudocode. */
+export function CurrentLine({ session }: Props): ReactNode {
+  const text = useText();
+  const { position } = useAlgorithm(session, algorithmOf(session)!);
+  return (
+    <button
+      type="button"
+      className="currentline"
+      aria-label={text('pseudocode.show')}
+      onClick={() => showPseudocode(session)}
+    >
+      <span>
+        {text('drawer.pseudocode')}
+        {position?.event.node ? ` · ${sessionNames(session).node(position.event.node)}` : null}
+      </span>
+      {position ? <Code line={position.line} /> : null}
+    </button>
+  );
+}

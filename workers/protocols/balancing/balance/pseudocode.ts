@@ -1,0 +1,234 @@
+import type { Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
+import { balanceSettings } from './settings.ts';
+
+/** The line of a policy that decides. */
+const pick = {
+  notes: ['balance.pick'],
+  steps: 'arithmetic',
+  variables: { s: '<n>{target}</n>', request: '{request}' },
+};
+
+/** How each policy picks a server. */
+export const pseudocode: Pseudocode = {
+  defaults: { policy: balanceSettings.policy.default },
+  listings: [
+    {
+      title: { en: 'Round-robin', zh: '轮询' },
+      when: { policy: 'round-robin' },
+      lines: [
+        { code: 'i = (i + 1) mod n', ...pick },
+        { code: { en: 'skip servers that are unavailable', zh: '跳过不可用的服务器' } },
+        { code: 's = server[i]' },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Random', zh: '随机' },
+      when: { policy: 'random' },
+      lines: [
+        { code: { en: 'u = random number in [0, 1)', zh: 'u = [0, 1) 内的随机数' } },
+        { code: 's = server[⌊u · n⌋]', ...pick },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Weighted random', zh: '加权随机' },
+      when: { policy: 'weighted-random' },
+      lines: [
+        { code: { en: 'lay all weights end to end', zh: '把所有权重首尾相接' } },
+        { code: { en: 'u = random number in [0, 1)', zh: 'u = [0, 1) 内的随机数' } },
+        { code: { en: 's = the server at u · total', zh: 's = 位于 u · total 处的服务器' }, ...pick },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Weighted round-robin', zh: '加权轮询' },
+      when: { policy: 'wrr' },
+      lines: [
+        { code: 'repeat' },
+        { code: { en: '  s = next server', zh: '  s = 下一台服务器' } },
+        {
+          code: {
+            en: '  if a round begins: lower threshold (from max weight, cyclically)',
+            zh: '  if 新的一轮: 降低 threshold（从最大权重起循环）',
+          },
+        },
+        { code: 'until weight[s] ≥ threshold', ...pick },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Interleaved weighted round-robin', zh: '交错加权轮询' },
+      when: { policy: 'interleaved-wrr' },
+      lines: [
+        { code: 'repeat' },
+        { code: { en: '  s = next server', zh: '  s = 下一台服务器' } },
+        {
+          code: {
+            en: '  if a round begins: r += 1 (1 after max weight)',
+            zh: '  if 新的一轮: r += 1（超过最大权重则回到 1）',
+          },
+        },
+        { code: 'until weight[s] ≥ r', ...pick },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Smooth weighted round-robin', zh: '平滑加权轮询' },
+      when: { policy: 'smooth-wrr' },
+      lines: [
+        { code: { en: 'for each server i:', zh: 'for each 服务器 i:' } },
+        { code: '  current[i] += weight[i]' },
+        { code: { en: 's = first with max current', zh: 's = current 最大的第一台' }, ...pick },
+        { code: { en: 'current[s] -= sum of weights', zh: 'current[s] -= 权重之和' } },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Earliest deadline first', zh: '最早截止时间优先' },
+      when: { policy: 'edf' },
+      lines: [
+        { code: { en: 's = server with min deadline', zh: 's = deadline 最小的服务器' }, ...pick },
+        { code: 'deadline[s] += 1 / weight[s]' },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Least connections', zh: '最少连接' },
+      when: { policy: 'least-connections' },
+      lines: [
+        { code: { en: 'for each server i:', zh: 'for each 服务器 i:' } },
+        { code: '  load[i] = active[i] / weight[i]' },
+        { code: { en: 's = server with min load', zh: 's = load 最小的服务器' }, ...pick },
+        { code: { en: 'if tied: take turns', zh: 'if 并列: 轮流选' } },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Weighted least connections', zh: '加权最少连接' },
+      when: { policy: 'weighted-least-connections' },
+      lines: [
+        { code: { en: 'for each server i:', zh: 'for each 服务器 i:' } },
+        { code: '  load[i] = (256 · active[i] + closed[i]) / weight[i]' },
+        { code: { en: 's = first with min load', zh: 's = load 最小的第一台' }, ...pick },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Peak EWMA', zh: '峰值 EWMA' },
+      when: { policy: 'peak-ewma' },
+      lines: [
+        { code: { en: 'draw two different servers', zh: '随机抽两台不同的服务器' } },
+        { code: { en: 'for each of them:', zh: 'for each 抽中的服务器:' } },
+        { code: '  delay = latency · (active + 1)' },
+        { code: { en: 's = the one with min delay', zh: 's = delay 较小的那台' }, ...pick },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Power of two choices', zh: '两次随机选择' },
+      when: { policy: 'power-of-two' },
+      lines: [
+        { code: { en: 'draw d servers, by weight', zh: '按权重随机抽 d 台服务器' } },
+        { code: { en: 'for each of them:', zh: 'for each 抽中的服务器:' } },
+        { code: '  load = active / weight' },
+        { code: { en: 's = first with min load', zh: 's = load 最小的第一台' }, ...pick },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Shortest queue', zh: '最短队列' },
+      when: { policy: 'shortest-queue' },
+      lines: [
+        { code: { en: 'for each server i:', zh: 'for each 服务器 i:' } },
+        { code: { en: '  queue[i] = its last report', zh: '  queue[i] = 它最近报告的长度' } },
+        { code: { en: 's = server with min queue', zh: 's = queue 最小的服务器' }, ...pick },
+        { code: { en: 'if tied: draw one', zh: 'if 并列: 随机选一台' } },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Hash modulo n', zh: '哈希取模' },
+      when: { policy: 'source-hash' },
+      lines: [
+        { code: { en: 'table = the servers, by weight', zh: 'table = 按权重排列的服务器' } },
+        { code: 's = table[h(key) mod size]', ...pick },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Consistent hashing', zh: '一致性哈希' },
+      when: { policy: 'ring-hash' },
+      lines: [
+        { code: { en: 'put each server on a ring, many times', zh: '每台服务器在环上占多个位置' } },
+        { code: { en: 's = first clockwise from h(key)', zh: 's = 从 h(key) 起顺时针的第一台' }, ...pick },
+        { code: { en: 'while s is at its load bound:', zh: 'while s 已达负载上限:' } },
+        { code: { en: '  s = next clockwise', zh: '  s = 顺时针的下一台' } },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Maglev hashing', zh: 'Maglev 哈希' },
+      when: { policy: 'maglev' },
+      lines: [
+        { code: { en: 'until the table is full:', zh: 'until 查找表填满:' } },
+        {
+          code: {
+            en: '  each server in turn takes its next preferred free slot',
+            zh: '  各服务器轮流占下自己最偏好的空位',
+          },
+        },
+        { code: 's = table[h(key) mod size]', ...pick },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Sticky sessions', zh: '会话保持' },
+      when: { how: 'sticky' },
+      lines: [
+        {
+          code: { en: 'if the session has a server: s = that server', zh: 'if 会话已有服务器: s = 该服务器' },
+          notes: ['balance.pick:sticky'],
+          variables: { s: '<n>{target}</n>', request: '{request}' },
+        },
+        { code: { en: 'else: ask the policy', zh: 'else: 由策略来选' } },
+      ],
+    },
+  ],
+  outside: [
+    // Clients.
+    'balance.arrive',
+    'balance.forgotten',
+    'balance.done',
+    'balance.fail',
+    'balance.late',
+    // Admission, retries and replies.
+    'balance.panic',
+    'balance.nobody',
+    'balance.wait',
+    'balance.overflow',
+    'balance.limit',
+    'balance.timeout',
+    'balance.retry',
+    'balance.budget',
+    'balance.bad',
+    'balance.reply',
+    // The pool: health, ejection and scaling.
+    'balance.scale',
+    'balance.ready',
+    'balance.down',
+    'balance.up',
+    'balance.eject',
+    'balance.spare',
+    'balance.return',
+    'balance.readmit',
+    // Servers.
+    'balance.queue',
+    'balance.check',
+    'balance.checked',
+    'balance.serve',
+    'balance.served',
+    'balance.refuse',
+    'balance.error',
+  ],
+};

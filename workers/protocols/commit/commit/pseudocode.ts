@@ -1,0 +1,132 @@
+import type { Pseudocode } from '../../../core/model/presentation/pseudocode.ts';
+import { commitSettings } from './settings.ts';
+
+/** Two-phase commit (Gray 1978) and three-phase commit (Skeen 1981). */
+export const pseudocode: Pseudocode = {
+  defaults: { phases: commitSettings.phases.default },
+  listings: [
+    {
+      title: { en: 'Two-phase commit: coordinator', zh: '两阶段提交：协调者' },
+      when: { phases: 2 },
+      lines: [
+        {
+          code: { en: 'ask all managers to vote', zh: '请所有参与者投票' },
+          notes: ['commit.begin'],
+          variables: { managers: '{managers}' },
+        },
+        {
+          code: { en: 'wait for the votes', zh: 'wait 投票' },
+          notes: ['commit.vote'],
+          variables: { yes: '{heard}', managers: '{managers}' },
+        },
+        {
+          code: { en: 'if a no, timeout or restart: send Abort', zh: 'if 有反对票、超时或重启: send Abort' },
+          notes: ['commit.abort-refused', 'commit.abort-timeout', 'commit.abort-recovered'],
+          variables: { yes: '{heard}', managers: '{managers}' },
+        },
+        {
+          code: { en: 'write to disk, send Commit', zh: '写入磁盘，send Commit' },
+          notes: ['commit.commit'],
+          variables: { managers: '{managers}' },
+        },
+      ],
+    },
+    {
+      title: { en: 'Resource manager', zh: '参与者' },
+      when: { phases: 2 },
+      lines: [
+        { code: { en: 'do the work', zh: '执行自己的那部分' }, notes: ['commit.work'] },
+        {
+          code: { en: 'if it fails: abort', zh: 'if 失败: 中止' },
+          notes: ['commit.refuse', 'commit.gone', 'commit.abort-for'],
+        },
+        { code: { en: 'write to disk, vote yes', zh: '写入磁盘，投赞成票' }, notes: ['commit.prepared'] },
+        {
+          code: { en: 'on Commit or Abort: do so', zh: 'on Commit 或 Abort: 照办' },
+          notes: ['commit.committed', 'commit.aborted'],
+        },
+        { code: { en: 'on timeout: ask the others', zh: 'on 超时: 询问其他节点' }, notes: ['commit.ask'] },
+        {
+          code: { en: '  if none knows the outcome: wait', zh: '  if 无人知道结果: wait' },
+          notes: ['commit.blocked'],
+          variables: { asked: '{asked}' },
+        },
+      ],
+    },
+    {
+      title: { en: 'Three-phase commit: coordinator', zh: '三阶段提交：协调者' },
+      when: { phases: 3 },
+      lines: [
+        {
+          code: { en: 'ask all managers to vote', zh: '请所有参与者投票' },
+          notes: ['commit.begin'],
+          variables: { managers: '{managers}' },
+        },
+        {
+          code: { en: 'wait for the votes', zh: 'wait 投票' },
+          notes: ['commit.vote'],
+          variables: { yes: '{heard}', managers: '{managers}' },
+        },
+        {
+          code: { en: 'if a no, timeout or restart: send Abort', zh: 'if 有反对票、超时或重启: send Abort' },
+          notes: ['commit.abort-refused', 'commit.abort-timeout', 'commit.abort-recovered'],
+          variables: { yes: '{heard}', managers: '{managers}' },
+        },
+        {
+          code: { en: 'write to disk, send PreCommit', zh: '写入磁盘，send PreCommit' },
+          notes: ['commit.pre-commit'],
+          variables: { yes: '{heard}', managers: '{managers}' },
+        },
+        {
+          code: { en: 'wait for replies or the timeout', zh: 'wait 确认或超时' },
+          notes: ['commit.acknowledged'],
+          variables: { replies: '{heard}', managers: '{managers}' },
+        },
+        {
+          code: { en: 'write to disk, send Commit', zh: '写入磁盘，send Commit' },
+          notes: ['commit.commit'],
+          variables: { managers: '{managers}' },
+        },
+      ],
+    },
+    {
+      title: { en: 'Resource manager', zh: '参与者' },
+      when: { phases: 3 },
+      lines: [
+        { code: { en: 'do the work', zh: '执行自己的那部分' }, notes: ['commit.work'] },
+        {
+          code: { en: 'if it fails: abort', zh: 'if 失败: 中止' },
+          notes: ['commit.refuse', 'commit.gone', 'commit.abort-for'],
+        },
+        { code: { en: 'write to disk, vote yes', zh: '写入磁盘，投赞成票' }, notes: ['commit.prepared'] },
+        {
+          code: { en: 'on PreCommit: write to disk, reply', zh: 'on PreCommit: 写入磁盘并确认' },
+          notes: ['commit.pre-committed'],
+        },
+        {
+          code: { en: 'on Commit or Abort: do so', zh: 'on Commit 或 Abort: 照办' },
+          notes: ['commit.committed', 'commit.aborted'],
+        },
+        {
+          code: { en: 'on timeout: elect a backup, which', zh: 'on 超时: 选出后备协调者，由它' },
+          notes: ['commit.elect', 'commit.state', 'commit.defer', 'commit.take-over'],
+        },
+        {
+          code: { en: '  if any has PreCommit: commits', zh: '  if 有人已预提交: 提交' },
+          notes: ['commit.backup-pre-commit', 'commit.alone-commit'],
+        },
+        { code: { en: '  else: aborts', zh: '  else: 中止' }, notes: ['commit.alone-abort'] },
+      ],
+    },
+  ],
+  outside: [
+    // Recovery from disk, and answers to those who recover.
+    'commit.recover',
+    'commit.ask-managers',
+    'commit.commit-learned',
+    'commit.abort-learned',
+    'commit.tell',
+    'commit.answer',
+    'commit.too-late',
+  ],
+};
