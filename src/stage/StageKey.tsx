@@ -132,7 +132,7 @@ export function StageKey({
       ) : null}
       {hears ? (
         <Suspense fallback={null}>
-          <GossipKey />
+          <GossipKey session={session} />
         </Suspense>
       ) : null}
     </div>

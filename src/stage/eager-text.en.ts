@@ -27,6 +27,7 @@ export const texts = {
   'stage.empty': 'Double-click to place a node',
   'stage.empty.touch': 'Double-tap to place a node',
   'stage.node.queue': '{name} {count}',
+  'stage.lane.weight': 'weight',
   'stage.lane.waiting': 'waiting',
   'stage.lane.rate': '{rate}/s',
   'stage.lane.pick': 'chosen last',

@@ -27,6 +27,7 @@ export const texts = {
   'stage.empty': '双击空白处添加节点',
   'stage.empty.touch': '轻点两下空白处添加节点',
   'stage.node.queue': '{name} {count}',
+  'stage.lane.weight': '权重',
   'stage.lane.waiting': '排队',
   'stage.lane.rate': '{rate}/s',
   'stage.lane.pick': '上次选中',

@@ -15,16 +15,20 @@ export type Choices = {
   /** By balancer, then by server. */
   readonly roles: ReadonlyMap<NodeId, ReadonlyMap<NodeId, LaneRole>>;
   readonly out: ReadonlyMap<NodeId, Out>;
+  /** The servers' weights, as the first balancer with weights has them. */
+  readonly weights: ReadonlyMap<NodeId, number>;
 };
 
 export function choicesOf(nodes: readonly NodeAt[]): Choices {
   const roles = new Map<NodeId, ReadonlyMap<NodeId, LaneRole>>();
   const out = new Map<NodeId, Out>();
   let balancers = 0;
+  let weights: LaneChoice['weights'];
   for (const { spec, up, processes } of nodes) {
     const choice = up ? choiceOf(processes) : undefined;
     if (!choice) continue;
     balancers += 1;
+    weights ??= choice.weights;
     const own = new Map<NodeId, LaneRole>();
     roles.set(spec.id, own);
     for (const { node, why } of choice.out) {
@@ -34,7 +38,7 @@ export function choicesOf(nodes: readonly NodeAt[]): Choices {
     for (const node of choice.among) own.set(node, 'cand');
     if (choice.to !== null) own.set(choice.to, 'pick');
   }
-  return { balancers, roles, out };
+  return { balancers, roles, out, weights: new Map(weights) };
 }
 
 function choiceOf(processes: NodeAt['processes']): LaneChoice | undefined {

@@ -17,11 +17,11 @@ export type LineLayer = {
 /** From the box to the number that waits (px). */
 const COUNT_GAP = 14;
 const COUNT_GAP_NARROW = 8;
-const HEAD_GAP = 7;
+export const HEAD_GAP = 7;
 /** A box this wide has room for the rate with its unit (px). */
 const WIDE = 70;
 /** A box this high has room for words (px). */
-const HIGH = 9;
+export const HIGH = 9;
 /** Lower ones have small letters (px). */
 const SMALL = 11.5;
 /** More workers than these have no strip of their own in the box. */

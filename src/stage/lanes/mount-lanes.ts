@@ -14,6 +14,7 @@ import { choicesOf, laneRole, outText, type Choices } from './choices.ts';
 import { lanesOf } from './lanes.ts';
 import { lineOf, mountLines } from './lines.ts';
 import { planLanes } from './plan.ts';
+import { mountWeights } from './weights.ts';
 import { mountQueues } from './queues.ts';
 import { planRows, rowsOf } from './rows.ts';
 import { slotsOf, type Slots } from './slots.ts';
@@ -47,6 +48,7 @@ const ABOVE = 3;
 export function mountLanes(svg: SVGSVGElement): LaneView {
   const lines = mountLines(svg);
   const queues = mountQueues(svg);
+  const drawWeights = mountWeights(svg);
   const drawBand = mountBand(svg);
   let watches = false;
   let seen: { readonly frame: Frame; readonly scene: Scene } | null = null;
@@ -64,6 +66,7 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
     draw(width) {
       if (!seen) return;
       lines.draw(seen.scene, seen.frame, waiting);
+      drawWeights(seen.scene, choices.weights);
       queues.draw(seen.scene, seen.frame, width);
       watches = drawBand(seen.scene, seen.frame);
     },

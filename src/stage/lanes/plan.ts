@@ -86,6 +86,14 @@ function groundOf({ width, height }: Size, boxes: number): Ground {
   };
 }
 
+/** A box with room for a weight, and the narrowest stage that has such boxes (px). */
+export const WEIGHTED_BOX = 140;
+const WEIGHTED_STAGE = 700;
+
+function boxWidthOf({ boxWidth }: Ground, kinds: ReadonlyMap<NodeId, NodeKind>, { width }: Size): number {
+  return width >= WEIGHTED_STAGE && [...kinds.values()].some(({ weighted }) => weighted) ? WEIGHTED_BOX : boxWidth;
+}
+
 /**
  * A column of discs (px): how far apart and how large they are drawn at most, and how far they keep from the edges of
  * the stage.
@@ -183,7 +191,7 @@ export function planLanes(
   };
   const closest = (shape: Shape): number =>
     Math.min(...columns.filter((column) => column.shape === shape).map(pitchOf));
-  const boxHalfWidth = ground.boxWidth / 2;
+  const boxHalfWidth = boxWidthOf(ground, kinds, size) / 2;
   const hasPlaces = !given && last.nodes.some((id) => rows.has(id));
   const right = size.width - (hasPlaces ? placesRoom[ground.narrow ? 'narrow' : 'wide'] : ground.right + boxHalfWidth);
   /** Columns between the first and the last share the way from the second place to where the last lanes begin. */

@@ -80,7 +80,7 @@ function widthOf({ says }: Block): number {
 
 type Price = { readonly link: LinkMark; readonly text: string; readonly strong: boolean };
 
-/** What links cost and lose; where each hop costs one, that goes without saying. */
+/** What links are, cost and lose; where each hop costs one, that goes without saying. */
 function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
   const states = scene.links.flatMap((link) => {
     const state = appearance.linkAt(link.spec.id)?.state;
@@ -92,6 +92,7 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
     if (cutOf(state)?.oneWay === null || appearance.search?.classOfLink(link.spec.id) === 'trying') return [];
     const loss = Math.max(...state.directions.map((direction) => direction.loss));
     const parts = [
+      appearance.relationOn(link.spec),
       appearance.search?.sumOf(link.spec, state.directions) ??
         (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))),
       loss > 0 ? `${Math.round(loss * 100)}%` : '',

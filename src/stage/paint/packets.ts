@@ -6,6 +6,7 @@ import { isHeld, isWaiting, positionAt, type PacketId } from '../../../workers/c
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
 import { drawBar, drawBatch, keyOf, type PacketBatch } from './batches.ts';
+import { burstSpreader } from './bursts.ts';
 import type { Colours } from './colours.ts';
 import type { Density } from './density.ts';
 import { GLYPHS_MAX } from '../layout/detail.ts';
@@ -194,6 +195,8 @@ function drawGlyphs(
   const batches = new Map<string, PacketBatch>();
   const waitingAt = new Map<string, number>();
   const heldAt: Point[] = [];
+  // Only a lone link has room beside it.
+  const spread = scene.links.length === 1 && !scene.lanes ? burstSpreader(2 * radius) : null;
   for (const flight of frame.flights) {
     const link = scene.link(flight.flight.link);
     if (!link) continue;
@@ -220,8 +223,14 @@ function drawGlyphs(
     const start = reversed ? link.curve.to : link.curve.from;
     const tail = placeOfHop(link, from, come.tail, radius);
     const length = waiting || held?.packet === flight.packet ? 0 : distance({ x, y }, tail);
+    let isSpread = false;
     if (length > BAR_MIN) {
       drawBar(context, wayOf(link, from, come.tail, come.head, radius, { x, y }), colours.hues[glyph.hue], radius);
+    } else if (spread && !waiting && held?.packet !== flight.packet) {
+      const { back, aside } = spread(from, distance({ x, y }, start));
+      x -= Math.cos(angle) * back + Math.sin(angle) * aside;
+      y -= Math.sin(angle) * back - Math.cos(angle) * aside;
+      isSpread = back !== 0 || aside !== 0;
     }
     const key = keyOf(glyph, marks, redundant, copy);
     let batch = batches.get(key);
@@ -229,7 +238,7 @@ function drawGlyphs(
       batch = { glyph, marks, redundant, copy, spots: [] };
       batches.set(key, batch);
     }
-    const comet = waiting || still ? 0 : Math.min(radius * 3.5, distance({ x, y }, start));
+    const comet = waiting || still || isSpread ? 0 : Math.min(radius * 3.5, distance({ x, y }, start));
     batch.spots.push({
       x,
       y,

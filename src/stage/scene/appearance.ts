@@ -1,7 +1,8 @@
 import type { Frame, LinkAt, NodeAt, Selection } from '../../run/state/types.ts';
-import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
+import type { LinkId, LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
-import { currentLanguage } from '../../base/i18n/text.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
+import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import { ById } from './by-id.ts';
 import { labelsIn } from './node-status.ts';
@@ -184,6 +185,13 @@ export class Appearance {
   isLookedAt(id: NodeId): boolean {
     const { selection, focus, hover } = this.attention;
     return isOf(selection, 'node', id) || isOf(hover, 'node', id) || isOf(focus, 'node', id);
+  }
+
+  /** What the ends of a link are to each other, in words; empty where neither end says. */
+  relationOn({ id, ends }: LinkSpec): string {
+    const views = ends.flatMap((end) => this.nodeAt(end)?.processes ?? []);
+    const says = views.flatMap(({ view }) => view.relations ?? []).find(({ link }) => link === id)?.says;
+    return says ? translate(runtimeKey(says.key), says.args, this.names) : '';
   }
 
   badgeOf(id: NodeId): string | undefined {

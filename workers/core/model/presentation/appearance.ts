@@ -36,6 +36,8 @@ export type NodeKind = {
   readonly column?: number;
   /** Nodes of this kind are placed side by side instead of one below the other: always, or on a low stage. */
   readonly abreast?: true | 'where-low';
+  /** A box of this kind is wider, with room for a weight (`LaneChoice.weights`). */
+  readonly weighted?: true;
   /** Nodes of this kind are end hosts, and forward no packets. */
   readonly end?: true;
   /**

@@ -51,6 +51,8 @@ export type View = {
   readonly quorum?: readonly NodeId[];
   /** The named groups to which the node belongs, such as OSPF areas. The stage draws an outline around each group. */
   readonly groups?: readonly TextRef[];
+  /** What is written on the links to these neighbours, such as who is whose customer. */
+  readonly relations?: readonly { readonly link: LinkId; readonly says: TextRef }[];
   /** The bytes of a connection, drawn as two strips: sent and received. */
   readonly stream?: Stream;
   /** The current step of a shortest-path search, drawn over the whole network. */
@@ -63,7 +65,7 @@ export type View = {
   readonly knows?: readonly Version[];
   /** The process knows more versions than `knows` lists, even if `knows` has fewer than 64. */
   readonly knowsMore?: true;
-  /** The process's state in a gossip protocol. */
+  /** The process's state in a gossip or broadcast protocol. */
   readonly hearsay?: GossipState;
 };
 
@@ -73,8 +75,9 @@ export type View = {
  */
 export type GossipState = {
   readonly from: NodeId | null;
-  readonly doubted: readonly NodeId[];
-  readonly gone: readonly NodeId[];
+  /** Absent if the protocol detects no failures. */
+  readonly doubted?: readonly NodeId[];
+  readonly gone?: readonly NodeId[];
 };
 
 /** The start and expiry of a timer, in the node's monotonic time (`ownTime` in clock.ts). */
@@ -160,6 +163,8 @@ export type LaneChoice = {
   readonly to: NodeId | null;
   /** The candidates that were compared and not chosen; at most 8. */
   readonly among: readonly NodeId[];
+  /** The servers' weights, if the weights differ and the policy uses them. */
+  readonly weights?: readonly (readonly [server: NodeId, weight: number])[];
   readonly out: readonly {
     readonly node: NodeId;
     readonly why: 'down' | 'ejected' | 'draining' | 'standby' | 'starting';

@@ -3,7 +3,8 @@ import { tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { RequestQueue } from '../../../core/model/presentation/view.ts';
+import type { LaneChoice, RequestQueue } from '../../../core/model/presentation/view.ts';
+import { unweighted } from '../policies/policies.ts';
 import { hashPanels } from './panels-hash.ts';
 import { memoryFields } from './panels-memory.ts';
 import { lengthOf } from './server.ts';
@@ -128,6 +129,15 @@ function lineOf({ waiting, serving, workers, rate }: ServerState): RequestQueue 
   };
 }
 
+/** The stage has no lanes for more servers than this. */
+const WEIGHTS_MAX = 60;
+
+function weightsOf({ policy, servers }: BalancerState): Pick<LaneChoice, 'weights'> {
+  if (servers.length > WEIGHTS_MAX || unweighted.includes(policy)) return {};
+  const differ = servers.some(({ weight }) => weight !== servers[0]!.weight);
+  return differ ? { weights: servers.map(({ server, weight }) => [server, weight] as const) } : {};
+}
+
 export const balanceView: ProtocolView<State, Message> = {
   ...balanceAppearance,
   project(state) {
@@ -140,7 +150,7 @@ export const balanceView: ProtocolView<State, Message> = {
       case 'balancer':
         return {
           glyph: 'balancer',
-          choice: { ...state.chosen, out: state.out },
+          choice: { ...state.chosen, out: state.out, ...weightsOf(state) },
           ...(state.panic && { says: { key: 'balance.says.panic' } }),
           numbers: { underway: state.underway.size, up: state.open.length, waiting: state.waiting.size },
         };

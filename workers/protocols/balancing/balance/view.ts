@@ -11,7 +11,7 @@ export const balanceAppearance: ProtocolAppearance<Message> = {
   nodes: {
     client: { name: 'balance.node.client', outline: 'circle', column: 0, end: true },
     balancer: { name: 'balance.node.balancer', outline: 'diamond', column: 1, setting: 'balancers' },
-    server: { name: 'balance.node.server', outline: 'box', column: 2, setting: 'servers' },
+    server: { name: 'balance.node.server', outline: 'box', column: 2, setting: 'servers', weighted: true },
   },
   glyphs: {
     Request: { shape: 'circle', hue: 'blue' },

@@ -1,7 +1,7 @@
 /** What a node does with a message that arrives: it is new or known, for this node, for others, or for both. */
 import { tableGet, tableSet, tableValues } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { prune, setParent } from './spanning-tree.ts';
+import { newestAfter, prune, setParent } from './spanning-tree.ts';
 import { hasSeen, withSeen } from '../../shared/streams/duplicates.ts';
 import { labelOf, messageKey, messageIdOf, type MessageId } from '../../shared/streams/message-id.ts';
 import { answer, answered, sendCopies } from './retransmission.ts';
@@ -23,7 +23,8 @@ export function arrive(self: Process, state: State, from: NodeId, data: Data): S
   // It is still being seen to here: its sender has lost patience too early.
   if (tableGet(state.tasks, messageKey(data))) return state;
   if (isFor(self, data) && !hasRoom(self, state, data)) return refuse(self, state, from, data);
-  const after = remembers(self) ? changed(state, { had: withSeen(state.had, data) }) : state;
+  const had = remembers(self) ? withSeen(state.had, data) : state.had;
+  const after = changed(state, { had, newest: newestAfter(state, data, from) });
   if (self.config.manner === 'asynchronous' && isAnswered(self.config)) answer(self, from, data, data.attempt, 0);
   if (data.sequencer === self.id) return sequence(self, after, from, data);
   return takeIfMine(self, passOn(self, after, from, data), from, data);

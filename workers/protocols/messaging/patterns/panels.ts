@@ -119,6 +119,20 @@ function saysOf({ waitsSince, held }: State): Pick<View, 'says'> {
   return held.size > 0 ? { says: { key: 'patterns.says.holds', args: { messages: held.size } } } : {};
 }
 
+/** A view lists at most this many versions. */
+const STREAMS_MAX = 64;
+
+/**
+ * Which broadcasts a node has. With a single stream also the newest number, and the way by which that message came:
+ * the trees of several senders would lie on each other.
+ */
+function broadcastOf({ newest }: State): Pick<View, 'knows' | 'badge' | 'hearsay'> {
+  const [streams, latest] = [tableKeys(newest), tableValues(newest)];
+  const knows = latest.slice(0, STREAMS_MAX).map(({ number }, at) => [streams[at]!, number] as const);
+  const only = latest.length === 1 ? latest[0] : undefined;
+  return { knows, hearsay: { from: only?.from ?? null }, ...(only && { badge: `#${only.number}` }) };
+}
+
 export const patternsView: ProtocolView<State, Message> = {
   ...patternsAppearance,
   project(state) {
@@ -126,6 +140,7 @@ export const patternsView: ProtocolView<State, Message> = {
     return {
       glyph: role,
       ...(role === 'subscriber' && { badge: String(line.size), line: lineOf(state) }),
+      ...(role === 'relay' && broadcastOf(state)),
       ...saysOf(state),
       numbers: { sent: begun, underway: open, waiting: line.size, handled, refused },
     };

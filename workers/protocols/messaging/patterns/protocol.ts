@@ -53,6 +53,7 @@ function fresh(self: Process): State {
     handled: 0,
     refused: 0,
     branches: emptyTable(),
+    newest: emptyTable(),
     ...idle,
   };
 }

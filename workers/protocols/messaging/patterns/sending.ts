@@ -10,6 +10,7 @@ import { labelOf, messageKey, messageIdOf, streamKey, type MessageId } from '../
 import { sendCopies, settle } from './retransmission.ts';
 import { putInLine } from './receiving.ts';
 import { HEADERS, SMALLEST } from './size.ts';
+import { newestAfter } from './spanning-tree.ts';
 import { changed, type Data, type Process, type State } from './state.ts';
 import { countFor, isAnswered, isFor, nextOf, sequencerOf } from './next-hops.ts';
 
@@ -144,6 +145,7 @@ function named(
     after: changed(state, {
       numbers: tableSet(state.numbers, topic, number),
       had: withSeen(state.had, data),
+      newest: newestAfter(state, data, null),
       delivered: tableSet(state.delivered, streamKey(id, topic), number),
     }),
   };

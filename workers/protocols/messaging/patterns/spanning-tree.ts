@@ -4,6 +4,7 @@
  */
 import { tableForEach, tableGet, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { streamKey, type MessageId } from '../../shared/streams/message-id.ts';
 import { changed, type Branch, type Process, type State } from './state.ts';
 import { neighboursOf } from './next-hops.ts';
 
@@ -15,6 +16,14 @@ function branchOf({ branches }: State, origin: NodeId): Branch {
 
 function withBranch(state: State, origin: NodeId, branch: Branch): State {
   return changed(state, { branches: tableSet(state.branches, origin, branch) });
+}
+
+/** The table `newest` after a message has come from a neighbour, or has begun here. */
+export function newestAfter({ role, newest }: State, id: MessageId, from: NodeId | null): State['newest'] {
+  if (role !== 'relay') return newest;
+  const stream = streamKey(id.origin, id.topic);
+  const isNewer = id.number > (tableGet(newest, stream)?.number ?? 0);
+  return isNewer ? tableSet(newest, stream, { number: id.number, from }) : newest;
 }
 
 /** The first copy of a broadcast came from there. */

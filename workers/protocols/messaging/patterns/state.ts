@@ -105,6 +105,8 @@ export type State = {
   readonly refused: number;
   // Broadcasting along a tree
   readonly branches: Table<Branch>;
+  /** The newest broadcast of each stream, and the neighbour that brought the first copy. Only the view reads this. */
+  readonly newest: Table<{ readonly number: number; readonly from: NodeId | null }>;
 };
 
 /**
@@ -133,6 +135,7 @@ export function changed(state: State, fields: Partial<State>): State {
     handled,
     refused,
     branches,
+    newest,
   } = state;
   return Object.assign(
     {
@@ -148,6 +151,7 @@ export function changed(state: State, fields: Partial<State>): State {
       handled,
       refused,
       branches,
+      newest,
       open,
       waitsSince,
       underway,

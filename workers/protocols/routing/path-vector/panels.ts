@@ -1,7 +1,8 @@
 import { tableForEach, tableGet } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import { costVia } from './policy.ts';
+import type { View } from '../../../core/model/presentation/view.ts';
+import { costVia, relationOf } from './policy.ts';
 import type { Message, State } from './state.ts';
 import { pathVectorAppearance } from './view.ts';
 
@@ -58,6 +59,20 @@ function badgeOf({ id, destination, choices }: State): string | null {
   return way.length <= 12 ? way : String(choice.cost);
 }
 
+/** Both ends of a link say the same, so the words stay while one end is down. */
+function relationsOf(state: State): Pick<View, 'relations'> {
+  if (state.providers.length === 0) return {};
+  const relations = state.neighbours.map(({ link, node }) => {
+    const relation = relationOf(state, state.id, node);
+    if (relation === 'peer') return { link, says: { key: 'path-vector.link.peers' } };
+    return {
+      link,
+      says: { key: 'path-vector.link.customer', args: { node: relation === 'provider' ? node : state.id } },
+    };
+  });
+  return { relations };
+}
+
 export const pathVectorView: ProtocolView<State, Message> = {
   ...pathVectorAppearance,
   project(state) {
@@ -65,6 +80,7 @@ export const pathVectorView: ProtocolView<State, Message> = {
     return {
       glyph: 'network',
       numbers: { routes: state.routes.size, sessions: state.neighbours.filter(({ open }) => open).length },
+      ...relationsOf(state),
       ...(badge !== null && { badge }),
     };
   },

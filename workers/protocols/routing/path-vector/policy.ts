@@ -5,7 +5,7 @@ import type { Choice, Config, Neighbour, Offer } from './state.ts';
 /** What a neighbour is to a network: it pays, is paid, or neither. */
 export type Relation = 'customer' | 'peer' | 'provider' | 'any';
 
-export function relationOf({ providers }: Config, self: NodeId, neighbour: NodeId): Relation {
+export function relationOf({ providers }: Pick<Config, 'providers'>, self: NodeId, neighbour: NodeId): Relation {
   if (providers.length === 0) return 'any';
   if (providers.includes(joinNames([self, neighbour], '>'))) return 'customer';
   return providers.includes(joinNames([neighbour, self], '>')) ? 'provider' : 'peer';

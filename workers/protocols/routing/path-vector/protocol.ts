@@ -97,7 +97,7 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
   settling: ({ keepaliveInterval }) => 3 * keepaliveInterval,
   size: sizeOf,
 
-  start(self, { origins, keepaliveInterval, destination }) {
+  start(self, { origins, keepaliveInterval, destination, providers }) {
     const own: Choice = { path: [self.id], cost: 0, link: null };
     const choices =
       origins.length === 0 || origins.includes(self.id)
@@ -109,6 +109,7 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
       choices,
       routes: emptyTable(),
       destination,
+      providers,
     };
     self.installRoutes(state.routes);
     for (const { up, node, link } of state.neighbours) if (up) self.send(node, { kind: 'Open', heard: false }, link);

@@ -54,6 +54,8 @@ export type State = {
   readonly choices: Table<Choice>;
   readonly routes: Routes;
   readonly destination: NodeId;
+  /** The setting of that name, for the view. */
+  readonly providers: readonly string[];
 };
 
 export type Timer = 'keepalive' | `advertise:${LinkId}`;

@@ -2,6 +2,8 @@
 export const texts = {
   'path-vector.on-graphs':
     'Every node is an autonomous system: it announces whole paths to its neighbours, and rejects those that contain itself.',
+  'path-vector.link.customer': 'customer of {node}',
+  'path-vector.link.peers': 'peers',
   'path-vector.node.network': 'network',
   'path-vector.start.sentence': '<n>{node}</n> sends its neighbours an Open message to start a session with each.',
   'path-vector.start.why': '<v>neighbours</v>= <b>{neighbours}</b>',

@@ -1,6 +1,8 @@
 /** 对路径向量路由每一步的说明。 */
 export const texts = {
   'path-vector.on-graphs': '每个节点是一个自治系统：它向邻居通告完整的路径，并拒绝包含自己的路径。',
+  'path-vector.link.customer': '{node} 的客户',
+  'path-vector.link.peers': '对等',
   'path-vector.node.network': '网络',
   'path-vector.start.sentence': '<n>{node}</n> 向邻居发送 Open 消息，请求建立会话。',
   'path-vector.start.why': '<v>邻居</v>= <b>{neighbours}</b>',

@@ -1,0 +1,21 @@
+// The stage draws what a scenario is about.
+import { network, openScenario, openStoppedAt } from './support/person.ts';
+import { expect, testInOpenPage as test } from './support/test.ts';
+
+test('weighted servers show their weights', async ({ page }) => {
+  await openScenario(page, 'balance-weighted');
+  await expect(network(page).first().locator('[data-weight]')).toHaveText(['6', '1', '1', '1', '1', '1', '1']);
+});
+
+test('the links of BGP say who is whose customer', async ({ page }) => {
+  await openScenario(page, 'routing-leak');
+  const stage = network(page).first();
+  await expect(stage.getByText(/^customer of .?West/)).toHaveCount(2);
+  await expect(stage.getByText('peers')).toHaveCount(1);
+});
+
+test('a broadcast shows who has the latest message, and the tree by which it came', async ({ page }) => {
+  await openStoppedAt(page, 'message-broadcast', '0.09 s');
+  await expect(page.getByText('8 of 8 have the latest message')).toHaveCount(2);
+  await expect(network(page).first().locator('.hearsay path')).toHaveCount(7);
+});
