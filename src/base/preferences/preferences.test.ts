@@ -9,7 +9,8 @@ afterEach(() => {
 
 /** The root element, as far as it is touched. */
 function root(): HTMLElement {
-  const element: Pick<HTMLElement, 'dataset'> = { dataset: {} };
+  const style: Pick<CSSStyleDeclaration, 'setProperty'> = { setProperty: () => {} };
+  const element: Pick<HTMLElement, 'dataset' | 'style'> = { dataset: {}, style: style as CSSStyleDeclaration };
   return element as HTMLElement;
 }
 

@@ -44,20 +44,14 @@ export function Inspector({ session }: { readonly session: Session }): ReactNode
   if (!selected) {
     return isPseudocodeOpen ? (
       <section className="inspector" aria-label={text('drawer.pseudocode')}>
-        <Suspense>
-          <PseudocodePanel session={session} />
-        </Suspense>
+        <PseudocodePanel session={session} />
       </section>
     ) : null;
   }
   return (
     <section className="inspector" aria-label={text('inspector.title')}>
       <InspectorBody session={session} />
-      {isPseudocodeOpen ? (
-        <Suspense>
-          <CurrentLine session={session} />
-        </Suspense>
-      ) : null}
+      {isPseudocodeOpen ? <CurrentLine session={session} /> : null}
     </section>
   );
 }

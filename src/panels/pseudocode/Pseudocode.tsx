@@ -9,8 +9,8 @@ import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
 import { Code, ListingView } from './ListingView.tsx';
 import { showPseudocode } from './toggle.ts';
-import { useAlgorithm } from './useAlgorithm.ts';
-import { algorithmOf } from './visibility.ts';
+import { useAlgorithm, type RunWithCode } from './useAlgorithm.ts';
+import { WithCode } from './WithCode.tsx';
 import './pseudocode.css';
 
 type Props = { readonly session: Session };
@@ -32,10 +32,11 @@ export function PseudocodePanel({ session }: Props): ReactNode {
       </div>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard */}
       <div className="pseudocode" tabIndex={0}>
-        {runs.map(({ session: run, letter }) => {
-          const protocol = algorithmOf(run);
-          return protocol === null ? null : <Listings key={letter} session={run} protocol={protocol} name={letter} />;
-        })}
+        {runs.map(({ session: each, letter }) => (
+          <WithCode key={letter} session={each}>
+            {(run) => <Listings run={run} name={letter} />}
+          </WithCode>
+        ))}
       </div>
     </>
   );
@@ -46,20 +47,20 @@ export function PseudocodePage({ session }: Props): ReactNode {
   const text = useText();
   return (
     <Page name={text('drawer.pseudocode')} className="pseudocode">
-      <Listings session={session} protocol={algorithmOf(session)!} name={null} />
+      <WithCode session={session}>{(run) => <Listings run={run} name={null} />}</WithCode>
     </Page>
   );
 }
 
-type ListingsProps = Props & { readonly protocol: string; readonly name: string | null };
+type ListingsProps = { readonly run: RunWithCode; readonly name: string | null };
 
 /** @param name the name of a compared run. Two runs share the room, so each shows only the listing that ran last. */
-function Listings({ session, protocol, name }: ListingsProps): ReactNode {
-  const algorithm = useAlgorithm(session, protocol);
+function Listings({ run, name }: ListingsProps): ReactNode {
+  const algorithm = useAlgorithm(run);
   const { listings, position } = algorithm;
   const running = listings.find(({ lines }) => position && lines.includes(position.line)) ?? listings[0];
   return (
-    <NamesContext value={sessionNames(session)}>
+    <NamesContext value={sessionNames(run.session)}>
       {name === null ? null : <p className="listingrun">{name}</p>}
       {listings
         .filter((listing) => name === null || listing === running)
@@ -72,8 +73,13 @@ function Listings({ session, protocol, name }: ListingsProps): ReactNode {
 
 /** While a selection fills the inspector, the line that ran last stays in view, and leads back to the pseudocode. */
 export function CurrentLine({ session }: Props): ReactNode {
+  return <WithCode session={session}>{(run) => <LineButton run={run} />}</WithCode>;
+}
+
+function LineButton({ run }: { readonly run: RunWithCode }): ReactNode {
+  const { session } = run;
   const text = useText();
-  const { position } = useAlgorithm(session, algorithmOf(session)!);
+  const { position } = useAlgorithm(run);
   return (
     <button
       type="button"

@@ -1,22 +1,11 @@
-import { use } from 'react';
 import type { Listing, Pseudocode } from '../../../workers/core/model/presentation/pseudocode.ts';
-import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { doneAt, settingsOf } from '../../run/settings/settings.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useTopic } from '../caption/useTopic.ts';
 import { latestPosition, listingsOf, type Position } from './position.ts';
 
-const modules = import.meta.glob<{ readonly pseudocode: Pseudocode }>('/workers/protocols/**/pseudocode.ts');
-
-/** React's `use` needs the same promise at every render. */
-const loading = new Map<string, Promise<{ readonly pseudocode: Pseudocode }>>();
-
-function load(protocol: string): Promise<{ readonly pseudocode: Pseudocode }> {
-  const path = Object.keys(modules).find((candidate) => candidate.split('/').at(-2) === protocol)!;
-  if (!loading.has(path)) loading.set(path, importWithRetry(modules[path]!));
-  return loading.get(path)!;
-}
+export type RunWithCode = { readonly session: Session; readonly protocol: string; readonly pseudocode: Pseudocode };
 
 export type Algorithm = {
   readonly listings: readonly Listing[];
@@ -26,8 +15,7 @@ export type Algorithm = {
 };
 
 /** A protocol's pseudocode at the playhead. During playback the position changes at the pace of the caption. */
-export function useAlgorithm(session: Session, protocol: string): Algorithm {
-  const { pseudocode } = use(load(protocol));
+export function useAlgorithm({ session, protocol, pseudocode }: RunWithCode): Algorithm {
   const topic = useTopic(session);
   const { info, branches, branch } = session.store.getState();
   const interventions = findBranch(branches, branch)?.interventions ?? [];

@@ -64,7 +64,6 @@ export const kvAppearance: ProtocolAppearance<Message> = {
   asks,
   requestText: (request) => (isRequest(request) ? operationText(request.operation) : JSON.stringify(request)),
   marks: (message) => ('status' in message && message.status !== 'OK' ? { refused: true } : {}),
-  workload: true,
   notes: {
     'client.invoke': { weight: 44, slots: asked },
     'client.ok': { weight: 54, slots: ended },

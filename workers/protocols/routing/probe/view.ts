@@ -8,7 +8,6 @@ export const probeAppearance: ProtocolAppearance<Message> = {
   nodes,
   glyphs: { Probe: { shape: 'square', hue: 'blue' } },
   versionsIn: () => [],
-  workload: true,
   notes: {
     'probe.sent': { weight: 5, slots: ['node', 'to', 'number', 'size'] },
     'probe.received': { weight: 6, slots: ['node', 'from', 'number', 'received', 'skipped', 'silence'] },
