@@ -1,5 +1,5 @@
 // The stage draws what a scenario is about.
-import { network, openScenario, openStoppedAt } from './support/person.ts';
+import { goTo, network, openScenario, openStoppedAt } from './support/person.ts';
 import { expect, testInOpenPage as test } from './support/test.ts';
 
 test('weighted servers show their weights', async ({ page }) => {
@@ -18,4 +18,12 @@ test('a broadcast shows who has the latest message, and the tree by which it cam
   await openStoppedAt(page, 'message-broadcast', '0.09 s');
   await expect(page.getByText('8 of 8 have the latest message')).toHaveCount(2);
   await expect(network(page).first().locator('.hearsay path')).toHaveCount(7);
+});
+
+test('the clients that write to Raft stand at their servers, from their first write on', async ({ page }) => {
+  await openStoppedAt(page, 'raft-wrong-side', '2.6 s');
+  const clients = network(page).locator('.clients text');
+  await expect(clients).toHaveText([/x ← 4/]);
+  await goTo(page, '7.1 s');
+  await expect(clients).toHaveCount(4);
 });

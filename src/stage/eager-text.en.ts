@@ -27,6 +27,8 @@ export const texts = {
   'stage.empty': 'Double-click to place a node',
   'stage.empty.touch': 'Double-tap to place a node',
   'stage.node.queue': '{name} {count}',
+  'stage.client': 'client',
+  'stage.client.writes': 'client: {data}',
   'stage.lane.weight': 'weight',
   'stage.lane.waiting': 'waiting',
   'stage.lane.rate': '{rate}/s',

@@ -27,6 +27,8 @@ export const texts = {
   'stage.empty': '双击空白处添加节点',
   'stage.empty.touch': '轻点两下空白处添加节点',
   'stage.node.queue': '{name} {count}',
+  'stage.client': '客户端',
+  'stage.client.writes': '客户端：{data}',
   'stage.lane.weight': '权重',
   'stage.lane.waiting': '排队',
   'stage.lane.rate': '{rate}/s',

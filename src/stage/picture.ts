@@ -17,6 +17,7 @@ import type { Focus } from './input/focus.ts';
 import type { Point, Size } from './layout/geometry.ts';
 import { cornerOf, coveredBy, type Layers } from './paint/layers.ts';
 import { LazyLayer } from './paint/lazy-layer.ts';
+import type { ClientTags } from './overlays/clients/clients.ts';
 import { labelPlacer } from './paint/label-placer.ts';
 import { mountDragLayer } from './paint/drag-layer.ts';
 import { LinkAppearances } from './scene/link-appearance.ts';
@@ -84,6 +85,8 @@ export class StagePicture {
   private loading = false;
   /** What nodes tell of each other. */
   private readonly hearsay;
+  private readonly clients;
+  private readonly clientTags: ClientTags = { workload: [], covered: [] };
 
   constructor(parts: PictureParts) {
     const { root, layers } = parts;
@@ -98,6 +101,11 @@ export class StagePicture {
     this.hearsay = new LazyLayer(
       ({ hearsay }) => hearsay !== undefined,
       async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links),
+      parts.redraw,
+    );
+    this.clients = new LazyLayer(
+      ({ strip }) => strip !== undefined,
+      async () => (await import('./overlays/clients/clients.ts')).mountClients(layers.moving.nodes, this.clientTags),
       parts.redraw,
     );
     this.links = mountLinks(layers.links);
@@ -250,11 +258,13 @@ export class StagePicture {
     this.splits = splits;
     const covered = [...coveredBy(size, scene.detail), cornerOf(this.key, size), ...(lanes?.covered(scene) ?? [])];
     const pills = cuts?.pillsOf(frame, state, scene, splits, size, covered) ?? [];
+    this.clientTags.workload = state.info.scenario.workload;
+    this.clients.draw(scene, frame);
     const lettering = this.letter(
       scene,
       version,
       size,
-      [...covered, ...pills.flatMap(({ box }) => box ?? [])],
+      [...covered, ...this.clientTags.covered, ...pills.flatMap(({ box }) => box ?? [])],
       splits.boxes,
     );
     const until = performance.now() + CATCHING_UP;

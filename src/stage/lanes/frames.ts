@@ -20,6 +20,9 @@ const narrow = { edge: 8, gap: 22, between: 12, right: 52, column: 40, most: 240
 /** What all but the frames take of a wide stage, and what a frame with words and its gap needs (px). */
 const [CRAMPED, WORDED] = [530, 160];
 
+/** The links between two columns of several frames cross: their gap, on a stage of at least this width (px). */
+const CROSSING = { gap: 150, stage: 1100 };
+
 /** Height of a frame's head with what is around its rows, and of a row at most (px). */
 export const HEAD = 26;
 const FOOT = 10;
@@ -43,8 +46,12 @@ export function placeFrames(
   const [between, gap] = [ground.between, ground.gap].map((most) =>
     isNarrow || width >= CRAMPED + frames * WORDED ? most : most / 2,
   );
-  const gapAfter = (place: number): number =>
-    place === columns.length - 1 ? 0 : isFrame(columns[place]!) && isFrame(columns[place + 1]!) ? between! : gap!;
+  const gapAfter = (place: number): number => {
+    const pair = columns.slice(place, place + 2);
+    if (pair.length < 2) return 0;
+    if (!pair.every(isFrame)) return gap!;
+    return width >= CROSSING.stage && pair.every(({ nodes }) => nodes.length > 1) ? CROSSING.gap : between!;
+  };
   const gaps = columns.reduce((sum, _column, place) => sum + gapAfter(place), 0);
   const left =
     width -

@@ -39,7 +39,8 @@ export function partsOf(holders: readonly Holder[], status: 'doubted' | 'gone'):
 
 function arrowOf(scene: Scene, from: NodeId, to: NodeId): string | null {
   const [teller, hearer] = [scene.node(from), scene.node(to)];
-  if (!teller || !hearer) return null;
+  // Between frames a straight arrow would follow no link, and pass behind other frames.
+  if (!teller || !hearer || scene.nodes.some(({ outline }) => outline === 'frame')) return null;
   const start = rimPoint(teller.box, hearer.box, teller.round);
   const end = rimPoint(hearer.box, teller.box, hearer.round);
   const length = Math.hypot(end.x - start.x, end.y - start.y);

@@ -140,6 +140,11 @@ export interface ProtocolAppearance<Message, Request = Json> {
   readonly challenges?: readonly Challenge[];
   /** A short text for a request, the same in all languages. */
   readonly requestText?: (request: Request) => string;
+  /**
+   * What a client writes with this request of the workload; null for other requests. Such a client is no node, so the
+   * stage draws a tag on the server.
+   */
+  readonly clientWrites?: (request: Request) => string | null;
   /** For a field of a message, the receiver's corresponding value, which the inspector shows beside the field. */
   readonly compares?: { readonly [field: string]: (receiver: View) => number | undefined };
   /**
@@ -154,8 +159,6 @@ export interface ProtocolAppearance<Message, Request = Json> {
   readonly drawsTickets?: (config: JsonObject) => boolean;
   /** The protocol's folder has a `pseudocode.ts`, which the page loads when the panel is shown. */
   readonly pseudocode?: true;
-  /** The protocol only gives the layer below something to do, so the page shows that layer's pseudocode. */
-  readonly workload?: true;
   /** Every note that the protocol can write, by key. */
   readonly notes: { readonly [key: string]: NoteKind };
   /** The settings that can be changed during a run and are durations (ns). */

@@ -43,3 +43,11 @@ export function requestText(request: Json): string {
     .map((part) => (typeof part === 'string' ? part : JSON.stringify(part)))
     .join(' ');
 }
+
+/** The data of a proposal. */
+export function clientWrites(request: Json): string | null {
+  if (typeof request !== 'object' || request === null || !('kind' in request)) return null;
+  const { kind, data } = request;
+  if (kind !== 'propose') return null;
+  return typeof data === 'string' ? data : JSON.stringify(data);
+}

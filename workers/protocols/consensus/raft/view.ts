@@ -1,6 +1,6 @@
 import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { server } from '../nodes.ts';
-import { raftAsks, requestText } from './user-requests.ts';
+import { clientWrites, raftAsks, requestText } from './user-requests.ts';
 import type { Message } from './state.ts';
 
 /**
@@ -30,6 +30,7 @@ export const raftAppearance: ProtocolAppearance<Message> = {
   asks: raftAsks,
   challenges: [{ id: 'raft.two-leaders', violates: 'raft.election-safety' }],
   requestText,
+  clientWrites,
   marks(message) {
     switch (message.kind) {
       case 'AppendEntries':

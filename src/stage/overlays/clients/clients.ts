@@ -1,0 +1,78 @@
+/** Clients that exist only as a scenario's workload: a tag on the server to which each writes, with its latest write. */
+import { select } from 'd3-selection';
+import type { Scenario } from '../../../../workers/core/model/scenario.ts';
+import type { Nanoseconds } from '../../../../workers/core/model/time.ts';
+import type { NodeId } from '../../../../workers/core/model/topology.ts';
+import { translate } from '../../../base/i18n/text.ts';
+import { appearanceOf } from '../../../base/protocols/appearance.ts';
+import { weakCache } from '../../../base/util/weak-cache.ts';
+import { textWidth, type Box } from '../../layout/geometry.ts';
+import type { DrawnLayer } from '../../paint/lazy-layer.ts';
+import './clients.css';
+
+type Workload = Scenario['workload'];
+
+/** The stage sets the workload before it draws, and then keeps labels clear of what the tags cover. */
+export type ClientTags = { workload: Workload; covered: readonly Box[] };
+
+type Write = { readonly time: Nanoseconds; readonly data: string };
+
+/** A longer write is not quoted (letters). */
+const DATA_MAX = 12;
+/** The tag's half height, and the size of the tip that points at the server (px). */
+const HALF_HEIGHT = 9;
+const TIP = 5;
+
+const writesIn = weakCache<ReadonlyMap<NodeId, readonly Write[]>>();
+
+/** The writes to each server, in the order of time. */
+function writesOf(workload: Workload): ReadonlyMap<NodeId, readonly Write[]> {
+  const writes = new Map<NodeId, Write[]>();
+  for (const { time, node, process, request } of workload.toSorted((a, b) => a.time - b.time)) {
+    const data = appearanceOf(process)?.clientWrites?.(request) ?? null;
+    if (data === null) continue;
+    if (!writes.has(node)) writes.set(node, []);
+    writes.get(node)!.push({ time, data });
+  }
+  return writes;
+}
+
+export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer {
+  const layer = select(svg).append('g').attr('class', 'clients').attr('aria-hidden', 'true');
+  let written = '[]';
+  return {
+    draw(scene, { playhead }) {
+      const { workload } = shared;
+      const tags = [...writesIn(workload, () => writesOf(workload))].flatMap(([id, writes]) => {
+        const node = scene.node(id);
+        const data = writes.findLast(({ time }) => time <= playhead.time)?.data;
+        if (!node?.inside || data === undefined) return [];
+        const isQuoted = scene.detail === 'full' && data.length <= DATA_MAX;
+        const text = isQuoted ? translate('stage.client.writes', { data }) : translate('stage.client');
+        return [{ text, x: node.box.x, y: node.box.y - node.disc - TIP - HALF_HEIGHT }];
+      });
+      const next = JSON.stringify(tags);
+      if (next === written) return;
+      written = next;
+      shared.covered = tags.map(({ text, x, y }) => ({
+        x,
+        y,
+        halfWidth: textWidth(text, 11) / 2 + HALF_HEIGHT,
+        halfHeight: HALF_HEIGHT,
+      }));
+      layer.selectChildren().remove();
+      for (const { text, x, y } of tags) {
+        const tag = layer.append('g').attr('transform', `translate(${x} ${y})`);
+        tag.append('path').attr('d', outlineOf(textWidth(text, 11) / 2));
+        tag.append('text').attr('y', 4).text(text);
+      }
+    },
+  };
+}
+
+/** A pill whose straight edges have this half width, with a tip below. */
+function outlineOf(half: number): string {
+  const arc = `A${HALF_HEIGHT} ${HALF_HEIGHT} 0 0 1`;
+  const tip = `H${TIP}l${-TIP} ${TIP} ${-TIP} ${-TIP}H${-half}`;
+  return `M${-half} ${-HALF_HEIGHT}H${half}${arc} ${half} ${HALF_HEIGHT}${tip}${arc} ${-half} ${-HALF_HEIGHT}z`;
+}
