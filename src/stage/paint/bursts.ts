@@ -4,7 +4,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 const ROWS = [0, -1, 1, -2, 2];
 
 /** How far a glyph is moved against its direction of travel, and to its right (px). */
-type Shift = { readonly back: number; readonly aside: number };
+export type Shift = { readonly back: number; readonly aside: number };
 
 /**
  * Packets that are sent back to back on a fast link would lie on each other, so they are drawn as a block. Call the

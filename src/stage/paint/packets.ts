@@ -6,7 +6,7 @@ import { isHeld, isWaiting, positionAt, type PacketId } from '../../../workers/c
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
 import { drawBar, drawBatch, keyOf, type PacketBatch } from './batches.ts';
-import { burstSpreader } from './bursts.ts';
+import { burstSpreader, type Shift } from './bursts.ts';
 import type { Colours } from './colours.ts';
 import type { Density } from './density.ts';
 import { GLYPHS_MAX } from '../layout/detail.ts';
@@ -193,10 +193,8 @@ function drawGlyphs(
   const { time } = frame.playhead;
   const places: PacketPlace[] = [];
   const batches = new Map<string, PacketBatch>();
-  const waitingAt = new Map<string, number>();
   const heldAt: Point[] = [];
-  // Only a lone link has room beside it.
-  const spread = scene.links.length === 1 && !scene.lanes ? burstSpreader(2 * radius) : null;
+  const shiftOf = shifter(scene);
   for (const flight of frame.flights) {
     const link = scene.link(flight.flight.link);
     if (!link) continue;
@@ -207,30 +205,20 @@ function drawGlyphs(
     const redundant = isRedundant(carriedOf(flight.process, flight.message), viewOf(to, flight.process));
     const [come, waiting] = [positionAt(flight.flight, time), isWaiting(flight.flight, time)];
     const head = onCurve(link, from, come.head, radius);
-    let { x, y } = placeOn(link, from, head);
+    const onLink = placeOn(link, from, head);
     const reversed = link.spec.ends[0] !== from;
     const angle = angleAt(link.curve, head) + (reversed ? Math.PI : 0);
-    if (waiting) {
-      // In line for the transmitter: one behind the other, beside the link's beginning.
-      const line = `${flight.flight.link} ${from}`;
-      const before = waitingAt.get(line) ?? 0;
-      waitingAt.set(line, before + 1);
-      const aside = asideInLine(before, radius, scene, from);
-      x += Math.cos(angle + Math.PI / 2) * aside;
-      y += Math.sin(angle + Math.PI / 2) * aside;
-    }
-    if (held?.packet === flight.packet) ({ x, y } = held.at);
     const start = reversed ? link.curve.to : link.curve.from;
     const tail = placeOfHop(link, from, come.tail, radius);
-    const length = waiting || held?.packet === flight.packet ? 0 : distance({ x, y }, tail);
-    let isSpread = false;
+    const inHand = held?.packet === flight.packet ? held.at : null;
+    const length = waiting || inHand ? 0 : distance(onLink, tail);
+    const { back, aside } = shiftOf(flight.flight, waiting, length > BAR_MIN, distance(onLink, start));
+    const { x, y } = inHand ?? {
+      x: onLink.x - Math.cos(angle) * back - Math.sin(angle) * aside,
+      y: onLink.y - Math.sin(angle) * back + Math.cos(angle) * aside,
+    };
     if (length > BAR_MIN) {
       drawBar(context, wayOf(link, from, come.tail, come.head, radius, { x, y }), colours.hues[glyph.hue], radius);
-    } else if (spread && !waiting && held?.packet !== flight.packet) {
-      const { back, aside } = spread(from, distance({ x, y }, start));
-      x -= Math.cos(angle) * back + Math.sin(angle) * aside;
-      y -= Math.sin(angle) * back - Math.cos(angle) * aside;
-      isSpread = back !== 0 || aside !== 0;
     }
     const key = keyOf(glyph, marks, redundant, copy);
     let batch = batches.get(key);
@@ -238,7 +226,7 @@ function drawGlyphs(
       batch = { glyph, marks, redundant, copy, spots: [] };
       batches.set(key, batch);
     }
-    const comet = waiting || still || isSpread ? 0 : Math.min(radius * 3.5, distance({ x, y }, start));
+    const comet = still || aside !== 0 || back !== 0 ? 0 : Math.min(radius * 3.5, distance({ x, y }, start));
     batch.spots.push({
       x,
       y,
@@ -252,6 +240,28 @@ function drawGlyphs(
   for (const batch of batches.values()) drawBatch(context, batch, colours, radius);
   for (const place of heldAt) drawHeld(context, place, radius * 1.6, colours.cut);
   return places;
+}
+
+type Shifter = (
+  hop: { readonly link: LinkId; readonly from: NodeId },
+  isQueued: boolean,
+  isBar: boolean,
+  travelled: number,
+) => Shift;
+
+/** Moves the packets of one frame off their links where they would lie on each other. */
+function shifter(scene: Scene): Shifter {
+  const waitingAt = new Map<string, number>();
+  // Only a lone link has room for a burst beside it.
+  const spread = scene.links.length === 1 && !scene.lanes ? burstSpreader(2 * scene.glyphRadius) : null;
+  return ({ link, from }, isQueued, isBar, travelled) => {
+    if (!isQueued) return spread && !isBar ? spread(from, travelled) : { back: 0, aside: 0 };
+    // In line for the transmitter: one behind the other, beside the link's beginning.
+    const line = `${link} ${from}`;
+    const before = waitingAt.get(line) ?? 0;
+    waitingAt.set(line, before + 1);
+    return { back: 0, aside: asideInLine(before, scene.glyphRadius, scene, from) };
+  };
 }
 
 /** More packets than these in a line for a transmitter lie on each other. */

@@ -31,8 +31,9 @@ type Holder = { readonly node: NodeId; readonly hearsay: GossipState };
 /** How many parts of a hundred of the others say this of a node. */
 export function partsOf(holders: readonly Holder[], status: 'doubted' | 'gone'): ReadonlyMap<NodeId, number> {
   const counts = new Map<NodeId, number>();
-  for (const { hearsay } of holders)
+  for (const { hearsay } of holders) {
     for (const node of hearsay[status] ?? []) counts.set(node, (counts.get(node) ?? 0) + 1);
+  }
   const of = (node: NodeId): number => holders.length - (holders.some((holder) => holder.node === node) ? 1 : 0);
   return new Map([...counts].map(([node, count]) => [node, (100 * count) / Math.max(1, of(node))]));
 }
