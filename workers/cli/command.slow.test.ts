@@ -135,6 +135,7 @@ describe('run', () => {
       'digest',
       'violations',
       'losses',
+      'headline',
       'metrics',
       'drops',
       'warnings',

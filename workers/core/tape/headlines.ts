@@ -1,34 +1,39 @@
-/** The headline figures over time, for sparklines: a bounded number of readings, which thin out as the run grows. */
+/** The headline figures over time, for sparklines. */
 import type { HeadlineReading } from '../model/headline.ts';
-import type { Nanoseconds } from '../model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
 
-const READINGS_MAX = 128;
+/**
+ * A run has at least so many readings up to its horizon. Early ones are closer, a tenth of the time so far apart, since
+ * a run may end long before.
+ */
+const PARTS = 96;
 
 type Sample = { readonly event: number; readonly reading: HeadlineReading };
 
+/** Which readings are taken depends only on earlier events, so a branch has those that it would have by itself. */
 export class HeadlineHistory {
-  #gap: Nanoseconds = 1;
-  #samples: readonly Sample[] = [];
+  readonly #horizon: Nanoseconds;
+  readonly #samples: Sample[];
+
+  constructor(horizon: Nanoseconds, samples: Sample[] = []) {
+    this.#horizon = horizon;
+    this.#samples = samples;
+  }
 
   /** Takes a reading after an event, unless the last one is recent. */
   add(event: number, time: Nanoseconds, read: () => HeadlineReading | null): void {
-    if (time < (this.#samples.at(-1)?.reading.time ?? 0) + this.#gap) return;
-    const reading = read();
-    if (!reading) return;
-    this.#samples = [...this.#samples, { event, reading }];
-    if (this.#samples.length < READINGS_MAX) return;
-    // At least half of the readings go.
-    this.#gap = Math.ceil((2 * time) / READINGS_MAX);
-    const bucketOf = ({ reading: { time: at } }: Sample): number => Math.floor(at / this.#gap);
-    this.#samples = this.#samples.filter((sample, at, all) => at === 0 || bucketOf(sample) > bucketOf(all[at - 1]!));
+    const last = this.#samples.at(-1)?.reading.time ?? 0;
+    const gap = Math.min(Math.max(MILLISECOND, last / 10), Math.max(this.#horizon, last) / PARTS);
+    const reading = time > last + gap ? read() : null;
+    if (reading) this.#samples.push({ event, reading });
   }
 
   /** A copy for a branch that continues with this event. */
   copyTo(event: number): HeadlineHistory {
-    const copy = new HeadlineHistory();
-    copy.#samples = this.#samples.filter((sample) => sample.event < event);
-    copy.#gap = this.#gap;
-    return copy;
+    return new HeadlineHistory(
+      this.#horizon,
+      this.#samples.filter((sample) => sample.event < event),
+    );
   }
 
   read(): readonly HeadlineReading[] {

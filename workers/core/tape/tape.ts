@@ -37,7 +37,7 @@ export class Tape {
   /** The kernel at the furthest computed event. */
   readonly #head: Kernel;
   readonly #rates: TapeRates;
-  #headlines = new HeadlineHistory();
+  #headlines: HeadlineHistory;
   #marks: Mark[];
   readonly #moments: Moments;
   /** Digests of the blocks so far, shared with branches. */
@@ -60,6 +60,7 @@ export class Tape {
     this.#strip = strip;
     this.#head = head;
     this.#rates = rates;
+    this.#headlines = new HeadlineHistory(setup.scenario.horizon);
     this.#marks = marks;
     this.#moments = moments;
     this.#blocks = blocks;
