@@ -24,7 +24,9 @@ export function arrive(self: Process, state: State, from: NodeId, data: Data): S
   if (tableGet(state.tasks, messageKey(data))) return state;
   if (isFor(self, data) && !hasRoom(self, state, data)) return refuse(self, state, from, data);
   const had = remembers(self) ? withSeen(state.had, data) : state.had;
-  const after = changed(state, { had, newest: newestAfter(state, data, from) });
+  const newest = newestAfter(state, data, from);
+  // A copy of the state would count as a change, and be written to the disk.
+  const after = had === state.had && newest === state.newest ? state : changed(state, { had, newest });
   if (self.config.manner === 'asynchronous' && isAnswered(self.config)) answer(self, from, data, data.attempt, 0);
   if (data.sequencer === self.id) return sequence(self, after, from, data);
   return takeIfMine(self, passOn(self, after, from, data), from, data);
