@@ -31,7 +31,7 @@ export function blocksOf(weight: number, all: readonly number[]): readonly Block
 type Row = { readonly id: NodeId; readonly box: Box; readonly weight: number };
 
 export function mountWeights(svg: SVGSVGElement): (scene: Scene, weights: ReadonlyMap<NodeId, number>) => void {
-  const layer = select(svg).append('g').attr('class', 'lines weights').attr('aria-hidden', 'true');
+  const layer = select(svg).append('g').attr('class', 'weights').attr('aria-hidden', 'true');
   let written = '';
   return (scene, weights) => {
     const rows = [...weights].flatMap(([id, weight]): readonly Row[] => {
