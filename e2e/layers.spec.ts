@@ -43,3 +43,22 @@ test('steps through Kafka follow a key from its hash to its consumer, and with a
   const first = await step(page);
   expect([await step(page), await step(page)]).toEqual([first + 1, first + 2]);
 });
+
+test('a legend has at most six entries until the others are asked for', async ({ page }) => {
+  await openAddress(page, 'application-layers');
+  const legend = page.getByRole('note', { name: 'Key' });
+  const entries = legend.locator('> span').filter({ visible: true });
+  await expect(legend.getByRole('button', { name: 'more symbols' })).toBeVisible();
+  await expect(entries).toHaveCount(5);
+  await legend.getByRole('button', { name: 'more symbols' }).click();
+  await expect(entries.nth(6)).toBeVisible();
+});
+
+test('compared runs are named by what differs', async ({ page }) => {
+  await openAddress(page, 'broker-dead-leader');
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/acks=1.*acks=all/);
+  await button(page, 'Pause').click();
+  await step(page);
+  await step(page);
+  await expect(button(page, /^Next acks=1/)).toBeVisible();
+});

@@ -16,6 +16,7 @@ import type { LanesDescription } from './scene/description.ts';
 import { RingKey } from './RingKey.tsx';
 import type { Size } from './layout/geometry.ts';
 import { isPacketShown } from '../run/frames/hidden.ts';
+import { FoldedLegend } from '../base/ui/FoldedLegend.tsx';
 
 const LaneKey = lazyComponent(
   () => import('./lanes/LaneKey.tsx'),
@@ -77,17 +78,20 @@ export function StageKey({
   }
   // The space-time diagram has a key of its own.
   if (cluster && told) return null;
-  const count = lines.length + (root === null ? 0 : 1) + (spreads ? 2 : 0) + (cluster || hears ? 3 : 0);
-  // In columns the last line stays free where there are few: there it is told how islands stand.
-  const rows = Math.max(4, Math.ceil(count / 2));
   return (
-    <div
-      ref={ref}
-      className={`mapkey ${shapeOf(cluster, count)}`}
-      {...(cluster ? { style: { gridTemplateRows: `repeat(${rows}, auto)` } } : {})}
-      role="note"
-      aria-label={text('stage.key')}
-    >
+    <FoldedLegend ref={ref} className={cluster ? 'mapkey column' : 'mapkey'} role="note" aria-label={text('stage.key')}>
+      {root === null ? null : (
+        <span>
+          <i className="kt" />
+          {text('stage.key.tree', { root: sessionNames(session).node(root) })}
+        </span>
+      )}
+      {session.store.getState().info.loads ? (
+        <span>
+          <i className="kt load" />
+          {text('stage.key.load')}
+        </span>
+      ) : null}
       {lines.map(({ process, kind, glyph, marks }) => (
         <span key={`${kind} ${marks.small}`}>
           <Glyph glyph={glyph} marks={marks} />
@@ -101,18 +105,6 @@ export function StageKey({
         </span>
       ) : null}
       {cluster ? <NodeKey /> : null}
-      {root === null ? null : (
-        <span>
-          <i className="kt" />
-          {text('stage.key.tree', { root: sessionNames(session).node(root) })}
-        </span>
-      )}
-      {session.store.getState().info.loads ? (
-        <span>
-          <i className="kt load" />
-          {text('stage.key.load')}
-        </span>
-      ) : null}
       {spreads ? (
         <>
           <span>
@@ -135,15 +127,8 @@ export function StageKey({
           <GossipKey session={session} />
         </Suspense>
       ) : null}
-    </div>
+    </FoldedLegend>
   );
-}
-
-/** More lines than these, in three columns, would reach up into the network. */
-const GRID_MAX = 9;
-
-function shapeOf(cluster: boolean, lines: number): string {
-  return cluster ? 'column' : lines > GRID_MAX ? 'long' : '';
 }
 
 /** @returns an end to it */

@@ -11,7 +11,6 @@ import type { Scale } from '../charts/scales.ts';
 import { roundLength, useTimeWindow } from '../charts/time-window.ts';
 import { TimeAxis } from '../charts/drawings/TimeAxis.tsx';
 import { useHeight } from '../charts/useHeight.ts';
-import { usePolicyName } from '../controls/usePolicyName.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useText } from '../../base/i18n/text.ts';
@@ -23,6 +22,7 @@ import { ActivityKey } from './ActivityKey.tsx';
 import { Row } from './Row.tsx';
 import { haveRoom, heightOf, sizesFor, type Sizes } from './sizes.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import { RunLabel } from '../compare/RunLabel.tsx';
 import '../charts/charts.css';
 import './activity.css';
 
@@ -144,7 +144,6 @@ type RunProps = { readonly run: RunOnPage; readonly x: Scale; readonly width: nu
 function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): ReactNode {
   const text = useText();
   const names = sessionNames(session);
-  const policy = usePolicyName(session);
   const first = useRuns(session)[0]!.session;
   const above = useMeasures(first)?.sums?.map((sum) => JSON.stringify(sum)) ?? [];
   const sums =
@@ -163,7 +162,7 @@ function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): R
       <div className="activityhead">
         {letter === null ? null : (
           <h2>
-            <b>{letter}</b> {policy}
+            <RunLabel session={session} />
           </h2>
         )}
         {sums.map(({ key, args }) => (

@@ -12,8 +12,11 @@ import { Icon } from '../../base/ui/icons.tsx';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { describeBoth, counterpartOf, type CaptionLine, type PairDescription, type EventOfRun } from './counterpart.ts';
+import { useRunName } from '../compare/RunLabel.tsx';
 
 type Props = { readonly session: Session; readonly runs: readonly RunOnPage[] };
+
+type RunNames = { readonly A: string; readonly B: string };
 
 /** One run of two, and what its caption would speak of. */
 type Spoken = { readonly run: RunOnPage; readonly topic: Topic };
@@ -22,37 +25,49 @@ type Spoken = { readonly run: RunOnPage; readonly topic: Topic };
 export function CaptionOfTwo({ session, runs }: Props): ReactNode {
   const spoken = useSpoken(runs);
   const playing = useStore(session.store, (state) => state.playing);
-  const said = useMemo(() => say(spoken, session), [spoken, session]);
+  const [first, second] = [useRunName(runs[0]!.session), useRunName(runs[1]!.session)];
+  const names = useMemo(() => ({ A: first, B: second }), [first, second]);
+  const said = useMemo(() => say(spoken, session, names), [spoken, session, names]);
   return (
     <>
       <CaptionText>
         <p>
           {said.sentences.map((part, at) => (
-            <Sentence key={at} part={part} />
+            <Sentence key={at} part={part} names={names} />
           ))}
         </p>
         {said.whys.length > 0 ? (
           <div className="why">
             {said.whys.map((part, at) => (
               <span key={at}>
-                <Sentence part={part} />
+                <Sentence part={part} names={names} />
               </span>
             ))}
           </div>
         ) : null}
       </CaptionText>
-      <NextOfTwo spoken={spoken} session={session} playing={playing} />
+      <NextOfTwo spoken={spoken} session={session} playing={playing} names={names} />
       <LiveRegion session={session} announcement={spokenLines(said)} names={sessionNames(session)} urgent={false} />
     </>
   );
 }
 
-function Sentence({ part: { run, line } }: { readonly part: CaptionLine }): ReactNode {
+function Sentence({ part: { run, line }, names }: { readonly part: CaptionLine; readonly names: RunNames }): ReactNode {
   return (
     <>
-      {run === null ? null : <b className="ofrun">{run}</b>}
+      {run === null ? null : <OfRun name={run} letter={run === names.A ? 'A' : 'B'} />}
       <Text id={line.key} args={line.args} />{' '}
     </>
+  );
+}
+
+/** No letter here: nodes are called A and B as well. */
+function OfRun({ name, letter }: { readonly name: string; readonly letter: RunOnPage['letter'] }): ReactNode {
+  const text = useText();
+  return (
+    <b className="runlabel ofrun" data-run={letter}>
+      <bdi>{text('caption.of', { run: name })}</bdi>
+    </b>
   );
 }
 
@@ -79,7 +94,7 @@ function leadOf(spoken: readonly Spoken[], session: Session): Spoken | undefined
 }
 
 /** What happened in one run, and what the other one made of the same. */
-function say(spoken: readonly Spoken[], session: Session): PairDescription {
+function say(spoken: readonly Spoken[], session: Session, names: RunNames): PairDescription {
   const lead = leadOf(spoken, session);
   const event = lead?.topic.event;
   if (!event) return { sentences: [{ run: null, line: withoutStep(lead?.topic) }], whys: [], weight: 0 };
@@ -88,7 +103,7 @@ function say(spoken: readonly Spoken[], session: Session): PairDescription {
     return counterpart
       ? [
           {
-            run: run.letter ?? '',
+            run: names[run.letter ?? 'A'],
             event: counterpart,
             scene: sceneOf(run.session, topic.chunk, run === lead.run ? topic.frame : null),
           },
@@ -108,10 +123,12 @@ function NextOfTwo({
   spoken,
   session,
   playing,
+  names,
 }: {
   readonly spoken: readonly Spoken[];
   readonly session: Session;
   readonly playing: boolean;
+  readonly names: RunNames;
 }): ReactNode {
   const text = useText();
   const lead = leadOf(spoken, session);
@@ -127,7 +144,7 @@ function NextOfTwo({
   return (
     <button type="button" className={playing ? 'nextb past' : 'nextb'} onClick={go}>
       <span>{text('caption.next')}</span>
-      <b className="ofrun">{run.letter}</b>
+      <OfRun name={names[run.letter ?? 'A']} letter={run.letter} />
       <span className="what">{text(line.key, line.args, sessionNames(run.session))}</span>
       <Icon name="right" />
     </button>

@@ -6,6 +6,8 @@ import { kindsIn, appearanceOf } from '../../base/protocols/appearance.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { Differences } from './Differences.tsx';
+import { usePolicy } from '../controls/usePolicyName.ts';
+import { useRunName } from './RunLabel.tsx';
 import './compare.css';
 
 /** What a run is called and how it does, over its stage. */
@@ -14,15 +16,17 @@ export function RunHead({ session }: { readonly session: Session }): ReactNode {
   const runs = useRuns(session);
   const letter = runs.find((each) => each.session === session)?.letter ?? null;
   const other = runs.find((each) => each.session !== session)?.session;
+  const hasPolicy = usePolicy(session) !== null;
   const { figures = false } = session.store.getState().info;
   return (
     <>
       <div className={other && isNetwork(session) ? 'runhead abreast' : 'runhead'}>
         {letter ? (
-          <b className="letter" aria-hidden="true">
+          <b className="letter" data-run={letter} aria-hidden="true">
             {letter}
           </b>
         ) : null}
+        {other && !hasPolicy ? <Name session={session} /> : null}
         <PolicyButton session={session} />
         {other ? <Differences session={session} other={other} /> : null}
       </div>
@@ -36,6 +40,10 @@ export function RunHead({ session }: { readonly session: Session }): ReactNode {
       ) : null}
     </>
   );
+}
+
+function Name({ session }: { readonly session: Session }): ReactNode {
+  return <b className="name">{useRunName(session)}</b>;
 }
 
 /**

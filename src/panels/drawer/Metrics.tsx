@@ -9,9 +9,10 @@ import { useWidth } from '../../base/ui/useWidth.ts';
 import { HeadlineCharts } from '../headline/HeadlineCharts.tsx';
 import { Page } from '../shared/Page.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import { RunLabel } from '../compare/RunLabel.tsx';
 
 /** A run and its numbers. */
-type Measured = { readonly letter: RunOnPage['letter']; readonly measures: Measures };
+type Measured = RunOnPage & { readonly measures: Measures };
 
 /** What is counted, and how it is read from what was measured. */
 type Line = { readonly name: string; readonly read: (measures: Measures) => string };
@@ -29,9 +30,9 @@ export function Metrics({ session }: { readonly session: Session }): ReactNode {
   const columns = Math.max(1, Math.floor(useWidth(box) / COLUMN));
   const runs = useRuns(session);
   const known = useMeasuresOf(runs.map((run) => run.session));
-  const measured = runs.flatMap(({ letter }, index): Measured[] => {
+  const measured = runs.flatMap((run, index): Measured[] => {
     const measures = known[index];
-    return measures ? [{ letter, measures }] : [];
+    return measures ? [{ ...run, measures }] : [];
   });
   const numbers = numbersOf(measured, text);
   const drops = dropsOf(measured, text);
@@ -107,9 +108,9 @@ function Numbers({
             <th scope="col">
               <span className="unseen">{text('drawer.metrics')}</span>
             </th>
-            {measured.map(({ letter }) => (
-              <th key={letter} scope="col" className="n">
-                {letter}
+            {measured.map((run) => (
+              <th key={run.letter} scope="col" className="n">
+                <RunLabel session={run.session} />
               </th>
             ))}
           </tr>

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import type { Figure } from './figures.ts';
 import type { RunHeadline } from './useHeadlines.ts';
+import { RunLabel } from '../compare/RunLabel.tsx';
 
 /** A figure's numbers at the playhead, for one run. */
 export function Values({ figure, run }: { readonly figure: Figure; readonly run: RunHeadline }): ReactNode {
@@ -9,7 +10,7 @@ export function Values({ figure, run }: { readonly figure: Figure; readonly run:
   const shown = run.now ? figure.shown(run.now) : [];
   return (
     <span className="figurevalues" data-run={run.letter}>
-      {run.letter ? <b className="runlabel">{run.letter} </b> : null}
+      <RunLabel session={run.session} />
       {shown.length === 0 ? <small className="none">{text('headline.none')}</small> : null}
       {shown.map(({ label, number, unit }, at) => (
         <span key={label ?? ''}>

@@ -3,8 +3,8 @@ import type { OfferedAction } from '../../run/actions/actions.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon, type IconName } from '../../base/ui/icons.tsx';
-import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
+import { RunLabel } from '../compare/RunLabel.tsx';
 
 type Props = {
   readonly session: Session;
@@ -18,11 +18,10 @@ type Props = {
 /** The top of the inspector: the selected thing, and its actions. */
 export function InspectorHeader({ session, picture, title, subtitle, children }: Props): ReactNode {
   const text = useText();
-  const letter = useRuns(session).find((run) => run.session === session)?.letter;
   return (
     <div className="sec">
+      <RunLabel session={session} />
       <div className="ihead">
-        {letter ? <b className="letter">{letter}</b> : null}
         {picture}
         <div className="iname">
           <h2>{title}</h2>

@@ -5,6 +5,7 @@ import { smallName } from '../../base/i18n/message-names.ts';
 import { Glyph } from '../../base/protocols/Glyph.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { piecesOf } from './model/pieces.ts';
+import { FoldedLegend } from '../../base/ui/FoldedLegend.tsx';
 
 /**
  * What arrows mean: the kinds of messages that this run has had so far, requests by their names and replies by their
@@ -12,13 +13,14 @@ import { piecesOf } from './model/pieces.ts';
  */
 export function Legend({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
-  const kinds = useStore(piecesOf(session).kinds);
+  const hidden = useStore(session.store, (state) => state.hidden) ?? [];
+  const kinds = useStore(piecesOf(session).kinds).filter(({ layer }) => !hidden.includes(layer));
   // Of kinds that look alike the first is named.
   const looks = kinds.map(({ glyph, small }) => JSON.stringify([glyph, small]));
   const requests = kinds.filter(({ glyph }, at) => glyph.hollow !== true && looks.indexOf(looks[at]!) === at);
   const reply = kinds.find(({ glyph }) => glyph.hollow === true);
   return (
-    <div className="legend only-desk">
+    <FoldedLegend className="legend only-desk">
       {reply ? (
         <span>
           <Glyph glyph={reply.glyph} />
@@ -39,6 +41,6 @@ export function Legend({ session }: { readonly session: Session }): ReactNode {
           {small ? smallName(process, name) : name}
         </span>
       ))}
-    </div>
+    </FoldedLegend>
   );
 }

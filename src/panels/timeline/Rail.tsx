@@ -26,6 +26,7 @@ import { lanesOf, placeLanes } from './lanes.ts';
 import { LANE_DROP, lanePath, Lanes } from './Lanes.tsx';
 import { PlayheadSlider } from './PlayheadSlider.tsx';
 import { useRailGestures, type PlacedMark } from './useRailGestures.ts';
+import { useStoryEnd } from './useStoryEnd.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
 
 /** Where the rail lies, and how high the silhouette stands on it (px). With lanes below it, it makes room. */
@@ -51,7 +52,9 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
   }));
   const { index, branches, current, speed, horizon } = useStore(session.store, shown);
   const kind: AxisKind = speed === 'even' ? 'events' : 'time';
-  const extent = extentOf(kind, index, horizon);
+  const whole = extentOf(kind, index, horizon);
+  const storyEnd = useStoryEnd(session);
+  const extent = kind === 'time' ? { ...whole, end: Math.min(whole.end, storyEnd) } : whole;
   const [zoom, setZoom] = useState<{ readonly kind: AxisKind; readonly span: Span } | null>(null);
   const span = zoom?.kind === kind ? zoom.span : { start: 0, end: extent.end };
   const setSpan = (next: Span): void => setZoom(next.end - next.start >= extent.end ? null : { kind, span: next });

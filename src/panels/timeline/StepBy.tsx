@@ -6,6 +6,7 @@ import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
 import { useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useLayers, type Layers } from '../shared/useLayers.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 
 /** Below this width the rail needs the room. */
 const NARROW = '(max-width: 1099px)';
@@ -18,9 +19,10 @@ export function StepBy({ session }: { readonly session: Session }): ReactNode {
   return narrow ? <LayerMenu {...layers} /> : <LayerChips {...layers} />;
 }
 
-/** The highest layer that is shown, and how many more: `Kafka +1`. */
-export function shownName([highest = '', ...others]: readonly string[]): string {
-  return others.length === 0 ? protocolName(highest) : `${protocolName(highest)} +${others.length}`;
+/** The subject among the layers that are shown, and how many more: `Kafka +1`. */
+export function shownName(shown: readonly string[]): string {
+  const subject = protocolName(shown.find((layer) => !appearanceOf(layer)?.workload) ?? shown[0] ?? '');
+  return shown.length > 1 ? `${subject} +${shown.length - 1}` : subject;
 }
 
 function LayerChips({ all, shown, toggle }: Layers): ReactNode {

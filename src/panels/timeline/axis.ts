@@ -23,6 +23,23 @@ export function extentOf(kind: AxisKind, index: TapeIndex | null, horizon: Nanos
   return { known, end: Math.max(end, SHORTEST[kind]) };
 }
 
+/** The rail is this many times as long as the story. */
+const STORY_ROOM = 1.4;
+
+/**
+ * A time soon after the last weighty note, intervention or violation of a run. Infinity while that is not known, and
+ * where the story is over before the scenario opens: such a run waits for what a user does.
+ */
+export function endOfStory(index: TapeIndex | null, opening: Nanoseconds): Nanoseconds {
+  if (!index || index.computing) return Infinity;
+  const marks = index.marks.filter(({ kind }) => kind !== 'settled');
+  const last = [...marks, ...(index.losses ?? [])].reduce(
+    (most, { time }) => Math.max(most, time),
+    index.storyEnd ?? 0,
+  );
+  return last > opening ? Math.ceil(last * STORY_ROOM) : Infinity;
+}
+
 export function valueOf(kind: AxisKind, { event, time }: Playhead): number {
   return kind === 'time' ? time : Math.max(0, event);
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { BranchInfo, TapeIndex } from '../../../workers/service/contract.ts';
-import { extentOf, following, fromX, moved, silhouette, snapTo, toX, zoomed } from './axis.ts';
+import { endOfStory, extentOf, following, fromX, moved, silhouette, snapTo, toX, zoomed } from './axis.ts';
 import { bracketsPath } from './brackets.ts';
 import { lanesOf, placeLanes } from './lanes.ts';
 import { parsePosition } from './position.ts';
@@ -168,4 +168,14 @@ test('every text is written in both languages, with the same slots', () => {
   for (const [key, text] of Object.entries(english)) {
     expect([key, slots(chinese[key as keyof typeof chinese])]).toEqual([key, slots(text)]);
   }
+});
+
+test('the rail ends soon after the last note or mark, unless the story is over before the scenario opens', () => {
+  const computed: TapeIndex = { ...index, computing: false, storyEnd: 1_000, marks: [] };
+  const mark = { event: 9, time: 2_000, id: 'mark' };
+  expect(endOfStory(computed, 500)).toBe(1_400);
+  expect(endOfStory({ ...computed, marks: [{ ...mark, kind: 'violation' }] }, 500)).toBe(2_800);
+  expect(endOfStory({ ...computed, marks: [{ ...mark, kind: 'settled' }] }, 500)).toBe(1_400);
+  expect(endOfStory(computed, 1_000)).toBe(Infinity);
+  expect(endOfStory({ ...computed, computing: true }, 500)).toBe(Infinity);
 });

@@ -21,6 +21,8 @@ export const texts = {
   'stage.chip.since': 'since {time}',
   'stage.chip.agree': '{agree} of {of} databases agree',
   'stage.key': 'Legend',
+  'stage.key.more': 'more symbols',
+  'stage.key.fewer': 'fewer symbols',
   'stage.key.reply': 'hollow: reply',
   'stage.key.ring': 'timer running out',
   'stage.key.strip': 'log by terms, committed',

@@ -21,6 +21,8 @@ export const texts = {
   'stage.chip.since': '自 {time} 起',
   'stage.chip.agree': '{of} 个数据库中有 {agree} 个一致',
   'stage.key': '图例',
+  'stage.key.more': '展开图例',
+  'stage.key.fewer': '收起图例',
   'stage.key.reply': '空心：应答',
   'stage.key.ring': '定时器的剩余时间',
   'stage.key.strip': '日志（按任期），已提交',

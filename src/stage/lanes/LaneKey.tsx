@@ -6,6 +6,7 @@ import type { MessageGlyph, MessageMarks } from '../../../workers/core/model/pre
 import type { LanesDescription } from '../scene/description.ts';
 import { RingKey } from '../RingKey.tsx';
 import { SHADES } from './slots.ts';
+import { FoldedLegend } from '../../base/ui/FoldedLegend.tsx';
 
 /** A kind of message that has been met. */
 export type KeyLine = {
@@ -31,7 +32,7 @@ export function LaneKey({
   const text = useText();
   const longest = (SHADES.at(-1) ?? 0) / 1e9;
   return (
-    <div ref={ref} className="mapkey row" role="note" aria-label={text('stage.key')}>
+    <FoldedLegend ref={ref} className="mapkey row" role="note" aria-label={text('stage.key')}>
       {watches ? (
         <>
           <span>
@@ -90,6 +91,6 @@ export function LaneKey({
           {text('stage.key.cand')}
         </span>
       ) : null}
-    </div>
+    </FoldedLegend>
   );
 }

@@ -124,6 +124,8 @@ export type TapeIndex = {
   readonly events: number;
   readonly time: Nanoseconds;
   readonly steps?: StepCounts;
+  /** The time of the last note of at least `STORY_WEIGHT`. */
+  readonly storyEnd?: Nanoseconds;
   /** Whether the worker is still computing ahead; false at the horizon, or when the tape has ended. */
   readonly computing: boolean;
   /** The tape has no further events. */

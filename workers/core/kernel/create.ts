@@ -187,6 +187,7 @@ export function createWorld(setup: Setup, folds: readonly Json[]): World {
     sent: 0,
     dropped: 0,
     steps: {},
+    storyEnd: 0,
     drops: {},
     dropsByProtocol: {},
     folds: folds.slice(),

@@ -4,6 +4,7 @@
  */
 import type { TapeEvent } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
+import { STORY_WEIGHT } from '../model/presentation/appearance.ts';
 import { EVERY_LAYER, type StepLayer } from '../model/presentation/layers.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import { Breakpoints } from './breakpoints.ts';
@@ -17,7 +18,7 @@ import { isAnyAwaitingRelease } from './packet-interventions.ts';
 import { stepLayerOf } from './step-layer.ts';
 import { passAlarm, sweepTimers } from './timers.ts';
 import { viewOf } from './views.ts';
-import { isRunning, type QueueEntry, type Halt, type Setup, type World } from './world.ts';
+import { isRunning, type ProcessRecord, type QueueEntry, type Halt, type Setup, type World } from './world.ts';
 
 /** More events at one instant halt the run: the protocol is in a loop without a delay. */
 export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
@@ -281,6 +282,7 @@ export class Kernel {
     const { world } = this;
     const process = handled.process === null ? null : world.processes[handled.process]!;
     const event: TapeEvent = recordOf(world.event++, world.time, cause, by, process?.name ?? null, handled);
+    if (process && tellsStory(process, event)) world.storyEnd = world.time;
     this.folds.step(world, event, this.worldView);
     if (process?.state !== undefined) {
       if (this.detail.views) Object.assign(event, { view: viewOf(process) });
@@ -306,6 +308,13 @@ function recordOf(
   return by === null
     ? { event, time, cause, node, process, input, effects }
     : { event, time, cause, node, process, by, input, effects };
+}
+
+function tellsStory({ entry: { view } }: ProcessRecord, { effects }: TapeEvent): boolean {
+  for (const effect of effects) {
+    if (effect.kind === 'note' && (view.notes[effect.key]?.weight ?? 0) >= STORY_WEIGHT) return true;
+  }
+  return false;
 }
 
 /** The protocol whose foreground work an entry is; null for background work and the kernel's own. */

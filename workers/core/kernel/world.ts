@@ -264,6 +264,8 @@ export type World = {
   /** Packets sent and dropped so far, for the timeline. */
   sent: number;
   dropped: number;
+  /** The time of the last note of at least `STORY_WEIGHT`. */
+  storyEnd: Nanoseconds;
   /** Steps so far, by layer. */
   readonly steps: { [layer: string]: number };
   drops: { readonly [reason: string]: number };

@@ -264,6 +264,7 @@ export class Tape {
       events: world.event,
       time: world.time,
       steps: { ...world.steps },
+      storyEnd: world.storyEnd,
       computing,
       ended: this.nextTime === null,
       ...this.#rates.read(),

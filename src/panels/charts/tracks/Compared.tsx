@@ -4,6 +4,7 @@ import { useText } from '../../../base/i18n/text.ts';
 import type { RunOnPage } from '../../../run/state/runs.ts';
 import { formatFigure } from './FigureTable.tsx';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
+import { RunLabel } from '../../compare/RunLabel.tsx';
 
 /** So many rows fit into a low drawer. */
 const ROWS = 6;
@@ -30,9 +31,9 @@ export function Compared({ runs }: { readonly runs: readonly RunOnPage[] }): Rea
           <thead>
             <tr>
               <th scope="col">{text('tracks.so-far')}</th>
-              {runs.map(({ letter }) => (
-                <th key={letter} scope="col" className="n">
-                  {letter}
+              {runs.map((run) => (
+                <th key={run.letter} scope="col" className="n">
+                  <RunLabel session={run.session} />
                 </th>
               ))}
             </tr>

@@ -8,7 +8,6 @@ import { Past } from '../drawings/Past.tsx';
 import type { Scale } from '../scales.ts';
 import { useTimeWindow, type TimeWindow } from '../time-window.ts';
 import { TimeAxis } from '../drawings/TimeAxis.tsx';
-import { usePolicyName } from '../../controls/usePolicyName.ts';
 import { NamesContext } from '../../../base/i18n/names.ts';
 import { sessionNames } from '../../../run/state/session-names.ts';
 import { Text } from '../../../base/i18n/Text.tsx';
@@ -25,6 +24,7 @@ import { heightOf, LaneAxis, LaneMarks } from './LaneDrawing.tsx';
 import { bandsOf, type TrackPeriod } from './bands.ts';
 import { lengthOf, zoomBy } from './length.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
+import { RunLabel } from '../../compare/RunLabel.tsx';
 import './tracks.css';
 
 /** Room for the names of the lanes (px), and below which width there is none beside the drawing. */
@@ -65,7 +65,6 @@ function RunTracks({
   readonly stretch: TimeWindow;
 }): ReactNode {
   const text = useText();
-  const policy = usePolicyName(session);
   const box = useRef<HTMLDivElement>(null);
   const width = useWidth(box);
   const measures = useMeasures(session);
@@ -83,7 +82,7 @@ function RunTracks({
     <NamesContext value={sessionNames(session)}>
       {letter === null ? null : (
         <h2>
-          <b>{letter}</b> {policy}
+          <RunLabel session={session} />
         </h2>
       )}
       <div className="trackrun">

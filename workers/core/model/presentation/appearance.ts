@@ -171,6 +171,9 @@ export interface ProtocolAppearance<Message, Request = Json> {
  */
 export const MOMENT_WEIGHT = 80;
 
+/** Notes of at least this weight tell a run's story; lighter ones may recur for ever. */
+export const STORY_WEIGHT = 30;
+
 /** A kind of note: its weight (0 to 100) when the caption chooses among notes, and the slots that the note fills. */
 export type NoteKind = {
   readonly weight: number;

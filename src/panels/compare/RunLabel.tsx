@@ -1,0 +1,64 @@
+import type { ReactNode } from 'react';
+import { useText } from '../../base/i18n/text.ts';
+import { actionText } from '../../run/interventions/sentences.ts';
+import { valuesOf } from '../../run/settings/compared.ts';
+import { findBranch } from '../../run/state/branches.ts';
+import { useRuns } from '../../run/state/runs.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import type { Session } from '../../run/state/types.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import { useSettings } from '../controls/useSettings.ts';
+import { setByHand } from '../settings/live-changes.ts';
+import { runName } from './run-name.ts';
+import './run-label.css';
+
+/** A name of at most so many characters has room beside every figure. */
+const SHORT = 11;
+
+/** What was done in one run and not in the other, settings apart. */
+export function ownActions(session: Session, other: Session): readonly Intervention[] {
+  const [own = [], others = []] = [session, other].map(({ store }) => {
+    const { branches, branch } = store.getState();
+    return findBranch(branches, branch)?.interventions;
+  });
+  const known = new Set(others.map(({ at, do: action }) => JSON.stringify([at, action])));
+  return own
+    .filter(({ at, do: action }) => action.kind !== 'configure' && !known.has(JSON.stringify([at, action])))
+    .map((intervention) => intervention.do);
+}
+
+/** The values of a run's parameters at the playhead. */
+export function currentValues(session: Session): ReturnType<typeof valuesOf> {
+  return { ...valuesOf(session.store.getState().info.scenario), ...setByHand(session) };
+}
+
+/** What a run is called beside another one: by a setting, by what was done in it alone, or else by its letter. */
+export function useRunName(session: Session): string {
+  const text = useText();
+  const runs = useRuns(session);
+  const other = runs.find((run) => run.session !== session)?.session ?? session;
+  // Drawn again when one of them passes a change.
+  useSettings(session);
+  useSettings(other);
+  const name = runName(session.store.getState().info.scenario, [currentValues(session), currentValues(other)], text);
+  if (name !== null) return name;
+  const [action] = ownActions(session, other);
+  if (action) return actionText(action, sessionNames(session));
+  return text('app.run', { run: runs.find((run) => run.session === session)?.letter ?? '' });
+}
+
+/** A run's name, after the letter by which descriptions and charts refer to the run. Nothing where there is one run. */
+export function RunLabel({ session }: { readonly session: Session }): ReactNode {
+  const letter = useRuns(session).find((run) => run.session === session)?.letter;
+  return letter ? <Label session={session} letter={letter} /> : null;
+}
+
+function Label({ session, letter }: { readonly session: Session; readonly letter: string }): ReactNode {
+  const name = useRunName(session);
+  const isLetter = name === useText()('app.run', { run: letter });
+  return (
+    <b className="runlabel" data-run={letter} data-long={name.length > SHORT || undefined} title={name}>
+      {isLetter ? null : <i>{letter}</i>} <bdi>{name}</bdi>
+    </b>
+  );
+}

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { builtinScenarios } from '../../../workers/protocols/registry.ts';
+import { translate } from '../../base/i18n/text.ts';
+import { valuesOf } from '../../run/settings/compared.ts';
+import { runName } from './run-name.ts';
+
+const compared = builtinScenarios.filter(({ opening }) => opening.beside);
+
+function namesIn(scenario: Scenario): readonly (string | null)[] {
+  const first = valuesOf(scenario);
+  const second = { ...first, ...scenario.opening.beside };
+  return [runName(scenario, [first, second], translate), runName(scenario, [second, first], translate)];
+}
+
+test.each([
+  ['balance-weighted', ['Plain WRR', 'Smooth WRR']],
+  ['paxos-beside-raft', ['Raft', 'Multi-Paxos']],
+  ['broker-dead-leader', ['acks=1', 'acks=all']],
+  ['message-over-udp', ['TCP', 'QUIC']],
+  ['broker-unclean-election', ['unclean leader election off', 'unclean leader election on']],
+])('the runs of %s are called %j', (id, names) => {
+  expect(namesIn(compared.find((scenario) => scenario.id === id)!)).toEqual(names);
+});
+
+test('the runs of every comparison have two different names', () => {
+  const unnamed = compared.filter((scenario) => new Set([...namesIn(scenario), null]).size < 3);
+  expect(unnamed.map(({ id }) => id)).toEqual([]);
+});

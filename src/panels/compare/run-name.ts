@@ -1,0 +1,56 @@
+/** Two runs side by side are named by what differs. */
+import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
+import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
+import { hasText, type Translate } from '../../base/i18n/text.ts';
+import { knownByIdentifiers, namingControl } from '../../run/settings/catalogue.ts';
+import { differingParameters } from '../../run/settings/compared.ts';
+import { showSetting } from '../controls/values.ts';
+import { describeParameter } from '../settings/groups.ts';
+import { nameOf, valueName } from '../settings/names.ts';
+import { protocolName } from '../../base/i18n/protocol-names.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
+
+/** A longer name (characters) has no room in the strip of metrics. */
+const LONGEST = 28;
+/** An abbreviated identifier keeps at least so many characters. */
+const STEM = 7;
+
+/** What a name or a value explains after a colon or in brackets has no room here. */
+export function shortly(name: string): string {
+  return name.split(/[:：(（]/)[0]!.trim();
+}
+
+/**
+ * A run's name, from the first parameter in which the runs differ; a policy comes before all others.
+ * @param values of the run's parameters, and of the other run's
+ * @returns null where no parameter differs
+ */
+export function runName(scenario: Scenario, values: readonly [JsonObject, JsonObject], text: Translate): string | null {
+  const differing = differingParameters(scenario, values);
+  const policy = namingControl(scenario)?.control.setting;
+  const parameter = differing.find(({ sets }) => sets[0]?.config === policy) ?? differing[0];
+  if (!parameter) return null;
+  const [own = [], other = []] = values.map((each) => namesOf(scenario, parameter, each[parameter.name] ?? null, text));
+  // Both runs are named in the same manner.
+  const differs = (at: number): boolean => own[at] !== other[at];
+  const fits = (name: string, at: number): boolean => Math.max(name.length, other[at]?.length ?? 0) <= LONGEST;
+  return own.find((name, at) => differs(at) && fits(name, at)) ?? own.findLast((_name, at) => differs(at)) ?? null;
+}
+
+/** The ways to name a run by a parameter's value, the best first. */
+function namesOf(scenario: Scenario, parameter: Parameter, value: Json, text: Translate): readonly string[] {
+  const shown = describeParameter(scenario, parameter);
+  const typed = showSetting(parameter, value) || '""';
+  const assignment = `${parameter.name}=${typed}`;
+  const abbreviated = `${parameter.name.slice(0, Math.max(STEM, LONGEST - 2 - typed.length))}…=${typed}`;
+  const last = abbreviated.length < assignment.length ? abbreviated : assignment;
+  const shortKey = `setting.${parameter.sets[0]?.config}.${typed}.short`;
+  const worded = hasText(shortKey) ? text(shortKey) : shortly(valueName(shown, value, text)) || '–';
+  const inWords = `${shortly(nameOf(shown, text))} ${worded}`;
+  if (parameter.sets.some(({ protocol }) => knownByIdentifiers.has(protocol))) {
+    return [assignment, parameter.choices ? typed : inWords, last];
+  }
+  // A choice in words speaks for itself; a number needs the name of its setting.
+  if (parameter.choices && /\p{L}/u.test(worded)) return [appearanceOf(worded) ? protocolName(worded) : worded];
+  return [inWords, assignment, last];
+}
