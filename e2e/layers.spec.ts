@@ -46,7 +46,7 @@ test('steps through Kafka follow a key from its hash to its consumer, and with a
 
 test('a legend has at most six entries until the others are asked for', async ({ page }) => {
   await openAddress(page, 'application-layers');
-  const legend = page.getByRole('note', { name: 'Key' });
+  const legend = page.getByRole('note', { name: 'Legend' });
   const entries = legend.locator('> span').filter({ visible: true });
   await expect(legend.getByRole('button', { name: 'more symbols' })).toBeVisible();
   await expect(entries).toHaveCount(5);

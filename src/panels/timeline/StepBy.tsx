@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
-import { useText } from '../../base/i18n/text.ts';
+import { hasText, translate, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
 import { useMedia } from '../../base/ui/useMedia.ts';
@@ -19,9 +19,15 @@ export function StepBy({ session }: { readonly session: Session }): ReactNode {
   return narrow ? <LayerMenu {...layers} /> : <LayerChips {...layers} />;
 }
 
+/** A layer has the name of its protocol, unless the text `PROTOCOL.layer` names the layer in plain words. */
+function nameOf(layer: string): string {
+  const key = `${layer}.layer`;
+  return hasText(key) ? translate(key) : protocolName(layer);
+}
+
 /** The subject among the layers that are shown, and how many more: `Kafka +1`. */
 export function shownName(shown: readonly string[]): string {
-  const subject = protocolName(shown.find((layer) => !appearanceOf(layer)?.workload) ?? shown[0] ?? '');
+  const subject = nameOf(shown.find((layer) => !appearanceOf(layer)?.workload) ?? shown[0] ?? '');
   return shown.length > 1 ? `${subject} +${shown.length - 1}` : subject;
 }
 
@@ -42,7 +48,7 @@ function LayerChips({ all, shown, toggle }: Layers): ReactNode {
             onClick={() => toggle(layer)}
           >
             <Icon name={isShown ? 'check' : 'plus'} size={12} />
-            {protocolName(layer)}
+            {nameOf(layer)}
           </button>
         );
       })}
@@ -55,7 +61,7 @@ function LayerMenu({ all, shown, toggle }: Layers): ReactNode {
   const [at, setAt] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const items = all.map((layer): MenuItem => ({
     id: layer,
-    name: protocolName(layer),
+    name: nameOf(layer),
     checked: shown.includes(layer),
     isCheckbox: true,
     onSelect: () => toggle(layer),

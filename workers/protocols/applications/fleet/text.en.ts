@@ -1,5 +1,6 @@
 /** What is said of sensors, their gateways and the log. */
 export const texts = {
+  'fleet.layer': 'Sensors',
   'fleet.send.sentence':
     '<n>{node}</n> sends a batch to <n>{to}</n>: {readings} {readings:reading|readings} and {alarms} {alarms:alarm|alarms}.',
   'fleet.send.why': '<v>batch</v>= <b>{number}</b>, <v>still in the buffer</v>= {waiting}',

@@ -1,5 +1,6 @@
 /** 传感器、网关和日志的文字。 */
 export const texts = {
+  'fleet.layer': '传感器',
   'fleet.send.sentence': '<n>{node}</n> 向 <n>{to}</n> 发送一批数据：读数 {readings} 条，警报 {alarms} 条。',
   'fleet.send.why': '<v>批次</v>= <b>{number}</b>，<v>缓冲区还剩</v>= {waiting}',
   'fleet.again.sentence': '<n>{node}</n> 没有收到 <n>{to}</n> 的答复，重发尚未确认的批次。',

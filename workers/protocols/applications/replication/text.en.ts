@@ -1,5 +1,6 @@
 /** What is said of replicated databases. */
 export const texts = {
+  'replication.layer': 'Replication',
   'replication.message.Log.small': 'heartbeat',
   'replication.ask.sentence': '<n>{node}</n> sends write {number} to <n>{to}</n>.',
   'replication.write.sentence':

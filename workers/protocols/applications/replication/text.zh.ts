@@ -1,5 +1,6 @@
 /** 数据库复制的文字。 */
 export const texts = {
+  'replication.layer': '数据库复制',
   'replication.message.Log.small': '心跳',
   'replication.ask.sentence': '<n>{node}</n> 把第 {number} 次写入发给 <n>{to}</n>。',
   'replication.write.sentence': '<n>{node}</n> 把 {client} 的第 {number} 次写入追加到日志，并发给各个副本。',

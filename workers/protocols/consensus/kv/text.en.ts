@@ -1,5 +1,6 @@
 /** What is said about the replicated store and its clients. */
 export const texts = {
+  'kv.layer': 'Key-value store',
   'client.invoke.sentence': '<n>{client}</n> sends <n>{server}</n> a new request: <b>{text}</b>.',
   'client.invoke.why': '<v>operation</v>= number <b>{request}</b> of this client',
   'client.ok.sentence': '<n>{client}</n> received its answer from <n>{server}</n>: <b>{text}</b>.',

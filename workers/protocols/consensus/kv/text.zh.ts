@@ -1,5 +1,6 @@
 /** 对复制存储及其客户端的说明。 */
 export const texts = {
+  'kv.layer': '键值存储',
   'client.invoke.sentence': '<n>{client}</n> 向 <n>{server}</n> 发出新请求：<b>{text}</b>。',
   'client.invoke.why': '<v>操作</v>= 该客户端的第 <b>{request}</b> 个',
   'client.ok.sentence': '<n>{client}</n> 收到 <n>{server}</n> 的答复：<b>{text}</b>。',
