@@ -22,7 +22,7 @@ import { ActivityKey } from './ActivityKey.tsx';
 import { Row } from './Row.tsx';
 import { haveRoom, heightOf, sizesFor, type Sizes } from './sizes.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import { RunLabel } from '../compare/RunLabel.tsx';
+import { RunLabel } from '../settings/RunLabel.tsx';
 import '../charts/charts.css';
 import './activity.css';
 

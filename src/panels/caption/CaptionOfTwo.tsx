@@ -12,7 +12,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { describeBoth, counterpartOf, type CaptionLine, type PairDescription, type EventOfRun } from './counterpart.ts';
-import { useRunName } from '../compare/RunLabel.tsx';
+import { useRunName } from '../settings/RunLabel.tsx';
 
 type Props = { readonly session: Session; readonly runs: readonly RunOnPage[] };
 

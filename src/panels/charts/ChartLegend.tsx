@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { RunLabel } from '../compare/RunLabel.tsx';
+import { RunLabel } from '../settings/RunLabel.tsx';
 import { Mark } from './drawings/PercentilesChart.tsx';
 
 /** Which line is which run's; nothing where there is one. */

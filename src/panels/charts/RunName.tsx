@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Session } from '../../run/state/types.ts';
-import { RunLabel } from '../compare/RunLabel.tsx';
+import { RunLabel } from '../settings/RunLabel.tsx';
 import './figures.css';
 
 /** Which of two runs is being read. */

@@ -8,8 +8,8 @@ import { nameOf, valueName } from '../settings/names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { differencesOf, differingParameters } from '../../run/settings/compared.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import { shortly } from './run-name.ts';
-import { currentValues, ownActions, useRunName } from './RunLabel.tsx';
+import { shortly } from '../settings/run-name.ts';
+import { currentValues, ownActions, useRunName } from '../settings/RunLabel.tsx';
 
 type Props = { readonly session: Session; readonly other: Session };
 

@@ -7,7 +7,7 @@ import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { Differences } from './Differences.tsx';
 import { usePolicy } from '../controls/usePolicyName.ts';
-import { useRunName } from './RunLabel.tsx';
+import { useRunName } from '../settings/RunLabel.tsx';
 import './compare.css';
 
 /** What a run is called and how it does, over its stage. */

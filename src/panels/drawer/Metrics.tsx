@@ -9,7 +9,7 @@ import { useWidth } from '../../base/ui/useWidth.ts';
 import { HeadlineCharts } from '../headline/HeadlineCharts.tsx';
 import { Page } from '../shared/Page.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import { RunLabel } from '../compare/RunLabel.tsx';
+import { RunLabel } from '../settings/RunLabel.tsx';
 
 /** A run and its numbers. */
 type Measured = RunOnPage & { readonly measures: Measures };

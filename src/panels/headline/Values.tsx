@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import type { Figure } from './figures.ts';
 import type { RunHeadline } from './useHeadlines.ts';
-import { RunLabel } from '../compare/RunLabel.tsx';
+import { RunLabel } from '../settings/RunLabel.tsx';
 
 /** A figure's numbers at the playhead, for one run. */
 export function Values({ figure, run }: { readonly figure: Figure; readonly run: RunHeadline }): ReactNode {

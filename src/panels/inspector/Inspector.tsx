@@ -8,6 +8,7 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Frame, Selection, Session, SessionState } from '../../run/state/types.ts';
 import { useIsPseudocodeOpen } from '../pseudocode/visibility.ts';
+import { RunLabel } from '../settings/RunLabel.tsx';
 import { NodeInspector } from './NodeInspector.tsx';
 import './inspector.css';
 
@@ -59,12 +60,17 @@ export function Inspector({ session }: { readonly session: Session }): ReactNode
 /** What the inspector holds, for wherever it is shown. */
 export function InspectorBody({ session }: { readonly session: Session }): ReactNode {
   const asked = useStore(session.store, isAsked);
-  return asked ? (
-    <Suspense>
-      <Why session={session} />
-    </Suspense>
-  ) : (
-    <SelectionBody session={session} />
+  return (
+    <>
+      <RunLabel session={session} />
+      {asked ? (
+        <Suspense>
+          <Why session={session} />
+        </Suspense>
+      ) : (
+        <SelectionBody session={session} />
+      )}
+    </>
   );
 }
 

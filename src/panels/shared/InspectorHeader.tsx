@@ -4,7 +4,6 @@ import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon, type IconName } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { RunLabel } from '../compare/RunLabel.tsx';
 
 type Props = {
   readonly session: Session;
@@ -20,7 +19,6 @@ export function InspectorHeader({ session, picture, title, subtitle, children }:
   const text = useText();
   return (
     <div className="sec">
-      <RunLabel session={session} />
       <div className="ihead">
         {picture}
         <div className="iname">

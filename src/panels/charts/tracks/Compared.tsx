@@ -4,7 +4,7 @@ import { useText } from '../../../base/i18n/text.ts';
 import type { RunOnPage } from '../../../run/state/runs.ts';
 import { formatFigure } from './FigureTable.tsx';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
-import { RunLabel } from '../../compare/RunLabel.tsx';
+import { RunLabel } from '../../settings/RunLabel.tsx';
 
 /** So many rows fit into a low drawer. */
 const ROWS = 6;

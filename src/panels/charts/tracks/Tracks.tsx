@@ -24,7 +24,7 @@ import { heightOf, LaneAxis, LaneMarks } from './LaneDrawing.tsx';
 import { bandsOf, type TrackPeriod } from './bands.ts';
 import { lengthOf, zoomBy } from './length.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
-import { RunLabel } from '../../compare/RunLabel.tsx';
+import { RunLabel } from '../../settings/RunLabel.tsx';
 import './tracks.css';
 
 /** Room for the names of the lanes (px), and below which width there is none beside the drawing. */

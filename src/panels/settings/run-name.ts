@@ -5,8 +5,8 @@ import { hasText, type Translate } from '../../base/i18n/text.ts';
 import { knownByIdentifiers, namingControl } from '../../run/settings/catalogue.ts';
 import { differingParameters } from '../../run/settings/compared.ts';
 import { showSetting } from '../controls/values.ts';
-import { describeParameter } from '../settings/groups.ts';
-import { nameOf, valueName } from '../settings/names.ts';
+import { describeParameter } from './groups.ts';
+import { nameOf, valueName } from './names.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 

@@ -8,7 +8,7 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { useSettings } from '../controls/useSettings.ts';
-import { setByHand } from '../settings/live-changes.ts';
+import { setByHand } from './live-changes.ts';
 import { runName } from './run-name.ts';
 import './run-label.css';
 
