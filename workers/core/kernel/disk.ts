@@ -27,8 +27,12 @@ export function sync(process: ProcessRecord): void {
 export function crashDisk(process: ProcessRecord, fate: DiskFate, now: Nanoseconds): void {
   if (fate === 'kept') return;
   writeBack(process, now);
-  process.disk = fate === 'lost' ? undefined : process.synced;
+  process.disk = fate === 'lost' ? afterLoss(process) : process.synced;
   sync(process);
+}
+
+function afterLoss({ disk, entry }: ProcessRecord): Json | undefined {
+  return disk === undefined ? undefined : entry.protocol.afterDiskLoss?.(disk);
 }
 
 /** Write-back makes no event: it is caught up with before the next write or crash, which alone can tell. */

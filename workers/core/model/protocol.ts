@@ -189,6 +189,11 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   readonly onCrash?: (self: Self<Config, Message, Timer>, state: State) => void;
   /** Likewise answers a message for the crashed process, until the node restarts. */
   readonly receiveAfterCrash?: (self: Self<Config, Message, Timer>, from: NodeId, message: Message) => void;
+  /**
+   * What outlasts a lost disk because only the simulation keeps it there, such as the count by which a workload names
+   * its messages. Without this function, nothing does.
+   */
+  readonly afterDiskLoss?: (disk: Json) => Json | undefined;
   readonly linkChanged?: (self: Self<Config, Message, Timer>, state: State, link: LinkId, up: boolean) => State;
 }
 

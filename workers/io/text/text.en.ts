@@ -266,6 +266,8 @@ const plain = {
   'warning.mqtt-reserved-topic':
     'mosquitto drops what clients publish on "{topic}", since it reserves $SYS and $share. The run delivers it.',
   'warning.mqtt-unread': 'No subscription matches the topic "{topic}", so nobody gets its messages.',
+  'warning.mqtt-same-client-id':
+    '{nodes} have the same clientId "{id}", so each one that connects disconnects the one before.',
   'warning.mqtt-loop':
     '{node} subscribes to its own results on "{topic}", so every message causes another one without end.',
   'warning.mqtt-backlog':

@@ -223,6 +223,7 @@ const plain: Plain = {
   'warning.mqtt-reserved-topic':
     'mosquitto 保留了 $SYS 和 $share，会丢弃客户端发布到 "{topic}" 的消息。本次运行仍会投递。',
   'warning.mqtt-unread': '没有订阅与主题 "{topic}" 匹配，这些消息无人接收。',
+  'warning.mqtt-same-client-id': '{nodes} 使用同一个 clientId "{id}"，后连上的会把先连上的挤下线。',
   'warning.mqtt-loop': '{node} 订阅了自己发布到 "{topic}" 的结果，每条消息都会引出下一条，永不停止。',
   'warning.mqtt-backlog':
     '{node} 会积压约 {count} 条消息，模拟中全部留在内存里。真实客户端若在此期间停止读取，TCP 缓冲区和 "max_queued_messages" 都容纳不下的消息会被 mosquitto 丢弃。',

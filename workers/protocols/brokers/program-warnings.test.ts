@@ -33,6 +33,7 @@ test.each<[JsonObject, ...string[]]>([
   [{ messageKeys: ['a/+'] }, 'mqtt-topic'],
   [{ messageKeys: ['$SYS/x'], subscriptions: ['$SYS/#'] }, 'mqtt-reserved-topic'],
   [{ subscriptions: ['other'] }, 'mqtt-unread'],
+  [{ clientId: 'one' }, 'mqtt-same-client-id'],
   [{ resultTopics: ['done'] }, 'mqtt-loop'],
   [{ consumers: ['c', 'p'], subscriptions: ['data/+', 'replies/%c'], resultTopics: ['replies/%o', ''] }],
   [flood, 'mqtt-backlog'],

@@ -8,6 +8,7 @@
  *
  * A broker's `holdings.ts` gives the `Holdings`, and its `definition.ts` takes metrics, check and chart from
  * `accounting(holdings)`. Where a log keeps one record for all groups, `broker.publish` names them in `groups`.
+ * Where the broker makes the copies, it says in `readers` how many groups a message that never gets there was for.
  */
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -20,8 +21,9 @@ import { messageKey, type Awaited } from './unhandled.ts';
 /**
  * A message in a state, on a disk or in a packet. With the group '' it serves every group, as in a producer's buffer.
  * `isStored`: it waits in a broker; otherwise it is under way, from its producer or to its consumer.
+ * `isSkipped`: it is in a running broker's log, and its group reads on behind it, so it counts as lost.
  */
-export type Holding = CopyName & { readonly isStored?: boolean };
+export type Holding = CopyName & { readonly isStored?: boolean; readonly isSkipped?: boolean };
 
 /**
  * Finds the messages that can still reach a consumer. Those that have been handled may be among them.
@@ -56,7 +58,7 @@ export type Accounts = {
 };
 
 /** A copy that is in several places counts in the first of these. */
-const places = ['stored', 'underWay', 'offline'] as const;
+const places = ['stored', 'underWay', 'lost', 'offline'] as const;
 type Found = { readonly group: string; readonly place: (typeof places)[number] };
 
 /** @returns the places of each message, and how many holdings were looked at */
@@ -67,7 +69,7 @@ function search(holdings: Holdings, worldView: WorldView): { found: Map<string, 
     size += held.length;
     for (const holding of held) {
       const key = messageKey(holding);
-      const place = isOffline ? 'offline' : holding.isStored ? 'stored' : 'underWay';
+      const place = isOffline ? 'offline' : holding.isSkipped ? 'lost' : holding.isStored ? 'stored' : 'underWay';
       if (!found.has(key)) found.set(key, []);
       found.get(key)!.push({ group: holding.group, place });
     }
@@ -97,10 +99,10 @@ export function accountsOf(ledger: Ledger, holdings: Holdings, worldView: WorldV
   const vanished: CopyName[] = [];
   if (ledger.unhandled.size === 0) return { ...counts, vanished, size: 0 };
   const { found, size } = search(holdings, worldView);
-  tableForEach(ledger.unhandled, ({ origin, number, copies }, key) => {
+  tableForEach(ledger.unhandled, ({ origin, number, readers, copies }, key) => {
     for (const copy of copies) {
       const place = placeOf(copy, found.get(key) ?? []);
-      counts[place ?? copy.end ?? 'lost']++;
+      counts[place ?? copy.end ?? 'lost'] += copy.group === '' ? readers : 1;
       if (place === undefined && copy.end === null) vanished.push({ origin, number, group: copy.group });
     }
   });

@@ -54,7 +54,10 @@ type Assurance = {
   readonly promised: (worldView: WorldView, copy: Copy) => boolean;
 };
 
-/** Where it is promised, no message is handled twice in its group, unless its producer has sent it twice. */
+/**
+ * Where it is promised, no message is handled twice in its group, unless its producer has sent it twice or a
+ * disk is lost.
+ */
 export function handledOnce({ source, promised }: Assurance): Invariant<Ledger> {
   return {
     name: 'broker.once',
@@ -64,7 +67,7 @@ export function handledOnce({ source, promised }: Assurance): Invariant<Ledger> 
     initial: noLedger,
     step(before, event, worldView, broken) {
       const after = record(before, event);
-      if (after.again === before.again) return after;
+      if (after.again === before.again || after.hasLostDisk) return after;
       const twice = [...tableValues(after.open), ...tableValues(after.done)].filter(
         ({ attempts }) => attempts.at(-1)?.end === 'handled' && attempts.at(-1)?.until === event.time,
       );
@@ -81,7 +84,8 @@ export function handledOnce({ source, promised }: Assurance): Invariant<Ledger> 
 }
 
 /**
- * Where it is promised, a message whose sender was told that the broker has it is not lost.
+ * Where it is promised, a message whose sender was told that the broker has it is not lost. No broker promises
+ * that of a lost disk.
  * @param promise `keeps`: whether some broker still has this copy; asked when the run has come to rest
  */
 export function nothingLost({
@@ -99,7 +103,7 @@ export function nothingLost({
     initial: noLedger,
     step(before, event, worldView, broken) {
       const after = record(before, event);
-      if (after.lost === before.lost) return after;
+      if (after.lost === before.lost || after.hasLostDisk) return after;
       for (const copy of tableValues(after.done)) {
         const { lost, origin, number, group } = copy;
         if (lost?.at === event.time && isConfirmed(after, copy) && promised(worldView, copy)) {
@@ -109,7 +113,7 @@ export function nothingLost({
       return after;
     },
     settled(worldView, ledger) {
-      if (!ledger) return null;
+      if (!ledger || ledger.hasLostDisk) return null;
       // A power failure can undo a move to a dead-letter queue that the disk did not have yet: the message is then
       // where it came from.
       const isBack = ({ origin, number, keeper }: Copy): boolean =>

@@ -17,6 +17,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { PacketId } from '../../../core/model/packet.ts';
 import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplicates.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
+import { diskLostBy } from '../../shared/folds/access.ts';
 import { sharedStep } from '../../shared/folds/shared-step.ts';
 import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flying } from './in-flight.ts';
 import { deliveryNotes } from './notes.ts';
@@ -81,6 +82,8 @@ export type Ledger = {
   readonly unhandled: Unhandled;
   /** From publishing to the end of the first handling, of each copy. */
   readonly delays: DelaySamples;
+  /** Whether a node has lost its disk, and with it whatever it had promised to keep. */
+  readonly hasLostDisk: boolean;
 };
 
 export const noLedger: Ledger = {
@@ -98,6 +101,7 @@ export const noLedger: Ledger = {
   flying: emptyTable(),
   unhandled: emptyTable(),
   delays: noDelays,
+  hasLostDisk: false,
 };
 
 /** So many copies are remembered whose end is known. */
@@ -130,6 +134,7 @@ export const record = sharedStep((before: Ledger, event): Ledger => {
   const { input } = event;
   let after = input.kind === 'drop' ? vanished(before, ({ packet }) => packet === input.packet, event.time) : before;
   after = deadLettered(after, event);
+  if (diskLostBy(event) !== null) after = { ...after, hasLostDisk: true };
   for (const effect of event.effects) {
     if (effect.kind === 'node' && !effect.up) after = crashed(after, effect.node, event.time);
     else if (effect.kind === 'note' && effect.key in deliveryNotes) after = told(after, effect.key, effect.args, event);
@@ -247,12 +252,13 @@ function dropped(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reas
   return copy.attempts.length > 0 ? kept(ledger, { ...copy, keeper: null }) : ledger;
 }
 
-function published(ledger: Ledger, { node, number, sure, groups }: NoteArgs, event: TapeEvent): Ledger {
+function published(ledger: Ledger, args: NoteArgs, event: TapeEvent): Ledger {
+  const { node, number, sure } = args;
   const name = { origin: String(node), number: Number(number), group: '' };
   const after = {
     ...ledger,
     published: ledger.published + 1,
-    unhandled: withPublished(ledger.unhandled, name, groups, event.time),
+    unhandled: withPublished(ledger.unhandled, name, args, event.time),
   };
   return sure === false ? flown(after, name, packetWith(event, name), event) : after;
 }

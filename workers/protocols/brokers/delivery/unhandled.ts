@@ -16,7 +16,8 @@ export type Awaited = { readonly group: string; readonly end: 'refused' | 'lost'
 export type UnhandledMessage = {
   readonly origin: NodeId;
   readonly number: number;
-
+  /** How many groups the copy without a group stands for. */
+  readonly readers: number;
   /** Null for a message that a further group gets after all others had handled it. */
   readonly publishedAt: Nanoseconds | null;
   readonly copies: readonly Awaited[];
@@ -32,10 +33,11 @@ function withCopies(
   name: CopyName,
   copies: readonly Awaited[],
   publishedAt = publishedAtOf(unhandled, name),
+  readers = 1,
 ): Unhandled {
   const { origin, number } = name;
   if (copies.length === 0) return tableRemove(unhandled, messageKey(name));
-  return tableSet(unhandled, messageKey(name), { origin, number, publishedAt, copies });
+  return tableSet(unhandled, messageKey(name), { origin, number, readers, publishedAt, copies });
 }
 
 export function publishedAtOf(unhandled: Unhandled, name: CopyName): Nanoseconds | null {
@@ -50,16 +52,16 @@ export function isAwaited(unhandled: Unhandled, name: CopyName): boolean {
   return copiesOf(unhandled, name).some(({ group }) => group === name.group);
 }
 
-/** A message is published: for `groups`, if its note names them. */
+/** A message is published: for `groups` if its note names them, or else for so many `readers`. */
 export function withPublished(
   unhandled: Unhandled,
   name: CopyName,
-  groups: NoteArgs[string] | undefined,
+  { groups, readers }: NoteArgs,
   time: Nanoseconds,
 ): Unhandled {
   const names = Array.isArray(groups) && groups.length > 0 ? groups.map(String) : [''];
   const copies = names.map((group) => ({ group, end: null }));
-  return withCopies(unhandled, name, copies, time);
+  return withCopies(unhandled, name, copies, time, Math.max(1, Number(readers ?? 1)));
 }
 
 /** A group has a copy, which takes the place of the copy without a group. */
@@ -73,7 +75,8 @@ export function withCopy(unhandled: Unhandled, name: CopyName, end: Awaited['end
 /** The message has ended on its way to the broker, and so have all its copies. */
 export function withAllEnded(unhandled: Unhandled, name: CopyName, end: Awaited['end']): Unhandled {
   const copies = copiesOf(unhandled, name).map(({ group, end: known }) => ({ group, end: known ?? end }));
-  return withCopies(unhandled, name, copies);
+  const message = tableGet(unhandled, messageKey(name));
+  return message ? tableSet(unhandled, messageKey(name), { ...message, copies }) : unhandled;
 }
 
 export function withoutCopy(unhandled: Unhandled, name: CopyName): Unhandled {

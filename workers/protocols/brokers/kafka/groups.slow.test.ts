@@ -65,7 +65,7 @@ test('the members choose the assignor, not the broker (ClassicGroup.selectProtoc
   expect(notes(done, 'kafka.assign')[0]!.args['partitions']).toEqual(['orders-0', 'orders-2']);
 });
 
-test('auto.offset.reset=latest says what a new group skips, which stays in the log', () => {
+test('auto.offset.reset=latest says what a new group skips, which counts as lost', () => {
   const done = play(4, {
     ...alone,
     messages: 30,
@@ -73,7 +73,7 @@ test('auto.offset.reset=latest says what a new group skips, which stays in the l
     'group.initial.rebalance.delay.ms': 950,
   });
   const skipped = Number(notes(done, 'kafka.latest')[0]!.args['offset']);
-  expect([metric(done, 'messagesStored'), metric(done, 'messagesHandled')]).toEqual([skipped, 30 - skipped]);
+  expect([metric(done, 'messagesLost'), metric(done, 'messagesHandled')]).toEqual([skipped, 30 - skipped]);
 });
 
 test('a coordinator that returns has the offsets of its successor (GroupCoordinatorService.onElection)', () => {

@@ -1,40 +1,66 @@
 /** Where Kafka has messages: in producers' batches, in the replicas' logs, and fetched ahead by consumers. */
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
-import { tableForEach, type Table } from '../../../core/util/table.ts';
-import { configOf } from '../../shared/folds/access.ts';
+import { tableForEach, tableGet, type Table } from '../../../core/util/table.ts';
+import { configOf, stateOf } from '../../shared/folds/access.ts';
 import type { Holding, Holdings } from '../delivery/accounts.ts';
+import { brokerAt, committedOffset } from './checks.ts';
 import { allBatches, type Batch, type Entry } from './log.ts';
 import { kafka } from './protocol.ts';
-import { readersAmong } from './readers.ts';
+import { readersAmong, type Reader } from './readers.ts';
 import { isInternal, topicOf } from './topics.ts';
 import type { Message } from './messages.ts';
 import type { BrokerDisk, ProducerState, Replica, State } from './state.ts';
 
-function held(entries: readonly Entry[], group: string, isStored = false): readonly Holding[] {
-  return entries.flatMap(({ origin, number }) =>
-    origin === undefined ? [] : [{ origin, number: number!, group, isStored }],
-  );
+function held(entries: readonly Entry[], group: string): readonly Holding[] {
+  return entries.flatMap(({ origin, number }) => (origin === undefined ? [] : [{ origin, number: number!, group }]));
 }
 
 function isAborted({ aborted }: Replica, { producer, base, transactional }: Batch): boolean {
   return transactional && aborted.some((each) => each.producer === producer && each.first <= base && base < each.last);
 }
 
-/** A record serves every group; one of an aborted transaction only those with `read_uncommitted`. */
+/**
+ * The lowest offset that a group may still read: where its members are, and what it has committed. Without a commit,
+ * only `latest` keeps it from the beginning of the log.
+ */
+function resumesAt({ group, reset }: Reader, partition: string, worldView: WorldView): number {
+  const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
+  const committed = committedOffset(brokers, group, partition);
+  const positions = worldView.nodes.flatMap((node) => {
+    const state = stateOf(kafka, worldView, node);
+    if (!state || state.role === 'broker' || configOf(kafka, worldView, node)!['group.id'] !== group) return [];
+    const position = state.consumes?.reading.find((each) => each.partition === partition)?.position ?? -1;
+    return position < 0 ? [] : [position];
+  });
+  if (committed === null) return reset === 'latest' && positions.length > 0 ? Math.min(...positions) : 0;
+  const isInRange = brokers.some(({ replicas }) => committed <= (tableGet(replicas, partition)?.log.end ?? -1));
+  return isInRange ? Math.min(committed, ...positions) : 0;
+}
+
+/**
+ * A record serves every group that has not read past it; one of an aborted transaction only those with
+ * `read_uncommitted`.
+ */
 function inLogs(replicas: Table<Replica>, worldView: WorldView): readonly Holding[] {
-  const holdings: (readonly Holding[])[] = [];
+  const holdings: Holding[] = [];
   tableForEach(replicas, (replica, partition) => {
     if (isInternal(partition)) return;
     const readers = readersAmong(worldView.nodes, (node) => configOf(kafka, worldView, node), topicOf(partition));
-    const uncommitted = readers.filter(({ committedOnly }) => !committedOnly).map(({ group }) => group);
-    for (const batch of allBatches(replica.log)) {
-      for (const group of isAborted(replica, batch) ? uncommitted : ['']) {
-        holdings.push(held(batch.entries, group, true));
+    const groups = readers.length > 0 ? readers : [{ group: '', committedOnly: true, reset: 'earliest' } as const];
+    for (const reader of groups) {
+      const { group, committedOnly } = reader;
+      const from = resumesAt(reader, partition, worldView);
+      for (const batch of allBatches(replica.log)) {
+        if (committedOnly && isAborted(replica, batch)) continue;
+        for (const { origin, number, delta } of batch.entries) {
+          if (origin === undefined) continue;
+          holdings.push({ origin, number: number!, group, isStored: true, isSkipped: batch.base + delta < from });
+        }
       }
     }
   });
-  return holdings.flat();
+  return holdings;
 }
 
 function isProduceResponse(message: Json): message is Extract<Message, { kind: 'ProduceResponse' }> {

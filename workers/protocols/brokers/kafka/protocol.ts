@@ -218,6 +218,7 @@ export const kafka: Protocol<Config, State, Message, string, Request> = {
   request: (self, state, request) =>
     state.role === 'broker' ? state : goOn(self, requestAtClient(self, state, request)),
   stop: (self, state) => (state.role === 'broker' ? stopBroker(self, state) : stopClient(self, state)),
+  afterDiskLoss: (disk) => (typeof disk === 'number' ? disk : undefined),
   connection: connectionOf,
   told(self, state, layer, data) {
     if (state.role === 'broker') return toldAtBroker(self, state, layer, data);

@@ -4,7 +4,11 @@ import { subscriptionOf } from './topics.ts';
 import type { Entry } from './log.ts';
 import type { Config, Process } from './state.ts';
 
-type Reader = { readonly group: string; readonly committedOnly: boolean };
+export type Reader = {
+  readonly group: string;
+  readonly committedOnly: boolean;
+  readonly reset: Config['auto.offset.reset'];
+};
 
 export function readersAmong(
   nodes: readonly NodeId[],
@@ -17,7 +21,7 @@ export function readersAmong(
     if (!config?.consumers.includes(node) || !subscriptionOf(config).includes(topic)) continue;
     const { 'group.id': group, 'isolation.level': isolation } = config;
     if (readers.every((known) => known.group !== group)) {
-      readers.push({ group, committedOnly: isolation === 'read_committed' });
+      readers.push({ group, committedOnly: isolation === 'read_committed', reset: config['auto.offset.reset'] });
     }
   }
   return readers;

@@ -165,7 +165,7 @@ function unsubscribe(
   const turn = tableGet(state.turns, key)?.filter((client) => client !== session.client);
   let { turns } = state;
   if (turn !== undefined) turns = turn.length > 0 ? tableSet(turns, key, turn) : tableRemove(turns, key);
-  return { ...withSession(state, { ...session, subscriptions }), turns };
+  return { ...withSession(state, { ...session, subscriptions, hasUnsubscribed: true }), turns };
 }
 
 /** TCP says that a connection has ended. */

@@ -6,10 +6,11 @@ import { emptyTable, tableForEach } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
 import type { SocketCall } from '../../shared/layers/socket.ts';
-import { subscriptionOf } from './filters.ts';
+import { subscriptionOf, topicFor } from './filters.ts';
 import { identifierOf, ignore, noteDropped, nothingSent, publish, repeat, say } from './flow.ts';
 import { planPublish } from '../workload.ts';
-import { entryOf, publishNext, sendWaiting, settle, topicFor, wayOf } from './publishing.ts';
+import { publishNext, sendWaiting, settle, wayOf } from './publishing.ts';
+import { entryOf, filterOf } from './readers.ts';
 import { finish, isSame, takeMessage, takeRelease } from './receiving.ts';
 import type { ClientState, Config, Message, Process, Will } from './state.ts';
 
@@ -19,12 +20,6 @@ const CONNECTIONS = 2_000_000_000;
 /** What survives a crash of a client: how many messages it has made, and, where its store is a disk, its session. */
 export type Disk = Pick<ClientState, 'published' | 'made'> &
   Partial<Pick<ClientState, 'sending' | 'receiving' | 'waiting'>>;
-
-/** What a consumer subscribes to from the start. */
-export function filterOf({ id, config }: Pick<Process, 'id' | 'config'>): string | null {
-  const pattern = entryOf(config.subscriptions, config, id);
-  return pattern === undefined ? null : topicFor(pattern, id);
-}
 
 export function startClient(self: Process, config: Config, disk: Disk | undefined): ClientState {
   const place = config.consumers.indexOf(self.id);

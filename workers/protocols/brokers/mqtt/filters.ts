@@ -46,3 +46,8 @@ function ending(text: string, from: number): number {
   const slash = text.indexOf('/', from);
   return slash < 0 ? text.length : slash;
 }
+
+/** `%c` stands for the client's name, as in mosquitto's access lists. */
+export function topicFor(pattern: string, client: string): string {
+  return pattern.split('%c').join(client);
+}

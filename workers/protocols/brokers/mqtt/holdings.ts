@@ -6,7 +6,7 @@ import type { BrokerState, Copy, Message, Publish, Sending, Session, State } fro
 
 /** A will has no number, and what a topic retained is no further copy for its subscriber. */
 function held(
-  { origin, number, group, retain }: Pick<Publish, keyof Omit<Holding, 'isStored'> | 'retain'>,
+  { origin, number, group, retain }: Pick<Publish, 'origin' | 'number' | 'group' | 'retain'>,
   isStored = false,
 ): Holding[] {
   return number === 0 || (retain && group !== '') ? [] : [{ origin, number, group, isStored }];

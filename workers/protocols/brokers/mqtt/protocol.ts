@@ -10,6 +10,7 @@
  * 5. `filters.ts`, `routing.ts`, `copies.ts`: who gets a message, and its delivery to each subscriber.
  * 6. `stopping.ts`: the graceful stop of both sides.
  */
+import { isObject } from '../../../core/util/json.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
@@ -91,5 +92,7 @@ export const mqtt: Protocol<Config, State, Message, string, Request> = {
       ? goOnStopping(self, lose(self, state, state.phase === 'connecting' && !news.closed ? 'refused' : null))
       : state;
   },
+  afterDiskLoss: (disk) =>
+    isObject(disk) && 'made' in disk ? { published: disk['published']!, made: disk['made']! } : undefined,
   stop: (self, state) => (state.role === 'broker' ? stopBroker(self, state) : stopClient(self, state)),
 };

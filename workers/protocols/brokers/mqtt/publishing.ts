@@ -2,11 +2,12 @@
 import { tableFirst, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
 import { keyAt, planPublish } from '../workload.ts';
+import { topicFor } from './filters.ts';
 import { acknowledged, publish, type Way } from './flow.ts';
-import type { ClientState, Config, Content, Copy, PublishFlags, Message, Process } from './state.ts';
+import { entryOf, readersOf } from './readers.ts';
+import type { ClientState, Content, Copy, PublishFlags, Message, Process } from './state.ts';
 
 /** Where a program publishes that was given no topics. */
 export const TOPIC = 'data/%c';
@@ -15,22 +16,12 @@ export function wayOf({ config }: Process, { connection }: Pick<ClientState, 'co
   return { peer: config.broker, connection, version: config.protocolVersion === '5' ? 5 : 4 };
 }
 
-/** `%c` stands for the client's name, as in mosquitto's access lists. */
-export function topicFor(pattern: string, client: string): string {
-  return pattern.split('%c').join(client);
-}
-
 /** The program makes its next message. */
 export function publishNext(self: Process, state: ClientState): ClientState {
   const { config } = self;
   const made = state.made + 1;
   planPublish(self, made);
   return publishAt(self, { ...state, made }, keyAt(config, made) || TOPIC, config, config.messageBytes);
-}
-
-/** A consumer's entry in a setting that has one for each; the last one also holds for all after it. */
-export function entryOf<Value>(values: readonly Value[], { consumers }: Config, node: NodeId): Value | undefined {
-  return values[Math.min(consumers.indexOf(node), values.length - 1)];
 }
 
 /** A consumer that has a topic for results publishes one for the message that it has handled. */
@@ -54,10 +45,11 @@ export function publishAt(
   const published = state.published + 1;
   const topic = topicFor(pattern, id);
   const content = { topic, origin: id, number: published, bytes, ...says };
-  self.note('broker.publish', { node: id, number: published, to: config.broker, bytes, sure: qos > 0 });
+  const readers = readersOf(self, topic).length;
+  self.note('broker.publish', { node: id, number: published, to: config.broker, bytes, sure: qos > 0, readers });
   const next: ClientState = { ...state, published };
   if (state.phase !== 'connected' && qos === 0 && !config.queueQoSZero) {
-    self.note('broker.lose', { node: id, origin: id, number: published, group: topic, form: 'unconnected' });
+    self.note('broker.lose', { node: id, origin: id, number: published, group: '', form: 'unconnected' });
     return next;
   }
   const waiting = tableSet(state.waiting, numberKey(published), { content, group: '', qos, retain });

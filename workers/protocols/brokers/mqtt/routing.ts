@@ -1,8 +1,9 @@
 /** Who gets a message that was published (MQTT 3.3.1.3, 3.3.4, 4.8.2). */
 import { joinNames, splitNames } from '../../../core/util/names.ts';
-import { tableForEach, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { tableForEach, tableGet, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { offer } from './copies.ts';
 import { isMatch } from './filters.ts';
+import { readersOf } from './readers.ts';
 import type { BrokerState, Content, PublishFlags, Process, Session, Subscription } from './state.ts';
 
 function contentOf({ topic, origin, number, bytes, text, parcel }: Content): Content {
@@ -48,10 +49,34 @@ function sharedMatches(state: BrokerState, topic: string): { matches: Match[]; t
   return { matches, turns };
 }
 
+/**
+ * A subscriber without a subscription misses the message, unless it has ended the subscription itself, or will get the
+ * topic's retained message.
+ */
+function noteMissed(
+  self: Process,
+  state: BrokerState,
+  message: Content & PublishFlags,
+  matches: readonly Match[],
+): void {
+  const { topic, origin, number } = message;
+  if (number === 0) return;
+  const served = new Set(matches.map(({ group, session }) => group || session.node));
+  const unsubscribed = new Set(
+    tableValues(state.sessions).flatMap((each) => (each.hasUnsubscribed ? [each.node] : [])),
+  );
+  const nodes = self.peers.filter((node) => !served.has(node) && !unsubscribed.has(node));
+  const missed = message.retain ? [] : readersOf(self, topic, nodes).filter((group) => !served.has(group));
+  const form = served.size === 0 ? 'unroutable' : 'away';
+  for (const group of served.size + missed.length === 0 ? [topic] : missed) {
+    self.note('broker.lose', { node: self.id, origin, number, group, form });
+  }
+}
+
 /** Gives a message to all who want it, with the lower one of both qualities of service. */
 export function route(self: Process, state: BrokerState, message: Content & PublishFlags): BrokerState {
   const content = contentOf(message);
-  const { topic, origin, number } = content;
+  const { topic } = content;
   const kept = message.retain ? retain(self, state, content, message.qos) : state;
   const matches: Match[] = [];
   tableForEach(kept.sessions, (session) => {
@@ -61,9 +86,7 @@ export function route(self: Process, state: BrokerState, message: Content & Publ
   });
   const { matches: shared, turns } = sharedMatches(kept, topic);
   matches.push(...shared);
-  if (matches.length === 0 && number > 0) {
-    self.note('broker.lose', { node: self.id, origin, number, group: topic, form: 'unroutable' });
-  }
+  noteMissed(self, kept, message, matches);
   let { sessions } = kept;
   for (const { session, group, qos } of withoutOverlaps(self, matches)) {
     const copy = { content, group: group || session.node, qos: Math.min(message.qos, qos), retain: false };

@@ -125,6 +125,8 @@ export type Session = {
   /** Its client identifier, and the node on which the client runs. */
   readonly client: string;
   readonly node: NodeId;
+  /** Whether it has ended a subscription: what it does not get is then no loss. */
+  readonly hasUnsubscribed?: true;
   /** Null while it has no connection. */
   readonly connection: number | null;
   readonly version: number;

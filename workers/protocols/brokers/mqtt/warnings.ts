@@ -12,9 +12,9 @@ import {
   requestsTo,
   warnIf,
 } from '../program-warnings.ts';
-import { filterOf } from './client.ts';
-import { isMatch, isTopic, subscriptionOf } from './filters.ts';
-import { entryOf, TOPIC, topicFor } from './publishing.ts';
+import { isMatch, isTopic, subscriptionOf, topicFor } from './filters.ts';
+import { TOPIC } from './publishing.ts';
+import { entryOf, filterOf } from './readers.ts';
 import { mqttSettings } from './settings.ts';
 import type { Config, Subscription } from './state.ts';
 
@@ -112,10 +112,17 @@ function backlogWarnings(scenario: Scenario, client: Client, clients: readonly C
   return warnIf(beyond * bytes > RECEIVE_BUFFER_FIRST, 'mqtt-backlog', { node, count });
 }
 
+const idOf = ({ node, config }: Client): string => config.clientId || node;
+
+function identifierWarnings(clients: readonly Client[]): Warnings {
+  const nodesById = new Map<string, NodeId[]>();
+  for (const client of clients) nodesById.set(idOf(client), [...(nodesById.get(idOf(client)) ?? []), client.node]);
+  return [...nodesById].flatMap(([id, nodes]) => warnIf(nodes.length > 1, 'mqtt-same-client-id', { id, nodes }));
+}
+
 /** Where the run follows the standard, and mosquitto would not. */
 function departureWarnings({ interventions }: Scenario, clients: readonly Client[], broker: Config): Warnings {
   if (broker.mosquittoQuirks) return [];
-  const idOf = ({ node, config }: Client): string => config.clientId || node;
   const isSilenced = interventions.some(
     ({ do: action }) =>
       action.kind === 'cut' ||
@@ -160,6 +167,7 @@ export function mqttWarnings(scenario: Scenario): Warnings {
           node,
         }),
         ...own.flatMap((client) => [...topicWarnings(client, own), ...backlogWarnings(scenario, client, own, broker)]),
+        ...identifierWarnings(own),
         ...departureWarnings(scenario, own, broker),
       ];
     }),

@@ -10,6 +10,7 @@
  * 5. `broker/dispatch.ts`, `broker/replies.ts`, `broker/broker.ts`: between channels and queues; start and stop.
  * 6. The rest of `broker/`, in any order: clusters, quorum queues, timeouts, the memory alarm.
  */
+import { isObject } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { LeaderChange, LogNotification } from '../../shared/layers/replicated-log.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
@@ -58,6 +59,7 @@ export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
     brokers.includes(self.id)
       ? startBroker(self, disk as BrokerDisk | undefined, reason === 'restart')
       : startClient(self, disk as ClientDisk | undefined),
+  afterDiskLoss: (disk) => (isObject(disk) && 'produced' in disk ? disk : undefined),
   stop: (self, state) =>
     state.role === 'broker' ? stopBroker(self, state) : exitIfDone(self, stopClient(self, state)),
   receive: (self, state, from, message) =>

@@ -46,6 +46,13 @@ export function endpointsOf(config: Config, node: NodeId): readonly NodeId[] {
   }
 }
 
+/** Whether `sender` is in the stage before that of `node`. */
+export function readsFrom(config: Config, node: NodeId, sender: NodeId): boolean {
+  const workers = workersOf(config);
+  if (workers.includes(node)) return config.producers.includes(sender) && !workers.includes(sender);
+  return config.consumers.includes(node) && (workers.length > 0 ? workers : config.producers).includes(sender);
+}
+
 /** A consumer's entry in a setting that has one for each; the last one also holds for all after it. */
 export function entryOf<Value>(values: readonly Value[], { consumers }: Config, node: NodeId): Value {
   return values[Math.min(Math.max(0, consumers.indexOf(node)), values.length - 1)]!;

@@ -94,5 +94,6 @@ export const zeromq: Protocol<Config, State, Message, Timer, Request> = {
     const heard = hear(self, state, data as ConnectionEnded | SocketWritable | SocketInfo);
     return goOnStopping(self, state, sendBlocked(self, heard));
   },
+  afterDiskLoss: (disk) => disk,
   stop,
 };

@@ -3,6 +3,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { tableForEach } from '../../../core/util/table.ts';
 import type { ConnectionEnded, SocketInfo, SocketWritable } from '../../shared/layers/socket.ts';
+import { entryOf, readsFrom } from './layout.ts';
 import {
   flush,
   grown,
@@ -110,7 +111,11 @@ export function receiveCommand(self: Process, state: State, from: NodeId, messag
       return withPipe(self, state, { ...pipe, filters: [...new Set([...pipe.filters, prefix])] });
     }
     case 'CANCEL':
-      return withPipe(self, state, { ...pipe, filters: pipe.filters.filter((prefix) => prefix !== message.prefix) });
+      return withPipe(self, state, {
+        ...pipe,
+        filters: pipe.filters.filter((prefix) => prefix !== message.prefix),
+        hasUnsubscribed: true,
+      });
   }
 }
 
@@ -200,12 +205,30 @@ export function isWanted(self: Process, prefixes: readonly string[], key: string
   return self.bug('zeromq-filter-ignored') || prefixes.some((prefix) => key.startsWith(prefix));
 }
 
+/** A SUB that is away, or whose subscription has not arrived, misses the message; one that has unsubscribed does not. */
+function noteMissed(
+  self: Process,
+  { pipes }: State,
+  { origin, number, key }: Content,
+  served: readonly NodeId[],
+): void {
+  const missed = self.peers.filter((node) => {
+    if (served.includes(node) || pipes.some((pipe) => pipe.peer === node && pipe.hasUnsubscribed)) return false;
+    const config = self.peerConfig?.(node);
+    return config && readsFrom(config, node, self.id) && key.startsWith(entryOf(config.SUBSCRIBE, config, node));
+  });
+  const form = served.length === 0 ? 'unroutable' : 'away';
+  for (const group of served.length + missed.length === 0 ? [key || 'SUB'] : missed) {
+    self.note('broker.lose', { node: self.id, origin, number, group, form });
+  }
+}
+
 /** PUB: a copy for each peer that has subscribed to it; who has no room gets none (RFC 29). */
 export function publish(self: Process, state: State, content: Content): State {
-  let found = false;
+  const served: NodeId[] = [];
   const pipes = state.pipes.map((pipe) => {
     if (pipe.socket !== 'PUB' || !isWanted(self, pipe.filters, content.key)) return pipe;
-    found = true;
+    served.push(pipe.peer);
     if (!isFull(self, pipe)) return write(self, pipe, 'Message', content);
     self.note('broker.lose', {
       node: self.id,
@@ -216,15 +239,7 @@ export function publish(self: Process, state: State, content: Content): State {
     });
     return pipe;
   });
-  if (!found) {
-    self.note('broker.lose', {
-      node: self.id,
-      origin: content.origin,
-      number: content.number,
-      group: content.key || 'SUB',
-      form: 'unroutable',
-    });
-  }
+  noteMissed(self, state, content, served);
   return { ...state, pipes };
 }
 

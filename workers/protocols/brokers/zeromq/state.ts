@@ -51,6 +51,8 @@ export type Pipe = {
   readonly routingId?: string;
   /** What a SUB has subscribed to. */
   readonly filters: readonly string[];
+  /** Whether it has ended a subscription: what it does not get is then no loss. */
+  readonly hasUnsubscribed?: true;
   /**
    * Messages that wait for TCP, by their number in this pipe; how many were ever put into it, and how many were taken
    * out.

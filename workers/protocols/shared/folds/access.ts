@@ -45,3 +45,9 @@ export function isMessageOf<Config, State, Message extends Json, Timer extends s
 ): carried is Omit<CarriedMessage, 'message'> & { readonly message: Message } {
   return carried.process === protocol.name;
 }
+
+/** The node whose disk the event destroys; null if there is none. */
+export function diskLostBy({ input }: TapeEvent): NodeId | null {
+  const action = input.kind === 'intervention' ? input.intervention.do : null;
+  return action?.kind === 'crash' && action.disk === 'lost' ? action.node : null;
+}

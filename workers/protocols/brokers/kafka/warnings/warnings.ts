@@ -141,7 +141,8 @@ function ofPlaces({ all, servers, consumers, writers }: Deployment): Warnings {
         const role = name === 'topics' ? 'broker' : settings[name]?.group;
         const programs = name === 'request.timeout.ms' ? all : (users.get(role) ?? []);
         const isUsed = programs.some(({ config }) => valueOf(config, name) === valueOf(given, name));
-        return warnIf(programs.length > 0 && !isUsed, `not-on-${role}`, { name });
+        const isDefault = valueOf(given, name) === JSON.stringify(settings[name]?.default);
+        return warnIf(programs.length > 0 && !isUsed && !isDefault, `not-on-${role}`, { name });
       }),
   );
 }

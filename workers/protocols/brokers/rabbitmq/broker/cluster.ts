@@ -109,9 +109,9 @@ function loseQueues(self: Process, before: BrokerState, key: string, lost: reado
   const { unconfirmed, subscriptions } = tableGet(before.channels, key)!;
   let state = before;
   tableForEach(unconfirmed, ({ origin, number, queues }, tag) => {
-    const group = queues.find((queue) => lost.includes(queue));
-    if (group === undefined) return;
-    self.note('broker.lose', { node: self.id, origin, number, group, form: 'unavailable' });
+    const groups = queues.filter((queue) => lost.includes(queue));
+    if (groups.length === 0) return;
+    for (const group of groups) self.note('broker.lose', { node: self.id, origin, number, group, form: 'unavailable' });
     state = nack(self, state, key, tagOf(tag));
   });
   const left = subscriptions.filter(({ queue }) => !lost.includes(queue));

@@ -5,6 +5,7 @@ import { MILLISECOND } from '../../../../core/model/time.ts';
 import { keyed } from '../../delivery/notes.ts';
 import { keyAt, planPublish } from '../../workload.ts';
 import { isOpen, say } from './connection.ts';
+import { queuesMeantFor } from '../readers.ts';
 import { tagKey } from '../tags.ts';
 import type { ClientDisk, ClientState, Config, Content, Process, Publication } from '../state.ts';
 
@@ -26,14 +27,12 @@ export function publish(
     to: state.link.broker,
     bytes,
     sure: confirms,
+    readers: queuesMeantFor(self, state.link.broker, content),
     ...keyed(draft.key),
   });
   self.persist({ number, produced: state.produced } satisfies ClientDisk);
-  return sendWaiting(self, {
-    ...state,
-    number,
-    unsent: [...state.unsent, { content, at: self.now, again: false, ...how }],
-  });
+  const unsent = [...state.unsent, { content, at: self.now, again: false, ...how }];
+  return sendWaiting(self, { ...state, number, unsent }, number);
 }
 
 /** The next message of its work. */
@@ -63,8 +62,11 @@ export function draftOf(config: Config, number: number): Draft {
   };
 }
 
-/** Sends what has to be sent, if the channel is open. Who wants no confirms forgets it then. */
-export function sendWaiting(self: Process, state: ClientState): ClientState {
+/**
+ * Sends what has to be sent, if the channel is open. Who wants no confirms forgets it then.
+ * @param fresh the number of a message that is published in this event
+ */
+export function sendWaiting(self: Process, state: ClientState, fresh = 0): ClientState {
   if (!isOpen(state) || state.unsent.length === 0) return state;
   const { confirms } = self.config;
   let after: ClientState = { ...state, unsent: [] };
@@ -74,6 +76,9 @@ export function sendWaiting(self: Process, state: ClientState): ClientState {
     if (again) self.note('broker.repeat', { node: self.id, number: content.number, to: state.link.broker });
     const unconfirmed = confirms ? tableSet(after.unconfirmed, tagKey(published), publication) : after.unconfirmed;
     after = say(self, { ...after, published, unconfirmed }, { kind: 'Publish', mandatory, confirms, ...content });
+    if (!confirms && content.number !== fresh) {
+      self.note('broker.send', { node: self.id, number: content.number, to: state.link.broker });
+    }
   }
   return after;
 }

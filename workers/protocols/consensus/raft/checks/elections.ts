@@ -2,6 +2,8 @@
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { configOf, diskLostBy } from '../../../shared/folds/access.ts';
+import { raft } from '../protocol.ts';
 import { changedServer, DISK_CHANGES, isNew, nobody, ofServer, serversIn, withServer, type ByServer } from './seen.ts';
 
 /** "At most one leader can be elected in a given term." The value holds each term's leader. */
@@ -67,9 +69,12 @@ const termMonotonic: Invariant<ByServer<number>> = {
   name: 'raft.term-monotonic',
   source: 'Extended Raft paper, section 5.1; Figure 2, "currentTerm" in "Persistent state"',
   sense: 'always',
-  on: DISK_CHANGES,
+  on: [...DISK_CHANGES, 'intervention'],
   initial: nobody,
   step(terms, event, worldView, broken) {
+    // Systems on top of Raft let a node return with an empty disk. The other checks report any harm that it does.
+    const emptied = diskLostBy(event);
+    if (emptied !== null && configOf(raft, worldView, emptied)?.stateMachine) return withServer(terms, emptied, 0);
     const state = changedServer(event, worldView);
     // A term that the disk does not have yet has been told to nobody.
     if (!state || state.syncing) return terms;
