@@ -3,9 +3,7 @@ import type { ParameterDraft } from '../../core/model/parameter.ts';
 import type { ProcessSpec, WorkloadRequest } from '../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import type { Json, JsonObject } from '../../core/util/json.ts';
-import { slice } from './raft/log.ts';
-import type { Disk } from './raft/state.ts';
+import type { JsonObject } from '../../core/util/json.ts';
 
 export { kvSettings } from './kv/settings.ts';
 export { raftSettings } from './raft/settings.ts';
@@ -13,15 +11,6 @@ export { raftSettings } from './raft/settings.ts';
 /** Raft on these servers, which are the voters. */
 export function raftOn(servers: readonly NodeId[], config: JsonObject = {}): ProcessSpec {
   return { protocol: 'raft', nodes: servers, config: { voters: servers, ...config } };
-}
-
-/** The commands behind an index in the log on a server's disk, committed or not. */
-export function commandsOnDisk(disk: Json, after: number): readonly Json[] {
-  const { log } = disk as Disk;
-  const from = Math.max(after, log.snapshotIndex) + 1;
-  return from > log.lastIndex
-    ? []
-    : slice(log, from, Infinity).flatMap((entry) => (entry.kind === 'command' ? [entry.data] : []));
 }
 
 /** The election timeout of one server elapses now: it is the first to ask. */

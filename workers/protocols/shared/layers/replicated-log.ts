@@ -26,3 +26,25 @@ type Server = Pick<Self<{ readonly stateMachine: string }, never, never>, 'confi
 export function notifyStateMachine(self: Server, notification: LogNotification | LeaderChange): void {
   if (self.config.stateMachine !== '') self.tell(self.config.stateMachine, notification);
 }
+
+type LoggedEntry = { readonly kind: string; readonly data: Json };
+
+/** What the process above may know of the log on its server's disk: the entries up to `lastIndex`, in pieces. */
+type LogDisk = {
+  readonly log: {
+    readonly snapshotIndex: number;
+    readonly lastIndex: number;
+    readonly chunks: readonly (readonly LoggedEntry[])[];
+    readonly tail: readonly LoggedEntry[];
+  };
+};
+
+/** The commands behind an index in the log on a server's disk, committed or not. */
+export function commandsOnDisk(disk: Json, after: number): readonly Json[] {
+  const { snapshotIndex, lastIndex, chunks, tail } = (disk as LogDisk).log;
+  const count = lastIndex - Math.max(after, snapshotIndex);
+  if (count <= 0) return [];
+  const wholeChunks = count > tail.length ? Math.ceil((count - tail.length) / chunks[0]!.length) : 0;
+  const entries = [...chunks.slice(chunks.length - wholeChunks).flat(), ...tail].slice(-count);
+  return entries.flatMap((entry) => (entry.kind === 'command' ? [entry.data] : []));
+}
