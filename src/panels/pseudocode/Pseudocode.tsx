@@ -11,6 +11,7 @@ import { Code, ListingView } from './ListingView.tsx';
 import { showPseudocode } from './toggle.ts';
 import { useAlgorithm, type RunWithCode } from './useAlgorithm.ts';
 import { WithCode } from './WithCode.tsx';
+import { RunLabel } from '../settings/RunLabel.tsx';
 import './pseudocode.css';
 
 type Props = { readonly session: Session };
@@ -34,7 +35,7 @@ export function PseudocodePanel({ session }: Props): ReactNode {
       <div className="pseudocode" tabIndex={0}>
         {runs.map(({ session: each, letter }) => (
           <WithCode key={letter} session={each}>
-            {(run) => <Listings run={run} name={letter} />}
+            {(run) => <Listings run={run} isCompared={letter !== null} />}
           </WithCode>
         ))}
       </div>
@@ -47,23 +48,27 @@ export function PseudocodePage({ session }: Props): ReactNode {
   const text = useText();
   return (
     <Page name={text('drawer.pseudocode')} className="pseudocode">
-      <WithCode session={session}>{(run) => <Listings run={run} name={null} />}</WithCode>
+      <WithCode session={session}>{(run) => <Listings run={run} isCompared={false} />}</WithCode>
     </Page>
   );
 }
 
-type ListingsProps = { readonly run: RunWithCode; readonly name: string | null };
+type ListingsProps = { readonly run: RunWithCode; readonly isCompared: boolean };
 
-/** @param name the name of a compared run. Two runs share the room, so each shows only the listing that ran last. */
-function Listings({ run, name }: ListingsProps): ReactNode {
+/** Two compared runs share the room, so each shows only the listing that ran last. */
+function Listings({ run, isCompared }: ListingsProps): ReactNode {
   const algorithm = useAlgorithm(run);
   const { listings, position } = algorithm;
   const running = listings.find(({ lines }) => position && lines.includes(position.line)) ?? listings[0];
   return (
     <NamesContext value={sessionNames(run.session)}>
-      {name === null ? null : <p className="listingrun">{name}</p>}
+      {isCompared ? (
+        <p className="listingrun">
+          <RunLabel session={run.session} />
+        </p>
+      ) : null}
       {listings
-        .filter((listing) => name === null || listing === running)
+        .filter((listing) => !isCompared || listing === running)
         .map((listing) => (
           <ListingView key={listing.title.en} listing={listing} algorithm={algorithm} />
         ))}
