@@ -225,7 +225,7 @@ test('Ctrl K finds a command by a few words, and Enter does it', async ({ page }
 
 testAlone('single keys can be turned off, and then only their buttons act', async ({ page }) => {
   await openStopped(page);
-  await press(page, 'Tab', button(page, 'More'), 20);
+  await press(page, 'Tab', button(page, 'More'));
   await page.keyboard.press('Enter');
   await press(page, 'ArrowDown', page.getByRole('menuitem', { name: 'Turn single-key shortcuts off' }));
   await page.keyboard.press('Enter');

@@ -43,6 +43,9 @@ const RunHead = lazyComponent(
   (module) => module.RunHead,
 );
 
+let hadFocus = false;
+document.addEventListener('focusin', () => (hadFocus = true), { once: true });
+
 /** One run, or two side by side: bar, stage, caption, drawer, inspector, transport. */
 export function ScenarioScreen(props: { readonly client: SimulatorClient; readonly source: Source }): ReactNode {
   const [attempt, setAttempt] = useState(0);
@@ -169,7 +172,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
     () => (main.current ? writePlayheadAttributes(main.current, session) : undefined),
     [writePlayheadAttributes, session],
   );
-  useEffect(() => (main.current ? keepFocus(main.current) : undefined), [keepFocus]);
+  useEffect(() => (main.current ? keepFocus(main.current, hadFocus) : undefined), [keepFocus]);
   return (
     <OpenMenuContext value={open}>
       <div className={classes(`app ${family}`, { compares: pair !== null })}>

@@ -1,9 +1,10 @@
 /**
  * Keeps the keyboard focus from falling to the page. When the focused element is removed (a deleted node, a closed
  * inspector), the focus goes to the nearest panel around that element that takes it, or else to the network.
+ * @param hadFocus whether anything had the focus before: a page that has just been loaded is read from its top
  * @returns an end to it
  */
-export function keepFocus(main: HTMLElement): () => void {
+export function keepFocus(main: HTMLElement, hadFocus: boolean): () => void {
   let ancestors: readonly Element[] = [];
   const observer = new MutationObserver(() => {
     if (document.activeElement !== document.body || ancestors[0]?.isConnected) return;
@@ -18,8 +19,8 @@ export function keepFocus(main: HTMLElement): () => void {
     for (const ancestor of ancestors.slice(1)) observer.observe(ancestor, { childList: true });
   };
   document.addEventListener('focusin', watch);
-  // The link or button that opened the scenario is gone. A page that has just been loaded is read from its top.
-  if (document.activeElement === document.body && navigator.userActivation?.hasBeenActive) focusNetwork(main);
+  // The link or button that opened the scenario is gone.
+  if (hadFocus && document.activeElement === document.body) focusNetwork(main);
   return () => {
     document.removeEventListener('focusin', watch);
     observer.disconnect();
