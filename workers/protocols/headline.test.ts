@@ -10,11 +10,11 @@ const by =
   (...slots: readonly string[]) =>
   (args: NoteArgs): string =>
     slots.map((slot) => args[slot]).join();
-const ofOrigin = (args: NoteArgs): string => `${args['origin'] ?? args['node']} ${args['topic']} ${args['number']}`;
+const ofOrigin = (args: NoteArgs): string => [args['origin'] ?? args['node'], args['topic'], args['number']].join();
 const brokers: Pair = {
   begins: 'broker.publish',
   ends: 'broker.handle',
-  of: (args) => `${args['origin'] ?? args['node']} ${args['number']}`,
+  of: (args) => [args['origin'] ?? args['node'], args['number']].join(),
 };
 
 const pairs: { readonly [scenario: string]: Pair } = {
@@ -40,7 +40,7 @@ function delaysIn(events: readonly TapeEvent[], { begins, ends, of }: Pair): num
     for (const note of effects.filter((effect) => effect.kind === 'note')) {
       const name = of(note.args);
       if (note.key === begins && !begun.has(name)) begun.set(name, time);
-      const copy = `${name} ${note.key === 'patterns.handled' ? note.args['node'] : note.args['group']}`;
+      const copy = [name, note.args[note.key === 'patterns.handled' ? 'node' : 'group']].join();
       if (ends.split(' ').includes(note.key) && begun.has(name) && !delays.has(copy)) {
         delays.set(copy, (time - begun.get(name)!) / 1e6);
       }

@@ -16,7 +16,7 @@ function layer(name: string, takes: Nanoseconds): ProtocolEntry {
     settling: () => 0,
     size: () => 0,
     start(self, _config, disk) {
-      self.note('started', { disk: disk === undefined ? null : String(disk) });
+      self.note('started', { disk: typeof disk === 'string' ? disk : null });
       self.persist('written', false);
       return null;
     },

@@ -140,7 +140,7 @@ export function logHeadline(
   slots: readonly [index: string, rival: string],
 ): Headline<Timings> {
   const indexIn = (args: NoteArgs): number => Number(args[slots[0]]);
-  const entryIn = (args: NoteArgs): string => `${numberKey(indexIn(args))} ${args[slots[1]]}`;
+  const entryIn = (args: NoteArgs): string => `${numberKey(indexIn(args))} ${String(args[slots[1]])}`;
   const isProposal = ({ process, request }: Scenario['workload'][number]): boolean =>
     process === protocol && isObject(request) && request['kind'] === 'propose';
   return timedByNotes({
