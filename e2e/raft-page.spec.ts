@@ -190,7 +190,7 @@ test('a message in the hand is held while time goes on, and late by as much when
   await settle(page);
   await page.mouse.up();
   await settle(page);
-  await expect(caption(page)).toContainText(/^You let /);
+  await expect(caption(page)).toContainText(/^You released /);
   expect((await now(page)).event).toBeGreaterThan(before.event + 2);
   await button(page, /^Undo: /).click();
   await settle(page);
