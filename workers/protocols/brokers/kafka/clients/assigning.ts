@@ -13,7 +13,9 @@ export function assign(
   partitions: readonly string[],
   members: readonly Member[],
 ): readonly Assignment[] {
-  const sorted = members.toSorted((a, b) => (a.id < b.id ? -1 : 1));
+  // An id is `CLIENT-NUMBER`. Its separator sorts first here, so the order is that of the clients, whatever their names.
+  const keyOf = ({ id }: (typeof members)[number]): string => id.replace(/-(?=[^-]*$)/, '\t');
+  const sorted = members.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   switch (strategy) {
     case 'range':
       return topicByTopic(range, partitions, sorted);
