@@ -19,6 +19,9 @@ test('a part that cannot be had says so in its own place and is had at the next 
   page,
   context,
 }) => {
+  // The stage's tools would be loaded ahead, as soon as the network has the focus.
+  const tools = /\/tools-/;
+  await page.route(tools, (route) => route.abort());
   await openStoppedAt(page, 'routing-ring', '12 s');
   const { event } = await now(page);
   const missing = page.getByRole('alert').filter({ hasText: 'A part of the page could not be loaded' });
@@ -40,6 +43,7 @@ test('a part that cannot be had says so in its own place and is had at the next 
   await clickAt(page, await placeOnLink(link(page, 'R2–R3'), 0.5));
   await expect(missing).toContainText('the server does not answer');
   await context.setOffline(false);
+  await page.unroute(tools);
   await missing.getByRole('button', { name: 'Try again' }).click();
   await settle(page);
   await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
