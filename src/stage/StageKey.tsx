@@ -1,4 +1,4 @@
-import { Suspense, useCallback, useEffect, useState, type ReactNode } from 'react';
+import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { smallName } from '../base/i18n/message-names.ts';
 import { useText } from '../base/i18n/text.ts';
@@ -63,18 +63,10 @@ export function StageKey({
   const lines = linesOf(session, seen, cluster);
   const ref = useCallback((key: HTMLDivElement) => watchReach(key, measured), [measured]);
   if (lanes) {
-    return (
-      <Suspense fallback={null}>
-        <LaneKey ref={ref} lines={laneLinesOf(lines, seen)} {...lanes} />
-      </Suspense>
-    );
+    return <LaneKey ref={ref} lines={laneLinesOf(lines, seen)} {...lanes} />;
   }
   if (searches) {
-    return (
-      <Suspense fallback={null}>
-        <SearchKey />
-      </Suspense>
-    );
+    return <SearchKey />;
   }
   // The space-time diagram has a key of its own.
   if (cluster && told) return null;
@@ -122,11 +114,7 @@ export function StageKey({
           </span>
         </>
       ) : null}
-      {hears ? (
-        <Suspense fallback={null}>
-          <GossipKey session={session} />
-        </Suspense>
-      ) : null}
+      {hears ? <GossipKey session={session} /> : null}
     </FoldedLegend>
   );
 }

@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useState, type ComponentProps, type ReactNode } from 'react';
+import { useEffect, useState, type ComponentProps, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { keepsKeys } from '../base/ui/keys.ts';
 import { useText } from '../base/i18n/text.ts';
@@ -61,11 +61,7 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
   }, [fixed]);
   return (
     <div className="tools" role="toolbar" aria-label={text('stage.tools')}>
-      {drawing ? (
-        <Suspense fallback={null}>
-          <ShapesButton session={session} fit={fit} />
-        </Suspense>
-      ) : null}
+      {drawing ? <ShapesButton session={session} fit={fit} /> : null}
       {(fixed ? tools.slice(0, 1) : tools).map(({ tool, icon, shortcut }) => (
         <IconButton
           key={tool}
@@ -89,17 +85,15 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
         onClick={() => session.store.setState({ enlarged: !enlarged })}
       />
       {dividing ? (
-        <Suspense fallback={null}>
-          <LazyPartition
-            session={session}
-            preview={preview}
-            scene={scene}
-            close={() => {
-              preview([]);
-              setDividing(false);
-            }}
-          />
-        </Suspense>
+        <LazyPartition
+          session={session}
+          preview={preview}
+          scene={scene}
+          close={() => {
+            preview([]);
+            setDividing(false);
+          }}
+        />
       ) : null}
     </div>
   );

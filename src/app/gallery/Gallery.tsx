@@ -1,4 +1,4 @@
-import { Suspense, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import type { Simulator } from '../../../workers/service/contract.ts';
 import { loadDeferredTexts } from '../../base/i18n/text.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
@@ -12,9 +12,5 @@ const GalleryPage = lazyComponent(
 
 /** All scenarios, to choose from. */
 export function Gallery({ simulator }: { readonly simulator: Simulator }): ReactNode {
-  return (
-    <Suspense fallback={<main className="gal" aria-busy="true" />}>
-      <GalleryPage simulator={simulator} />
-    </Suspense>
-  );
+  return <GalleryPage simulator={simulator} />;
 }

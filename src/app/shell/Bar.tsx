@@ -1,4 +1,4 @@
-import { Suspense, use, type ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { modelsOf } from '../../base/protocols/appearance.ts';
@@ -114,11 +114,7 @@ function More({ actions, opened, open }: Props): ReactNode {
       >
         <Icon name="more" size={18} />
       </button>
-      {opened ? (
-        <Suspense>
-          <MoreMenu key={opened} actions={actions} first={opened} typed={typed} done={() => open(null)} />
-        </Suspense>
-      ) : null}
+      {opened ? <MoreMenu key={opened} actions={actions} first={opened} typed={typed} done={() => open(null)} /> : null}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { Suspense, use, useEffect, useEffectEvent, useState, type ReactNode } from 'react';
+import { use, useEffect, useEffectEvent, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRequest } from '../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
@@ -193,5 +193,5 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     hunt: <HuntDialog session={session} close={close} />,
     explore: <ExploreDialog session={session} close={close} />,
   };
-  return asking && <Suspense key={asking}>{shown[asking]}</Suspense>;
+  return asking && shown[asking];
 }

@@ -1,5 +1,4 @@
 import {
-  Suspense,
   useEffect,
   useLayoutEffect,
   useMemo,
@@ -192,16 +191,8 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
             <DrawerOpener session={session} />
             <Computing session={session} />
           </section>
-          {first.store.getState().info.recorded?.comment === undefined ? null : (
-            <Suspense>
-              <Said session={first} />
-            </Suspense>
-          )}
-          {warnings?.length ? (
-            <Suspense>
-              <Warnings warnings={warnings} />
-            </Suspense>
-          ) : null}
+          {first.store.getState().info.recorded?.comment === undefined ? null : <Said session={first} />}
+          {warnings?.length ? <Warnings warnings={warnings} /> : null}
           <RetryBoundary>
             <Caption session={session} />
           </RetryBoundary>
@@ -242,11 +233,7 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
       onFocusCapture={focus}
     >
       <Stage session={run} deferredUi={deferredUi}>
-        {figures || pair ? (
-          <Suspense>
-            <RunHead session={run} />
-          </Suspense>
-        ) : null}
+        {figures || pair ? <RunHead session={run} /> : null}
       </Stage>
     </div>
   );

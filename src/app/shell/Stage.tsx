@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type * as DeferredUi from './deferred-ui.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
@@ -105,21 +105,9 @@ export function Stage({
       </svg>
       <div ref={element} className="sheetview" />
       {description.empty ? <EmptyNote /> : null}
-      {session.store.getState().info.scenario.runs ? (
-        <Suspense fallback={null}>
-          <Hints session={session} />
-        </Suspense>
-      ) : null}
-      {session.store.getState().info.loads ? (
-        <Suspense fallback={null}>
-          <StageLoads session={session} stage={element} />
-        </Suspense>
-      ) : null}
-      {asks ? (
-        <Suspense fallback={null}>
-          <StageWay session={session} stage={element} />
-        </Suspense>
-      ) : null}
+      {session.store.getState().info.scenario.runs ? <Hints session={session} /> : null}
+      {session.store.getState().info.loads ? <StageLoads session={session} stage={element} /> : null}
+      {asks ? <StageWay session={session} stage={element} /> : null}
       <div className="stagetop">
         <div className="stagestate">
           {children}
@@ -132,11 +120,7 @@ export function Stage({
           scene={() => stage.current?.scene ?? null}
         />
       </div>
-      {description.searches ? (
-        <Suspense fallback={null}>
-          <SearchStrip session={session} />
-        </Suspense>
-      ) : null}
+      {description.searches ? <SearchStrip session={session} /> : null}
       <StageKey
         session={session}
         root={description.root}
@@ -147,11 +131,7 @@ export function Stage({
         lanes={description.lanes}
         measured={setKey}
       />
-      {looked ? (
-        <Suspense fallback={null}>
-          <StageDelay session={session} />
-        </Suspense>
-      ) : null}
+      {looked ? <StageDelay session={session} /> : null}
       {opened ? (
         <Menu
           title={opened.menu.title}

@@ -1,4 +1,4 @@
-import { Suspense, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { invariantText } from '../../run/checks/violations.ts';
@@ -54,11 +54,7 @@ export function StageChips(props: Props): ReactNode {
   const sheet = useIsSheet(props.session);
   return (
     <div className="chips">
-      {sheet ? (
-        <Suspense fallback={null}>
-          <RunsButton session={props.session} />
-        </Suspense>
-      ) : null}
+      {sheet ? <RunsButton session={props.session} /> : null}
       <Checks {...props} />
       <PseudocodeOpener session={props.session} />
     </div>
@@ -85,16 +81,8 @@ function Checks({ session, agreement }: Props): ReactNode {
   const openChecks = (): void => session.store.setState({ drawer: 'checks' });
   return (
     <>
-      {fixed ? (
-        <Suspense fallback={null}>
-          <RecordedChips session={session} />
-        </Suspense>
-      ) : null}
-      {index.marks.some((mark) => mark.do?.kind === 'set-breakpoint') ? (
-        <Suspense fallback={null}>
-          <Breakpoints session={session} />
-        </Suspense>
-      ) : null}
+      {fixed ? <RecordedChips session={session} /> : null}
+      {index.marks.some((mark) => mark.do?.kind === 'set-breakpoint') ? <Breakpoints session={session} /> : null}
       {broken.slice(0, BROKEN_NAMED).map((invariant, at) => (
         <button key={invariant} type="button" className="chip bad" onClick={openChecks}>
           <Icon name="close" size={13} />
@@ -104,16 +92,8 @@ function Checks({ session, agreement }: Props): ReactNode {
           ) : null}
         </button>
       ))}
-      {lost ? (
-        <Suspense fallback={null}>
-          <Losses session={session} />
-        </Suspense>
-      ) : null}
-      {measured ? (
-        <Suspense fallback={null}>
-          <Warnings session={session} />
-        </Suspense>
-      ) : null}
+      {lost ? <Losses session={session} /> : null}
+      {measured ? <Warnings session={session} /> : null}
       {holding > 0 ? (
         <button
           type="button"

@@ -1,4 +1,4 @@
-import { Suspense, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import type { MenuProps } from './MenuList.tsx';
 import { lazyComponent } from './lazy-component.tsx';
 import './ui.css';
@@ -12,9 +12,5 @@ const MenuList = lazyComponent(
 
 /** A menu, open as long as it is mounted. The first picture does without it. */
 export function Menu(props: MenuProps): ReactNode {
-  return (
-    <Suspense>
-      <MenuList {...props} />
-    </Suspense>
-  );
+  return <MenuList {...props} />;
 }

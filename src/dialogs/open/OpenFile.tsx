@@ -1,4 +1,4 @@
-import { createContext, Suspense, useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { createContext, useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import type { OpenFileRequest, Simulator } from '../../../workers/service/contract.ts';
 import { loadDeferredTexts, useText } from '../../base/i18n/text.ts';
 import { FileInput } from '../../base/ui/FileInput.tsx';
@@ -60,22 +60,14 @@ export function OpenFile({ simulator, open, children }: Props): ReactNode {
         </div>
       ) : null}
       {file ? (
-        <Suspense
-          fallback={
-            <div className="dropsheet">
-              <p>{file.name}</p>
-            </div>
-          }
-        >
-          <OpenDialog
-            key={`${file.name} ${file.lastModified}`}
-            file={file}
-            simulator={simulator}
-            open={open}
-            choose={choose}
-            close={close}
-          />
-        </Suspense>
+        <OpenDialog
+          key={`${file.name} ${file.lastModified}`}
+          file={file}
+          simulator={simulator}
+          open={open}
+          choose={choose}
+          close={close}
+        />
       ) : null}
     </OpenFileContext>
   );

@@ -1,4 +1,4 @@
-import { Suspense, useMemo, type ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
@@ -65,9 +65,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
       <NamesContext value={names}>
         <ProblemBanner session={session} />
         <div className="caption">
-          <Suspense fallback={<div className="say" />}>
-            <StoryCaption session={session} at={story} />
-          </Suspense>
+          <StoryCaption session={session} at={story} />
         </div>
       </NamesContext>
     );
@@ -84,9 +82,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
         ) : opening ? (
           <Opening session={session} reading={reading} close={toggle} />
         ) : two ? (
-          <Suspense fallback={<div className="say" />}>
-            <CaptionOfTwo session={session} runs={runs} />
-          </Suspense>
+          <CaptionOfTwo session={session} runs={runs} />
         ) : (
           <Description said={said} broken={violation} />
         )}

@@ -1,4 +1,4 @@
-import { Suspense, use, type ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { CompareContext } from '../../run/session/compare-context.ts';
@@ -26,7 +26,7 @@ export function Opening({ session, reading, close }: Props): ReactNode {
         <p>{words.try}</p>
         <div className="why">
           <span>
-            <Suspense>{isUntouched ? null : <ChangedSettings session={session} />}</Suspense>
+            {isUntouched ? null : <ChangedSettings session={session} />}
             {words.watch}
           </span>
         </div>

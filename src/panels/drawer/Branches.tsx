@@ -1,4 +1,4 @@
-import { Suspense, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
@@ -65,14 +65,12 @@ export function Branches({ session }: { readonly session: Session }): ReactNode 
         digests={digests === 'asked' ? {} : digests}
       />
       {compared === null || compared === current ? null : (
-        <Suspense>
-          <BranchDifference
-            key={`${current} ${compared}`}
-            session={session}
-            branches={[current, compared]}
-            names={[nameOf(current), nameOf(compared)]}
-          />
-        </Suspense>
+        <BranchDifference
+          key={`${current} ${compared}`}
+          session={session}
+          branches={[current, compared]}
+          names={[nameOf(current), nameOf(compared)]}
+        />
       )}
       <div className="comparison">
         <button

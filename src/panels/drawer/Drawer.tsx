@@ -1,4 +1,4 @@
-import { Suspense, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -22,11 +22,7 @@ export function Drawer({ session }: { readonly session: Session }): ReactNode {
   const phone = useMedia(PHONE);
   const open = useStore(session.store, (state) => state.drawer);
   if (!phone && open === 'closed') return null;
-  return (
-    <Suspense fallback={<div className="drawer" />}>
-      {phone ? <PhonePanel session={session} /> : <DesktopDrawer session={session} />}
-    </Suspense>
-  );
+  return phone ? <PhonePanel session={session} /> : <DesktopDrawer session={session} />;
 }
 
 /** Opens the drawer at its first page; it stands on the stage, at the lower right. */

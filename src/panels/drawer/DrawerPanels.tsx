@@ -1,4 +1,4 @@
-import { Suspense, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
@@ -35,16 +35,12 @@ type Props = { readonly session: Session };
 /** Of which of two runs the page is, where it is of one. */
 function OfRun({ session, page }: Props & { readonly page: Page }): ReactNode {
   const isOfOne = useRuns(session).length > 1 && page !== 'activity' && page !== 'charts' && page !== 'metrics';
-  return <Suspense>{isOfOne ? <RunName session={session} /> : null}</Suspense>;
+  return isOfOne ? <RunName session={session} /> : null;
 }
 
 function Body({ session, page, chart }: Props & { readonly page: Page; readonly chart?: ChartFilter }): ReactNode {
   const Shown = bodies[page];
-  return (
-    <Suspense fallback={<div className="drawerpage" />}>
-      {page === 'charts' && chart ? <Charts session={session} shown={chart} /> : <Shown session={session} />}
-    </Suspense>
-  );
+  return page === 'charts' && chart ? <Charts session={session} shown={chart} /> : <Shown session={session} />;
 }
 
 /** The drawer below the stage, open at one of its pages. */
@@ -54,7 +50,7 @@ export function DesktopDrawer({ session }: Props): ReactNode {
   const aside = (
     <>
       {page === 'spacetime' ? <Legend session={session} /> : null}
-      <Suspense>{page === 'charts' ? <ChartLegend session={session} /> : null}</Suspense>
+      {page === 'charts' ? <ChartLegend session={session} /> : null}
       <OfRun session={session} page={page} />
       <Views views={views} selected={page} select={openPage} />
       <IconButton

@@ -1,4 +1,4 @@
-import { Suspense, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 
@@ -12,9 +12,5 @@ const StageTables = lazyComponent(
  * it is wanted.
  */
 export function StageTable({ session }: { readonly session: Session }): ReactNode {
-  return (
-    <Suspense>
-      <StageTables session={session} />
-    </Suspense>
-  );
+  return <StageTables session={session} />;
 }

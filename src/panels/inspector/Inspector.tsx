@@ -1,4 +1,4 @@
-import { Suspense, useEffect, type ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
@@ -63,13 +63,7 @@ export function InspectorBody({ session }: { readonly session: Session }): React
   return (
     <>
       <RunLabel session={session} />
-      {asked ? (
-        <Suspense>
-          <Why session={session} />
-        </Suspense>
-      ) : (
-        <SelectionBody session={session} />
-      )}
+      {asked ? <Why session={session} /> : <SelectionBody session={session} />}
     </>
   );
 }
@@ -90,9 +84,7 @@ function SelectionBody({ session }: { readonly session: Session }): ReactNode {
   return (
     <NamesContext value={sessionNames(session)}>
       <div className="inspectorbody" key={`${selection.kind} ${selection.id}`} tabIndex={-1}>
-        <Suspense>
-          <Body session={session} selection={selection} frame={frame} />
-        </Suspense>
+        <Body session={session} selection={selection} frame={frame} />
       </div>
     </NamesContext>
   );

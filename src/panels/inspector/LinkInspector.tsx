@@ -1,4 +1,4 @@
-import { Suspense, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import type { LinkDirection } from '../../../workers/core/model/topology.ts';
 import { actionsOnLink } from '../../run/actions/actions.ts';
@@ -49,9 +49,7 @@ export function LinkInspector({ session, frame, link }: Props): ReactNode {
       </InspectorHeader>
       <Parameters session={session} frame={frame} link={link} />
       <Section title={text('inspector.link.delay')}>
-        <Suspense fallback={null}>
-          <LinkDelays session={session} link={id} />
-        </Suspense>
+        <LinkDelays session={session} link={id} />
       </Section>
       <OnTheLink session={session} frame={frame} link={link} />
     </>

@@ -1,4 +1,4 @@
-import { Suspense, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
 import { otherEnd } from '../../../workers/core/model/topology.ts';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
@@ -73,9 +73,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
         <PanelView key={id} session={session} panel={panel} />
       ))}
       {offersControls(session.store.getState().info.scenario) ? (
-        <Suspense>
-          <ControlSections session={session} node={spec.id} />
-        </Suspense>
+        <ControlSections session={session} node={spec.id} />
       ) : null}
       {panels
         .filter((each) => !isDrawing(each) && !each.ofConnection)
@@ -83,9 +81,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
           <PanelView key={id} session={session} panel={panel} />
         ))}
       {up && node.processes.some(({ process }) => appearanceOf(process)?.asks) ? (
-        <Suspense>
-          <AskSections key={spec.id} session={session} frame={frame} node={node} />
-        </Suspense>
+        <AskSections key={spec.id} session={session} frame={frame} node={node} />
       ) : null}
       {panels
         .filter(({ ofConnection }) => ofConnection)

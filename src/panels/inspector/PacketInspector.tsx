@@ -1,4 +1,4 @@
-import { Suspense, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import { isAwaitingRelease, positionAt, type PacketId } from '../../../workers/core/model/packet.ts';
@@ -45,11 +45,7 @@ export function PacketInspector({ session, frame, packet }: Props): ReactNode {
   }
   const { message, process, from, to } = facts;
   const way = { from, to, bytes: formatBytes(facts.bytes) };
-  const bytes = (
-    <Suspense>
-      <BytesSection session={session} packet={packet} inReach={flying !== undefined && !fixed} />
-    </Suspense>
-  );
+  const bytes = <BytesSection session={session} packet={packet} inReach={flying !== undefined && !fixed} />;
   // Beside the list of packets the bytes come first, unless the fields are being changed.
   const bytesFirst = readsPackets && changing !== packet;
   return (
@@ -77,9 +73,7 @@ export function PacketInspector({ session, frame, packet }: Props): ReactNode {
       {flying ? <Hop session={session} flying={flying} frame={frame} /> : null}
       <Section title={text('inspector.packet.fields')}>
         {flying && changing === packet ? (
-          <Suspense>
-            <ChangeForm session={session} packet={packet} message={message} done={() => setChanging(null)} />
-          </Suspense>
+          <ChangeForm session={session} packet={packet} message={message} done={() => setChanging(null)} />
         ) : (
           <JsonFields value={message} without="kind" note={comparison(frame, process, to, text)} />
         )}

@@ -1,4 +1,4 @@
-import { memo, Suspense, useContext, type ReactNode } from 'react';
+import { memo, useContext, type ReactNode } from 'react';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Cell, NodeList, Panel } from '../../../workers/core/model/presentation/panel.ts';
 import type { TextRef } from '../../../workers/core/model/presentation/view.ts';
@@ -45,18 +45,10 @@ function PanelBody({ session, panel }: Props): ReactNode {
     case 'fields':
       return <FieldsPanel session={session} panel={panel} />;
     case 'log':
-      return (
-        <Suspense>
-          <LogPanel panel={panel} />
-        </Suspense>
-      );
+      return <LogPanel panel={panel} />;
     case 'hash-ring':
     case 'hash-table':
-      return (
-        <Suspense>
-          <HashPanel panel={panel} />
-        </Suspense>
-      );
+      return <HashPanel panel={panel} />;
   }
 }
 

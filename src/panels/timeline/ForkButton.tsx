@@ -1,4 +1,4 @@
-import { Suspense, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
@@ -31,13 +31,11 @@ export function ForkButton({ session, open, setOpen }: Props): ReactNode {
         {text('timeline.fork')}
       </button>
       {open ? (
-        <Suspense>
-          <ForkMenu
-            session={session}
-            at={box ? { x: box.right - 252, y: box.top - 8 } : { x: 0, y: 0 }}
-            close={() => setOpen(false)}
-          />
-        </Suspense>
+        <ForkMenu
+          session={session}
+          at={box ? { x: box.right - 252, y: box.top - 8 } : { x: 0, y: 0 }}
+          close={() => setOpen(false)}
+        />
       ) : null}
     </>
   );

@@ -1,4 +1,4 @@
-import { Suspense, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
@@ -35,11 +35,7 @@ export function Transport({ session, asking, ask }: Props): ReactNode {
       <Rail session={session} />
       <ForkButton session={session} open={asking === 'fork'} setOpen={(open) => ask(open ? 'fork' : null)} />
       {/* It is typed into at once: it must be there. */}
-      {asking === 'go-to' ? (
-        <Suspense>
-          <GoTo session={session} close={() => ask(null)} />
-        </Suspense>
-      ) : null}
+      {asking === 'go-to' ? <GoTo session={session} close={() => ask(null)} /> : null}
     </footer>
   );
 }

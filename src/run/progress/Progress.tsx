@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { ProgressProps } from './ProgressBar.tsx';
 
@@ -17,5 +17,5 @@ export function Progress(props: ProgressProps): ReactNode {
     const timer = setTimeout(() => setSlow(true), SLOW);
     return () => clearTimeout(timer);
   }, []);
-  return <Suspense>{slow ? <ProgressBar {...props} /> : null}</Suspense>;
+  return slow ? <ProgressBar {...props} /> : null;
 }
