@@ -39,5 +39,5 @@ No Kafka broker is run, because neither Debian nor conda-forge has one. The mode
 The tests in \`workers/protocols/brokers/kafka/\` name the classes, KIPs and documents that they follow. They show that the model does what those say, not that a real cluster gives the same times.
 
 In \`rabbitmq\`, 2 of 100 fresh cases (seeds 70001 to 70100) differ without a warning: one in a queue's length after a crash, one in the order of a queue that gets dead letters.
-Before the broker is killed, all consumers but one leave, because the order in which it closes channels varies.
+Where a declaration differs from the existing queue in several arguments, the error may name any of them. Before the broker is killed, all consumers but one leave, because the order in which it closes channels varies.
 `;
