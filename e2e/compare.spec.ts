@@ -176,7 +176,7 @@ test('run anew with another rate, both have it, and each keeps its policy', asyn
   await fromMenu(page, /^Settings|^Parameters|^Run with/);
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel(/^requests per second/).fill('60');
-  await dialog.getByRole('button', { name: /^Run/ }).click();
+  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
   await expect(run(page, 'B').getByRole('group', { name: 'Network' })).toBeVisible();
   await expect(policy(page, 'A')).toHaveAccessibleName('policy: Round-robin');
   await expect(policy(page, 'B')).toHaveAccessibleName('policy: Power of two choices');

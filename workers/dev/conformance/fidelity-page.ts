@@ -26,7 +26,7 @@ npm run conformance                             # 20 fresh cases of each suite
 npm run conformance -- nginx --cases 100 --seed 1
 \`\`\`
 
-This needs Linux and root: it installs missing systems from Debian, and starts and stops them on Unix sockets, on loopback or in network
+This needs Linux and root: it installs missing systems from Debian, or from conda-forge with \`micromamba\`, and starts and stops them on Unix sockets, on loopback or in network
 namespaces of its own. The exit status is 1 if a case differs and its run gives none of the warnings above.
 
 Run \`tcp\` on an idle machine: Linux's CUBIC reacts to the delays that other load causes. About one TCP case in 300 (3 of seeds 1 to 400 and 50001 to 50500) differs

@@ -10,14 +10,17 @@ export type CopyName = { readonly origin: NodeId; readonly number: number; reado
 export type Flown = CopyName & { readonly packet: PacketId; readonly sender: NodeId };
 export type Flying = Table<Flown>;
 
-/** The packet in which a message was sent in this event. */
-export function packetWith({ effects }: TapeEvent, { origin, number }: CopyName): PacketId | undefined {
+/** The packet in which a copy was sent in this event. Where copies for several groups leave, each names its group. */
+export function packetWith({ effects }: TapeEvent, { origin, number, group }: CopyName): PacketId | undefined {
+  let first: PacketId | undefined;
   for (const effect of effects) {
     if (effect.kind !== 'send') continue;
-    const { message } = effect;
-    if (isObject(message) && message['origin'] === origin && message['number'] === number) return effect.packet;
+    const { message, packet } = effect;
+    if (!isObject(message) || message['origin'] !== origin || message['number'] !== number) continue;
+    if (message['group'] === group) return packet;
+    first ??= packet;
   }
-  return undefined;
+  return first;
 }
 
 /** The packet that was sent last before the note with these arguments. */
