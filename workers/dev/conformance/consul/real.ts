@@ -11,6 +11,7 @@ import { durationOf, modes, type Case, type Outcome, type Result, type Step } fr
 import { Program } from './program.ts';
 
 const READ_TIMEOUT_MS = 2000;
+const WARM_UP_MS = 6000;
 const [STALL_NS, ATTEMPTS] = [700_000_000, 3];
 
 class Cluster {
@@ -25,7 +26,8 @@ class Cluster {
   }
 
   private async startAgent(node: string): Promise<Agent> {
-    await this.agents.get(node)?.exited;
+    const { child } = this.agents.get(node) ?? {};
+    await until(`${node} has exited`, () => !child || child.exitCode !== null || child.signalCode !== null);
     const agent = new Agent(this.site, this.given, node);
     this.agents.set(node, agent);
     await until(`${node} is in the catalogue`, async () => (await agent.call('GET', `catalog/node/${node}`))?.body);
@@ -99,6 +101,8 @@ class Cluster {
       const raft = await this.agents.get('app')!.call<Raft>('GET', 'operator/raft/configuration');
       return raft?.body.Servers.filter(({ Voter }) => Voter).length === servers.length;
     });
+    // An agent serves requests before it has finished starting, and does not leave on a SIGTERM that comes so early.
+    await sleep(WARM_UP_MS);
     const outcomes: Outcome[] = [];
     for (const step of steps) outcomes.push(await this.observe(step));
     return { registered, outcomes };

@@ -153,7 +153,7 @@ const programOf = (): string => join(installCondaPackages(`consul=${VERSION}`), 
 export const consulSuite: Suite<Case, Result> = {
   name: 'consul',
   compares:
-    'Clusters of 1 or 3 servers over the HTTP API, while services fail and agents are killed, stopped, restarted or frozen: the first health of a service, the result of each read mode and the holder of a lock after each step, exactly; the time until they change, within 3 s plus one check interval, 8 probe intervals (a kill) or the keepalive of 30 s (frozen servers). Run it on an idle machine: on an overloaded one, 4 of 31 cases differed, in which Consul still listed a stopped or failed instance',
+    'Clusters of 1 or 3 servers over the HTTP API, while services fail and agents are killed, stopped, restarted or frozen: the first health of a service, the result of each read mode and the holder of a lock after each step, exactly; the time until they change, within 3 s plus one check interval, 8 probe intervals (a kill) or the keepalive of 30 s (frozen servers)',
   departures: {},
   parallel: 10,
   prepare() {
