@@ -38,6 +38,10 @@ test(
   },
 );
 
+test('the list that the build has written is that of the sources', { timeout: 60_000 }, async () => {
+  expect(netsplit('list', '--json').stdout).toBe((await say(['list', '--json'])).out);
+});
+
 test('says what is wrong in one line without a stack trace, exit status 2', { timeout: 60_000 }, () => {
   const { status, stdout, stderr } = netsplit('run', 'routing-abilene', '--seed', 'x');
   expect([status, stdout, stderr]).toEqual([

@@ -149,6 +149,11 @@ describe('run', () => {
     });
   });
 
+  test('--no-digest leaves out the digest and nothing else', async () => {
+    const file = squareFile();
+    expect(await summary(file, '--no-digest')).toEqual({ ...(await summary(file)), digest: null });
+  });
+
   test('is a table for people', async () => {
     const { out } = await say(['run', squareFile()]);
     expect(out).toMatch(

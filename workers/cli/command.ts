@@ -1,27 +1,21 @@
+/** The commands and their options. A command's code is loaded when the command runs, so that each starts quickly. */
 import { Command, CommanderError } from 'commander';
 import { version } from '../../package.json';
 import { BYTES_MAX } from '../io/text/decode.ts';
 import { LINKS_MAX, NODES_MAX } from '../io/graphs/graph.ts';
 import { InputError } from '../io/text/input-error.ts';
-import { bench } from './commands/bench.ts';
-import { check } from './commands/check.ts';
 import type { CheckOptions } from './commands/check.ts';
-import { alone, type WorkerPool } from './commands/worker-pool.ts';
-import { decode } from './commands/decode.ts';
+import type { WorkerPool } from './commands/worker-pool.ts';
 import type { DecodeOptions } from './commands/decode.ts';
-import { explore, STATES_USUAL, type ExploreOptions } from './commands/explore.ts';
-import { hunt } from './commands/hunt.ts';
+import { STATES_USUAL, USUAL_PORT } from './commands/defaults.ts';
+import type { ExploreOptions } from './commands/explore.ts';
 import type { HuntOptions } from './commands/hunt.ts';
-import { list, show, type ListOptions } from './commands/list.ts';
-import { replay } from './commands/replay.ts';
-import { routes } from './commands/routes.ts';
+import type { ListOptions } from './commands/list.ts';
 import type { RoutesOptions } from './commands/routes.ts';
-import { run } from './commands/run.ts';
 import type { RunOptions } from './commands/run.ts';
-import { serve, USUAL_PORT } from './commands/serve.ts';
 import type { ServeOptions } from './commands/serve.ts';
 import { faultKinds } from '../core/model/fault.ts';
-import { codecs } from '../wire/codecs.ts';
+import { codecNames } from '../wire/codec-names.ts';
 import { CommandError, oneLine } from './system/terminal.ts';
 import type { Terminal } from './system/terminal.ts';
 import type { Catalog } from '../protocols/catalog.ts';
@@ -61,15 +55,20 @@ type Adding = {
   readonly command: (usage: string, says: string) => Command;
   readonly terminal: Terminal;
   readonly catalog: Catalog;
-  readonly workerPool: () => WorkerPool;
+  readonly workerPool: () => Promise<WorkerPool>;
   readonly finished: (status: number) => void;
 };
+
+async function inThisThread(catalog: Catalog): Promise<WorkerPool> {
+  const { alone } = await import('./commands/worker-pool.ts');
+  return alone(catalog);
+}
 
 /** The commands. What one of them returns, the exit status, goes to `finished`. */
 export function program(
   terminal: Terminal,
   catalog: Catalog,
-  workerPool: () => WorkerPool = () => alone(catalog),
+  workerPool: () => Promise<WorkerPool> = async () => inThisThread(catalog),
   finished: (status: number) => void = () => undefined,
 ): Command {
   const root = new Command('netsplit')
@@ -93,13 +92,17 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
   command('list', 'lists the built-in scenarios; with --json also their protocols and bug switches')
     .option('--search <words>', 'only the scenarios that these words find, the best first; in English or Chinese')
     .option('--json', 'print one JSON document')
-    .action(async (options: ListOptions) => finished(await list(options, terminal, catalog)));
+    .action(async (options: ListOptions) => {
+      const { list } = await import('./commands/list.ts');
+      finished(await list(options, terminal, catalog));
+    });
   command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own')
     .option('--simulate', 'of a capture: a scenario with the same hosts, delays, sizes and rates')
     .option('--json', 'it is JSON in any case')
-    .action(async (scenario: string, options: { readonly simulate?: true }) =>
-      finished(await show(scenario, options, terminal, catalog)),
-    );
+    .action(async (scenario: string, options: { readonly simulate?: true }) => {
+      const { show } = await import('./commands/show.ts');
+      finished(await show(scenario, options, terminal, catalog));
+    });
   command(
     'run <scenario>',
     'runs a scenario (a built-in id or a file), or a recording (a file or the text of a share link) to its end',
@@ -119,8 +122,12 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     .option('--pcapng <file>', 'write every packet into a capture that Wireshark opens')
     .option('--har <file>', 'write every HTTP request with its answer, as browsers and proxies save them')
     .option('--shiviz <file>', 'write who told whom, with vector clocks, as ShiViz reads them')
+    .option('--no-digest', 'leave out the digest, which is faster')
     .option('--json', 'print one JSON document')
-    .action(async (scenario: string, options: RunOptions) => finished(await run(scenario, options, terminal, catalog)));
+    .action(async (scenario: string, options: RunOptions) => {
+      const { run } = await import('./commands/run.ts');
+      finished(await run(scenario, options, terminal, catalog));
+    });
   command(
     'routes <graph>',
     `runs a routing protocol on a GraphML, GML or node-link JSON file (at most ${NODES_MAX} nodes, ${LINKS_MAX} links, ${BYTES_MAX / 1_000_000} MB) and prints every route`,
@@ -136,7 +143,10 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     )
     .option('--cut <a,b>', 'cut all links between two nodes after convergence; may repeat', repeated)
     .option('--json', 'print one JSON document')
-    .action(async (graph: string, options: RoutesOptions) => finished(await routes(graph, options, terminal, catalog)));
+    .action(async (graph: string, options: RoutesOptions) => {
+      const { routes } = await import('./commands/routes.ts');
+      finished(await routes(graph, options, terminal, catalog));
+    });
 }
 
 function addChecking({ command, terminal, catalog, workerPool, finished }: Adding): void {
@@ -154,9 +164,10 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--merge <files...>', 'no hunt: put the results (--json) of shards together')
     .option('--out <file>', 'write the recording of the first failure')
     .option('--json', 'print one JSON document')
-    .action(async (scenario: string | undefined, options: HuntOptions) =>
-      finished(await hunt(scenario, options, terminal, catalog, workerPool)),
-    );
+    .action(async (scenario: string | undefined, options: HuntOptions) => {
+      const { hunt } = await import('./commands/hunt.ts');
+      finished(await hunt(scenario, options, terminal, catalog, workerPool));
+    });
   command(
     'explore <scenario>',
     'visits every state that a small scenario can reach, whatever order its messages and timeouts come in',
@@ -170,17 +181,19 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--states <n>', 'stop when so many states are known', String(STATES_USUAL))
     .option('--out <file>', 'write the shortest way to a violation as a recording')
     .option('--json', 'print one JSON document')
-    .action(async (scenario: string, options: ExploreOptions) =>
-      finished(await explore(scenario, options, terminal, catalog)),
-    );
+    .action(async (scenario: string, options: ExploreOptions) => {
+      const { explore } = await import('./commands/explore.ts');
+      finished(await explore(scenario, options, terminal, catalog));
+    });
   command(
     'replay <recording>',
     'runs a recording, or the text of a share link, again; says whether the digest is the same, and whether its violations still happen',
   )
     .option('--json', 'print one JSON document')
-    .action(async (recording: string, options: { readonly json?: true }) =>
-      finished(await replay(recording, options, terminal, catalog)),
-    );
+    .action(async (recording: string, options: { readonly json?: true }) => {
+      const { replay } = await import('./commands/replay.ts');
+      finished(await replay(recording, options, terminal, catalog));
+    });
   command(
     'check <history>',
     'judges a history of clients (JSONL of invoke, ok, fail and info, or a tape) for linearizability',
@@ -188,25 +201,35 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--initial <value>', 'what every key holds before the first operation (default: null)')
     .option('--steps <n>', 'steps of the search for each key, after which the answer is "unknown"')
     .option('--json', 'print one JSON document')
-    .action(async (history: string, options: CheckOptions) => finished(await check(history, options, terminal)));
+    .action(async (history: string, options: CheckOptions) => {
+      const { check } = await import('./commands/check.ts');
+      finished(await check(history, options, terminal));
+    });
 }
 
 function addTools({ command, terminal, finished }: Adding): void {
   command(
     'decode <protocol> <bytes>',
-    `prints the fields of messages and the bytes in which each stands. PROTOCOL is one of ${[...codecs.keys()].join(', ')}; BYTES is hexadecimal, or a file with a line a message in the order of the conversation, > or < and then the bytes`,
+    `prints the fields of messages and the bytes in which each stands. PROTOCOL is one of ${codecNames.join(', ')}; BYTES is hexadecimal, or a file with a line a message in the order of the conversation, > or < and then the bytes`,
   )
     .option('--again', 'encode the fields again; exit status 1 if other bytes come out')
     .option('--json', 'print one JSON document')
-    .action(async (protocol: string, bytes: string, options: DecodeOptions) =>
-      finished(await decode(protocol, bytes, options, terminal)),
-    );
+    .action(async (protocol: string, bytes: string, options: DecodeOptions) => {
+      const { decode } = await import('./commands/decode.ts');
+      finished(await decode(protocol, bytes, options, terminal));
+    });
   command('serve', 'serves the page on this machine and opens it')
     .option('--port <n>', `another port than ${USUAL_PORT}, or than the next one that is free`)
     .option('--no-open', 'only print the address')
-    .action(async (options: ServeOptions) => finished(await serve(options, terminal)));
+    .action(async (options: ServeOptions) => {
+      const { serve } = await import('./commands/serve.ts');
+      finished(await serve(options, terminal));
+    });
   command('bench [parts...]', 'runs the benchmarks, or some of them, and prints their tables').action(
-    async (parts: readonly string[]) => finished(await bench(parts, terminal)),
+    async (parts: readonly string[]) => {
+      const { bench } = await import('./commands/bench.ts');
+      finished(await bench(parts, terminal));
+    },
   );
 }
 
@@ -221,14 +244,14 @@ function sentenceOf(error: unknown): string | null {
 
 /**
  * Runs one command.
- * @param crew who does the work of a hunt
+ * @param workerPool who does the work of a hunt
  * @returns the exit status: 0 fine, 1 an invariant was violated or a check failed, 2 bad input, 130 interrupted
  */
 export async function netsplit(
   args: readonly string[],
   terminal: Terminal,
   catalog: Catalog,
-  workerPool: () => WorkerPool = () => alone(catalog),
+  workerPool: () => Promise<WorkerPool> = async () => inThisThread(catalog),
 ): Promise<number> {
   let status = 0;
   try {

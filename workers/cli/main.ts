@@ -1,6 +1,6 @@
 import { isMainThread } from 'node:worker_threads';
 import { netsplit } from './command.ts';
-import { serve, threads } from './commands/worker-pool.ts';
+import type { WorkerPool } from './commands/worker-pool.ts';
 import { catchInterrupt } from './system/interrupt.ts';
 import { progressLine } from './system/progress.ts';
 import type { Terminal } from './system/terminal.ts';
@@ -36,12 +36,21 @@ function processTerminal(): Terminal {
 
 const catalog = createCatalog(familyLoaders);
 
+async function threadPool(): Promise<WorkerPool> {
+  const { threads } = await import('./commands/worker-pool.ts');
+  return threads(import.meta.filename);
+}
+
+async function work(): Promise<void> {
+  const { serve } = await import('./commands/worker-pool.ts');
+  serve(catalog);
+}
+
 async function main(): Promise<void> {
   const terminal = processTerminal();
-  process.exitCode = await netsplit(process.argv.slice(2), terminal, catalog, () => threads(import.meta.filename));
+  process.exitCode = await netsplit(process.argv.slice(2), terminal, catalog, threadPool);
   terminal.progress?.('');
 }
 
-// The threads of a hunt run this same file: the bundle is all that there is.
-if (isMainThread) await main();
-else serve(catalog);
+// The threads of a hunt run this same file. No `await` here: a chunk that imports this file would wait for it for ever.
+void (isMainThread ? main() : work());

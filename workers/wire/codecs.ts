@@ -20,33 +20,36 @@ import { tls12, tls13 } from './codecs/web/tls.ts';
 import { zmtp } from './codecs/brokers/zmtp.ts';
 import { zookeeper } from './codecs/services/zookeeper.ts';
 import { zookeeperElection, zookeeperQuorum } from './codecs/services/zookeeper-quorum.ts';
+import { codecNames } from './codec-names.ts';
 import type { Codec } from './codec.ts';
 
+const byName: { readonly [name in (typeof codecNames)[number]]: Codec } = {
+  'amqp-0-9-1': amqp,
+  bgp,
+  bittorrent: bittorrentPeer,
+  cbor,
+  data,
+  dns,
+  'http-1.1': http1,
+  'http-2': http2,
+  grpc,
+  json,
+  kafka,
+  'mqtt-3.1.1': mqtt311,
+  'mqtt-5': mqtt5,
+  msgpack,
+  ospfv2,
+  protobuf: protobufOf([]),
+  reading,
+  ripv2,
+  serf,
+  'tls-1.2': tls12,
+  'tls-1.3': tls13,
+  'zmtp-3.1': zmtp,
+  zookeeper,
+  'zookeeper-election': zookeeperElection,
+  'zookeeper-quorum': zookeeperQuorum,
+};
+
 /** The protocols whose messages can be read and written, by their ids. */
-export const codecs: ReadonlyMap<string, Codec> = new Map<string, Codec>([
-  ['amqp-0-9-1', amqp],
-  ['bgp', bgp],
-  ['bittorrent', bittorrentPeer],
-  ['cbor', cbor],
-  ['data', data],
-  ['dns', dns],
-  ['http-1.1', http1],
-  ['http-2', http2],
-  ['grpc', grpc],
-  ['json', json],
-  ['kafka', kafka],
-  ['mqtt-3.1.1', mqtt311],
-  ['mqtt-5', mqtt5],
-  ['msgpack', msgpack],
-  ['ospfv2', ospfv2],
-  ['protobuf', protobufOf([])],
-  ['reading', reading],
-  ['ripv2', ripv2],
-  ['serf', serf],
-  ['tls-1.2', tls12],
-  ['tls-1.3', tls13],
-  ['zmtp-3.1', zmtp],
-  ['zookeeper', zookeeper],
-  ['zookeeper-election', zookeeperElection],
-  ['zookeeper-quorum', zookeeperQuorum],
-]);
+export const codecs: ReadonlyMap<string, Codec> = new Map(codecNames.map((name) => [name, byName[name]]));

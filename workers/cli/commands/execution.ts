@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { InputError } from '../../io/text/input-error.ts';
 import { Digest } from '../../core/tape/digest.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
@@ -18,12 +19,13 @@ export function interventionsOf(scenario: Scenario, added: readonly AddressedInt
   return [...scenario.interventions, ...added].sort((a, b) => compareAddresses(a.at, b.at));
 }
 
+/** A kernel with checks and metrics. No command reads charts. */
 export function kernelOf(
   scenario: Scenario,
   interventions: readonly AddressedIntervention[],
   registry: Registry,
 ): Kernel {
-  return new Kernel({ scenario, seed: scenario.seed, registry, interventions });
+  return new Kernel({ scenario, seed: scenario.seed, registry, interventions, folds: 'metrics' });
 }
 
 /** How far a run goes. */
@@ -93,9 +95,14 @@ export async function runUntilInterrupted(
   return true;
 }
 
+/** A digest by Node's own SHA-256, which is several times as fast as the one that also runs in a browser. */
+export function nativeDigest(): Digest {
+  return new Digest([], (text) => createHash('sha256').update(text).digest('hex'));
+}
+
 /** Digest of all events of a run. */
 export function digestOf(kernel: Kernel, end: End, terminal: Terminal): string {
-  const digest = new Digest();
+  const digest = nativeDigest();
   run(kernel, end, terminal, (event) => digest.add(event));
   return digest.value();
 }

@@ -5,6 +5,7 @@ import type { Allowance, Scenario } from '../../core/model/scenario.ts';
 import { findScenario, inputsOf, wholeNumber } from '../system/input.ts';
 import { interruptedStatus, isInterrupted } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
+import { STATES_USUAL } from './defaults.ts';
 import { saveRecording } from './save-recording.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from '../system/terminal.ts';
@@ -24,8 +25,6 @@ export type ExploreOptions = {
   readonly json?: true;
 };
 
-/** A million states of a small cluster take some 300 MB. */
-export const STATES_USUAL = 1_000_000;
 const STATES_MAX = 20_000_000;
 
 /** States after which the terminal hears how far it has come, and Ctrl+C is heard. */

@@ -85,7 +85,7 @@ const BATCH_MAX = 16;
 /** What a hunt needs besides its scenario. */
 type Context = {
   readonly terminal: Terminal;
-  readonly newWorkerPool: () => WorkerPool;
+  readonly newWorkerPool: () => Promise<WorkerPool>;
   readonly signal: AbortSignal | undefined;
 };
 
@@ -94,7 +94,7 @@ async function withWorkerPool<Value>(
   { newWorkerPool, signal }: Context,
   work: (workerPool: WorkerPool) => Promise<Value>,
 ): Promise<Value | undefined> {
-  const workerPool = newWorkerPool();
+  const workerPool = await newWorkerPool();
   try {
     return await unlessInterrupted(signal, async () => work(workerPool));
   } finally {
@@ -226,7 +226,7 @@ export async function hunt(
   options: HuntOptions,
   terminal: Terminal,
   catalog: Catalog,
-  newWorkerPool: () => WorkerPool,
+  newWorkerPool: () => Promise<WorkerPool>,
 ): Promise<number> {
   if (options.merge && name !== undefined) {
     throw new CommandError('--merge puts results together and runs nothing: no scenario is expected');

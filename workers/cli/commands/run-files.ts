@@ -57,7 +57,7 @@ export class RunFiles {
 
   /** @param event with the state after it */
   take(event: TapeEvent): void {
-    this.#write((format) => format.take(event));
+    if (!this.isEmpty) this.#write((format) => format.take(event));
   }
 
   commit(): void {

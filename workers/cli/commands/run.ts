@@ -1,5 +1,4 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { Digest } from '../../core/tape/digest.ts';
 import { decodeText } from '../../io/text/decode.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import { parseJson } from '../../io/text/json-text.ts';
@@ -9,7 +8,7 @@ import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { firstViolations, type Violation } from '../../core/model/invariant.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { interventionsOf, kernelOf, runUntilInterrupted, type End } from './execution.ts';
+import { interventionsOf, kernelOf, nativeDigest, runUntilInterrupted, type End } from './execution.ts';
 import { duration, findRun, inputsOf, readFile, wholeNumber } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
@@ -35,10 +34,12 @@ export type RunOptions = {
   readonly pcapng?: string;
   readonly har?: string;
   readonly shiviz?: string;
+  /** False with `--no-digest`. */
+  readonly digest: boolean;
   readonly json?: true;
 };
 
-function summaryOf(scenario: Scenario, kernel: Kernel, digest: string) {
+function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | null) {
   const { world, folds } = kernel;
   const { delayMeanMs, delayP50Ms, delayP99Ms, throughputPerS, reliability } = folds.headline(world)!;
   return {
@@ -81,7 +82,7 @@ function summaryTable(summary: ReturnType<typeof summaryOf>): string {
     ['seed', String(summary.seed)],
     ['events', String(summary.events)],
     ['time', seconds(summary.time)],
-    ['digest', summary.digest],
+    ...(summary.digest === null ? [] : [['digest', summary.digest] as const]),
     ['violations', violationsText(summary.violations)],
     ...(summary.losses.length === 0 ? [] : [['losses', violationsText(summary.losses)] as const]),
     ['drops', entriesText(Object.entries(summary.drops))],
@@ -91,7 +92,7 @@ function summaryTable(summary: ReturnType<typeof summaryOf>): string {
   return table(['scenario', summary.scenario], rows);
 }
 
-type Outcome = { readonly digest: string; readonly interrupted: boolean; readonly stopped: InputError | null };
+type Outcome = { readonly digest: string | null; readonly interrupted: boolean; readonly stopped: InputError | null };
 
 /** Runs a kernel and writes the files. An interrupted run writes none: a part must not replace an earlier whole. */
 async function runIntoFiles(
@@ -101,22 +102,22 @@ async function runIntoFiles(
   terminal: Terminal,
   signal: AbortSignal | undefined,
 ): Promise<Outcome> {
-  const digest = new Digest();
+  const digest = options.digest ? nativeDigest() : null;
   const files = new RunFiles();
   try {
     files.open(options, kernel.setup);
     kernel.detail = { views: options.tape !== undefined, states: !files.isEmpty };
     const ended = await runUntilInterrupted(kernel, end, terminal, signal, (event) => {
-      digest.add(event);
+      digest?.add(event);
       files.take(event);
     });
     if (ended) files.commit();
-    return { digest: digest.value(), interrupted: !ended, stopped: null };
+    return { digest: digest?.value() ?? null, interrupted: !ended, stopped: null };
   } catch (error) {
     // What came before the stop is still worth telling: the violation that explains it, most of all.
     if (!(error instanceof InputError && kernel.halt)) throw error;
     files.commit();
-    return { digest: digest.value(), interrupted: false, stopped: error };
+    return { digest: digest?.value() ?? null, interrupted: false, stopped: error };
   } finally {
     files.close();
   }

@@ -4,14 +4,13 @@ import { createServer, type Server } from 'node:http';
 import path from 'node:path';
 import open from 'open';
 import sirv from 'sirv';
+import { USUAL_PORT } from './defaults.ts';
 import { codeOf, wholeNumber } from '../system/input.ts';
 import { CommandError } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 
 export type ServeOptions = { readonly port?: string; readonly open: boolean };
 
-/** Where the page is served unless somebody chooses: a browser keeps what it remembers of the page by this address. */
-export const USUAL_PORT = 4173;
 const PORT_MAX = 65_535;
 
 /** Serves the files of a folder and nothing else. */

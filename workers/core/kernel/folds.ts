@@ -168,10 +168,11 @@ export class Folds {
   constructor({ scenario, registry, folds: wanted = 'all' }: Setup) {
     const entries = protocolsOf(scenario, registry);
     const { fold: headline, subject } = headlineOf(scenario, entries);
-    this.#headline = wanted === 'all' ? headline : null;
+    const measures = wanted === 'all' || wanted === 'metrics';
+    this.#headline = measures ? headline : null;
     this.subject = subject;
     this.invariants = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
-    this.metrics = wanted === 'all' ? entries.flatMap((entry) => entry.metrics) : [];
+    this.metrics = measures ? entries.flatMap((entry) => entry.metrics) : [];
     // Charts are listed from the highest layer down, and those of connections last.
     const charted = entries
       .toReversed()

@@ -21,8 +21,11 @@ export type Setup = {
   readonly registry: Registry;
   /** All interventions, sorted by address. */
   readonly interventions: readonly AddressedIntervention[];
-  /** Which folds run; default: all. A hunt needs the invariants, but no metrics or charts. */
-  readonly folds?: 'all' | 'invariants' | 'none';
+  /**
+   * Which folds run; default: all. A hunt needs only the `invariants`. `metrics` adds the metrics and the headline, and
+   * `all` the charts, which only the page reads.
+   */
+  readonly folds?: 'all' | 'metrics' | 'invariants' | 'none';
 };
 
 /** A packet's data that stays the same over all hops. */

@@ -11,20 +11,28 @@ import type { TapeEvent } from '../model/event.ts';
 
 export const BLOCK_EVENTS = 1024;
 
-/** An event as the digest sees it. */
-export function canonicalLine(event: TapeEvent): string {
-  const { view: _view, state: _state, ...kept } = event;
-  return JSON.stringify({ ...kept, effects: event.effects.filter((effect) => effect.kind !== 'note') });
+/** An event as the digest sees it. Written out key by key, because spreading costs as much as the JSON. */
+export function canonicalLine({ event, time, cause, node, process, by, input, effects: all }: TapeEvent): string {
+  const effects = all.filter((effect) => effect.kind !== 'note');
+  // JSON leaves out a `by` that is undefined.
+  return JSON.stringify({ event, time, cause, node, process, by, input, effects });
 }
+
+/** SHA-256 of a text's UTF-8, as 64 hex digits. */
+type Hash = (text: string) => string;
+
+const portableHash: Hash = (text) => bytesToHex(sha256(utf8ToBytes(text)));
 
 /** A digest being built. `blocks` are the digests after each full block, so that branches can share them. */
 export class Digest {
   readonly blocks: string[];
+  readonly #hash: Hash;
   #text = '';
   #events = 0;
 
   /** @param blocks The digests of the full blocks from which to continue. */
-  constructor(blocks: readonly string[] = []) {
+  constructor(blocks: readonly string[] = [], hash: Hash = portableHash) {
+    this.#hash = hash;
     this.blocks = blocks.slice();
   }
 
@@ -42,7 +50,7 @@ export class Digest {
   }
 
   #block(): string {
-    return bytesToHex(sha256(utf8ToBytes((this.blocks.at(-1) ?? '') + this.#text)));
+    return this.#hash((this.blocks.at(-1) ?? '') + this.#text);
   }
 
   /** The digest of all events so far, as 64 hex digits. */

@@ -1,5 +1,6 @@
 // What is made from the sources, and made again only when they changed: the page, and files that plain Node runs.
-import { existsSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { output, root, stampOf, writeWhole } from './sources.js';
 
@@ -36,16 +37,37 @@ export async function bundled(name) {
       target: 'node20',
       minify: false,
       write: false,
-      license: { fileName: 'licenses.md' },
-      rollupOptions: { output: { codeSplitting: false } },
+      license: { fileName: `${name}.licenses.md` },
+      rollupOptions: {
+        output: {
+          // Parsing all of the command line would take several times as long as starting Node.
+          codeSplitting: name === 'netsplit',
+          entryFileNames: `${name}.js`,
+          chunkFileNames: `${name}.[name].[hash].js`,
+        },
+      },
     },
   });
   if (!('output' in result)) throw new Error(`${entry} was not bundled`);
-  const [chunk, licenses] = result.output;
-  if (licenses?.type === 'asset') writeWhole(path.join(output, `${name}.licenses.md`), String(licenses.source));
-  writeWhole(file, chunk.code);
+  // The entry comes last, so that whoever starts it meanwhile finds its chunks.
+  for (const part of result.output.toReversed()) {
+    writeWhole(path.join(output, part.fileName), part.type === 'chunk' ? part.code : String(part.source));
+  }
+  const current = new Set(result.output.map(({ fileName }) => fileName));
+  const stale = readdirSync(output).filter((old) => new RegExp(`^${name}\\..*js(on)?$`).test(old) && !current.has(old));
+  for (const old of stale) rmSync(path.join(output, old), { force: true });
+  if (name === 'netsplit') prebuildList(file);
   stamp.write();
   return file;
+}
+
+/**
+ * Leaves the list of scenarios beside the command line, for `workers/cli/commands/list.ts`.
+ * @param {string} program
+ */
+function prebuildList(program) {
+  const list = execFileSync(process.execPath, [program, 'list', '--json'], { encoding: 'utf8' });
+  writeWhole(path.join(output, 'netsplit.list.json'), list);
 }
 
 /** Builds the page where `dist/` is not that of the sources. */
