@@ -1,15 +1,21 @@
-// Families are loaded when they are needed, and only then.
+// Protocols are loaded when they are needed, and only then.
 import { expect, test } from 'vitest';
-import { registryFor } from '../io/scenarios/needs.ts';
+import { registryFor, registryForBuiltin } from '../io/scenarios/needs.ts';
+import { readScenario } from '../io/scenarios/scenario.ts';
 import { createSimulator } from '../service/simulator.ts';
 import { createCatalog } from './catalog.ts';
 import { familyLoaders } from './families.ts';
 import { builtinScenarios, catalog, families, registry } from './registry.ts';
 
-/** A simulator, and the ids of the families that it has loaded. */
+/** A simulator, and the names of the protocols that it has loaded. */
 function watchedSimulator() {
   const loaded = new Set<string>();
-  const loaders = familyLoaders.map((loader) => ({ ...loader, load: () => (loaded.add(loader.id), loader.load()) }));
+  const loaders = familyLoaders.map((loader) => {
+    const watched = Object.entries(loader.protocols).map(
+      ([name, load]) => [name, () => (loaded.add(name), load())] as const,
+    );
+    return { ...loader, protocols: Object.fromEntries(watched) };
+  });
   return { loaded, simulator: createSimulator(createCatalog(loaders)) };
 }
 
@@ -17,7 +23,7 @@ test('the list of families has their ids and protocols, in the order of the gall
   const defined = families
     .toSorted((a, b) => a.order - b.order)
     .map(({ id, protocols }) => ({ id, protocols: protocols.map(({ protocol }) => protocol.name) }));
-  expect(familyLoaders).toMatchObject(defined);
+  expect(familyLoaders.map(({ id, protocols }) => ({ id, protocols: Object.keys(protocols) }))).toEqual(defined);
 });
 
 test('every built-in scenario is found by its id', async () => {
@@ -26,12 +32,20 @@ test('every built-in scenario is found by its id', async () => {
 
 test.each([
   ['raft-election', ['raft']],
-  ['broker-lag', ['broker', 'message', 'raft']],
+  ['broker-lag', ['kafka', 'raft', 'tcp']],
 ])('%s loads only %j', async (scenario, expected) => {
   const { loaded, simulator } = watchedSimulator();
   const opened = await simulator.open({ scenario });
   if (opened.ok) await simulator.close(opened.value.run);
   expect([opened.ok, [...loaded].toSorted()]).toEqual([true, expected]);
+});
+
+test('every built-in scenario is valid with the protocols that are loaded for it, and those are not all', async () => {
+  for (const scenario of builtinScenarios) {
+    const loaded = await registryForBuiltin(scenario, catalog);
+    expect(readScenario(scenario, loaded).id).toBe(scenario.id);
+    expect(loaded.length).toBeLessThan(registry.length);
+  }
 });
 
 test('a protocol of another family can be placed on a run later', async () => {

@@ -1,5 +1,6 @@
-/** Loads families of protocols when they are needed. The worker and the command line are each given one catalog. */
-import type { FamilyDefinition, Registry } from '../core/model/protocol.ts';
+/** Loads protocols and scenarios when they are needed. The worker and the command line are each given one catalog. */
+import type { Family } from '../core/model/presentation/family.ts';
+import type { FamilyDefinition, ProtocolEntry, Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import revisions from './revisions/current.json' with { type: 'json' };
 
@@ -7,9 +8,9 @@ import revisions from './revisions/current.json' with { type: 'json' };
 export type FamilyLoader = {
   /** The ids of the family's scenarios begin with this id. */
   readonly id: string;
-  /** The names of the family's protocols. */
-  readonly protocols: readonly string[];
-  readonly load: () => Promise<{ readonly definition: FamilyDefinition }>;
+  readonly scenarios: () => Promise<{ readonly family: Family }>;
+  /** By the protocol's name. */
+  readonly protocols: { readonly [name: string]: () => Promise<ProtocolEntry> };
 };
 
 /** The ids of families and the names of protocols that a document refers to. */
@@ -21,7 +22,9 @@ export interface Catalog {
    * @param needs Without it, all protocols. An unknown name gives all too, so that an error can list the known ones.
    */
   registry(needs?: Needs): Promise<Registry>;
-  /** A built-in scenario. Loads only the scenario's own family. */
+  /** These protocols without the rest of their families, in the catalog's order. */
+  protocols(names: readonly string[]): Promise<Registry>;
+  /** A built-in scenario. Loads the scenarios of its family, and no protocol. */
   scenario(id: string): Promise<Scenario | undefined>;
   /** All built-in scenarios, in the order of the gallery. */
   scenarios(): Promise<readonly Scenario[]>;
@@ -29,44 +32,51 @@ export interface Catalog {
 }
 
 export function createCatalog(loaders: readonly FamilyLoader[]): Catalog {
-  const loaded = new Map<FamilyLoader, FamilyDefinition>();
-  const load = async (loader: FamilyLoader): Promise<FamilyDefinition> => {
-    const { definition } = await loader.load();
-    const family = loaded.get(loader) ?? completed(definition);
-    loaded.set(loader, family);
-    return family;
-  };
+  const familyOf = once(async (loader: FamilyLoader): Promise<Family> => {
+    const { family } = await loader.scenarios();
+    return { ...family, scenarios: family.scenarios.map(withRevision) };
+  });
+  const all = loaders.flatMap(({ id, protocols }) =>
+    Object.entries(protocols).map(([name, load]) => ({ family: id, name, load })),
+  );
+  const entryOf = once(async ({ family, load }: (typeof all)[number]) => ({ ...(await load()), family }));
+  const protocolsOf = (chosen: readonly FamilyLoader[]): Promise<Registry> =>
+    Promise.all(all.filter(({ family }) => chosen.some(({ id }) => id === family)).map(entryOf));
   const scenariosOf = async (chosen: readonly FamilyLoader[]): Promise<Scenario[]> =>
-    (await Promise.all(chosen.map(load))).flatMap(({ scenarios }) => scenarios);
+    (await Promise.all(chosen.map(familyOf))).flatMap(({ scenarios }) => scenarios);
   return {
-    async registry(needs) {
-      const families = await Promise.all((needs ? needed(loaders, needs) : loaders).map(load));
-      return families.flatMap(({ protocols }) => protocols);
-    },
+    registry: (needs) => protocolsOf(needs ? needed(loaders, needs) : loaders),
+    protocols: (names) => Promise.all(all.filter(({ name }) => names.includes(name)).map(entryOf)),
     async scenario(id) {
       const scenarios = await scenariosOf(loaders.filter((family) => `${id}-`.startsWith(`${family.id}-`)));
       return scenarios.find((scenario) => scenario.id === id);
     },
     scenarios: () => scenariosOf(loaders),
-    families: () => Promise.all(loaders.map(load)),
+    families: () =>
+      Promise.all(
+        loaders.map(async (loader) => ({ ...(await familyOf(loader)), protocols: await protocolsOf([loader]) })),
+      ),
+  };
+}
+
+/** Keeps the first result for each key. A failed load is not kept. */
+function once<Key, Value>(load: (key: Key) => Promise<Value>): (key: Key) => Promise<Value> {
+  const loaded = new Map<Key, Value>();
+  return async (key) => {
+    if (!loaded.has(key)) {
+      const value = await load(key);
+      loaded.set(key, loaded.get(key) ?? value);
+    }
+    return loaded.get(key)!;
   };
 }
 
 function needed(loaders: readonly FamilyLoader[], { families, protocols }: Needs): readonly FamilyLoader[] {
   const found = [
     ...families.map((id) => loaders.find((loader) => loader.id === id)),
-    ...protocols.map((name) => loaders.find((loader) => loader.protocols.includes(name))),
+    ...protocols.map((name) => loaders.find((loader) => Object.hasOwn(loader.protocols, name))),
   ];
   return found.includes(undefined) ? loaders : loaders.filter((loader) => found.includes(loader));
-}
-
-/** Adds the family's id to each protocol, and the current revision to each scenario. */
-function completed(family: FamilyDefinition): FamilyDefinition {
-  return {
-    ...family,
-    protocols: family.protocols.map((entry) => ({ ...entry, family: family.id })),
-    scenarios: family.scenarios.map(withRevision),
-  };
 }
 
 /** A new scenario has no revision until `npm run pin` gives it one. */

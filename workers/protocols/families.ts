@@ -1,18 +1,92 @@
-/** The families of algorithms, in the order of the gallery. A new family is its folder and its line here. */
+/** The families of algorithms, in the order of the gallery. A new family is its folder and its entry here. */
 import type { FamilyLoader } from './catalog.ts';
 
-function family(id: string, protocols: string, load: FamilyLoader['load']): FamilyLoader {
-  return { id, protocols: protocols.split(' '), load };
-}
-
 export const familyLoaders: readonly FamilyLoader[] = [
-  family('routing', 'link-state dijkstra distance-vector path-vector probe', () => import('./routing/definition.ts')),
-  family('balance', 'balance', () => import('./balancing/definition.ts')),
-  family('raft', 'raft kv', () => import('./consensus/definition.ts')),
-  family('paxos', 'paxos multi-paxos viewstamped', () => import('./paxos/definition.ts')),
-  family('message', 'patterns tcp tls udp http calls grpc quic capture dns', () => import('./messaging/definition.ts')),
-  family('broker', 'rabbitmq kafka mqtt zeromq', () => import('./brokers/definition.ts')),
-  family('commit', 'commit', () => import('./commit/definition.ts')),
-  family('coordination', 'gossip consul zookeeper', () => import('./coordination/definition.ts')),
-  family('application', 'replication multi-primary bittorrent fleet', () => import('./applications/definition.ts')),
+  {
+    id: 'routing',
+    scenarios: () => import('./routing/scenarios.ts'),
+    protocols: {
+      'link-state': async () => (await import('./routing/link-state/definition.ts')).linkStateDefinition,
+      dijkstra: async () => (await import('./routing/dijkstra/definition.ts')).dijkstraDefinition,
+      'distance-vector': async () => (await import('./routing/distance-vector/definition.ts')).distanceVectorDefinition,
+      'path-vector': async () => (await import('./routing/path-vector/definition.ts')).pathVectorDefinition,
+      probe: async () => (await import('./routing/probe/definition.ts')).probeDefinition,
+    },
+  },
+  {
+    id: 'balance',
+    scenarios: () => import('./balancing/scenarios.ts'),
+    protocols: {
+      balance: async () => (await import('./balancing/balance/definition.ts')).balanceDefinition,
+    },
+  },
+  {
+    id: 'raft',
+    scenarios: () => import('./consensus/scenarios.ts'),
+    protocols: {
+      raft: async () => (await import('./consensus/raft/definition.ts')).raftDefinition,
+      kv: async () => (await import('./consensus/kv/definition.ts')).kvDefinition,
+    },
+  },
+  {
+    id: 'paxos',
+    scenarios: () => import('./paxos/scenarios.ts'),
+    protocols: {
+      paxos: async () => (await import('./paxos/paxos/definition.ts')).paxosDefinition,
+      'multi-paxos': async () => (await import('./paxos/multi-paxos/definition.ts')).multiPaxosDefinition,
+      viewstamped: async () => (await import('./paxos/viewstamped/definition.ts')).viewstampedDefinition,
+    },
+  },
+  {
+    id: 'message',
+    scenarios: () => import('./messaging/scenarios.ts'),
+    protocols: {
+      patterns: async () => (await import('./messaging/patterns/definition.ts')).patternsDefinition,
+      tcp: async () => (await import('./messaging/tcp/definition.ts')).tcpDefinition,
+      tls: async () => (await import('./messaging/tls/definition.ts')).tlsDefinition,
+      udp: async () => (await import('./messaging/udp/definition.ts')).udpDefinition,
+      http: async () => (await import('./messaging/http/definition.ts')).httpDefinition,
+      calls: async () => (await import('./messaging/calls/definition.ts')).callsDefinition,
+      grpc: async () => (await import('./messaging/grpc/definition.ts')).grpcDefinition,
+      quic: async () => (await import('./messaging/quic/definition.ts')).quicDefinition,
+      capture: async () => (await import('./messaging/capture/definition.ts')).captureDefinition,
+      dns: async () => (await import('./messaging/dns/definition.ts')).dnsDefinition,
+    },
+  },
+  {
+    id: 'broker',
+    scenarios: () => import('./brokers/scenarios.ts'),
+    protocols: {
+      rabbitmq: async () => (await import('./brokers/rabbitmq/definition.ts')).rabbitmqDefinition,
+      kafka: async () => (await import('./brokers/kafka/definition.ts')).kafkaDefinition,
+      mqtt: async () => (await import('./brokers/mqtt/definition.ts')).mqttDefinition,
+      zeromq: async () => (await import('./brokers/zeromq/definition.ts')).zeromqDefinition,
+    },
+  },
+  {
+    id: 'commit',
+    scenarios: () => import('./commit/scenarios.ts'),
+    protocols: {
+      commit: async () => (await import('./commit/commit/definition.ts')).commitDefinition,
+    },
+  },
+  {
+    id: 'coordination',
+    scenarios: () => import('./coordination/scenarios.ts'),
+    protocols: {
+      gossip: async () => (await import('./coordination/gossip/definition.ts')).gossipDefinition,
+      consul: async () => (await import('./coordination/consul/definition.ts')).consulDefinition,
+      zookeeper: async () => (await import('./coordination/zookeeper/definition.ts')).zookeeperDefinition,
+    },
+  },
+  {
+    id: 'application',
+    scenarios: () => import('./applications/scenarios.ts'),
+    protocols: {
+      replication: async () => (await import('./applications/replication/definition.ts')).replicationDefinition,
+      'multi-primary': async () => (await import('./applications/multi-primary/definition.ts')).multiPrimaryDefinition,
+      bittorrent: async () => (await import('./applications/bittorrent/definition.ts')).bittorrentDefinition,
+      fleet: async () => (await import('./applications/fleet/definition.ts')).fleetDefinition,
+    },
+  },
 ];

@@ -4,7 +4,7 @@ import { familyLoaders } from './families.ts';
 
 export const catalog = createCatalog(familyLoaders);
 
-export const families = await Promise.all(familyLoaders.map(async ({ load }) => (await load()).definition));
+export const families = await catalog.families();
 
 export const registry = await catalog.registry();
 

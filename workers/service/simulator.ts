@@ -38,15 +38,8 @@ import {
   type Task,
   type Trial,
 } from './contract.ts';
-import { CausesReader } from '../analysis/causes/reader.ts';
-import { trialsOf } from '../analysis/causes/trials.ts';
-import { simulated } from '../io/captures/simulate/simulate.ts';
-import { decodeText } from '../io/text/decode.ts';
 import { drawn } from '../io/scenarios/drawn.ts';
-import { loadFile, savedFile } from '../io/file.ts';
 import { readFilter } from '../io/scenarios/filter.ts';
-import { scenarioOf } from '../io/scenarios/graph-scenario.ts';
-import { summaryOf } from '../io/scenarios/graph-summary.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { graphProtocolsOf, offersOf } from '../io/scenarios/placement.ts';
 import { readRecording } from '../io/recordings/recording.ts';
@@ -54,7 +47,6 @@ import { scenarioFindings } from '../io/recordings/replay-report.ts';
 import { checkIntervention, namesOf } from '../io/scenarios/scenario.ts';
 import { readLink, writeLink } from '../io/recordings/share.ts';
 import { checkMemory } from '../io/scenarios/size.ts';
-import { detoursOf } from '../analysis/detours.ts';
 import { Follower } from './tape-follower.ts';
 import { Jobs, Urgency } from './jobs.ts';
 import { KEYFRAME_BUDGET } from '../core/tape/keyframes.ts';
@@ -68,16 +60,19 @@ import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
 import type { LinkId, NodeId } from '../core/model/topology.ts';
-import { OperationsReader } from '../analysis/operations.ts';
 import { partsOf, withoutLists } from './chunk-parts.ts';
 import { Runs } from './runs.ts';
-import { Searches } from './searches.ts';
+import type { Searches } from './searches.ts';
 import { progressOf, progressUntil, Tasks, type Track } from './tasks.ts';
-import { captureOf } from '../io/packets/capture.ts';
-import { TrafficReader } from '../io/packets/reader.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import { registryFor } from '../io/scenarios/needs.ts';
 import { requestedScenario } from './requested-scenario.ts';
+
+// The first picture does without files, packets and analyses, which are two thirds of the worker's code. A run may be
+// closed while a method waits for such a part.
+const loadFiles = () => import('./files.ts');
+const loadPackets = () => import('./packets.ts');
+const loadAnalyses = () => import('./analyses.ts');
 
 /** User errors become answers; anything else is a fault of ours and goes up. */
 async function answered<Value>(work: () => Value | Promise<Value>): Promise<Answer<Value>> {
@@ -114,14 +109,13 @@ class Service implements Simulator {
   readonly #tasks = new Tasks();
   readonly #runs: Runs;
   /** Follow the branch whose clients' operations, or whose packets, somebody looks at. */
-  readonly #operations = new Follower((setup) => new OperationsReader(setup));
-  readonly #traffic = new Follower((setup) => new TrafficReader(setup));
-  readonly #searches: Searches;
+  readonly #operations = new Follower(async (setup) => new (await loadAnalyses()).OperationsReader(setup));
+  readonly #traffic = new Follower(async (setup) => new (await loadPackets()).TrafficReader(setup));
+  #searches: Searches | null = null;
 
   constructor(catalog: Catalog, keyframeBudget: number) {
     this.#catalog = catalog;
     this.#runs = new Runs(this.#jobs, keyframeBudget);
-    this.#searches = new Searches(catalog);
   }
 
   async hello(_version: number): Promise<{ readonly version: number }> {
@@ -140,11 +134,13 @@ class Service implements Simulator {
   }
 
   async readText(bytes: Uint8Array): Promise<Answer<string>> {
+    const { decodeText } = await loadFiles();
     return answered(() => decodeText(bytes));
   }
 
   async summarize(name: string, bytes: Uint8Array): Promise<Answer<FileSummary>> {
     return answered(async (): Promise<FileSummary> => {
+      const { loadFile, summaryOf } = await loadFiles();
       const opened = await loadFile(name, bytes, this.#catalog);
       if (opened.kind === 'graph') return summaryOf(opened.graph, graphProtocolsOf(await this.#catalog.registry()));
       const scenario = opened.kind === 'recording' ? opened.recording.scenario : opened.scenario;
@@ -156,6 +152,7 @@ class Service implements Simulator {
     // Taken before anything is awaited, so that a stop during that time counts.
     const track = this.#tasks.stoppable('run');
     return answered(async () => {
+      const { loadFile, scenarioOf } = await loadFiles();
       const opened = await loadFile(request.name, request.bytes, this.#catalog);
       if (opened.kind === 'recording') return this.#reopen(opened.recording, track);
       const scenario =
@@ -180,6 +177,7 @@ class Service implements Simulator {
   }
 
   async save(document: Json): Promise<Answer<Uint8Array<ArrayBuffer>>> {
+    const { savedFile } = await loadFiles();
     return answered(async () => savedFile(document, await registryFor(document, this.#catalog)));
   }
 
@@ -302,16 +300,19 @@ class Service implements Simulator {
   }
 
   async detours(run: RunId, branch: BranchId, event: number, link: LinkId): Promise<Detours | null> {
+    const { detoursOf } = await loadAnalyses();
     const tape = this.#runs.tape(run, branch);
     return tape ? this.#jobs.newest(`${run}/detours`, Urgency.answer, detoursOf(tape, event, link)) : null;
   }
 
   async why(run: RunId, branch: BranchId, event: number, missing: Missing | null): Promise<Why> {
     const { tape } = this.#runs.find(run, branch).branch;
+    const { CausesReader } = await loadAnalyses();
     return this.#jobs.finish(Urgency.answer, new CausesReader(tape).why(event, missing));
   }
 
   async trials(run: RunId, branch: BranchId, loss: Violation, cause: number | null): Promise<readonly Trial[] | null> {
+    const { trialsOf } = await loadAnalyses();
     const tape = this.#runs.tape(run, branch);
     return tape ? this.#jobs.newest(`${run}/trials`, Urgency.ahead, trialsOf(tape, loss, cause)) : null;
   }
@@ -346,14 +347,19 @@ class Service implements Simulator {
   }
 
   async simulate(run: RunId): Promise<Answer<Scenario>> {
-    return answered(async () => simulated(this.#runs.find(run, 0).run.scenario, await this.#catalog.registry()));
+    const { scenario } = this.#runs.find(run, 0).run;
+    const { simulated } = await loadFiles();
+    return answered(async () => simulated(scenario, await this.#catalog.registry()));
   }
 
   async capture(run: RunId, branch: BranchId, form: CaptureForm): Promise<Uint8Array | null> {
     const { setup, events } = this.#runs.find(run, branch).branch.tape;
+    const track = this.#tasks.stoppable('export');
+    const { captureOf } = await loadPackets();
+    if (!this.#runs.tape(run, branch)) return null;
     let written = 0;
     const steps = captureOf(setup, events, form, (count) => (written = count));
-    const work = this.#tasks.stoppable('export')(steps, () => progressOf(written, events));
+    const work = track(steps, () => progressOf(written, events));
     return this.#jobs.named(`${run}/`, Urgency.answer, work);
   }
 
@@ -392,19 +398,24 @@ class Service implements Simulator {
   }
 
   async hunt(request: HuntRequest, seeds: readonly number[]): Promise<Answer<readonly HuntOutcome[]>> {
-    return answered(() => this.#searches.hunt(request, seeds));
+    return answered(async () => (await this.#loadSearches()).hunt(request, seeds));
   }
 
   async counterexample(request: HuntRequest, seed: number, small: boolean): Promise<Answer<Counterexample | null>> {
-    return answered(() => this.#searches.counterexample(request, seed, small));
+    return answered(async () => (await this.#loadSearches()).counterexample(request, seed, small));
   }
 
   async explore(request: ExploreRequest | null, states: number): Promise<Answer<Explored>> {
-    return answered(() => this.#searches.explore(request, states));
+    return answered(async () => (await this.#loadSearches()).explore(request, states));
   }
 
   async exploredWay(): Promise<Counterexample | null> {
-    return this.#searches.exploredWay();
+    return (await this.#loadSearches()).exploredWay();
+  }
+
+  async #loadSearches(): Promise<Searches> {
+    const searches = await import('./searches.ts');
+    return (this.#searches ??= new searches.Searches(this.#catalog));
   }
 
   async close(run: RunId): Promise<void> {

@@ -6,10 +6,10 @@ import type { Setup } from '../core/kernel/world.ts';
  * it has been read.
  */
 export class Follower<Reader> {
-  readonly #readerOf: (setup: Setup) => Reader;
-  #following: { readonly tape: Tape; readonly reader: Reader; last: Promise<unknown> } | null = null;
+  readonly #readerOf: (setup: Setup) => Promise<Reader>;
+  #following: { readonly tape: Tape; readonly reader: Promise<Reader>; last: Promise<unknown> } | null = null;
 
-  constructor(readerOf: (setup: Setup) => Reader) {
+  constructor(readerOf: (setup: Setup) => Promise<Reader>) {
     this.#readerOf = readerOf;
   }
 
@@ -18,7 +18,7 @@ export class Follower<Reader> {
       this.#following = { tape, reader: this.#readerOf(tape.setup), last: Promise.resolve() };
     }
     const following = this.#following;
-    const answer = following.last.then(() => question(following.reader));
+    const answer = following.last.then(() => following.reader).then(question);
     following.last = answer.catch(() => undefined);
     return answer;
   }

@@ -278,7 +278,7 @@ export function defineProtocol<
   return erased as ProtocolEntry;
 }
 
-/** A family with its protocols, as `definition.ts` in the family's folder exports it. */
+/** A family with its protocols. */
 export type FamilyDefinition = Family & { readonly protocols: readonly ProtocolEntry[] };
 
 /** The protocols that a run may use. The kernel is given a registry, and imports no protocol itself. */

@@ -6,6 +6,7 @@ import type { Catalog } from '../../protocols/catalog.ts';
 export function catalogOf(registry: Registry, scenarios: readonly Scenario[] = []): Catalog {
   return {
     registry: async () => registry,
+    protocols: async () => registry,
     scenario: async (id) => scenarios.find((scenario) => scenario.id === id),
     scenarios: async () => scenarios,
     families: async () => [],

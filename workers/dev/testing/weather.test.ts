@@ -16,7 +16,11 @@ import { texts as chinese } from './weather/text.zh.ts';
 
 const catalog = createCatalog([
   ...familyLoaders,
-  { id: 'weather', protocols: ['weather'], load: () => import('./weather/definition.ts') },
+  {
+    id: 'weather',
+    scenarios: () => import('./weather/scenarios.ts'),
+    protocols: { weather: async () => (await import('./weather/definition.ts')).weatherDefinition },
+  },
 ]);
 const registry = await catalog.registry();
 

@@ -1,8 +1,9 @@
 /** Which protocols a scenario or a recording refers to. The document need not be valid: it is validated with them. */
 import { LINKS } from '../../core/model/parameter.ts';
 import type { Registry } from '../../core/model/protocol.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
-import type { Catalog } from '../../protocols/catalog.ts';
+import type { Catalog, Needs } from '../../protocols/catalog.ts';
 
 /** The values at a path of keys. A list on the way stands for each of its items. */
 function valuesAt(document: Json | undefined, ...path: readonly string[]): Json[] {
@@ -14,13 +15,24 @@ function valuesAt(document: Json | undefined, ...path: readonly string[]): Json[
 
 const isText = (value: Json): value is string => typeof value === 'string';
 
-/** Loads the protocols that a scenario or a recording runs, or may run after a change of its settings. */
+/** Loads the families of the protocols that a scenario or a recording runs, or may run after a change of its settings. */
 export function registryFor(document: Json, catalog: Catalog): Promise<Registry> {
+  return catalog.registry(needsOf(document));
+}
+
+/** A built-in scenario is valid, so no error has to list the other protocols of its families. */
+export function registryForBuiltin(scenario: Scenario, catalog: Catalog): Promise<Registry> {
+  const needs = needsOf(scenario);
+  return needs ? catalog.protocols(needs.protocols) : catalog.registry();
+}
+
+/** @returns undefined where any protocol may be needed */
+function needsOf(document: Json): Needs | undefined {
   const recordings = [document, ...valuesAt(document, 'beside')];
   const scenarios = [document, ...valuesAt(recordings, 'scenario')];
   // Any protocol may be placed on a drawn network.
   const placed = [...valuesAt(scenarios, 'runs'), ...valuesAt(recordings, 'branches', 'edit', 'do', 'runs')];
-  if (placed.length > 0) return catalog.registry();
+  if (placed.length > 0) return undefined;
   const parameters = valuesAt(scenarios, 'parameters');
   const exchanging = parameters.filter((parameter) => isObject(parameter) && parameter['exchanges'] === true);
   const protocols = [
@@ -32,5 +44,5 @@ export function registryFor(document: Json, catalog: Catalog): Promise<Registry>
     ),
   ];
   const families = valuesAt(scenarios, 'family');
-  return catalog.registry({ families: families.filter(isText), protocols: protocols.filter(isText) });
+  return { families: families.filter(isText), protocols: protocols.filter(isText) };
 }

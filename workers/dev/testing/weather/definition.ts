@@ -1,11 +1,10 @@
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import { defineProtocol, type FamilyDefinition } from '../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import { withPoint, type Curve } from '../../../protocols/shared/charts/curves.ts';
 import { lineChart } from '../../../protocols/shared/charts/readings.ts';
 import { notesOf } from '../../../protocols/shared/folds/notes.ts';
 import { weather, weatherSettings, type Reading, type State } from './protocol.ts';
-import { family } from './scenarios.ts';
 import { weatherAppearance } from './view.ts';
 
 const view: ProtocolView<State, Reading> = {
@@ -29,7 +28,7 @@ const degreesChart: ChartFold<readonly Curve[]> = {
   read: (lines) => lineChart({ id: 'degrees', title: { key: 'weather.chart.degrees' }, unit: 'count', lines }),
 };
 
-const weatherDefinition = defineProtocol({
+export const weatherDefinition = defineProtocol({
   protocol: weather,
   view,
   settings: weatherSettings,
@@ -38,5 +37,3 @@ const weatherDefinition = defineProtocol({
   bugs: [],
   charts: [degreesChart],
 });
-
-export const definition: FamilyDefinition = { ...family, protocols: [weatherDefinition] };
