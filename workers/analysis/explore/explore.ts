@@ -80,12 +80,16 @@ export class Explorer {
   readonly #depths: number[] = [];
   readonly #broken = new Map<string, Broken>();
   readonly #first = new Map<string, number>();
+  /** The state that `#worldView` shows. */
+  #judged: readonly number[] = [];
+  readonly #worldView: WorldView;
   #ends = 0;
   #next = 0;
   #transitions = 0;
 
   constructor(scenario: Scenario, registry: Registry, allowance: Allowance) {
     this.#system = new System(scenario, registry);
+    this.#worldView = this.#system.worldView((process) => this.#judged[FAULTS + process]!);
     this.#allowance = allowance;
     const invariants = protocolsOf(scenario, registry).flatMap((entry) => entry.invariants);
     this.#always = invariants.flatMap((each) =>
@@ -172,10 +176,9 @@ export class Explorer {
   }
 
   #judge(statements: readonly Statement[], numbers: readonly number[], state: number): void {
-    if (statements.length === 0) return;
-    const worldView = this.#system.worldView(numbers.slice(FAULTS));
+    this.#judged = numbers;
     for (const { name, wrong } of statements) {
-      const args = this.#broken.has(name) ? null : wrong(worldView);
+      const args = this.#broken.has(name) ? null : wrong(this.#worldView);
       if (args) {
         this.#broken.set(name, { invariant: name, depth: this.#depths[state]!, args, steps: this.#wayTo(state) });
       }
@@ -211,7 +214,7 @@ export class Explorer {
     const system = this.#system;
     const pending = numbers[at]!;
     const { process, kind } = system.pending.at(pending);
-    const outcome = system.happen(process, numbers[FAULTS + process]!, pending);
+    const outcome = system.happen(numbers[FAULTS + process]!, pending);
     // What may come any number of times stays where it is.
     const stays = this.#allowance.duplicates === 'any' && kind === 'receive';
     const without = stays ? numbers : numbers.toSpliced(at, 1);
@@ -227,7 +230,7 @@ export class Explorer {
     const figure = numbers[FAULTS + process]!;
     const { node, name } = this.#system.members[process]!;
     for (const timer of this.#system.figures.at(figure).timers) {
-      const outcome = this.#system.elapse(process, figure, timer);
+      const outcome = this.#system.happen(figure, timer);
       if (outcome) {
         visit(
           () => ({ kind: 'elapse', process: name, node, timer }),

@@ -20,7 +20,8 @@ export class Rows {
   is(index: number, row: readonly number[]): boolean {
     const start = this.#starts[index]!;
     if (this.#starts[index + 1]! - start !== row.length) return false;
-    for (let at = 0; at < row.length; at++) if (this.#numbers[start + at] !== row[at]) return false;
+    const numbers = this.#numbers;
+    for (let at = 0; at < row.length; at++) if (numbers[start + at] !== row[at]) return false;
     return true;
   }
 
@@ -35,8 +36,8 @@ export class Rows {
     const start = this.#starts[this.size++]!;
     slots[slot] = hash;
     slots[slot + 1] = this.size;
-    this.#numbers = withRoom(this.#numbers, start + row.length);
-    this.#numbers.set(row, start);
+    const numbers = (this.#numbers = withRoom(this.#numbers, start + row.length));
+    for (let at = 0; at < row.length; at++) numbers[start + at] = row[at]!;
     this.#starts = withRoom(this.#starts, this.size + 1);
     this.#starts[this.size] = start + row.length;
     if (4 * this.size > slots.length) this.#grow();
@@ -64,8 +65,8 @@ function slotOf(slots: Int32Array, place: number): number {
 /** Each multiplication carries bits upwards, and each shift brings them back to the low ones, which choose the slot. */
 function hashOf(row: readonly number[]): number {
   let hash = row.length;
-  for (const number of row) {
-    hash = Math.imul(hash ^ number, 0x9e3779b1);
+  for (let at = 0; at < row.length; at++) {
+    hash = Math.imul(hash ^ row[at]!, 0x9e3779b1);
     hash ^= hash >>> 15;
   }
   return hash;

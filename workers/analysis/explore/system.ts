@@ -22,14 +22,13 @@ export type Member = {
   readonly self: ExploringSelf;
 };
 
-type Handler = (member: Member, state: Json) => Json | undefined;
-
 export class System {
   readonly members: readonly Member[];
   readonly figures = new Catalogue<Figure>();
   readonly pending = new Catalogue<Pending>();
   /** What comes of each input, by the figure that gets it. */
   readonly #known: Map<number | string, Outcome | null>[] = [];
+  readonly #processesOn = new Map<NodeId, readonly number[]>();
   readonly nodes: readonly NodeId[];
   readonly links: readonly LinkSpec[];
 
@@ -54,10 +53,14 @@ export class System {
         self: new ExploringSelf(node, config, peers, scenario.topology, bugs),
       };
     });
+    for (const [process, { node }] of this.members.entries()) {
+      this.#processesOn.set(node, [...(this.#processesOn.get(node) ?? []), process]);
+    }
   }
 
   processOf(node: NodeId, name: string): number {
-    return this.members.findIndex((member) => member.node === node && member.name === name);
+    for (const process of this.#processesOn.get(node) ?? []) if (this.members[process]!.name === name) return process;
+    return -1;
   }
 
   /** Starts a process, for the first time or with what its disk holds. */
@@ -68,39 +71,37 @@ export class System {
     return this.#collect(process, state);
   }
 
-  /** @returns null where nothing comes of it: then it might as well still be under way */
-  happen(process: number, figure: number, pending: number): Outcome | null {
-    return this.#outcomeOf(process, figure, pending, ({ protocol, self }, state) => {
-      const input = this.pending.at(pending);
-      return input.kind === 'request'
-        ? protocol.request?.(self, state, input.request)
-        : protocol.receive(self, state, input.from, input.message, null);
-    });
-  }
-
-  /** A timer elapses. @returns null where nothing comes of it */
-  elapse(process: number, figure: number, timer: string): Outcome | null {
-    return this.#outcomeOf(process, figure, timer, ({ protocol, self }, state) => {
-      self.clearTimer(timer);
-      return protocol.expire?.(self, state, timer);
-    });
-  }
-
-  /** Handlers are pure, so each pair of a figure and an input is asked once. */
-  #outcomeOf(process: number, figure: number, input: number | string, handler: Handler): Outcome | null {
+  /**
+   * Something that is under way arrives, or a timer elapses. Handlers are pure, so each pair of a figure and an input
+   * is asked once.
+   * @param input the number of what is under way, or the name of a timer
+   * @returns null where nothing comes of it: then it might as well still be under way
+   */
+  happen(figure: number, input: number | string): Outcome | null {
     const known = (this.#known[figure] ??= new Map());
-    const before = known.get(input);
-    if (before !== undefined) return before;
-    const { state, disk, timers } = this.figures.at(figure);
-    let outcome: Outcome | null = null;
-    if (state !== null) {
-      const member = this.members[process]!;
-      member.self.begin(timers, disk);
-      outcome = this.#collect(process, handler(member, state) ?? state);
-      if (outcome.figure === figure && outcome.sent.length === 0) outcome = null;
-    }
-    known.set(input, outcome);
+    let outcome = known.get(input);
+    if (outcome === undefined) known.set(input, (outcome = this.#outcomeOf(figure, input)));
     return outcome;
+  }
+
+  #outcomeOf(figure: number, input: number | string): Outcome | null {
+    const { process, state, disk, timers } = this.figures.at(figure);
+    if (state === null) return null;
+    const member = this.members[process]!;
+    member.self.begin(timers, disk);
+    const outcome = this.#collect(process, this.#handle(member, state, input) ?? state);
+    return outcome.figure === figure && outcome.sent.length === 0 ? null : outcome;
+  }
+
+  #handle({ protocol, self }: Member, state: Json, input: number | string): Json | undefined {
+    if (typeof input === 'string') {
+      self.clearTimer(input);
+      return protocol.expire?.(self, state, input);
+    }
+    const pending = this.pending.at(input);
+    return pending.kind === 'request'
+      ? protocol.request?.(self, state, pending.request)
+      : protocol.receive(self, state, pending.from, pending.message, null);
   }
 
   /** What the process has become, and what it has sent. */
@@ -124,12 +125,12 @@ export class System {
     return { kind, process: name, from: input.from, to: node, message: input.message };
   }
 
-  /** The world as a check may see it. */
-  worldView(figures: readonly number[]): WorldView {
+  /** The world as a check may see it. One view serves all states: `figureOf` reads the current one. */
+  worldView(figureOf: (process: number) => number): WorldView {
     const { members } = this;
     const processOf = (node: NodeId, name: string): number => this.processOf(node, name);
     const stateOf = (process: number): Json | undefined =>
-      process < 0 ? undefined : (this.figures.at(figures[process]!).state ?? undefined);
+      process < 0 ? undefined : (this.figures.at(figureOf(process)).state ?? undefined);
     return {
       time: 0,
       nodes: this.nodes,

@@ -8,6 +8,7 @@ import type { TapeEvent } from '../../core/model/event.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { isInterrupted } from '../system/interrupt.ts';
+import { JsonLines } from '../system/json-bytes.ts';
 import type { Terminal } from '../system/terminal.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 
@@ -95,9 +96,14 @@ export async function runUntilInterrupted(
   return true;
 }
 
-/** A digest by Node's own SHA-256, which is several times as fast as the one that also runs in a browser. */
+/** The same digest as the page's, several times as fast: events are written as bytes, and hashed by Node. */
 export function nativeDigest(): Digest {
-  return new Digest([], (text) => createHash('sha256').update(text).digest('hex'));
+  const lines = new JsonLines();
+  return new Digest([], {
+    add: (value) => lines.add(value),
+    hash: (previous) => createHash('sha256').update(previous).update(lines.bytes).digest('hex'),
+    clear: () => lines.clear(),
+  });
 }
 
 /** Digest of all events of a run. */

@@ -12,27 +12,38 @@ import type { TapeEvent } from '../model/event.ts';
 export const BLOCK_EVENTS = 1024;
 
 /** An event as the digest sees it. Written out key by key, because spreading costs as much as the JSON. */
-export function canonicalLine({ event, time, cause, node, process, by, input, effects: all }: TapeEvent): string {
-  const effects = all.filter((effect) => effect.kind !== 'note');
+export function canonical({ event, time, cause, node, process, by, input, effects }: TapeEvent): object {
   // JSON leaves out a `by` that is undefined.
-  return JSON.stringify({ event, time, cause, node, process, by, input, effects });
+  return { event, time, cause, node, process, by, input, effects: effects.filter(({ kind }) => kind !== 'note') };
 }
 
-/** SHA-256 of a text's UTF-8, as 64 hex digits. */
-type Hash = (text: string) => string;
+/** The text of one block. The command line has a faster one, which needs Node. */
+export interface BlockText {
+  /** Appends the value's JSON and a newline. */
+  add(value: object): void;
+  /** SHA-256 of `previous` followed by the text, as 64 hex digits. */
+  hash(previous: string): string;
+  clear(): void;
+}
 
-const portableHash: Hash = (text) => bytesToHex(sha256(utf8ToBytes(text)));
+function portableText(): BlockText {
+  let text = '';
+  return {
+    add: (value) => void (text += `${JSON.stringify(value)}\n`),
+    hash: (previous) => bytesToHex(sha256(utf8ToBytes(previous + text))),
+    clear: () => void (text = ''),
+  };
+}
 
 /** A digest being built. `blocks` are the digests after each full block, so that branches can share them. */
 export class Digest {
   readonly blocks: string[];
-  readonly #hash: Hash;
-  #text = '';
+  readonly #text: BlockText;
   #events = 0;
 
   /** @param blocks The digests of the full blocks from which to continue. */
-  constructor(blocks: readonly string[] = [], hash: Hash = portableHash) {
-    this.#hash = hash;
+  constructor(blocks: readonly string[] = [], text = portableText()) {
+    this.#text = text;
     this.blocks = blocks.slice();
   }
 
@@ -42,15 +53,15 @@ export class Digest {
   }
 
   add(event: TapeEvent): void {
-    this.#text += `${canonicalLine(event)}\n`;
+    this.#text.add(canonical(event));
     if (++this.#events < BLOCK_EVENTS) return;
     this.blocks.push(this.#block());
-    this.#text = '';
+    this.#text.clear();
     this.#events = 0;
   }
 
   #block(): string {
-    return this.#hash((this.blocks.at(-1) ?? '') + this.#text);
+    return this.#text.hash(this.blocks.at(-1) ?? '');
   }
 
   /** The digest of all events so far, as 64 hex digits. */

@@ -43,7 +43,7 @@ export function plus(a: number, b: number): number {
   return a + b;
 }
 
-/** Whether two lists hold the same numbers. */
-export function isSame(a: readonly number[], b: readonly number[]): boolean {
-  return a === b || (a.length === b.length && a.every((number, at) => number === b[at]));
+/** Whether two lists hold the same numbers, or the same names. */
+export function isSame<Item extends number | string>(a: readonly Item[], b: readonly Item[]): boolean {
+  return a === b || (a.length === b.length && a.every((item, at) => item === b[at]));
 }

@@ -12,7 +12,7 @@ import { table } from './support/table.ts';
 const MESSAGES = 1_000_000;
 
 /** A scenario of each broker, whose consumers keep up with its producers for as long as it takes. */
-const measured: readonly { readonly broker: string; readonly id: string; readonly config: JsonObject }[] = [
+export const brokerLoads: readonly { readonly broker: string; readonly id: string; readonly config: JsonObject }[] = [
   {
     broker: 'RabbitMQ',
     id: 'broker-work-queue',
@@ -38,10 +38,9 @@ const measured: readonly { readonly broker: string; readonly id: string; readonl
   { broker: 'ZeroMQ', id: 'broker-slow-joiner', config: { messages: 0, publishRate: 1000, handling: [0] } },
 ];
 
-function endless(id: string, config: JsonObject): Scenario {
-  const found = builtinScenarios.find((scenario) => scenario.id === id)!;
+export function endless(found: Scenario, config: JsonObject): Scenario {
   const processes = found.processes.map((process) =>
-    process.protocol === 'tcp' ? process : { ...process, config: { ...process.config, ...config } },
+    ['tcp', 'raft'].includes(process.protocol) ? process : { ...process, config: { ...process.config, ...config } },
   );
   return { ...found, processes, interventions: [], horizon: 9_000_000 * SECOND };
 }
@@ -49,6 +48,9 @@ function endless(id: string, config: JsonObject): Scenario {
 export function benchBrokers(): string {
   return table(
     ['broker', ...manyColumns],
-    measured.flatMap(({ broker, id, config }) => rowsOfMany(broker, endless(id, config), 'messagesHandled', MESSAGES)),
+    brokerLoads.flatMap(({ broker, id, config }) => {
+      const scenario = builtinScenarios.find((each) => each.id === id)!;
+      return rowsOfMany(broker, endless(scenario, config), 'messagesHandled', MESSAGES);
+    }),
   );
 }

@@ -2,10 +2,17 @@
 import { benchBalance } from './balance.ts';
 import { benchBrokers } from './brokers.ts';
 import { benchCoordination } from './coordination.ts';
+import { benchGrowth } from './growth.ts';
 import { benchKernel } from './kernel.ts';
 import { benchExplore } from './explore.ts';
 import { benchLinearizability } from './linearizability.ts';
 import { benchMessages } from './messages.ts';
+import { benchNs3 } from './peers/ns-3.ts';
+import { benchPathVector } from './peers/path-vector.ts';
+import { benchRelease } from './peers/release.ts';
+import { benchSimPy } from './peers/simpy.ts';
+import { benchSpin } from './peers/spin.ts';
+import { benchStart } from './peers/start.ts';
 import { benchRaft } from './raft.ts';
 import { benchRouting } from './routing.ts';
 import { benchSeek } from './seek.ts';
@@ -14,6 +21,13 @@ import { benchSizes } from './sizes.ts';
 import { benchWire } from './wire.ts';
 
 const parts: readonly { readonly name: string; readonly title: string; readonly run: () => string }[] = [
+  { name: 'start', title: 'Starting the command line', run: benchStart },
+  { name: 'simpy', title: '4 servers and 30,000 requests, beside SimPy', run: benchSimPy },
+  { name: 'ns-3', title: 'TCP, 50,000 segments and 0.1% loss, beside ns-3', run: benchNs3 },
+  { name: 'spin', title: 'Two-phase commit with 7 managers, beside Spin', run: benchSpin },
+  { name: 'path-vector', title: 'Path-Vector beside Link-State', run: benchPathVector },
+  { name: 'release', title: 'Beside an earlier release', run: benchRelease },
+  { name: 'growth', title: 'Each protocol at one and ten times the size', run: benchGrowth },
   { name: 'kernel', title: 'Kernel (the bare loop is 1)', run: benchKernel },
   { name: 'raft', title: 'Raft (the bare loop is 1)', run: benchRaft },
   { name: 'balance', title: 'Load balancing', run: benchBalance },

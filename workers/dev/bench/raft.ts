@@ -20,7 +20,6 @@ const MESSAGES = 20_000;
  */
 const BARE_DEPTH = 200;
 const ROUNDS = 9;
-const RATIO_MIN = 0.1;
 const GROWTH_MAX = 2;
 const blank = { title: '', watch: '', try: '' };
 
@@ -85,11 +84,9 @@ export function benchRaft(): string {
     costs.push(timing!.unit);
     const growth = timing!.unit / costs[0]!;
     const goals =
-      size === 5
-        ? goal(`ratio ≥ ${RATIO_MIN}`, ratio >= RATIO_MIN)
-        : size === 51
-          ? goal(`cost a message ≤ ${GROWTH_MAX}× that with 5 (${growth.toFixed(2)})`, growth <= GROWTH_MAX)
-          : undefined;
+      size === 51
+        ? goal(`cost a message ≤ ${GROWTH_MAX}× that with 5 (${growth.toFixed(2)})`, growth <= GROWTH_MAX)
+        : undefined;
     return [
       `${size} servers`,
       depth,

@@ -16,7 +16,9 @@ import { digits, table, type Cell } from './support/table.ts';
 /** Ports of a switch: 5/4 of their square are the switches of a fat tree (Al-Fares, Loukissas and Vahdat 2008). */
 const PORTS = 28;
 /** The largest network of the Internet Topology Zoo, whose files are not in the repository. */
-const KDL = process.env['NETSPLIT_KDL'] ?? path.join(process.env['NETSPLIT_ZOO'] ?? '', 'Kdl.graphml');
+export const KDL = path.resolve(
+  process.env['NETSPLIT_KDL'] ?? path.join(process.env['NETSPLIT_ZOO'] ?? '', 'Kdl.graphml'),
+);
 const CUT_AT = 60 * SECOND;
 const MEGABYTE = 1_000_000;
 

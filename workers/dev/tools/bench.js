@@ -27,6 +27,8 @@ async function benchPage(names) {
   for (const name of names) console.log(readFileSync(`build/bench-${name}.md`, 'utf8'));
 }
 
+// Some benchmarks time the command line.
+await bundled('netsplit');
 const { bench, benchParts } = await import(await bundled('bench'));
 /** The parts that need the built page. */
 const pageParts = new Map([

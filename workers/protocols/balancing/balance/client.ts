@@ -7,6 +7,7 @@ import { emptyTable, tableFirst, tableGet, tableRemove, tableSet } from '../../.
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { timeOf } from '../../../core/model/trace.ts';
+import { clientWith } from './copies.ts';
 import type { ClientState, Config, Disk, Message, State, Timer } from './state.ts';
 import { variate } from '../../shared/variates.ts';
 
@@ -104,7 +105,7 @@ function gap(self: Process, state: ClientState): Nanoseconds {
 
 export function expireAtClient(self: Process, state: ClientState, timer: Timer): State {
   if (timer === 'timeout') return overdue(self, state);
-  const after = ask(self, { ...state, since: self.now });
+  const after = ask(self, clientWith(state, { since: self.now }));
   if (self.config.loop === 'open') planNext(self, after);
   return after;
 }
@@ -141,10 +142,10 @@ export function ask(self: Process, state: ClientState): ClientState {
     bytes: bytesOf(self, 'body', request),
     answer: bytesOf(self, 'answer', request),
   });
-  const after: ClientState = Object.assign(
-    { ...state },
-    { begun: request, pending: tableSet(state.pending, keyOf(request), { request, at: self.now }) },
-  );
+  const after = clientWith(state, {
+    begun: request,
+    pending: tableSet(state.pending, keyOf(request), { request, at: self.now }),
+  });
   watch(self, after);
   return after;
 }
@@ -213,8 +214,7 @@ function ended(self: Process, state: ClientState, request: number, isDone: boole
     done: state.done + (isDone ? 1 : 0),
     failed: state.failed + (isDone ? 0 : 1),
   };
-  // Not one literal that spreads and sets: each field set so costs half a microsecond, and this runs for every request.
-  const after = Object.assign({ ...state }, changes);
+  const after = clientWith(state, changes);
   write(self, { begun: after.begun, ended: after.begun - after.pending.size });
   if (isClosed) planNext(self, after);
   return after;

@@ -1,9 +1,11 @@
 /** A server: so many workers, and a line before them. */
 import type { Self } from '../../../core/model/protocol.ts';
+import { appended } from '../../../core/util/list.ts';
 import { emptyTable, tableFirst, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { keyOf } from './client.ts';
+import { serverWith } from './copies.ts';
 import type { Config, Job, Message, ServerState, Serving, State, Status, Timer } from './state.ts';
 
 type Process = Self<Config, Message, Timer>;
@@ -133,7 +135,7 @@ function checked(self: Process, state: ServerState, from: NodeId, number: number
 /** Begins a job, puts it in the line, or refuses it. */
 function take(self: Process, state: ServerState, job: Job): ServerState {
   const { queueLimit } = self.config;
-  const after = { ...state, arrived: state.arrived + 1 };
+  const after = serverWith(state, { arrived: state.arrived + 1 });
   if (after.serving.length < after.workers) return wake(self, begin(self, after, job));
   const { client, request } = job;
   if (after.waiting.size >= queueLimit) {
@@ -147,7 +149,7 @@ function take(self: Process, state: ServerState, job: Job): ServerState {
   if (job.check === 0) {
     self.note('balance.queue', { node: self.id, server: state.index, client, request, waiting: waiting.size });
   } else self.note('balance.check', { node: self.id, server: state.index, waiting: waiting.size });
-  return { ...after, waiting };
+  return serverWith(after, { waiting });
 }
 
 const LAST = 999_999_999_999;
@@ -179,7 +181,7 @@ function begin(self: Process, state: ServerState, job: Job): ServerState {
       waiting: state.waiting.size,
     });
   }
-  return Object.assign({ ...state }, { serving: [...state.serving, serving] });
+  return serverWith(state, { serving: appended(state.serving, serving) });
 }
 
 /** Work / speed; while it is cold, more. */
@@ -198,10 +200,10 @@ function wake(self: Process, state: ServerState): ServerState {
 export function expireAtServer(self: Process, before: ServerState): ServerState {
   const state = warmed(self, before);
   const finished = state.serving.filter(({ until }) => until <= self.now);
-  const after: ServerState = Object.assign(
-    { ...state },
-    { serving: state.serving.filter(({ until }) => until > self.now), served: state.served + finished.length },
-  );
+  const after = serverWith(state, {
+    serving: state.serving.filter(({ until }) => until > self.now),
+    served: state.served + finished.length,
+  });
   for (const { job, startedAt } of finished) finish(self, after, job, startedAt);
   return fill(self, after);
 }
@@ -211,7 +213,7 @@ function fill(self: Process, state: ServerState): ServerState {
   let after = state;
   while (after.serving.length < after.workers && after.waiting.size > 0) {
     const { key, value } = tableFirst(after.waiting)!;
-    after = begin(self, Object.assign({ ...after }, { waiting: tableRemove(after.waiting, key) }), value);
+    after = begin(self, serverWith(after, { waiting: tableRemove(after.waiting, key) }), value);
   }
   return wake(self, after);
 }

@@ -9,9 +9,11 @@ function drawnOf(
 ): readonly Candidate[] {
   const { weight } = candidates[0]!;
   const isEven = candidates.every((candidate) => candidate.weight === weight);
-  return Array.from({ length: count }, () =>
-    isEven ? candidates[draw(candidates.length)]! : drawnByWeight(candidates, draw).drawn,
-  );
+  const drawn: Candidate[] = [];
+  while (drawn.length < count) {
+    drawn.push(isEven ? candidates[draw(candidates.length)]! : drawnByWeight(candidates, draw).drawn);
+  }
+  return drawn;
 }
 
 /**

@@ -10,28 +10,38 @@ import type { Phase, State } from './state.ts';
 
 const CHANGES = ['start', 'receive', 'timer', 'request'] as const;
 
-function phasesIn(worldView: WorldView): readonly { readonly node: NodeId; readonly state: State }[] {
-  return worldView.nodes.flatMap((node) => {
+/** The first node whose process is in such a state. Makes no list, because `explore` asks in every state. */
+function nodeWhere(worldView: WorldView, fits: (state: State) => boolean): NodeId | null {
+  for (const node of worldView.nodes) {
     const state = stateOf(commit, worldView, node);
-    return state ? [{ node, state }] : [];
-  });
+    if (state && fits(state)) return node;
+  }
+  return null;
 }
 
+/** A node in one kind of state, together with a node in another kind. */
+function pairWhere(
+  worldView: WorldView,
+  fits: (state: State) => boolean,
+  otherFits: (state: State) => boolean,
+): NoteArgs | null {
+  const node = nodeWhere(worldView, fits);
+  const other = node === null ? null : nodeWhere(worldView, otherFits);
+  return other === null ? null : { node, other };
+}
+
+const isCommitted = ({ phase }: State): boolean => phase === 'committed';
+const isAborted = ({ phase }: State): boolean => phase === 'aborted';
+const hasNotVoted = ({ role, phase }: State): boolean =>
+  role === 'manager' && (phase === 'idle' || phase === 'working');
+
 function disagreement(worldView: WorldView): NoteArgs | null {
-  const all = phasesIn(worldView);
-  const committed = all.find(({ state }) => state.phase === 'committed');
-  const aborted = all.find(({ state }) => state.phase === 'aborted');
-  return committed && aborted ? { node: committed.node, other: aborted.node } : null;
+  return pairWhere(worldView, isCommitted, isAborted);
 }
 
 /** Nobody commits while a manager has not voted: nothing would bind it. */
 function tooEarly(worldView: WorldView): NoteArgs | null {
-  const all = phasesIn(worldView);
-  const committed = all.find(({ state }) => state.phase === 'committed');
-  const free = all.find(
-    ({ state }) => state.role === 'manager' && (state.phase === 'idle' || state.phase === 'working'),
-  );
-  return committed && free ? { node: committed.node, other: free.node } : null;
+  return pairWhere(worldView, isCommitted, hasNotVoted);
 }
 
 type Outcomes = { readonly [node: NodeId]: Phase };
@@ -55,12 +65,11 @@ const irrevocable: Invariant<Outcomes> = {
 
 /** A manager that has voted and does not know what the coordinator has decided. */
 function inDoubt(worldView: WorldView): NoteArgs | null {
-  const all = phasesIn(worldView);
-  const decided = all.find(
-    ({ state }) => state.role === 'coordinator' && (state.phase === 'committed' || state.phase === 'aborted'),
+  return pairWhere(
+    worldView,
+    ({ phase }) => phase === 'prepared' || phase === 'pre-committed',
+    (state) => state.role === 'coordinator' && (isCommitted(state) || isAborted(state)),
   );
-  const waiting = all.find(({ state }) => state.phase === 'prepared' || state.phase === 'pre-committed');
-  return decided && waiting ? { node: waiting.node, other: decided.node } : null;
 }
 
 /**

@@ -70,30 +70,45 @@ function takeOff(sending: Draft['sending'], ack: number): readonly Sent[] {
   return gone;
 }
 
+/** Written out key by key: spreading is slow, and a recovery changes every segment under way. */
+function withFate({ seq, end, at, number, times }: Sent, fate: Sent['fate']): Sent {
+  return { seq, end, at, number, times, fate };
+}
+
 /** Marks what lies in the ranges that have arrived beyond a gap. */
 function mark(sending: Draft['sending'], ranges: readonly Range[]): readonly Sent[] {
+  const { flight } = sending;
   const found: Sent[] = [];
-  const flight = sending.flight.map((sent) => {
-    if (sent.fate === 'arrived' || !ranges.some(([from, to]) => sent.seq >= from && sent.end <= to)) return sent;
+  let marked: Sent[] | undefined;
+  for (let index = 0; index < flight.length; index++) {
+    const sent = flight[index]!;
+    if (sent.fate === 'arrived' || !isWithin(sent, ranges)) continue;
     if (sent.fate === 'lost') sending.lost--;
     else sending.flying--;
     found.push(sent);
-    return { ...sent, fate: 'arrived' as const };
-  });
-  if (found.length > 0) sending.flight = flight;
+    (marked ??= flight.slice())[index] = withFate(sent, 'arrived');
+  }
+  if (marked) sending.flight = marked;
   return found;
 }
 
-/** Segments count as lost from now on. */
+function isWithin({ seq, end }: Sent, ranges: readonly Range[]): boolean {
+  for (const range of ranges) if (seq >= range[0] && end <= range[1]) return true;
+  return false;
+}
+
+/** Segments count as lost from now on. The list is copied only if there are any: most acknowledgements show none. */
 export function lose(sending: Draft['sending'], isLost: (sent: Sent, index: number) => boolean): number {
+  const { flight } = sending;
   let count = 0;
-  const flight = sending.flight.map((sent, index) => {
-    if (sent.fate !== 'flying' || !isLost(sent, index)) return sent;
+  let marked: Sent[] | undefined;
+  for (let index = 0; index < flight.length; index++) {
+    const sent = flight[index]!;
+    if (sent.fate !== 'flying' || !isLost(sent, index)) continue;
     count++;
-    return { ...sent, fate: 'lost' as const };
-  });
-  if (count === 0) return 0;
-  sending.flight = flight;
+    (marked ??= flight.slice())[index] = withFate(sent, 'lost');
+  }
+  if (marked) sending.flight = marked;
   sending.flying -= count;
   sending.lost += count;
   return count;

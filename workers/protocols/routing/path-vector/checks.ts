@@ -1,8 +1,8 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
-import { joinNames, lookUp, splitNames } from '../../../core/util/names.ts';
+import { joinNames, splitNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
-import { tableForEach, tableGet } from '../../../core/util/table.ts';
+import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { realNetwork } from '../real-network.ts';
 import { RouteOracle } from '../route-oracle.ts';
@@ -14,7 +14,7 @@ import type { Config } from './state.ts';
 const RETURNS_MAX = 5;
 
 /** How often each path was chosen since the last intervention; null once a path has come back too often. */
-type Chosen = { readonly [way: string]: number } | null;
+type Chosen = Table<number> | null;
 
 const PREFERRED = 'path-vector.choose-preferred';
 /** A session that ends and begins anew takes ways away and brings them again: no policy is to blame for that. */
@@ -47,18 +47,18 @@ const settles: Invariant<Chosen> = {
   source: 'Griffin, Shepherd & Wilfong, The Stable Paths Problem and Interdomain Routing (2002)',
   sense: 'always',
   on: ['intervention', ...sessions, PREFERRED],
-  initial: {},
+  initial: emptyTable<number>(),
   step(chosen, event, worldView, broken) {
-    if (event.input.kind === 'intervention') return {};
+    if (event.input.kind === 'intervention') return emptyTable<number>();
     if (event.effects.some((effect) => effect.kind === 'note' && sessions.includes(effect.key))) {
-      return chosen === null ? null : {};
+      return chosen === null ? null : emptyTable<number>();
     }
     const note = event.effects.find((effect) => effect.kind === 'note' && effect.key === PREFERRED);
     if (note?.kind !== 'note' || chosen === null) return chosen;
     if (Number(note.args['cost']) <= Number(note.args['otherCost'])) return chosen;
     const way = String(note.args['path']);
-    const times = (lookUp(chosen, way) ?? 0) + 1;
-    if (times < RETURNS_MAX) return { ...chosen, [way]: times };
+    const times = (tableGet(chosen, way) ?? 0) + 1;
+    if (times < RETURNS_MAX) return tableSet(chosen, way, times);
     if (mayOscillate(worldView)) broken({ node: event.node, to: note.args['to'] ?? null, path: way, times });
     return null;
   },

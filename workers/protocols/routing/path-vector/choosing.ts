@@ -1,3 +1,4 @@
+import { isSame } from '../../../core/util/counts.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { NextHop, Self } from '../../../core/model/protocol.ts';
 import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
@@ -6,6 +7,15 @@ import { compareWays, costVia, isAsGood, preferenceOf, type Candidate } from './
 import type { Choice, Config, Message, Neighbour, State, Timer } from './state.ts';
 
 export type Process = Self<Config, Message, Timer>;
+
+/** A changed copy. Written out key by key: this runs for every neighbour at every update, and spreading is slow. */
+export function neighbourWith(neighbour: Neighbour, changes: Partial<Neighbour>): Neighbour {
+  const { link, node, cost, up, open, heard, sent, received, offers, told, waiting, heldUntil } = neighbour;
+  return Object.assign(
+    { link, node, cost, up, open, heard, sent, received, offers, told, waiting, heldUntil },
+    changes,
+  );
+}
 
 /**
  * All ways that the neighbours offer and the policy allows, the best first; of equals, that of the lowest neighbour.
@@ -16,7 +26,7 @@ function candidatesFor(config: Config, { id, neighbours }: State, to: NodeId): C
     const offer = neighbour.up ? tableGet(neighbour.offers, to) : undefined;
     // A way that leads through ourselves would be a loop (9.1.2).
     if (!offer || offer.path.includes(id)) continue;
-    const path = [id, ...offer.path];
+    const path = offer.path.toSpliced(0, 0, id);
     const preference = preferenceOf(config, id, neighbour.node, path);
     if (preference !== null) {
       candidates.push({
@@ -26,24 +36,23 @@ function candidatesFor(config: Config, { id, neighbours }: State, to: NodeId): C
       });
     }
   }
-  return candidates.sort(
-    (a, b) => compareWays(a, b) || (a.neighbour < b.neighbour ? -1 : a.neighbour > b.neighbour ? 1 : 0),
-  );
+  return candidates.length < 2 ? candidates : candidates.sort(compareCandidates);
+}
+
+function compareCandidates(a: Candidate, b: Candidate): number {
+  return compareWays(a, b) || (a.neighbour < b.neighbour ? -1 : a.neighbour > b.neighbour ? 1 : 0);
 }
 
 function sameWay(a: Choice | undefined, b: Choice | undefined): boolean {
   return (
-    a === b ||
-    (a !== undefined &&
-      b !== undefined &&
-      a.link === b.link &&
-      a.cost === b.cost &&
-      joinNames(a.path) === joinNames(b.path))
+    a === b || (a !== undefined && b !== undefined && a.link === b.link && a.cost === b.cost && isSame(a.path, b.path))
   );
 }
 
-function toTell(neighbour: Neighbour, to: NodeId): Neighbour {
-  return neighbour.waiting.includes(to) ? neighbour : { ...neighbour, waiting: [...neighbour.waiting, to] };
+function toTell(neighbour: Neighbour, destinations: readonly NodeId[]): Neighbour {
+  const { waiting } = neighbour;
+  const added = destinations.filter((to) => !waiting.includes(to));
+  return added.length === 0 ? neighbour : neighbourWith(neighbour, { waiting: waiting.concat(added) });
 }
 
 function sameLinks(before: readonly NextHop[] | undefined, now: readonly NextHop[]): boolean {
@@ -78,31 +87,29 @@ function noteChoice(self: Process, to: NodeId, was: Choice | undefined, [best, s
 
 /** Chooses again for these destinations, and remembers whom to tell. */
 export function decide(self: Process, state: State, destinations: readonly NodeId[]): State {
-  let after = state;
-  let noted = false;
+  const { config } = self;
+  let { choices, routes } = state;
+  const changed: NodeId[] = [];
   for (const to of destinations) {
     if (to === self.id) continue;
-    const candidates = candidatesFor(self.config, after, to);
-    const [best] = candidates;
-    const was = tableGet(after.choices, to);
+    const candidates = candidatesFor(config, state, to);
+    const best = candidates[0];
+    const was = tableGet(choices, to);
     const equal =
-      self.config.equalPaths && best ? candidates.filter((other) => isAsGood(best, other)) : candidates.slice(0, 1);
+      config.equalPaths && best ? candidates.filter((other) => isAsGood(best, other)) : candidates.slice(0, 1);
     const next = equal.map(({ choice, neighbour }): NextHop => ({ link: choice.link!, node: neighbour }));
-    const before = tableGet(after.routes, to);
-    if (sameWay(was, best?.choice) && sameLinks(before?.next, next)) continue;
-    after = {
-      ...after,
-      choices: best ? tableSet(after.choices, to, best.choice) : tableRemove(after.choices, to),
-      routes: best ? tableSet(after.routes, to, { cost: best.choice.cost, next }) : tableRemove(after.routes, to),
-    };
-    if (sameWay(was, best?.choice)) continue;
-    after = { ...after, neighbours: after.neighbours.map((neighbour) => toTell(neighbour, to)) };
+    const isKept = sameWay(was, best?.choice);
+    if (isKept && sameLinks(tableGet(routes, to)?.next, next)) continue;
+    choices = best ? tableSet(choices, to, best.choice) : tableRemove(choices, to);
+    routes = best ? tableSet(routes, to, { cost: best.choice.cost, next }) : tableRemove(routes, to);
+    if (isKept) continue;
     // Only one of several changes is noted: that of the followed destination, or else the first.
-    if (to === self.config.destination || (!noted && !destinations.includes(self.config.destination))) {
+    if (to === config.destination || (changed.length === 0 && !destinations.includes(config.destination))) {
       noteChoice(self, to, was, candidates);
     }
-    noted = true;
+    changed.push(to);
   }
-  if (after.routes !== state.routes) self.installRoutes(after.routes);
-  return after;
+  if (choices === state.choices && routes === state.routes) return state;
+  if (routes !== state.routes) self.installRoutes(routes);
+  return { ...state, choices, routes, neighbours: state.neighbours.map((neighbour) => toTell(neighbour, changed)) };
 }

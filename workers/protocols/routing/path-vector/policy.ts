@@ -1,3 +1,4 @@
+import { isSame } from '../../../core/util/counts.ts';
 import { joinNames, splitNames } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Choice, Config, Neighbour, Offer } from './state.ts';
@@ -16,9 +17,11 @@ const preferences: { readonly [relation in Relation]: number } = { customer: 3, 
 
 /** How much a network likes a way, more being better; null: it does not allow it. */
 export function preferenceOf(config: Config, self: NodeId, neighbour: NodeId, path: readonly NodeId[]): number | null {
-  const ranked = config.rankings.map((ranking) => splitNames(ranking)).filter(([first]) => first === self);
+  const { rankings } = config;
+  const ranked =
+    rankings.length === 0 ? [] : rankings.map((each) => splitNames(each)).filter(([first]) => first === self);
   if (ranked.length === 0) return preferences[relationOf(config, self, neighbour)];
-  const place = ranked.findIndex((ranking) => joinNames(ranking) === joinNames(path));
+  const place = ranked.findIndex((ranking) => isSame(ranking, path));
   return place < 0 ? null : ranked.length - place;
 }
 

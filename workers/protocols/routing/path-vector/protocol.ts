@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
-import { decide, type Process } from './choosing.ts';
+import { decide, neighbourWith, type Process } from './choosing.ts';
 import { advertiseAll, keepaliveExpired, receiveOpen, reset, silent, withNeighbour } from './sessions.ts';
 import type { Choice, Config, Message, Neighbour, Offer, State, Timer } from './state.ts';
 
@@ -33,7 +33,7 @@ function receiveUpdate(
     (table, [to, offer]) => (offer ? tableSet(table, to, offer) : tableRemove(table, to)),
     neighbour.offers,
   );
-  const after = withNeighbour(state, { ...neighbour, received: number, offers: known });
+  const after = withNeighbour(state, neighbourWith(neighbour, { received: number, offers: known }));
   const changed = decide(
     self,
     after,
@@ -51,7 +51,7 @@ function receiveNumbered(
   message: Exclude<Message, { kind: 'Open' }>,
 ): State {
   if (!sender.open) return state;
-  const neighbour = { ...sender, heard: self.monotonic };
+  const neighbour = neighbourWith(sender, { heard: self.monotonic });
   const expected = neighbour.received + (message.kind === 'Update' ? 1 : 0);
   if (message.number > expected) {
     self.note('path-vector.gap', { node: self.id, neighbour: neighbour.node });
@@ -129,7 +129,7 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
     if (timer === 'keepalive') return advertiseAll(self, keepaliveExpired(self, state));
     const link = timer.slice('advertise:'.length);
     const neighbour = state.neighbours.find((candidate) => candidate.link === link);
-    return neighbour ? advertiseAll(self, withNeighbour(state, { ...neighbour, heldUntil: null })) : state;
+    return neighbour ? advertiseAll(self, withNeighbour(state, neighbourWith(neighbour, { heldUntil: null }))) : state;
   },
 
   told(self, state, layer) {

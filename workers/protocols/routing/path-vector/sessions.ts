@@ -1,10 +1,10 @@
-import { joinNames } from '../../../core/util/names.ts';
+import { isSame } from '../../../core/util/counts.ts';
 import type { Interface } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { decide, type Process } from './choosing.ts';
+import { decide, neighbourWith, type Process } from './choosing.ts';
 import { exports } from './policy.ts';
-import type { Neighbour, Offer, State } from './state.ts';
+import type { Choice, Neighbour, Offer, State } from './state.ts';
 
 export function silent({ link, neighbour, cost, up }: Interface): Neighbour {
   return {
@@ -66,33 +66,33 @@ export function receiveOpen(self: Process, state: State, neighbour: Neighbour, h
 }
 
 /** Whether a neighbour knows already what it would be told. */
-function isSame(offer: Offer | null, told: Offer | undefined): boolean {
+function isKnown(offer: Offer | null, told: Offer | undefined): boolean {
   return offer === null
     ? told === undefined
-    : told !== undefined && offer.cost === told.cost && joinNames(offer.path) === joinNames(told.path);
+    : told !== undefined && offer.cost === told.cost && isSame(offer.path, told.path);
+}
+
+function offerFor(self: Process, choice: Choice | undefined, neighbour: Neighbour): Offer | null {
+  if (!choice || !(exports(self.config, self.id, choice, neighbour) || self.bug('tells-everybody'))) return null;
+  const { path, cost } = choice;
+  return self.config.aigp ? { path, cost } : { path };
 }
 
 /** What a neighbour has to be told of the destinations that wait: new ways, and those taken back. */
 function newsFor(self: Process, state: State, neighbour: Neighbour): (readonly [string, Offer | null])[] {
-  return neighbour.waiting.flatMap((to) => {
-    const choice = tableGet(state.choices, to);
-    const offer =
-      choice && (exports(self.config, self.id, choice, neighbour) || self.bug('tells-everybody'))
-        ? { path: choice.path, ...(self.config.aigp && { cost: choice.cost }) }
-        : null;
-    const told = tableGet(neighbour.told, to);
-    return isSame(offer, told) ? [] : [[to, offer] as const];
-  });
+  return neighbour.waiting
+    .map((to) => [to, offerFor(self, tableGet(state.choices, to), neighbour)] as const)
+    .filter(([to, offer]) => !isKnown(offer, tableGet(neighbour.told, to)));
 }
 
-function advertise(self: Process, state: State, neighbour: Neighbour): State {
-  if (!neighbour.open || neighbour.waiting.length === 0) return state;
+function advertise(self: Process, state: State, neighbour: Neighbour): Neighbour {
+  if (!neighbour.open || neighbour.waiting.length === 0) return neighbour;
   if (neighbour.heldUntil !== null) {
     self.setTimer(`advertise:${neighbour.link}`, Math.max(0, neighbour.heldUntil - self.monotonic));
-    return state;
+    return neighbour;
   }
   const offers = newsFor(self, state, neighbour);
-  if (offers.length === 0) return withNeighbour(state, { ...neighbour, waiting: [] });
+  if (offers.length === 0) return neighbourWith(neighbour, { waiting: [] });
   const number = neighbour.sent + 1;
   self.send(neighbour.node, { kind: 'Update', number, offers }, neighbour.link);
   const told = offers.reduce(
@@ -103,8 +103,7 @@ function advertise(self: Process, state: State, neighbour: Neighbour): State {
   const interval = self.config.advertisementInterval;
   const wait = interval - self.random(Math.floor(interval / 4 / MILLISECOND) + 1) * MILLISECOND;
   if (wait > 0) self.setTimer(`advertise:${neighbour.link}`, wait, true);
-  return withNeighbour(state, {
-    ...neighbour,
+  return neighbourWith(neighbour, {
     sent: number,
     told,
     waiting: [],
@@ -114,15 +113,8 @@ function advertise(self: Process, state: State, neighbour: Neighbour): State {
 
 /** Tells all neighbours what they have to know, as soon as they may be told. */
 export function advertiseAll(self: Process, state: State): State {
-  return state.neighbours.reduce(
-    (after, { link }) =>
-      advertise(
-        self,
-        after,
-        after.neighbours.find((neighbour) => neighbour.link === link)!,
-      ),
-    state,
-  );
+  const neighbours = state.neighbours.map((neighbour) => advertise(self, state, neighbour));
+  return neighbours.every((neighbour, at) => neighbour === state.neighbours[at]) ? state : { ...state, neighbours };
 }
 
 /** Tells the neighbours that we are there, and ends the sessions of those who are silent for too long. */

@@ -8,6 +8,7 @@ import { policyOf } from '../../policies/policies.ts';
 import { readied, reconfigureScale, startScale, syncScale } from './autoscale.ts';
 import { availability, reopened, weightOf } from './available.ts';
 import { policyIn } from './choosing.ts';
+import { balancerWith, knownWith } from '../copies.ts';
 import { keyOf } from '../client.ts';
 import { admitted, admitWaiting, armTimeout, dispatch, reply } from './forwarding.ts';
 import { checkAll, checkAnswered, knowsNothing, planChecks } from './health.ts';
@@ -163,13 +164,13 @@ function settled(
   known = state.servers[server]!,
 ): BalancerState {
   const { latency, latencyAt } = observed(known, now - at, now, config.decay);
-  const lessBusy = Object.assign({ ...known }, { active: known.active - 1, latency, latencyAt });
+  const lessBusy = knownWith(known, { active: known.active - 1, latency, latencyAt });
   const changes = {
     servers: state.servers.with(server, lessBusy),
     underway: tableRemove(state.underway, keyOf(stream)),
     retrying: state.retrying - (attempt > 1 ? 1 : 0),
   };
-  return Object.assign({ ...state }, changes);
+  return balancerWith(state, changes);
 }
 
 function answered(

@@ -6,6 +6,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { lookedAt } from '../../policies/peak-ewma.ts';
 import { candidatesOf } from './available.ts';
 import { chosenFrom } from './choosing.ts';
+import { balancerWith, knownWith } from '../copies.ts';
 import { keyOf } from '../client.ts';
 import { keyAssignmentAfter } from './key-assignment.ts';
 import type { BalancerState, Config, ForwardedRequest, Message, PendingRetry, Status, Timer } from '../state.ts';
@@ -71,7 +72,7 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
   self.send(target, { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer });
   const servers = state.policy === 'peak-ewma' ? withDecayedLatencies(self, state.servers, drawn) : state.servers;
   const known = servers[server]!;
-  const busier = Object.assign({ ...known }, { active: known.active + 1, picked: known.picked + 1 });
+  const busier = knownWith(known, { active: known.active + 1, picked: known.picked + 1 });
   const underway: ForwardedRequest = {
     client,
     request,
@@ -96,8 +97,7 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
     isEased: config.slowStart > 0 && candidates.some(({ index, weight }) => weight !== state.servers[index]!.weight),
     chosen: { to: target, among: runnersUp(config, drawn, server) },
   };
-  // Not one literal that spreads and sets: each field set so costs half a microsecond, and this runs for every request.
-  const after: BalancerState = Object.assign({ ...state }, changes);
+  const after = balancerWith(state, changes);
   armTimeout(self, after);
   return after;
 }

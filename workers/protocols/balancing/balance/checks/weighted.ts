@@ -2,6 +2,7 @@
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
+import { notesOf } from '../../../shared/folds/notes.ts';
 import { commonDivisor } from '../../policies/policy.ts';
 import { weightOf } from '../balancer/available.ts';
 import { countAt, isSame, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
@@ -66,10 +67,8 @@ function restarted({ policy, open, weights, cycle }: Cycle): Cycle {
   return { policy, open, weights, cycle, made: 0, counts: noCounts };
 }
 
-function picksOf({ effects }: TapeEvent): readonly number[] {
-  return effects.flatMap((effect) =>
-    effect.kind === 'note' && effect.key === 'balance.pick' ? [Number(effect.args['server'])] : [],
-  );
+function picksOf(event: TapeEvent): readonly number[] {
+  return notesOf(event, 'balance.pick').map((args) => Number(args['server']));
 }
 
 function chosen({ policy, open, weights, cycle, made, counts }: Cycle, server: number): Cycle {

@@ -1,0 +1,96 @@
+/** Whole programs, timed from start to exit as a person waits for them. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { race, type Timing } from '../support/measure.ts';
+import { goal } from '../support/table.ts';
+
+export type Command = readonly [program: string, ...args: string[]];
+
+/** The benchmarks run from a bundle in `build/`, beside the command line. */
+const BUILD = import.meta.dirname;
+const ENTRY = 'workers/dev/tools/netsplit.js';
+const OUTPUT_MAX = 1_000_000_000;
+
+/** Reading extra certificates takes Node longer than starting, which would flatter every ratio to an empty Node. */
+const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+
+export function succeeds([program, ...args]: Command): boolean {
+  return spawnSync(program, args, { stdio: 'ignore' }).status === 0;
+}
+
+/** A temporary folder in which commands run, with Netsplit as it is installed: a checkout first checks its sources. */
+class Folder {
+  readonly #path = mkdtempSync(path.join(os.tmpdir(), 'netsplit-bench-'));
+
+  constructor() {
+    const built = readdirSync(BUILD).filter((name) => name.startsWith('netsplit.'));
+    for (const file of ['package.json', ENTRY, ...built.map((name) => `build/${name}`)]) {
+      mkdirSync(path.dirname(path.join(this.#path, file)), { recursive: true });
+      copyFileSync(path.join(BUILD, '..', file), path.join(this.#path, file));
+    }
+  }
+
+  write(name: string, text: string): void {
+    writeFileSync(path.join(this.#path, name), text);
+  }
+
+  /** @throws where the command fails */
+  output([program, ...args]: Command): string {
+    return execFileSync(program, args, {
+      cwd: this.#path,
+      env,
+      encoding: 'utf8',
+      stdio: 'pipe',
+      maxBuffer: OUTPUT_MAX,
+    });
+  }
+
+  /** Runs the commands in turn. Ratios are to the first. */
+  race(
+    commands: readonly Command[],
+    rounds: number,
+  ): (Timing & { readonly seconds: number; readonly output: string })[] {
+    const outputs: string[] = [];
+    const contestants = commands.map((command, at) => ({
+      name: command.join(' '),
+      units: 1,
+      run: () => void (outputs[at] = this.output(command)),
+    }));
+    return race(contestants, rounds).map((timing, at) => ({
+      ...timing,
+      seconds: timing.unit / 1e9,
+      output: outputs[at]!,
+    }));
+  }
+
+  remove(): void {
+    rmSync(this.#path, { recursive: true });
+  }
+}
+
+export function inFolder(work: (folder: Folder) => string): string {
+  const folder = new Folder();
+  try {
+    return work(folder);
+  } finally {
+    folder.remove();
+  }
+}
+
+export function netsplit(...args: readonly string[]): Command {
+  return [process.execPath, ENTRY, ...args];
+}
+
+/** What the benchmarks read of `run --json`. */
+type Summary = {
+  readonly events: number;
+  readonly time: number;
+  readonly metrics: { readonly [name: string]: number };
+};
+
+export const summaryIn = (output: string): Summary => JSON.parse(output) as Summary;
+
+/** A ratio that must not be above a limit. */
+export const atMost = (most: number, ratio: number) => goal(`at most ${most}`, ratio <= most);

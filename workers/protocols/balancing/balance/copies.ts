@@ -1,0 +1,68 @@
+/**
+ * Changed copies of the states that every request changes. Written out key by key: Node 20 spreads an object that holds
+ * a time ten times as slowly as it builds one.
+ */
+import type { BalancerState, ClientState, Known, ServerState } from './state.ts';
+
+export function clientWith(state: ClientState, changes: Partial<ClientState>): ClientState {
+  const { role, place, clients, begun, since, pending, done, failed } = state;
+  return Object.assign({ role, place, clients, begun, since, pending, done, failed }, changes);
+}
+
+export function serverWith(state: ServerState, changes: Partial<ServerState>): ServerState {
+  const { role, bootedAt, index, workers, speed, discipline, rate, failing } = state;
+  const { arrived, served, refused, waiting, serving } = state;
+  return Object.assign(
+    { role, bootedAt, index, workers, speed, discipline, rate, failing, arrived, served, refused, waiting, serving },
+    changes,
+  );
+}
+
+export function knownWith(known: Known, changes: Partial<Known>): Known {
+  const copy: Known = {
+    index: known.index,
+    server: known.server,
+    weight: known.weight,
+    active: known.active,
+    picked: known.picked,
+    queue: known.queue,
+    latency: known.latency,
+    latencyAt: known.latencyAt,
+    healthy: known.healthy,
+    checked: known.checked,
+    streak: known.streak,
+    errors: known.errors,
+    ejectedUntil: known.ejectedUntil,
+    ejections: known.ejections,
+    returnedAt: known.returnedAt,
+    since: known.since,
+  };
+  return Object.assign(copy, changes);
+}
+
+export function balancerWith(state: BalancerState, changes: Partial<BalancerState>): BalancerState {
+  const copy: BalancerState = {
+    role: state.role,
+    policy: state.policy,
+    memory: state.memory,
+    servers: state.servers,
+    streams: state.streams,
+    underway: state.underway,
+    again: state.again,
+    retrying: state.retrying,
+    checks: state.checks,
+    checkedAt: state.checkedAt,
+    sweptAt: state.sweptAt,
+    waiting: state.waiting,
+    scale: state.scale,
+    bucket: state.bucket,
+    held: state.held,
+    placing: state.placing,
+    chosen: state.chosen,
+    isEased: state.isEased,
+    open: state.open,
+    out: state.out,
+    panic: state.panic,
+  };
+  return Object.assign(copy, changes);
+}
