@@ -14,6 +14,7 @@ import type { ListOptions } from './commands/list.ts';
 import type { RoutesOptions } from './commands/routes.ts';
 import type { RunOptions } from './commands/run.ts';
 import type { ServeOptions } from './commands/serve.ts';
+import type { SweepOptions } from './commands/sweep.ts';
 import { faultKinds } from '../core/model/fault.ts';
 import { codecNames } from '../wire/codec-names.ts';
 import { CommandError, oneLine } from './system/terminal.ts';
@@ -38,6 +39,10 @@ export const examples: { readonly [command: string]: readonly string[] } = {
   hunt: [
     'hunt raft-chaos --seeds 1..1000 --bug term-not-persisted --shrink --out failure.json',
     'hunt raft-chaos --seeds 1..1000000 --shard 3/20 --json',
+  ],
+  sweep: [
+    'sweep balance-two-choices --vary load=50%..95%:5% --vary policy=random,least-connections --svg p99.svg',
+    'sweep raft-chaos --vary links.loss=0%,1%,5% --metric delayP99Ms --seeds 1..20 --csv runs.csv',
   ],
   explore: [
     'explore paxos-count',
@@ -84,7 +89,8 @@ export function program(
       ? made.addHelpText('after', `\nExamples:\n${lines.map((line) => `  netsplit ${line}\n`).join('')}`)
       : made;
   };
-  for (const add of [addRunning, addChecking, addTools]) add({ command, terminal, catalog, workerPool, finished });
+  const adding = { command, terminal, catalog, workerPool, finished };
+  for (const add of [addRunning, addSweep, addChecking, addTools]) add(adding);
   return root;
 }
 
@@ -146,6 +152,30 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     .action(async (graph: string, options: RoutesOptions) => {
       const { routes } = await import('./commands/routes.ts');
       finished(await routes(graph, options, terminal, catalog));
+    });
+}
+
+function addSweep({ command, terminal, catalog, workerPool, finished }: Adding): void {
+  command('sweep [scenario]', 'measures a scenario over the values of one or two settings and over seeds, on all cores')
+    .option(
+      '--vary <name=values>',
+      'a setting of --set with its values: a,b,c or FROM..TO:STEP, with units; once, or twice for several curves',
+      repeated,
+    )
+    .option('--metric <name>', 'a figure of the headline or a metric; may repeat (default: the headline)', repeated)
+    .option('--seeds <range>', 'the seeds of each point', '1..5')
+    .option('--set <name=value>', 'a setting that stays the same; may repeat', repeated)
+    .option('--bug <name>', 'turn a bug switch on; may repeat', repeated)
+    .option('--until <time>', 'the virtual time of each run, such as 60s')
+    .option('--warm-up <part>', 'what the headline leaves out: a share of the requests, or a time', '10%')
+    .option('--shard <i/n>', 'make only the i-th of n equal shares of the runs')
+    .option('--merge <files...>', 'no sweep: put the results (--json) of shards together')
+    .option('--csv <file>', 'write a row for each run')
+    .option('--svg <file>', 'draw the curves of the first metric')
+    .option('--json', 'print one JSON document')
+    .action(async (scenario: string | undefined, options: SweepOptions) => {
+      const { sweep } = await import('./commands/sweep.ts');
+      finished(await sweep(scenario, options, terminal, catalog, workerPool));
     });
 }
 

@@ -19,6 +19,7 @@ import type {
   ChunkSlot,
   TapeIndex,
 } from '../core/contract/tape.ts';
+import type { Measurement, SweepMethod, SweepPlan, SweepRequest, Variable } from '../core/contract/sweep.ts';
 import type { Trial, Why } from '../core/contract/why.ts';
 import type { Missing, Violation } from '../core/model/invariant.ts';
 import type { Json } from '../core/util/json.ts';
@@ -170,5 +171,10 @@ export interface Simulator {
    * cannot reproduce the path.
    */
   exploredWay(): Promise<Counterexample | null>;
+  /** The settings that a sweep can vary in a scenario which has been opened. */
+  variables(request: OpenRequest): Promise<readonly Variable[]>;
+  planSweep(request: SweepRequest): Promise<Answer<SweepPlan>>;
+  /** Measures one run of a sweep. Blocks the worker, so the caller uses separate workers. */
+  sweepRun(request: OpenRequest, method: SweepMethod): Promise<Answer<Measurement>>;
   close(run: RunId): Promise<void>;
 }

@@ -17,7 +17,12 @@ import {
   type HuntRequest,
   type Inspection,
   type MeasuredAt,
+  type Measurement,
   type Measures,
+  type SweepMethod,
+  type SweepPlan,
+  type SweepRequest,
+  type Variable,
   type Offer,
   type OpenFileRequest,
   type OpenRequest,
@@ -416,6 +421,18 @@ class Service implements Simulator {
   async #loadSearches(): Promise<Searches> {
     const searches = await import('./searches.ts');
     return (this.#searches ??= new searches.Searches(this.#catalog));
+  }
+
+  async variables(request: OpenRequest): Promise<readonly Variable[]> {
+    return (await import('./sweeps.ts')).variables(request, this.#catalog);
+  }
+
+  async planSweep(request: SweepRequest): Promise<Answer<SweepPlan>> {
+    return answered(async () => (await import('./sweeps.ts')).plan(request, this.#catalog));
+  }
+
+  async sweepRun(request: OpenRequest, method: SweepMethod): Promise<Answer<Measurement>> {
+    return answered(async () => (await import('./sweeps.ts')).run(request, method, this.#catalog));
   }
 
   async close(run: RunId): Promise<void> {

@@ -39,6 +39,10 @@ const ExploreDialog = lazyComponent(
   () => import('../../dialogs/hunt/ExploreDialog.tsx'),
   (module) => module.ExploreDialog,
 );
+const ExperimentDialog = lazyComponent(
+  () => import('../../dialogs/experiment/ExperimentDialog.tsx'),
+  (module) => module.ExperimentDialog,
+);
 const ShareDialog = lazyComponent(
   () => import('../../dialogs/share/ShareDialog.tsx'),
   (module) => module.ShareDialog,
@@ -88,7 +92,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
   const charts = useStore(session.store, (state) => state.info.charts === true);
   const hasSettings = useStore(session.store, (state) => state.info.scenario.parameters.length > 0);
   const drawable = useStore(session.store, ({ info }) => !info.fixed && !info.scenario.runs);
-  const [asking, ask] = useState<OpenedMenu | 'compare' | 'explore'>(first);
+  const [asking, ask] = useState<OpenedMenu | 'compare' | 'explore' | 'experiment'>(first);
   const close = (): void => ask(null);
   const tellDone = useEffectEvent(done);
   useEffect(() => {
@@ -155,6 +159,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
       ? [{ id: 'redraw', name: text('app.redraw'), icon: 'plus', onSelect: () => drawOn(session) } as const]
       : []),
     { id: 'settings', name: text('parameters.title'), icon: 'pen', onSelect: () => ask('settings') },
+    { id: 'experiment', name: text('app.experiment'), icon: 'table', onSelect: () => ask('experiment') },
     { id: 'hunt', name: text('app.hunt'), icon: 'search', onSelect: () => ask('hunt') },
     { id: 'explore', name: text('app.explore'), icon: 'fork', onSelect: () => ask('explore') },
     { id: 'share', name: text('app.share'), icon: 'share', separated: true, onSelect: () => ask('share') },
@@ -190,6 +195,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     share: <ShareDialog session={session} close={close} />,
     compare: <CompareMenu session={session} at={at} compare={(set) => void compare(set)} close={close} />,
     settings: <SettingsDialog session={session} open={(request) => void runAnew(request)} close={close} />,
+    experiment: <ExperimentDialog session={session} open={settle} close={close} />,
     hunt: <HuntDialog session={session} close={close} />,
     explore: <ExploreDialog session={session} close={close} />,
   };

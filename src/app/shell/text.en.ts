@@ -8,6 +8,7 @@ export const texts = {
   'app.compare': 'Compare with another policy…',
   'app.compare.settings': 'Compare two runs…',
   'app.separate': 'Keep only run {run}',
+  'app.experiment': 'Experiment…',
   'app.hunt': 'Find a bug…',
   'app.explore': 'Try every order…',
   'app.undo': 'Undo',

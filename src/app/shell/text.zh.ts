@@ -8,6 +8,7 @@ export const texts = {
   'app.compare': '与另一种策略比较…',
   'app.compare.settings': '比较两次运行…',
   'app.separate': '只保留运行 {run}',
+  'app.experiment': '实验…',
   'app.hunt': '找出错误…',
   'app.explore': '穷举所有顺序…',
   'app.undo': '撤销',

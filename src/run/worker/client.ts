@@ -12,7 +12,9 @@ import {
   type Explored,
   type FileSummary,
   type HuntOutcome,
+  type Measurement,
   type PacketList,
+  type SweepPlan,
   type Recording,
   type EventChunk,
   type ChunkPart,
@@ -216,6 +218,9 @@ export function connect(start: () => Worker): SimulatorClient {
         ask<Answer<Counterexample | null>>((remote) => remote.counterexample(request, seed, small)),
       explore: (request, states) => ask<Answer<Explored>>((remote) => remote.explore(request, states)),
       exploredWay: () => ask((remote) => remote.exploredWay()),
+      variables: (request) => ask((remote) => remote.variables(request)),
+      planSweep: (request) => ask<Answer<SweepPlan>>((remote) => remote.planSweep(request)),
+      sweepRun: (request, method) => ask<Answer<Measurement>>((remote) => remote.sweepRun(request, method)),
       close(run) {
         closed.add(run);
         return ask((remote) => remote.close(run));

@@ -7,11 +7,8 @@ import { recordingSchema } from '../../io/recordings/recording-schema.ts';
 import { readRecording } from '../../io/recordings/recording.ts';
 import { amount, json, list, name, object, time, validated, whole } from '../../io/text/validate.ts';
 import { readFile } from '../system/input.ts';
-import { CommandError } from '../system/terminal.ts';
+import { mergedShards, SEEDS_MAX } from './shards.ts';
 import type { Registry } from '../../core/model/protocol.ts';
-
-/** Seeds of one result. */
-export const SEEDS_MAX = 10_000_000;
 
 const names = list(name, 100);
 
@@ -83,33 +80,11 @@ export function readResult(file: string, registry: Registry): HuntResult {
  * @throws CommandError where they are of different hunts, or one share comes twice
  */
 export function merged(results: readonly (readonly [file: string, result: HuntResult])[]): HuntResult {
-  const [first] = results;
-  if (!first) throw new CommandError('--merge expects files');
-  const [firstFile, one] = first;
-  const seen = new Map<number, string>();
-  for (const [file, result] of results) {
-    for (const part of ['of', 'faults', 'seeds', 'shardCount'] as const) {
-      if (JSON.stringify(result[part]) !== JSON.stringify(one[part])) {
-        throw new CommandError('{file} and {firstFile} are of different hunts: {part} is not the same', {
-          file,
-          firstFile,
-          part: partNames[part],
-        });
-      }
-    }
-    for (const shard of result.shards) {
-      const other = seen.get(shard);
-      if (other !== undefined) {
-        throw new CommandError('{file} and {other} both hold share {shard} of {count}', {
-          file,
-          other,
-          shard,
-          count: one.shardCount,
-        });
-      }
-      seen.set(shard, file);
-    }
-  }
+  const shards = mergedShards(results, 'hunts', [
+    ['of', 'the scenario with its settings'],
+    ['faults', 'the list of faults'],
+    ['seeds', 'the range of seeds'],
+  ]);
   const all = results.map(([, result]) => result);
   const sum = (part: 'tried' | 'fine'): number => all.reduce((total, result) => total + result[part], 0);
   const bySeed = <Item extends { readonly seed: number }>(items: readonly Item[]): Item[] =>
@@ -117,8 +92,8 @@ export function merged(results: readonly (readonly [file: string, result: HuntRe
   const seconds = Math.max(...all.map((result) => result.seconds));
   const recordings = all.flatMap(({ recording }) => (recording ? [recording] : []));
   return {
-    ...one,
-    shards: [...seen.keys()].sort((a, b) => a - b),
+    ...all[0]!,
+    shards,
     ...(all.some((result) => result.interrupted) && { interrupted: true }),
     tried: sum('tried'),
     fine: sum('fine'),
@@ -130,13 +105,6 @@ export function merged(results: readonly (readonly [file: string, result: HuntRe
     recording: bySeed(recordings)[0] ?? null,
   };
 }
-
-const partNames = {
-  of: 'the scenario with its settings',
-  faults: 'the list of faults',
-  seeds: 'the range of seeds',
-  shardCount: 'the number of shares',
-} as const;
 
 /** Three significant digits are enough. */
 export function rate(seeds: number, seconds: number): number {

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import type { HuntOutcome, Recording } from '../../service/contract.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
@@ -7,11 +6,21 @@ import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { faultKinds, survivableFaults, type FaultKind } from '../../core/model/fault.ts';
 import { SECOND } from '../../core/model/time.ts';
 import type { WorkerPool, Hunting } from './worker-pool.ts';
-import { merged, rate, readResult, SEEDS_MAX, tally, type HuntResult } from './hunt-result.ts';
+import { merged, rate, readResult, tally, type HuntResult } from './hunt-result.ts';
 import { findScenario, inputsOf } from '../system/input.ts';
-import { interruptedStatus, unlessInterrupted } from '../system/interrupt.ts';
+import { interruptedStatus } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
 import { saveRecording } from './save-recording.ts';
+import {
+  checkScenarioOrMerge,
+  fingerprintOf,
+  inBatches,
+  seedsOf,
+  shardOf,
+  share,
+  withWorkerPool,
+  type Context,
+} from './shards.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
@@ -31,22 +40,6 @@ export type HuntOptions = {
   readonly json?: true;
 };
 
-/** `1..1000`, or one seed. */
-function seedsOf(text: string): { readonly first: number; readonly last: number } {
-  const match = /^(\d+)(?:\.\.(\d+))?$/.exec(text);
-  const first = Number(match?.[1]);
-  const last = Number(match?.[2] ?? match?.[1]);
-  const fits =
-    match && Number.isSafeInteger(first) && Number.isSafeInteger(last) && first <= last && last - first < SEEDS_MAX;
-  if (!fits) {
-    throw new CommandError('--seeds is {text}; a range such as 1..1000 is expected, of at most {most} seeds', {
-      text: shown(text),
-      most: SEEDS_MAX,
-    });
-  }
-  return { first, last };
-}
-
 function faultsOf(text: string | undefined): readonly FaultKind[] {
   if (text === undefined) return survivableFaults;
   const named = text.split(',').map((part) => part.trim());
@@ -61,46 +54,8 @@ function faultsOf(text: string | undefined): readonly FaultKind[] {
   });
 }
 
-function shardOf(text: string | undefined): { readonly index: number; readonly count: number } {
-  if (text === undefined) return { index: 1, count: 1 };
-  const match = /^(\d{1,7})\/(\d{1,7})$/.exec(text);
-  const [index, count] = [Number(match?.[1]), Number(match?.[2])];
-  if (match && index >= 1 && index <= count) return { index, count };
-  throw new CommandError('--shard is {text}; I/N is expected, I from 1 to N', { text: shown(text) });
-}
-
-/** Every N-th seed: hard ones stand together, and no share gets them all. */
-function share(
-  { first, last }: { readonly first: number; readonly last: number },
-  { index, count }: { readonly index: number; readonly count: number },
-): number[] {
-  const seeds: number[] = [];
-  for (let seed = first + index - 1; seed <= last; seed += count) seeds.push(seed);
-  return seeds;
-}
-
 /** Seeds that a thread gets at once: few enough that all end together, enough that talking costs nothing. */
 const BATCH_MAX = 16;
-
-/** What a hunt needs besides its scenario. */
-type Context = {
-  readonly terminal: Terminal;
-  readonly newWorkerPool: () => Promise<WorkerPool>;
-  readonly signal: AbortSignal | undefined;
-};
-
-/** Has a crew of its own do some work. @returns undefined when the command was interrupted */
-async function withWorkerPool<Value>(
-  { newWorkerPool, signal }: Context,
-  work: (workerPool: WorkerPool) => Promise<Value>,
-): Promise<Value | undefined> {
-  const workerPool = await newWorkerPool();
-  try {
-    return await unlessInterrupted(signal, async () => work(workerPool));
-  } finally {
-    await workerPool.end();
-  }
-}
 
 /** Runs all seeds, one batch for each thread at a time, or as many as are done when the command is interrupted. */
 async function runSeeds(hunting: Hunting, seeds: readonly number[], context: Context): Promise<HuntOutcome[]> {
@@ -113,17 +68,8 @@ async function runSeeds(hunting: Hunting, seeds: readonly number[], context: Con
     if (outcome.result === 'violation') failed++;
     showProgress();
   };
-  let next = 0;
-  const work = async (workerPool: WorkerPool): Promise<void> => {
-    const batch = Math.max(1, Math.min(BATCH_MAX, Math.floor(seeds.length / (4 * workerPool.size))));
-    while (next < seeds.length && !context.signal?.aborted) {
-      await workerPool.hunt(hunting, seeds.slice(next, (next += batch)), report);
-    }
-  };
   showProgress();
-  await withWorkerPool(context, async (workerPool) =>
-    Promise.all(Array.from({ length: workerPool.size }, async () => work(workerPool))),
-  );
+  await inBatches(seeds, BATCH_MAX, context, async (workerPool, batch) => workerPool.hunt(hunting, batch, report));
   return outcomes;
 }
 
@@ -165,7 +111,7 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
   return {
     hunt: 1,
     scenario: scenario.id,
-    of: createHash('sha256').update(JSON.stringify(scenario)).digest('hex'),
+    of: fingerprintOf(scenario),
     bugs: scenario.bugs.slice(),
     faults: faults.slice(),
     seeds,
@@ -228,10 +174,7 @@ export async function hunt(
   catalog: Catalog,
   newWorkerPool: () => Promise<WorkerPool>,
 ): Promise<number> {
-  if (options.merge && name !== undefined) {
-    throw new CommandError('--merge puts results together and runs nothing: no scenario is expected');
-  }
-  if (!options.merge && name === undefined) throw new CommandError('a scenario is expected, or --merge with files');
+  checkScenarioOrMerge(name, options.merge);
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
   const signal = options.merge ? undefined : terminal.catchInterrupt?.();
   const result = options.merge

@@ -8,7 +8,7 @@ import { CommandError } from '../system/terminal.ts';
 import type { LoadedScenario } from '../../service/requested-scenario.ts';
 
 /** `NAME=VALUE` as typed; the scenario says what type VALUE has. `NAME=@FILE` reads what may come from a file. */
-function settingsOf(
+export function settingsOf(
   { scenario, registry }: LoadedScenario,
   texts: readonly string[],
 ): { readonly [name: string]: Json } {

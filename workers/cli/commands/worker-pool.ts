@@ -1,9 +1,10 @@
-/** Who does the work of a hunt: this thread alone, or one thread a core. */
+/** Who does the work of a hunt or a sweep: this thread alone, or one thread a core. */
 import { availableParallelism } from 'node:os';
 import workerpool from 'workerpool';
 import { counterexample } from '../../analysis/hunt/counterexample.ts';
 import { huntSeed } from '../../analysis/hunt/hunt.ts';
-import type { HuntOutcome, Recording } from '../../service/contract.ts';
+import { measure } from '../../analysis/sweep/measure.ts';
+import type { HuntOutcome, Measurement, Recording, SweepMethod } from '../../service/contract.ts';
 import type { FaultKind } from '../../core/model/fault.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
@@ -20,12 +21,13 @@ export interface WorkerPool {
   /** @param report hears of each seed as soon as it is tried, so that an interrupted hunt loses none */
   hunt(hunting: Hunting, seeds: readonly number[], report: Report): Promise<void>;
   record(hunting: Hunting, seed: number, shrink: boolean): Promise<Recording | null>;
+  measure(scenario: Scenario, method: SweepMethod): Promise<Measurement>;
   /** Stops whatever is under way. */
   end(): Promise<void>;
 }
 
 /** What a thread can be asked to do. */
-function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record'> {
+function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record' | 'measure'> {
   const huntOf = async (hunting: Hunting) => ({ ...hunting, registry: await registryFor(hunting.scenario, catalog) });
   return {
     async hunt(hunting, seeds, report = workerpool.workerEmit) {
@@ -33,6 +35,7 @@ function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record'> {
       for (const seed of seeds) report(huntSeed(hunt, seed).outcome);
     },
     record: async (hunting, seed, shrink) => counterexample(await huntOf(hunting), seed, shrink)?.recording ?? null,
+    measure: async (scenario, method) => measure(scenario, await registryFor(scenario, catalog), method),
   };
 }
 
@@ -49,6 +52,7 @@ export function threads(script: string): WorkerPool {
     size,
     hunt: async (hunting, seeds, report) => pool.exec('hunt', [hunting, seeds], { on: report }),
     record: async (...args) => pool.exec('record', args),
+    measure: async (...args) => pool.exec('measure', args),
     async end() {
       await pool.terminate(true);
     },

@@ -7,6 +7,7 @@ import {
   type Headline,
   type HeadlineReading,
   type HeadlineSubject,
+  type Outcomes,
 } from '../model/headline.ts';
 import {
   LOSSES_MAX,
@@ -285,22 +286,28 @@ export class Folds {
     );
   }
 
+  #metric(world: World, name: string | null): number | null {
+    const index = this.metrics.findIndex((candidate) => candidate.name === name);
+    return this.metrics[index]?.read(this.#recorded(world, index), new KernelWorldView(world)) ?? null;
+  }
+
+  /** The delays and losses so far, of which the headline is made; null if the run computes no metrics. */
+  outcomes(world: World): Outcomes | null {
+    if (!this.#headline) return null;
+    const value = this.#recorded(world, this.metrics.length + this.charts.length);
+    return this.#headline.read(value, (name) => this.#metric(world, name), new KernelWorldView(world));
+  }
+
   /** Reads the headline at the world's current time; null if the run computes no metrics. */
   headline(world: World): HeadlineReading | null {
-    if (!this.#headline) return null;
-    const worldView = new KernelWorldView(world);
-    const metric = (name: string | null): number | null => {
-      const index = this.metrics.findIndex((candidate) => candidate.name === name);
-      return this.metrics[index]?.read(this.#recorded(world, index), worldView) ?? null;
-    };
-    const value = this.#recorded(world, this.metrics.length + this.charts.length);
-    const outcomes = this.#headline.read(value, metric, worldView);
+    const outcomes = this.outcomes(world);
+    if (!outcomes) return null;
     return {
       ...figuresOf(outcomes, world.time),
       time: world.time,
       delivered: outcomes.delays.histogram.count,
       lost: outcomes.lost,
-      key: metric(this.subject.keyMetric),
+      key: this.#metric(world, this.subject.keyMetric),
     };
   }
 

@@ -4,7 +4,7 @@ import type { NoteArgs } from './event.ts';
 import type { Family } from './presentation/family.ts';
 import type { Headline } from './headline.ts';
 import type { Invariant, Metric } from './invariant.ts';
-import type { Json } from '../util/json.ts';
+import type { Json, JsonObject } from '../util/json.ts';
 import type { CarriedMessage } from './packet.ts';
 import type { Placement } from './placement.ts';
 import type { ConfigOf, RequestOf, Requests, Settings } from './setting.ts';
@@ -219,6 +219,8 @@ export interface ProtocolEntry {
   readonly headline?: Headline;
   /** The metric that stands beside delay, throughput and reliability. */
   readonly keyMetric?: string;
+  /** For `--set load`: the settings with which requests arrive at this share of the capacity; null if there are none. */
+  atLoad?(config: JsonObject, load: number): JsonObject | null;
   readonly charts?: readonly ChartFold[];
   readonly bugs: readonly BugSwitch[];
   /** How messages are encoded in packets. Without this, the protocol's messages do not appear in captures. */

@@ -26,7 +26,7 @@ A reader that stops early, as \`| head -1\` does, changes no status: the command
 
 ## Files that a command writes
 
-An output (\`--tape\`, \`--pcapng\`, \`--har\`, \`--shiviz\`, \`--out\`) is checked before the work begins. It is refused with status 2 if it cannot be
+An output (\`--tape\`, \`--pcapng\`, \`--har\`, \`--shiviz\`, \`--out\`, \`--csv\`, \`--svg\`) is checked before the work begins. It is refused with status 2 if it cannot be
 written, or if it is an input or another output, under any name or link.
 
 A file is written under a temporary name in its folder and then renamed, so after a failure an earlier file is as it was. A symbolic link is
@@ -41,6 +41,7 @@ result is partial, and their JSON has \`"interrupted": true\`. A second Ctrl+C e
 | command | after Ctrl+C |
 | --- | --- |
 | \`hunt\` | prints the seeds tried so far, and writes the first failure among them to \`--out\`, without shrinking it. \`--merge\` takes such a result, and is then partial too |
+| \`sweep\` | prints the finished runs, and writes them to \`--csv\` and \`--svg\`. \`--merge\` takes such a result too |
 | \`explore\` | prints the states and violations found so far, and writes the way to the first violation to \`--out\` |
 | \`run\` | prints the run so far and writes no file; it names the \`--events\` with which the files are written up to there |
 `;
@@ -55,6 +56,7 @@ One JSON document and nothing else. Virtual times are whole numbers of nanosecon
 | \`run\` | \`scenario\`, \`seed\`, \`events\`, \`time\`, \`digest\` (SHA-256 of all events, the same in every browser and in Node), \`violations\` (\`invariant\`, \`event\`, \`time\`), \`losses\` (the same, where the system as it is set does not promise what the invariant says), \`headline\` (\`delayMeanMs\`, \`delayP50Ms\`, \`delayP99Ms\`, \`throughputPerS\`, \`reliability\`: see [Live metrics](metrics.md)), \`metrics\`, \`drops\` (by reason), \`warnings\` (\`code\`, \`text\`: also said on standard error before the run; they change no exit status) |
 | \`routes\` | \`nodes\`, \`routes\` (\`from\`, \`to\`, \`cost\`, \`next\`: all next hops of equal cost, \`path\`), \`events\`, \`time\`, \`messages\`, \`warnings\` |
 | \`hunt\` | \`hunt\` (the version of this document), what was tried (\`scenario\`, \`of\`: its SHA-256 with all settings, \`bugs\`, \`faults\`, \`seeds\`, \`shards\` of \`shardCount\`), \`tried\`, \`fine\`, \`violations\` (\`seed\`, \`invariant\`, \`event\`, \`time\`), \`unknown\`, \`halted\`, \`seconds\`, \`seedsPerSecond\`, \`recording\` of the first failure |
+| \`sweep\` | \`points\` (\`settings\`; \`metrics\`, each with \`mean\`, \`median\`, \`min\` and \`max\` over the seeds, or null; the numbers of \`runs\` and of \`unsteady\` ones), \`runs\` (\`point\`: an index into \`points\`, \`seed\`, \`metrics\`, \`steady\`, \`violation\`, \`halted\`), \`warnings\`, and what was asked: \`axes\`, \`metrics\`, \`seeds\`, \`until\`, \`warmUp\`, \`shards\` of \`shardCount\`. See [Sweeps](sweeps.md) |
 | \`explore\` | \`scenario\`, \`bugs\`, \`states\` (different ones), \`transitions\`, \`depth\` (steps to the farthest), \`complete\` (whether these are all), \`always\` and \`eventually\` (the invariants that are judged in every state, and at rest), \`checks\` (how many statements each state is judged by), \`ends\` (states in which nothing can happen any more), \`violations\` (\`invariant\`, \`depth\`, \`args\`, \`steps\`: the shortest way), \`first\` (after how many steps each kind of note can be written), \`seconds\` |
 | \`replay\` | \`scenario\`, \`seed\`, \`events\`, \`same\`, \`digest\`, \`recorded\`, \`changed\` (protocols whose behaviour has changed since), \`scenarioChanged\` (whether the built-in scenario has; the recorded one is run), \`violations\` (as in \`run\`: the replay goes on until the recorded ones have happened again, or to the end of the run), \`recordedViolations\` (null before version 4) |
 | \`check\` | \`verdict\`, \`operations\`, \`keys\` (\`key\`, \`operations\`, \`verdict\`, \`steps\`, \`prefix\`, \`value\`, \`blocked\`) |

@@ -41,7 +41,12 @@ const pureWith =
 
 const ofProtocolForPage = /^workers\/protocols\/.*\b(view|controls|scenarios|stories|text\.\w+)\.ts$/;
 const vocabulary = ['workers/core/model', 'workers/core/util'];
-const forPage = within('workers/service/contract.ts', 'workers/io/scenarios/search.ts', ...vocabulary);
+const forPage = within(
+  'workers/service/contract.ts',
+  'workers/io/scenarios/search.ts',
+  'workers/analysis/sweep/report',
+  ...vocabulary,
+);
 
 export const rules: readonly Rule[] = [
   {
@@ -55,7 +60,7 @@ export const rules: readonly Rule[] = [
     allows: ({ target }) => !/^(react|react-dom|zustand|d3(-.*)?)(\/|$)/.test(target),
   },
   {
-    says: 'src/ knows of workers/ only contract.ts, model/, the search, and a protocol’s view.ts, controls.ts, text.*.ts, scenarios.ts and stories.ts: ask the worker for the rest',
+    says: 'src/ knows of workers/ only contract.ts, model/, the search, a sweep’s report, and a protocol’s view.ts, controls.ts, text.*.ts, scenarios.ts and stories.ts: ask the worker for the rest',
     applies: product(within('src')),
     allows: ({ kind, target, specifier }) =>
       kind !== 'file' ||

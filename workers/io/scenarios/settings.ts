@@ -6,6 +6,8 @@ import { parseDuration } from '../../core/model/time.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { checkConfiguration, checkSimulated } from './configuration.ts';
 import { exchanged } from './exchange.ts';
+import { generalParameters, loadParameter, showing, withLoad } from './general-settings.ts';
+import { readNumber } from './setting-units.ts';
 import { grown } from './grown.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
@@ -20,11 +22,16 @@ export type Overrides = {
   readonly bugs?: readonly string[];
 };
 
-function parameterOf(scenario: Scenario, name: string): Parameter {
-  const parameter = scenario.parameters.find((candidate) => candidate.name === name);
+/** @throws InputError for a name that is neither a parameter of the scenario nor a general one */
+export function parameterOf(scenario: Scenario, name: string): Parameter {
+  const all = [...scenario.parameters, ...generalParameters];
+  const parameter = all.find((candidate) => candidate.name === name);
   if (parameter) return parameter;
   const known = scenario.parameters.map((candidate) => candidate.name);
-  const meant = nearest(name, known);
+  const meant = nearest(
+    name,
+    all.map((candidate) => candidate.name),
+  );
   if (meant !== null) throw new InputError('settings.unknown-nearest', { name: shown(name), nearest: meant });
   if (known.length === 0) throw new InputError('settings.none', { name: shown(name) });
   throw new InputError('settings.unknown', { name: shown(name), known });
@@ -46,9 +53,7 @@ export function checkParameterNames(
 
 /** One value as it is typed; what is no number or truth value stays text, and is refused by its type. */
 function readOne(parameter: Parameter, text: string): Json {
-  if (parameter.type === 'integer' || parameter.type === 'number') {
-    return /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/.test(text) ? Number(text) + 0 : text; // −0 is no value of ours
-  }
+  if (parameter.type === 'integer' || parameter.type === 'number') return readNumber(parameter, text) ?? text;
   if (parameter.type === 'boolean') return text === 'true' ? true : text === 'false' ? false : text;
   return parameter.type === 'duration' ? (parseDuration(text) ?? text) : text;
 }
@@ -88,6 +93,11 @@ function withParameter(scenario: Scenario, name: string, given: Json, registry: 
   const parameter = parameterOf(scenario, name);
   const value: Json = parameter.type === 'trace' && typeof given === 'string' ? readTrace(given) : given;
   checkParameterValue(parameter, value, new Set(scenario.topology.nodes.map(({ id }) => id)), name);
+  if (parameter === loadParameter) return withLoad(scenario, Number(value), registry);
+  if (generalParameters.includes(parameter)) {
+    const parameters = showing(scenario.parameters, LINKS, { [parameter.sets[0]!.config]: value });
+    return { ...scenario, parameters, topology: linked(scenario.topology, parameter, value) };
+  }
   const count = Array.isArray(value) ? value.length : value;
   const sized = parameter.counts && typeof count === 'number' ? grown(scenario, parameter.counts, count) : scenario;
   const running =
@@ -136,6 +146,15 @@ function withBug(scenario: Scenario, name: string, registry: Registry): Scenario
   throw new InputError('settings.bug', { name: shown(name), known });
 }
 
+/** @throws InputError where a general setting has replaced a value that was given too, as `load` does with `rate` */
+function checkNotOverridden({ parameters }: Scenario, set: NonNullable<Overrides['set']>): void {
+  const general = generalParameters.filter(({ name }) => name in set && !parameters.some((own) => own.name === name));
+  const replaced = parameters.find(({ name, default: now }) => typeof set[name] === 'number' && set[name] !== now);
+  if (!replaced || general.length === 0) return;
+  const by = general.find(({ sets }) => sets.some(({ config }) => config === replaced.sets[0]?.config));
+  throw new InputError('settings.overridden', { name: replaced.name, by: (by ?? loadParameter).name });
+}
+
 /** A value that its parameter allows may still be none for the protocol, or not go with the others. */
 function checkTogether({ processes, parameters, topology }: Scenario, registry: Registry): void {
   const nodes = new Set(topology.nodes.map(({ id }) => id));
@@ -158,10 +177,15 @@ export function applySettings(scenario: Scenario, settings: Overrides, registry:
   checkParameterNames(scenario, Object.keys(set), registry);
   const implied = Object.keys(set).map((name) => parameterOf(scenario, name).implies ?? {});
   const all: { readonly [name: string]: Json } = Object.assign({}, ...implied, set);
-  // The protocol is chosen first: a setting goes only to a protocol that runs.
-  const exchanges = ([name]: readonly [string, Json]): number => Number(parameterOf(scenario, name).exchanges ?? false);
-  const ordered = Object.entries(all).toSorted((a, b) => exchanges(b) - exchanges(a));
+  // The protocol is chosen first: a setting goes only to a protocol that runs. General settings go last: they depend on
+  // the links and the servers that the others leave.
+  const rank = ([name]: readonly [string, Json]): number => {
+    const parameter = parameterOf(scenario, name);
+    return parameter.exchanges ? -1 : Number(generalParameters.includes(parameter));
+  };
+  const ordered = Object.entries(all).toSorted((a, b) => rank(a) - rank(b));
   const parametrized = ordered.reduce((before, [name, value]) => withParameter(before, name, value, registry), seeded);
+  checkNotOverridden(parametrized, set);
   checkTogether(parametrized, registry);
   return bugs.reduce((before, name) => withBug(before, name, registry), parametrized);
 }

@@ -411,6 +411,18 @@ const plain = {
   'settings.none': 'The scenario has no parameter {name}; it has none at all.',
   'settings.unknown': 'The scenario has no parameter {name}; it has: {known}.',
   'settings.unknown-nearest': 'The scenario has no parameter {name} (did you mean {nearest}?).',
+  'settings.no-load':
+    '"load" needs servers of a known capacity and clients with a rate, which this scenario does not have. Set its rate instead.',
+  'settings.overridden': '{by} sets {name} too; only one of the two is expected.',
+  'sweep.settings': 'One setting to vary is expected, or two different ones.',
+  'sweep.range':
+    '{name} is {found}; a rising range FROM..TO:STEP is expected, such as 10ms..100ms:10ms or 50%..95%:5%.',
+  'sweep.values': '{name} has {count} values; from 1 to {maximum} are expected.',
+  'sweep.runs': 'These values and seeds make {count} runs; at most {maximum} are expected.',
+  'sweep.seeds': 'The number of seeds is {found}; a whole number of at least 1 is expected.',
+  'sweep.trace': '{name} is a trace, which cannot be varied.',
+  'sweep.warm-up': 'The warm-up is {found}; a share such as 10% or a duration such as 2s is expected.',
+  'sweep.until': 'The length of a run is {found}; a duration such as 60s is expected.',
   'settings.integer': '{name} is {found}; a whole number is expected.',
   'settings.number': '{name} is {found}; a number is expected.',
   'settings.boolean': '{name} is {found}; true or false is expected.',

@@ -3,6 +3,7 @@ import { balanceHeadline } from './checks/headline.ts';
 import { balanceBytes } from './bytes.ts';
 import { balanceCharts } from './charts.ts';
 import { balanceBugs, balanceInvariants, balanceMetrics } from './checks.ts';
+import { balanceAtLoad } from './load.ts';
 import { balanceView } from './panels.ts';
 import { balance } from './protocol.ts';
 import { balancePlacement } from './placement.ts';
@@ -19,6 +20,7 @@ export const balanceDefinition = defineProtocol({
   bytes: balanceBytes,
   headline: balanceHeadline,
   keyMetric: 'waitMeanMs',
+  atLoad: balanceAtLoad,
   bugs: balanceBugs,
   placements: [balancePlacement],
   limit: { nodes: 1_000 },

@@ -1,0 +1,63 @@
+import { useLayoutEffect, useRef, type ReactNode } from 'react';
+import { sweepChart, type ChartRequest, type Palette } from '../../../workers/analysis/sweep/report/chart.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { useMeasured } from '../../base/ui/useMeasured.ts';
+import { useWidth } from '../../base/ui/useWidth.ts';
+
+/** The chart, whatever its size and colours; and the point that is chosen in it. */
+export type ChartProps = {
+  readonly chart: Omit<ChartRequest, 'width' | 'height' | 'palette'>;
+  readonly chosen: number | null;
+  readonly choose: (point: number) => void;
+};
+
+const palette: Palette = {
+  paper: 'var(--raise)',
+  ink: 'var(--ink-2)',
+  grid: 'var(--line)',
+  series: ['blue', 'orange', 'teal', 'violet', 'slate'].map((hue) => `var(--k-${hue}-text)`),
+};
+
+const heightOf = (box: HTMLElement): number => box.clientHeight;
+
+type Props = ChartProps & { readonly setLog: (log: boolean) => void; readonly children: ReactNode };
+
+/** The drawing that is also saved as a file. Keyboards and screen readers reach its points in the table. */
+export function Curves({ chart, setLog, chosen, choose, children }: Props): ReactNode {
+  const text = useText();
+  const drawing = useRef<HTMLDivElement>(null);
+  const [width, height] = [useWidth(drawing), useMeasured(drawing, heightOf, 360)];
+  const { svg, marks, isLog, allowsLog } = sweepChart({ ...chart, width, height, palette });
+  useLayoutEffect(() => {
+    drawing.current?.replaceChildren(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement);
+  }, [svg]);
+  return (
+    <div className="experimentchart">
+      <div ref={drawing} className="experimentdrawing" aria-hidden />
+      {marks.map(({ point, x, y }) => (
+        <button
+          key={point}
+          type="button"
+          className={point === chosen ? 'experimentmark chosen' : 'experimentmark'}
+          style={{ left: x, top: y }}
+          tabIndex={-1}
+          aria-label={chart.points[point]!.labels.join(', ')}
+          onClick={() => choose(point)}
+        />
+      ))}
+      <label className="experimentlog">
+        <input
+          type="checkbox"
+          role="switch"
+          className="switch"
+          aria-checked={isLog}
+          checked={isLog}
+          disabled={!allowsLog}
+          onChange={() => setLog(!isLog)}
+        />
+        {text('experiment.log')}
+      </label>
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,118 @@
+import { useEffect, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { OpenRequest, Problem, Variable } from '../../../workers/service/contract.ts';
+import { formatCount } from '../../base/i18n/format.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { Dialog } from '../../base/ui/Dialog.tsx';
+import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
+import type { Session } from '../../run/state/types.ts';
+import { experiments, startExperiment, stopExperiment, type Asked, type Experiment } from './experiment.ts';
+import { ExperimentFields } from './ExperimentFields.tsx';
+import { Results } from './Results.tsx';
+import '../open/open.css';
+import './experiment.css';
+
+type Props = {
+  readonly session: Session;
+  readonly open: (request: OpenRequest) => void;
+  readonly close: () => void;
+};
+
+/** Varies one or two settings of the scenario over several seeds, and draws the curves. */
+export function ExperimentDialog({ session, open, close }: Props): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const { scenario } = useStore(session.store, (state) => state.info);
+  const experiment = useStore(experiments, (all) => all.get(scenario.id));
+  const [variables, setVariables] = useState<readonly Variable[] | null>(null);
+  useEffect(() => {
+    session.player.pause();
+    void session.simulator.variables({ scenario }).then(setVariables);
+    return stopExperiment;
+  }, [session, scenario]);
+  const openRun = (request: OpenRequest): void => {
+    close();
+    open(request);
+  };
+  return (
+    <Dialog
+      title={text('experiment.title', { scenario: scenario.text[language].title })}
+      close={close}
+      className="experiment"
+    >
+      <div className="experimentparts">
+        {variables ? (
+          <Form session={session} scenario={scenario} variables={variables} experiment={experiment} />
+        ) : (
+          <div />
+        )}
+        {experiment ? (
+          <Results experiment={experiment} open={openRun} />
+        ) : (
+          <p className="experimentempty">{text('experiment.empty')}</p>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+/** The load where there is one, and otherwise the latency of the links: these have an effect in every scenario. */
+function firstAsked(variables: readonly Variable[]): Asked {
+  const named = (name: string) => variables.find(({ parameter }) => parameter.name === name);
+  const { parameter, suggested } = named('load') ?? named('links.latency') ?? variables[0]!;
+  return { vary: [{ name: parameter.name, values: suggested }], seeds: 5, until: '', warmUp: '10%' };
+}
+
+type FormProps = {
+  readonly session: Session;
+  readonly scenario: Scenario;
+  readonly variables: readonly Variable[];
+  readonly experiment: Experiment | undefined;
+};
+
+function Form({ session, scenario, variables, experiment }: FormProps): ReactNode {
+  const text = useText();
+  const [asked, setAsked] = useState(() => {
+    const isKnown = (name: string): boolean => variables.some(({ parameter }) => parameter.name === name);
+    return experiment?.asked.vary.every(({ name }) => isKnown(name)) ? experiment.asked : firstAsked(variables);
+  });
+  const [refused, refuse] = useState<Problem | null>(null);
+  const isRunning = experiment?.isRunning === true;
+  const start = async (): Promise<void> => {
+    const answer = await session.simulator.planSweep({ scenario, ...asked });
+    refuse(answer.ok ? null : answer.problem);
+    if (answer.ok) startExperiment(scenario, asked, answer.value);
+  };
+  const problem = refused ?? experiment?.problem;
+  return (
+    <form
+      className="experimentform"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void start();
+      }}
+    >
+      <ExperimentFields scenario={scenario} variables={variables} asked={asked} change={setAsked} />
+      <div className="experimentfoot">
+        {problem ? <ProblemLine problem={problem} /> : null}
+        {experiment ? (
+          <progress max={experiment.total} value={experiment.runs.length} aria-label={text('experiment.progress')} />
+        ) : null}
+        <button type="button" className="btn primary" onClick={() => (isRunning ? stopExperiment() : void start())}>
+          {text(isRunning ? 'experiment.stop' : 'experiment.start')}
+        </button>
+        {experiment ? (
+          <output aria-live={isRunning ? 'off' : 'polite'}>
+            {text('experiment.done', {
+              done: formatCount(experiment.runs.length),
+              total: formatCount(experiment.total),
+            })}
+          </output>
+        ) : null}
+        {/* Enter in a field starts the experiment, and never stops it. */}
+        <input type="submit" hidden />
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,139 @@
+import type { ReactNode } from 'react';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { writeDuration } from '../../../workers/core/model/time.ts';
+import type { Variable, Varied } from '../../../workers/service/contract.ts';
+import { useText } from '../../base/i18n/text.ts';
+import type { Asked } from './experiment.ts';
+import { settingName, valueName } from './names.ts';
+
+type Props = {
+  readonly scenario: Scenario;
+  readonly variables: readonly Variable[];
+  readonly asked: Asked;
+  readonly change: (asked: Asked) => void;
+};
+
+const SEEDS_MAX = 1000;
+
+/** What is varied, what is compared, and how each point is measured. */
+export function ExperimentFields({ scenario, variables, asked, change }: Props): ReactNode {
+  const text = useText();
+  const [along, across] = asked.vary;
+  const vary = (...both: readonly (Varied | undefined)[]): void =>
+    change({ ...asked, vary: both.filter((varied) => varied !== undefined) });
+  return (
+    <>
+      <SettingFields
+        use="vary"
+        scenario={scenario}
+        variables={variables}
+        varied={along}
+        change={(varied) => vary(varied, varied?.name === across?.name ? undefined : across)}
+      />
+      <SettingFields
+        use="compare"
+        scenario={scenario}
+        variables={variables.filter(({ parameter }) => parameter.name !== along?.name)}
+        varied={across}
+        change={(varied) => vary(along, varied)}
+      />
+      <fieldset className="experimentrepeat">
+        <legend>{text('experiment.repeat')}</legend>
+        <label className="pick">
+          {text('experiment.seeds')}
+          <input
+            type="number"
+            min={1}
+            max={SEEDS_MAX}
+            value={asked.seeds || ''}
+            onChange={({ target }) => change({ ...asked, seeds: Number(target.value) })}
+          />
+        </label>
+        <label className="pick">
+          {text('experiment.until')}
+          <input
+            placeholder={writeDuration(scenario.horizon)}
+            value={asked.until}
+            onChange={({ target }) => change({ ...asked, until: target.value })}
+          />
+        </label>
+        <label className="pick">
+          {text('experiment.warm-up')}
+          <input value={asked.warmUp} onChange={({ target }) => change({ ...asked, warmUp: target.value })} />
+        </label>
+        <p className="muted">{text('experiment.others')}</p>
+      </fieldset>
+    </>
+  );
+}
+
+type SettingProps = Pick<Props, 'scenario' | 'variables'> & {
+  readonly use: 'vary' | 'compare';
+  readonly varied: Varied | undefined;
+  readonly change: (varied: Varied | undefined) => void;
+};
+
+function SettingFields({ use, scenario, variables, varied, change }: SettingProps): ReactNode {
+  const text = useText();
+  const find = (name: string | undefined) => variables.find(({ parameter }) => parameter.name === name);
+  const choose = (name: string): void => {
+    const variable = find(name);
+    change(variable && { name, values: variable.suggested });
+  };
+  const { choices, list } = find(varied?.name)?.parameter ?? {};
+  return (
+    <fieldset>
+      <legend>{text(`experiment.${use}`)}</legend>
+      <div className="pick">
+        <select
+          aria-label={text(`experiment.${use}`)}
+          value={varied?.name ?? ''}
+          onChange={({ target }) => choose(target.value)}
+        >
+          {use === 'compare' ? <option value="">{text('experiment.nothing')}</option> : null}
+          {variables.map(({ parameter: { name } }) => (
+            <option key={name} value={name}>
+              {settingName(scenario, name, text)}
+            </option>
+          ))}
+        </select>
+      </div>
+      {varied && choices && !list ? (
+        <Choices scenario={scenario} choices={choices} varied={varied} change={change} />
+      ) : null}
+      {varied && (!choices || list) ? (
+        <label className="pick">
+          {text(list ? 'experiment.values.lists' : 'experiment.values')}
+          <input
+            value={varied.values}
+            spellCheck={false}
+            autoCapitalize="none"
+            onChange={({ target }) => change({ ...varied, values: target.value })}
+          />
+        </label>
+      ) : null}
+    </fieldset>
+  );
+}
+
+type ChoicesProps = Pick<SettingProps, 'scenario' | 'change'> & {
+  readonly choices: readonly string[];
+  readonly varied: Varied;
+};
+
+function Choices({ scenario, choices, varied, change }: ChoicesProps): ReactNode {
+  const text = useText();
+  const chosen = varied.values.split(', ');
+  const toggle = (choice: string): void =>
+    change({ ...varied, values: choices.filter((other) => chosen.includes(other) !== (other === choice)).join(', ') });
+  return (
+    <div className="experimentchoices">
+      {choices.map((choice) => (
+        <label key={choice}>
+          <input type="checkbox" checked={chosen.includes(choice)} onChange={() => toggle(choice)} />
+          {valueName(scenario, varied.name, choice, text)}
+        </label>
+      ))}
+    </div>
+  );
+}

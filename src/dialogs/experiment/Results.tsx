@@ -1,0 +1,130 @@
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { printPalette, sweepChart } from '../../../workers/analysis/sweep/report/chart.ts';
+import {
+  hasFewSamples,
+  headlineMetrics,
+  isDeterministic,
+  pointsOf,
+  sweepCsv,
+  unsteadyRuns,
+  type Point,
+} from '../../../workers/analysis/sweep/report/points.ts';
+import type { OpenRequest } from '../../../workers/service/contract.ts';
+import { useText, type Translate } from '../../base/i18n/text.ts';
+import { download } from '../../base/ui/download.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { Curves } from './Curves.tsx';
+import type { Experiment } from './experiment.ts';
+import { findingOf } from './finding.ts';
+import { metricName, settingName, worded } from './names.ts';
+import { PointCard } from './PointCard.tsx';
+import { ResultTable } from './ResultTable.tsx';
+
+type Props = { readonly experiment: Experiment; readonly open: (request: OpenRequest) => void };
+
+/** One run by itself, as long as it was measured. */
+function requestOf({ scenario, plan }: Experiment, { settings }: Point, seed: number): OpenRequest {
+  const { beside: _beside, ...opening } = scenario.opening;
+  return { scenario: { ...scenario, opening, horizon: plan.until ?? scenario.horizon }, seed, set: settings };
+}
+
+/** What a reader must know before trusting the curves. */
+function cautionsOf(points: readonly Point[], metric: string, text: Translate): readonly string[] {
+  const count = (holds: (point: Point) => boolean): number => points.filter(holds).length;
+  const isOfHeadline = headlineMetrics.some((name) => name === metric);
+  const counts = [
+    ['unsteady', isOfHeadline ? count((point) => unsteadyRuns(point) > 0) : 0],
+    ['few', isOfHeadline ? count(hasFewSamples) : 0],
+    ['violation', count(({ runs }) => runs.some(({ violation }) => violation !== null))],
+    ['halted', count(({ runs }) => runs.some(({ halted }) => halted !== null))],
+    ['deterministic', Number(isDeterministic(points, [...headlineMetrics, metric]))],
+  ] as const;
+  return counts.flatMap(([kind, some]) =>
+    some > 0 ? text(`experiment.caution.${kind}`, { some, all: points.length }) : [],
+  );
+}
+
+/** The curves, the table and the files of an experiment. */
+export function Results({ experiment, open }: Props): ReactNode {
+  const text = useText();
+  const { scenario, plan, runs } = experiment;
+  const [metric, setMetric] = useState('delayP99Ms');
+  const [log, setLog] = useState<boolean | null>(null);
+  const [chosen, choose] = useState<number | null>(null);
+  const section = useRef<HTMLElement>(null);
+  const isStarting = runs.length === 0;
+  // On a phone the results stand below the form.
+  useEffect(() => {
+    if (isStarting) section.current?.scrollIntoView({ block: 'nearest' });
+  }, [isStarting]);
+  const axes = worded(scenario, plan.axes, text);
+  const points = pointsOf(axes, runs);
+  const metrics = [...new Set([...headlineMetrics, ...runs.flatMap((run) => Object.keys(run.metrics))])];
+  const titles = { x: settingName(scenario, axes[0]!.name, text), y: metricName(metric), key: text('experiment.key') };
+  const chart = { axes, points, metric, titles, log };
+  const save = (content: string, type: string, ending: string): void =>
+    download(new Blob([content], { type }), `${scenario.id}-experiment.${ending}`);
+  const saveSvg = (): void =>
+    save(sweepChart({ ...chart, width: 880, height: 500, palette: printPalette }).svg, 'image/svg+xml', 'svg');
+  const point = chosen === null ? undefined : points[chosen];
+  return (
+    <section ref={section} className="experimentresults" aria-label={text('experiment.results')}>
+      <p className="experimentfinding">{findingOf(chart, text)}</p>
+      <div className="experimenttools">
+        <MetricChoice metrics={metrics} metric={metric} choose={setMetric} />
+        <button
+          type="button"
+          className="btn ghost"
+          onClick={() => save(sweepCsv(plan.axes, runs, metrics), 'text/csv', 'csv')}
+        >
+          <Icon name="save" />
+          {text('experiment.csv')}
+        </button>
+        <button type="button" className="btn ghost" onClick={saveSvg}>
+          <Icon name="save" />
+          {text('experiment.svg')}
+        </button>
+      </div>
+      <Curves chart={chart} setLog={setLog} chosen={chosen} choose={choose}>
+        {point && point.runs.length > 0 ? (
+          <PointCard
+            key={chosen}
+            point={point}
+            metric={metric}
+            open={(seed) => open(requestOf(experiment, point, seed))}
+            close={() => choose(null)}
+          />
+        ) : null}
+      </Curves>
+      <ResultTable chart={chart} chosen={chosen} choose={choose} />
+      {cautionsOf(points, metric, text).map((caution) => (
+        <p key={caution} className="experimentcaution">
+          <Icon name="warning" />
+          {caution}
+        </p>
+      ))}
+    </section>
+  );
+}
+
+type ChoiceProps = {
+  readonly metrics: readonly string[];
+  readonly metric: string;
+  readonly choose: (metric: string) => void;
+};
+
+function MetricChoice({ metrics, metric, choose }: ChoiceProps): ReactNode {
+  const text = useText();
+  return (
+    <label className="pick">
+      {text('experiment.metric')}
+      <select value={metric} onChange={({ target }) => choose(target.value)}>
+        {metrics.map((name) => (
+          <option key={name} value={name}>
+            {metricName(name)}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

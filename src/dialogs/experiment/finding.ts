@@ -1,0 +1,23 @@
+import { spreadOf } from '../../../workers/analysis/sweep/report/points.ts';
+import type { Translate } from '../../base/i18n/text.ts';
+import type { ChartProps } from './Curves.tsx';
+import { figure } from './names.ts';
+
+/** The lowest and the highest median: along a single curve, or among several curves at their last value. */
+export function findingOf({ axes, points, metric, titles }: ChartProps['chart'], text: Translate): string {
+  const last = axes[0]!.values.at(-1)!.label;
+  const isCompared = axes.length > 1;
+  const measured = points
+    .filter(({ labels }) => !isCompared || labels[0] === last)
+    .flatMap((point) => {
+      const spread = spreadOf(point, metric);
+      return spread ? [{ name: point.labels.at(-1)!, value: spread.median }] : [];
+    })
+    .sort((a, b) => a.value - b.value);
+  const [low, high] = [measured[0], measured.at(-1)];
+  if (!low || !high) return '';
+  const args = { metric: titles.y, at: last, low: figure(low.value), high: figure(high.value) };
+  if (args.low === args.high) return text(isCompared ? 'experiment.finding.equal' : 'experiment.finding.flat', args);
+  const named = { ...args, lowest: low.name, highest: high.name };
+  return text(isCompared ? 'experiment.finding.compared' : 'experiment.finding.curve', named);
+}

@@ -1,0 +1,43 @@
+/** What the settings, values and metrics of an experiment are called. */
+import { rounded } from '../../../workers/analysis/sweep/report/points.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { SweepAxis } from '../../../workers/service/contract.ts';
+import { capital } from '../../base/i18n/format.ts';
+import { translateOr, type Translate } from '../../base/i18n/text.ts';
+import { describeParameter } from '../../panels/settings/groups.ts';
+import { choiceName, isNamed, nameOf } from '../../panels/settings/names.ts';
+
+function described(scenario: Scenario, name: string) {
+  const parameter = scenario.parameters.find((candidate) => candidate.name === name);
+  return parameter && describeParameter(scenario, parameter);
+}
+
+export function settingName(scenario: Scenario, name: string, text: Translate): string {
+  const own = described(scenario, name);
+  if (!own) return translateOr(`experiment.setting.${name}`, name);
+  return isNamed(own) ? capital(nameOf(own, text)) : name;
+}
+
+export function valueName(scenario: Scenario, name: string, label: string, text: Translate): string {
+  const own = described(scenario, name);
+  const words = own ? choiceName(own, label, text) : label;
+  return words === label ? label : capital(words);
+}
+
+/** The axes with their values in words. */
+export function worded(scenario: Scenario, axes: readonly SweepAxis[], text: Translate): readonly SweepAxis[] {
+  return axes.map(({ name, values }) => ({
+    name,
+    values: values.map(({ value, label }) => ({ value, label: valueName(scenario, name, label, text) })),
+  }));
+}
+
+/** With its unit. */
+export function metricName(metric: string): string {
+  return translateOr(`experiment.metric.${metric}`, translateOr(`metric.${metric}`, metric));
+}
+
+/** A measured value, or a dash where there is none. */
+export function figure(value: number | null | undefined): string {
+  return typeof value === 'number' ? rounded(value).toLocaleString('en-US', { maximumSignificantDigits: 15 }) : '–';
+}

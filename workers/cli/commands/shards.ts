@@ -1,0 +1,129 @@
+/** What `hunt` and `sweep` share: a range of seeds, its division among machines, and the threads of one machine. */
+import { createHash } from 'node:crypto';
+import { shown } from '../../io/text/input-error.ts';
+import { unlessInterrupted } from '../system/interrupt.ts';
+import { CommandError, type Terminal } from '../system/terminal.ts';
+import type { WorkerPool } from './worker-pool.ts';
+
+/** Seeds of one result. */
+export const SEEDS_MAX = 10_000_000;
+
+/** `1..1000`, or one seed. */
+export function seedsOf(text: string): { readonly first: number; readonly last: number } {
+  const match = /^(\d+)(?:\.\.(\d+))?$/.exec(text);
+  const first = Number(match?.[1]);
+  const last = Number(match?.[2] ?? match?.[1]);
+  const fits =
+    match && Number.isSafeInteger(first) && Number.isSafeInteger(last) && first <= last && last - first < SEEDS_MAX;
+  if (!fits) {
+    throw new CommandError('--seeds is {text}; a range such as 1..1000 is expected, of at most {most} seeds', {
+      text: shown(text),
+      most: SEEDS_MAX,
+    });
+  }
+  return { first, last };
+}
+
+export function shardOf(text: string | undefined): { readonly index: number; readonly count: number } {
+  if (text === undefined) return { index: 1, count: 1 };
+  const match = /^(\d{1,7})\/(\d{1,7})$/.exec(text);
+  const [index, count] = [Number(match?.[1]), Number(match?.[2])];
+  if (match && index >= 1 && index <= count) return { index, count };
+  throw new CommandError('--shard is {text}; I/N is expected, I from 1 to N', { text: shown(text) });
+}
+
+/** Every N-th seed: hard ones stand together, and no share gets them all. */
+export function share(
+  { first, last }: { readonly first: number; readonly last: number },
+  { index, count }: { readonly index: number; readonly count: number },
+): number[] {
+  const seeds: number[] = [];
+  for (let seed = first + index - 1; seed <= last; seed += count) seeds.push(seed);
+  return seeds;
+}
+
+/** What a hunt or a sweep needs besides its scenario. */
+export type Context = {
+  readonly terminal: Terminal;
+  readonly newWorkerPool: () => Promise<WorkerPool>;
+  readonly signal: AbortSignal | undefined;
+};
+
+/** Has a pool of its own do some work. @returns undefined when the command was interrupted */
+export async function withWorkerPool<Value>(
+  { newWorkerPool, signal }: Context,
+  work: (workerPool: WorkerPool) => Promise<Value>,
+): Promise<Value | undefined> {
+  const workerPool = await newWorkerPool();
+  try {
+    return await unlessInterrupted(signal, async () => work(workerPool));
+  } finally {
+    await workerPool.end();
+  }
+}
+
+/** Works through the items, a batch for each thread at a time, until all are done or the command is interrupted. */
+export async function inBatches<Item>(
+  items: readonly Item[],
+  batchMax: number,
+  context: Context,
+  work: (workerPool: WorkerPool, batch: readonly Item[]) => Promise<void>,
+): Promise<void> {
+  let next = 0;
+  const thread = async (workerPool: WorkerPool): Promise<void> => {
+    const batch = Math.max(1, Math.min(batchMax, Math.floor(items.length / (4 * workerPool.size))));
+    while (next < items.length && !context.signal?.aborted) await work(workerPool, items.slice(next, (next += batch)));
+  };
+  await withWorkerPool(context, async (workerPool) =>
+    Promise.all(Array.from({ length: workerPool.size }, async () => thread(workerPool))),
+  );
+}
+
+/** SHA-256 of a scenario with its settings: only shares of the same work are put together. */
+export function fingerprintOf(scenario: object): string {
+  return createHash('sha256').update(JSON.stringify(scenario)).digest('hex');
+}
+
+/** @throws CommandError unless there is either a scenario or `--merge` */
+export function checkScenarioOrMerge(name: string | undefined, merge: readonly string[] | undefined): void {
+  if (merge && name !== undefined) {
+    throw new CommandError('--merge puts results together and runs nothing: no scenario is expected');
+  }
+  if (!merge && name === undefined) throw new CommandError('a scenario is expected, or --merge with files');
+}
+
+type Sharded = { readonly shards: readonly number[]; readonly shardCount: number };
+
+/**
+ * The shares that these results hold, in ascending order.
+ * @param results by the files that they come from
+ * @param same the parts in which all must agree, with their names
+ * @throws CommandError where they are of different work, or one share comes twice
+ */
+export function mergedShards<Result extends Sharded>(
+  results: readonly (readonly [file: string, result: Result])[],
+  kind: 'hunts' | 'sweeps',
+  same: readonly (readonly [part: keyof Result, name: string])[],
+): number[] {
+  const [first] = results;
+  if (!first) throw new CommandError('--merge expects files');
+  const [firstFile, one] = first;
+  const parts: typeof same = [['shardCount', 'the number of shares']];
+  const seen = new Map<number, string>();
+  for (const [file, result] of results) {
+    for (const [part, name] of [...same, ...parts]) {
+      if (JSON.stringify(result[part]) === JSON.stringify(one[part])) continue;
+      const args = { file, firstFile, kind, name };
+      throw new CommandError('{file} and {firstFile} are of different {kind}: {name} is not the same', args);
+    }
+    for (const shard of result.shards) {
+      const other = seen.get(shard);
+      if (other !== undefined) {
+        const args = { file, other, shard, count: one.shardCount };
+        throw new CommandError('{file} and {other} both hold share {shard} of {count}', args);
+      }
+      seen.set(shard, file);
+    }
+  }
+  return [...seen.keys()].sort((a, b) => a - b);
+}

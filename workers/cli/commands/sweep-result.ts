@@ -1,0 +1,133 @@
+/** What a sweep, or one share of it, measured; shares put together; and the result as a table and a chart. */
+import * as v from 'valibot';
+import { RUNS_MAX, VALUES_MAX } from '../../analysis/sweep/plan.ts';
+import { printPalette, sweepChart } from '../../analysis/sweep/report/chart.ts';
+import { pointsOf, rounded, spreadOf, unsteadyRuns, type Point } from '../../analysis/sweep/report/points.ts';
+import type { SweepAxis } from '../../core/contract/sweep.ts';
+import { writeDuration } from '../../core/model/time.ts';
+import { tidy } from '../../io/scenarios/setting-units.ts';
+import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
+import { parseJson } from '../../io/text/json-text.ts';
+import { amount, json, list, name, object, probability, time, validated, whole } from '../../io/text/validate.ts';
+import { readFile } from '../system/input.ts';
+import { table } from '../system/terminal.ts';
+import { mergedShards, SEEDS_MAX } from './shards.ts';
+
+const axis = object({
+  name,
+  values: v.pipe(list(object({ value: json, label: v.string() }), VALUES_MAX), v.nonEmpty()),
+});
+
+const run = object({
+  point: whole,
+  seed: whole,
+  metrics: v.record(name, v.nullable(v.number())),
+  steady: v.nullable(v.boolean()),
+  violation: v.nullable(name),
+  halted: v.nullable(name),
+});
+
+const schema = object({
+  /** The version of this document. */
+  sweep: v.literal(1),
+  scenario: name,
+  /** SHA-256 of the scenario with the settings that are not varied. */
+  of: name,
+  axes: v.pipe(list(axis, 2), v.nonEmpty()),
+  metrics: v.pipe(list(name, 1000), v.nonEmpty()),
+  seeds: object({ first: whole, last: whole }),
+  until: v.nullable(time),
+  warmUp: v.union([object({ share: probability }), object({ time })]),
+  shardCount: whole,
+  /** Which shares of the runs are in it, from 1 on. */
+  shards: list(whole, SEEDS_MAX),
+  interrupted: v.exactOptional(v.literal(true)),
+  seconds: amount,
+  warnings: list(object({ code: name, text: v.string() }), 10_000),
+  runs: list(run, RUNS_MAX),
+  /** Follows from `runs`. */
+  points: v.exactOptional(json),
+});
+
+type Immutable<Value> = {
+  readonly [Key in keyof Value]: Value[Key] extends (infer Item)[] ? readonly Item[] : Value[Key];
+};
+type Document = Immutable<v.InferOutput<typeof schema>>;
+export type SweepResult = Omit<Document, 'points' | 'axes'> & { readonly axes: readonly SweepAxis[] };
+
+/** @throws CommandError where a file is no result, or the results are not shares of one sweep */
+export function mergedFiles(files: readonly string[]): SweepResult {
+  const read = (_name: string, bytes: Uint8Array): SweepResult =>
+    validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of a sweep');
+  const results = files.map((file) => [file, readFile(file, read)] as const);
+  const shards = mergedShards(results, 'sweeps', [
+    ['of', 'the scenario with its settings'],
+    ['axes', 'what is varied'],
+    ['metrics', 'the list of metrics'],
+    ['seeds', 'the range of seeds'],
+    ['until', 'the length of a run'],
+    ['warmUp', 'the warm-up'],
+  ]);
+  const all = results.map(([, result]) => result);
+  return {
+    ...all[0]!,
+    shards,
+    ...(all.some(({ interrupted }) => interrupted) && { interrupted: true }),
+    seconds: Math.max(...all.map(({ seconds }) => seconds)),
+    runs: all.flatMap(({ runs }) => runs),
+  };
+}
+
+/** What `--json` prints. */
+export function documentOf(result: SweepResult): object {
+  const points = pointsOf(result.axes, result.runs);
+  const summary = (point: Point) => ({
+    settings: point.settings,
+    metrics: Object.fromEntries(result.metrics.map((metric) => [metric, spreadOf(point, metric)])),
+    runs: point.runs.length,
+    unsteady: unsteadyRuns(point),
+  });
+  return { ...result, points: points.map(summary), runs: points.flatMap(({ runs }) => runs) };
+}
+
+function remarksOn(point: Point): string {
+  const { runs } = point;
+  const counts: readonly (readonly [string, number])[] = [
+    ['no steady state', unsteadyRuns(point)],
+    ['violation', runs.filter(({ violation }) => violation !== null).length],
+    ['halted', runs.filter(({ halted }) => halted !== null).length],
+  ];
+  return counts.flatMap(([what, count]) => (count > 0 ? [`${what} in ${count} of ${runs.length}`] : [])).join('; ');
+}
+
+export function resultTable({ scenario, axes, runs, metrics, seeds, warmUp }: SweepResult): string {
+  const cell = (point: Point, metric: string): string => {
+    const spread = spreadOf(point, metric);
+    if (!spread) return '–';
+    const [median, min, max] = [spread.median, spread.min, spread.max].map(rounded);
+    return min === max ? `${median}` : `${median} (${min}–${max})`;
+  };
+  const rows = pointsOf(axes, runs).map((point) => [
+    ...point.labels,
+    ...metrics.map((metric) => cell(point, metric)),
+    point.runs.length,
+    remarksOn(point),
+  ]);
+  const leftOut = 'time' in warmUp ? writeDuration(warmUp.time) : `${tidy(100 * warmUp.share)}%`;
+  const range =
+    seeds.first === seeds.last ? `seed ${seeds.first}` : `median (min–max) of seeds ${seeds.first}..${seeds.last}`;
+  const caption = table([`${scenario}: ${range}, warm-up ${leftOut}`], []);
+  return caption + table([...axes.map((varied) => varied.name), ...metrics, 'runs', ''], rows);
+}
+
+/** The curves of the first metric. */
+export function resultChart({ axes, runs, metrics }: SweepResult): string {
+  const metric = metrics[0]!;
+  const titles = {
+    x: axes[0]!.name,
+    y: metric,
+    key: 'median of the seeds, in a band from min to max; hollow: no steady state',
+  };
+  const points = pointsOf(axes, runs);
+  return sweepChart({ axes, points, metric, titles, width: 880, height: 500, log: null, palette: printPalette }).svg;
+}

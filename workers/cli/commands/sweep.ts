@@ -1,0 +1,181 @@
+import { readAxes, readUntil, readWarmUp } from '../../analysis/sweep/plan.ts';
+import {
+  hasFewSamples,
+  headlineMetrics,
+  isDeterministic,
+  pointsOf,
+  runAt,
+  sweepCsv,
+  unsteadyRuns,
+} from '../../analysis/sweep/report/points.ts';
+import type { SweepRun, Varied } from '../../core/contract/sweep.ts';
+import { protocolsOf } from '../../core/kernel/folds.ts';
+import { applySettings } from '../../io/scenarios/settings.ts';
+import { warningsOf, type WrittenWarning } from '../../io/scenarios/warnings.ts';
+import { shown } from '../../io/text/input-error.ts';
+import { nearest } from '../../io/text/nearest.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import type { LoadedScenario } from '../../service/requested-scenario.ts';
+import { findScenario, inputsOf } from '../system/input.ts';
+import { interruptedStatus } from '../system/interrupt.ts';
+import { checkOutputs, writeFile } from '../system/output.ts';
+import { CommandError, jsonText, type Terminal } from '../system/terminal.ts';
+import { settingsOf } from './prepare.ts';
+import { checkScenarioOrMerge, fingerprintOf, inBatches, seedsOf, shardOf, share, type Context } from './shards.ts';
+import { documentOf, mergedFiles, resultChart, resultTable, type SweepResult } from './sweep-result.ts';
+import { checkHeap, warn } from './warnings.ts';
+
+export type SweepOptions = {
+  readonly vary?: readonly string[];
+  readonly metric?: readonly string[];
+  readonly seeds: string;
+  readonly set?: readonly string[];
+  readonly bug?: readonly string[];
+  readonly until?: string;
+  readonly warmUp: string;
+  readonly shard?: string;
+  readonly merge?: readonly string[];
+  readonly csv?: string;
+  readonly svg?: string;
+  readonly json?: true;
+};
+
+function variedOf(texts: readonly string[] = []): readonly Varied[] {
+  if (texts.length === 0) throw new CommandError('--vary is expected, such as --vary links.latency=10ms..100ms:10ms');
+  return texts.map((text) => {
+    const [, name, values] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+    if (name !== undefined && values !== undefined) return { name, values };
+    throw new CommandError('--vary is {text}; NAME=a,b,c or NAME=FROM..TO:STEP is expected', { text: shown(text) });
+  });
+}
+
+function metricsOf(asked: readonly string[] | undefined, loaded: readonly LoadedScenario[]): readonly string[] {
+  if (!asked) return headlineMetrics;
+  const entries = new Set(loaded.flatMap(({ scenario, registry }) => protocolsOf(scenario, registry)));
+  const own = [...entries].flatMap(({ metrics }) => metrics.map(({ name }) => name));
+  const known = [...new Set([...headlineMetrics, ...own])];
+  const unknown = asked.find((name) => !known.includes(name));
+  if (unknown === undefined) return [...new Set(asked)];
+  const meant = nearest(unknown, known);
+  throw new CommandError('--metric names {unknown}; there are: {known}{meant}', {
+    unknown: shown(unknown),
+    known,
+    meant: meant === null ? '' : ` (did you mean ${meant}?)`,
+  });
+}
+
+/** Reads the options, and checks every point before the first run. */
+async function planned(name: string, options: SweepOptions, catalog: Catalog) {
+  const loaded = await findScenario(name, catalog);
+  const { scenario, registry } = loaded;
+  const [set, bugs] = [settingsOf(loaded, options.set ?? []), options.bug ?? []];
+  const seeds = seedsOf(options.seeds);
+  const axes = readAxes(scenario, variedOf(options.vary), seeds.last - seeds.first + 1, registry);
+  const both = axes.find((axis) => Object.hasOwn(set, axis.name));
+  if (both) throw new CommandError('{name} is given to both --set and --vary', { name: both.name });
+  const until = options.until === undefined ? null : readUntil(options.until);
+  const points = pointsOf(axes).map(({ settings }) => ({
+    scenario: applySettings(scenario, { set: { ...set, ...settings }, bugs }, registry),
+    registry,
+  }));
+  for (const point of points) checkHeap(point.scenario, registry, until ?? point.scenario.horizon);
+  const method = { until, warmUp: readWarmUp(options.warmUp) };
+  const of = fingerprintOf({
+    scenario,
+    set: Object.keys(set)
+      .sort()
+      .map((setting) => [setting, set[setting]]),
+    bugs: bugs.toSorted(),
+  });
+  return { id: scenario.id, of, axes, seeds, points, method, metrics: metricsOf(options.metric, points) };
+}
+
+async function swept(name: string, options: SweepOptions, catalog: Catalog, context: Context): Promise<SweepResult> {
+  const { id, of, axes, seeds, points, method, metrics } = await planned(name, options, catalog);
+  const shard = shardOf(options.shard);
+  const ofPoints = points.flatMap(({ scenario, registry }) => warningsOf(scenario, registry));
+  const warnings = warn([...new Map(ofPoints.map((each) => [JSON.stringify(each), each])).values()], context.terminal);
+  const count = points.length * (seeds.last - seeds.first + 1);
+  const mine = share({ first: 0, last: count - 1 }, shard).map((index) => runAt(index, points.length, seeds.first));
+  const runs: SweepRun[] = [];
+  const showProgress = (): void => context.terminal.progress?.(`${runs.length} of ${mine.length} runs`);
+  const start = performance.now();
+  showProgress();
+  await inBatches(mine, 1, context, async (workerPool, [run]) => {
+    const { point, seed } = run!;
+    const measured = await workerPool.measure({ ...points[point]!.scenario, seed }, method);
+    const kept = Object.fromEntries(metrics.map((metric) => [metric, measured.metrics[metric] ?? null]));
+    runs.push({ point, seed, ...measured, metrics: kept });
+    showProgress();
+  });
+  return {
+    sweep: 1,
+    scenario: id,
+    of,
+    axes,
+    metrics,
+    seeds,
+    ...method,
+    shardCount: shard.count,
+    shards: [shard.index],
+    ...(runs.length < mine.length && { interrupted: true }),
+    seconds: Math.round(performance.now() - start) / 1000,
+    warnings,
+    runs: runs.slice(),
+  };
+}
+
+/** What a reader must know before trusting the figures. */
+function cautionsOf({ axes, runs, metrics, shards, shardCount }: SweepResult, isMerged: boolean): WrittenWarning[] {
+  const points = pointsOf(axes, runs);
+  const isOfHeadline = headlineMetrics.some((metric) => metrics.includes(metric));
+  const unsteady = points.filter((point) => unsteadyRuns(point) > 0).length;
+  const few = points.filter(hasFewSamples).length;
+  const cautions = {
+    'sweep-unsteady':
+      isOfHeadline &&
+      unsteady > 0 &&
+      `At ${unsteady} of ${points.length} points the delay had not settled: the system is overloaded or disturbed there, or the runs are too short (--until).`,
+    'sweep-few-samples':
+      isOfHeadline &&
+      few > 0 &&
+      `At ${few} of ${points.length} points a run delivered fewer than 100 messages or requests after its warm-up: too few for a p99.`,
+    'sweep-deterministic':
+      isDeterministic(points, metrics) && 'All seeds gave the same figures: nothing random affects them.',
+    'sweep-shares-missing':
+      isMerged && shards.length < shardCount && `Only ${shards.length} of ${shardCount} shares were merged.`,
+  };
+  return Object.entries(cautions).flatMap(([code, text]) => (text ? [{ code, text }] : []));
+}
+
+/** Measures a scenario over the values of settings, or puts the results of shares together. */
+export async function sweep(
+  name: string | undefined,
+  options: SweepOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+  newWorkerPool: Context['newWorkerPool'],
+): Promise<number> {
+  checkScenarioOrMerge(name, options.merge);
+  checkOutputs({ '--csv': options.csv, '--svg': options.svg }, await inputsOf(name, options, catalog));
+  const signal = options.merge ? undefined : terminal.catchInterrupt?.();
+  const found = options.merge
+    ? mergedFiles(options.merge)
+    : await swept(name ?? '', options, catalog, { terminal, newWorkerPool, signal });
+  const cautions = cautionsOf(found, options.merge !== undefined);
+  // The cautions of one share do not hold for the whole.
+  const warnings = [...found.warnings.filter(({ code }) => !code.startsWith('sweep-')), ...cautions];
+  const result = { ...found, warnings };
+  const encoder = new TextEncoder();
+  try {
+    const { csv, svg } = options;
+    if (csv !== undefined) writeFile(csv, encoder.encode(sweepCsv(result.axes, result.runs, result.metrics)));
+    if (svg !== undefined) writeFile(svg, encoder.encode(resultChart(result)));
+  } finally {
+    await terminal.write(options.json ? jsonText(documentOf(result)) : resultTable(result));
+  }
+  for (const { text } of cautions) terminal.fail(`netsplit: ${text}`);
+  if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.runs.length} runs: the result is partial`);
+  if (result.runs.some(({ violation, halted }) => violation !== null || halted !== null)) return 1;
+  return result.interrupted ? interruptedStatus(signal) : 0;
+}

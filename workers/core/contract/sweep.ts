@@ -1,0 +1,47 @@
+/** Sweeps: runs of one scenario over the values of one or two settings, and over seeds. */
+import type { Parameter } from '../model/scenario.ts';
+import type { Nanoseconds } from '../model/time.ts';
+import type { Json } from '../util/json.ts';
+import type { OpenRequest } from './open.ts';
+
+/** A setting, and its values as they are typed: `a,b,c` or `FROM..TO:STEP`. */
+export type Varied = { readonly name: string; readonly values: string };
+
+/** The values of a varied setting. `label` is the value as `--set` takes it. */
+export type SweepAxis = {
+  readonly name: string;
+  readonly values: readonly { readonly value: Json; readonly label: string }[];
+};
+
+/** What a run leaves out at its start: a share of its messages or requests, or a time. */
+export type WarmUp = { readonly share: number } | { readonly time: Nanoseconds };
+
+/** How each run is measured. Without `until`, a run ends at the scenario's horizon or at quiescence. */
+export type SweepMethod = { readonly until: Nanoseconds | null; readonly warmUp: WarmUp };
+
+/** A sweep as it is typed on the page; an empty `until` is the scenario's own end. */
+export type SweepRequest = Pick<OpenRequest, 'scenario'> & {
+  readonly vary: readonly Varied[];
+  readonly seeds: number;
+  readonly until: string;
+  readonly warmUp: string;
+};
+
+export type SweepPlan = SweepMethod & { readonly axes: readonly SweepAxis[] };
+
+/** A setting that can be varied, with values to begin with. */
+export type Variable = { readonly parameter: Parameter; readonly suggested: string };
+
+export type Measurement = {
+  /** The figures of the headline without the warm-up, and the metrics of the whole run. */
+  readonly metrics: { readonly [name: string]: number | null };
+  /** Whether the delay had settled after the warm-up; null where there were too few messages or requests to tell. */
+  readonly steady: boolean | null;
+  /** The first invariant that was violated. */
+  readonly violation: string | null;
+  /** Why the run stopped itself. Such a run has no metrics. */
+  readonly halted: string | null;
+};
+
+/** One run of a sweep. `point` counts the combinations of values, those of the first setting fastest. */
+export type SweepRun = Measurement & { readonly point: number; readonly seed: number };

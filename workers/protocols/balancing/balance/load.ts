@@ -1,0 +1,13 @@
+import type { ConfigOf } from '../../../core/model/setting.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { balanceSettings } from './settings.ts';
+
+/** The rate at which the workers of all servers together are busy for this share of the time. */
+export function balanceAtLoad(config: ConfigOf<typeof balanceSettings>, load: number): JsonObject | null {
+  const { servers, speeds, workers, serviceMean, loop, arrivals } = config;
+  // Closed loops and traces have no rate to set.
+  if (loop === 'closed' || arrivals === 'trace' || serviceMean === 0 || servers.length === 0) return null;
+  const speed = servers.reduce((sum, _server, index) => sum + (speeds[index] ?? 1), 0);
+  return { rate: Number(((load * speed * workers * SECOND) / serviceMean).toPrecision(12)) };
+}
