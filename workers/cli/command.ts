@@ -20,6 +20,7 @@ import { codecNames } from '../wire/codec-names.ts';
 import { CommandError, oneLine } from './system/terminal.ts';
 import type { Terminal } from './system/terminal.ts';
 import type { Catalog } from '../protocols/catalog.ts';
+import type { ShowOptions } from './commands/show.ts';
 
 function repeated(value: string, before: readonly string[] = []): readonly string[] {
   return [...before, value];
@@ -28,7 +29,11 @@ function repeated(value: string, before: readonly string[] = []): readonly strin
 /** What `--help` and docs/command-line.md show of each command. */
 export const examples: { readonly [command: string]: readonly string[] } = {
   list: ['list', 'list --search "weighted round-robin"'],
-  show: ['show routing-ring > mine.json', 'show orders.pcapng --simulate > orders.json'],
+  show: [
+    'show raft-election --short > mine.yaml',
+    'show routing-ring > mine.json',
+    'show orders.pcapng --simulate > orders.json',
+  ],
   run: [
     'run routing-abilene --until 10s --json',
     'run raft-chaos --seed 7 --tape tape.jsonl',
@@ -104,8 +109,9 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     });
   command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own')
     .option('--simulate', 'of a capture: a scenario with the same hosts, delays, sizes and rates')
-    .option('--json', 'it is JSON in any case')
-    .action(async (scenario: string, options: { readonly simulate?: true }) => {
+    .option('--short', 'in the short form, as YAML')
+    .option('--json', 'with --short: as JSON. The full form is JSON in any case')
+    .action(async (scenario: string, options: ShowOptions) => {
       const { show } = await import('./commands/show.ts');
       finished(await show(scenario, options, terminal, catalog));
     });

@@ -18,6 +18,7 @@ import { readScenario } from './scenarios/scenario.ts';
 import { parseXml } from './text/xml.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import { registryFor } from './scenarios/needs.ts';
+import { isShortDocument, isShortText } from './scenarios/short/detect.ts';
 
 /**
  * A letter and its accent as one character, as people type them: some systems write two, and nobody sees that a name is
@@ -36,7 +37,9 @@ export type Opened =
 /** A file whose kind is known. Validating a scenario or a recording takes the protocols that it names. */
 type Parsed =
   | Extract<Opened, { readonly kind: 'graph' | 'capture' }>
-  | { readonly kind: 'scenario' | 'recording'; readonly document: Json };
+  | { readonly kind: 'scenario' | 'recording'; readonly document: Json }
+  /** A scenario in the short form, as YAML or JSON. */
+  | { readonly kind: 'short'; readonly text: string };
 
 /** The file's name without folders and ending, for what has no name of its own. */
 function baseName(name: string): string {
@@ -54,6 +57,7 @@ function parseJsonFile(written: string, name: string): Parsed {
   if (typeof document === 'object' && document !== null && !Array.isArray(document)) {
     if (isHar(document)) return { kind: 'capture', scenario: readHar(document, `${name}.har`) };
     if ('netsplit' in document) return { kind: 'recording', document };
+    if (isShortDocument(document)) return { kind: 'short', text };
     // NetJSON and GNS3 have a version too.
     if (!isNodeLink(document) && ('version' in document || 'topology' in document)) {
       return { kind: 'scenario', document };
@@ -91,6 +95,7 @@ function parseFile(fileName: string, bytes: Uint8Array): Parsed {
   const text = decodeText(bytes, saved ? SAVED_BYTES_MAX : BYTES_MAX);
   const start = text.slice(0, 10_000).trimStart();
   if (start.startsWith('<')) return { kind: 'graph', graph: readXml(composed(text), baseName(fileName)) };
+  if (isShortText(fileName, start)) return { kind: 'short', text };
   if (start.startsWith('{') || start.startsWith('[')) return parseJsonFile(text, baseName(fileName));
   if (/^(strict\s+)?(di)?graph\b[^[{]*\{/i.test(start)) throw new InputError('file.graphviz');
   if (/(^|\s)graph\s*\[/i.test(start) || /\.gml$/i.test(fileName)) {
@@ -103,6 +108,7 @@ function parseFile(fileName: string, bytes: Uint8Array): Parsed {
 }
 
 function validatedFile(parsed: Parsed, registry: Registry): Opened {
+  if (parsed.kind === 'short') throw new InputError('file.unknown-format');
   if (!('document' in parsed)) return parsed;
   if (parsed.kind === 'scenario') return { kind: 'scenario', scenario: readScenario(parsed.document, registry) };
   return { kind: 'recording', recording: readRecording(parsed.document, registry) };
@@ -117,9 +123,13 @@ export function openFile(fileName: string, bytes: Uint8Array, registry: Registry
   return validatedFile(parseFile(fileName, bytes), registry);
 }
 
-/** `openFile`, which loads the protocols that the file names. */
+/** `openFile`, which loads the protocols that the file names, and reads the short form too. */
 export async function loadFile(fileName: string, bytes: Uint8Array, catalog: Catalog): Promise<Opened> {
   const parsed = parseFile(fileName, bytes);
+  if (parsed.kind === 'short') {
+    const [{ readShort }, registry] = await Promise.all([import('./scenarios/short/yaml.ts'), catalog.registry()]);
+    return { kind: 'scenario', scenario: readShort(parsed.text, registry).scenario };
+  }
   return validatedFile(parsed, 'document' in parsed ? await registryFor(parsed.document, catalog) : []);
 }
 

@@ -9,6 +9,7 @@ import { commonUnit, tidy } from '../../io/scenarios/setting-units.ts';
 import { applySettings, checkParameterNames, parameterOf, readSetting } from '../../io/scenarios/settings.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { pointsOf } from './report/points.ts';
+import { declaring } from '../../io/scenarios/short/source.ts';
 
 export const VALUES_MAX = 100;
 export const RUNS_MAX = 100_000;
@@ -84,7 +85,8 @@ export function readAxes(
   const names = vary.map(({ name }) => name);
   if (names.length === 0 || names.length > 2 || names[0] === names[1]) throw new InputError('sweep.settings');
   checkParameterNames(scenario, names, registry);
-  const axes = vary.map((varied) => readAxis(scenario, varied));
+  const declared = declaring(scenario, names, registry);
+  const axes = vary.map((varied) => readAxis(declared, varied));
   const count = axes.reduce((product, { values }) => product * values.length, seeds);
   if (count > RUNS_MAX) throw new InputError('sweep.runs', { count, maximum: RUNS_MAX });
   return axes;

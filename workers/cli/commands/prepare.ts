@@ -6,6 +6,7 @@ import type { Json } from '../../core/util/json.ts';
 import { readFile, wholeNumber } from '../system/input.ts';
 import { CommandError } from '../system/terminal.ts';
 import type { LoadedScenario } from '../../service/requested-scenario.ts';
+import { declaring } from '../../io/scenarios/short/source.ts';
 
 /** `NAME=VALUE` as typed; the scenario says what type VALUE has. `NAME=@FILE` reads what may come from a file. */
 export function settingsOf(
@@ -19,10 +20,11 @@ export function settingsOf(
       const name = text.slice(0, equals);
       const value = text.slice(equals + 1);
       checkParameterNames(scenario, [name], registry);
-      if (value.startsWith('@') && isFromFile(scenario, name)) {
+      const declared = declaring(scenario, [name], registry);
+      if (value.startsWith('@') && isFromFile(declared, name)) {
         return [name, readFile(value.slice(1), (_file, bytes) => readTrace(decodeText(bytes)))] as const;
       }
-      return [name, readSetting(scenario, name, value)] as const;
+      return [name, readSetting(declared, name, value)] as const;
     }),
   );
 }

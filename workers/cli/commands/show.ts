@@ -6,19 +6,24 @@ import { jsonText } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { warn } from './warnings.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
+import { shortened } from '../../io/scenarios/short/shorten.ts';
+import { writeShort } from '../../io/scenarios/short/yaml.ts';
 
-/** A scenario is JSON in any case. */
+export type ShowOptions = { readonly simulate?: true; readonly short?: true; readonly json?: true };
+
+/** The full form is JSON in any case. */
 export async function show(
   name: string,
-  { simulate }: { readonly simulate?: true },
+  { simulate, short, json }: ShowOptions,
   terminal: Terminal,
   catalog: Catalog,
 ): Promise<number> {
   const found = await findScenario(name, catalog);
-  const registry = simulate ? await catalog.registry() : found.registry;
+  const registry = simulate || short ? await catalog.registry() : found.registry;
   // As it would be read from a file: the keys in the order of the schema.
   const scenario = readScenario(simulate ? simulated(found.scenario, registry) : found.scenario, registry);
   warn(warningsOf(scenario, registry), terminal);
-  await terminal.write(jsonText(scenario));
+  const source = short && shortened(scenario, registry);
+  await terminal.write(source && !json ? writeShort(source) : jsonText(source?.document ?? scenario));
   return 0;
 }

@@ -130,7 +130,7 @@ export async function findRun(
  */
 async function findBuiltin(name: string, catalog: Catalog): Promise<Scenario | undefined> {
   const builtin = await catalog.scenario(name);
-  if (builtin || existsSync(name) || /[/\\]|\.json$/i.test(name)) return builtin;
+  if (builtin || existsSync(name) || /[/\\]|\.(json|ya?ml)$/i.test(name)) return builtin;
   const ids = (await catalog.scenarios()).map(({ id }) => id);
   const meant = nearest(name, ids);
   throw new CommandError('{name} is neither a built-in scenario (`netsplit list` names them) nor a file{meant}', {

@@ -15,7 +15,20 @@ export type RunId = string;
  * A message for the user, as a text key and arguments. For an error, the text says what is wrong, where, and what was
  * expected.
  */
-export type Problem = { readonly key: string; readonly args: NoteArgs };
+export type Problem = {
+  readonly key: string;
+  readonly args: NoteArgs;
+  /** For a text with errors: each of them by itself. */
+  readonly placed?: readonly PlacedProblem[];
+};
+
+/** An error in a text, from the offset `from` up to the offset `to`. */
+export type PlacedProblem = Pick<Problem, 'key' | 'args'> & {
+  readonly line: number;
+  readonly column: number;
+  readonly from: number;
+  readonly to: number;
+};
 
 /** A result, or the problem with the user's input. */
 export type Answer<Value> =

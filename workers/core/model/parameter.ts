@@ -25,7 +25,7 @@ export const linkSettings = {
 export type ParameterDraft = Pick<Parameter, 'sets'> & Partial<Parameter>;
 
 /** The range of a setting, for use by a parameter; undefined if the setting is unknown or structured. */
-function rangeOf(settings: Settings | undefined, name: string): Range | undefined {
+export function rangeOf(settings: Settings | undefined, name: string): Range | undefined {
   const setting = settings?.[name];
   if (!setting || setting.type === 'object' || setting.type === 'variant' || setting.type === 'json') return undefined;
   const {

@@ -9,7 +9,7 @@ import type { CarriedMessage } from './packet.ts';
 import type { Placement } from './placement.ts';
 import type { ConfigOf, RequestOf, Requests, Settings } from './setting.ts';
 import type { SizeLimit } from './size-limit.ts';
-import type { Scenario } from './scenario.ts';
+import type { ProcessSpec, Scenario } from './scenario.ts';
 import type { Table } from '../util/table.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, NodeId, Topology } from './topology.ts';
@@ -237,6 +237,8 @@ export interface ProtocolEntry {
    * Ways to set the protocol up on any network. Without a placement, the protocol runs only in scenarios that name it.
    */
   readonly placements?: readonly Placement[];
+  /** The processes that this protocol needs below it, lowest first. The short form of a scenario adds them. */
+  readonly lowerLayers?: (config: JsonObject, nodes: readonly NodeId[]) => readonly ProcessSpec[];
   /**
    * Warnings about a scenario that runs this protocol: a set-up that cannot work, or a departure from the real system.
    * Each `key` is a text `warning.CODE` in `workers/io/text/`.
@@ -256,9 +258,10 @@ export interface ProtocolDefinition<
   State,
   Message,
   Timer extends string,
-> extends Omit<ProtocolEntry, 'protocol' | 'view' | 'bytes' | 'charts'> {
+> extends Omit<ProtocolEntry, 'protocol' | 'view' | 'bytes' | 'charts' | 'lowerLayers'> {
   readonly settings: S;
   readonly requests?: R;
+  readonly lowerLayers?: (config: NoInfer<ConfigOf<S>>, nodes: readonly NodeId[]) => readonly ProcessSpec[];
   readonly protocol: Protocol<NoInfer<ConfigOf<S>>, State, Message, Timer, NoInfer<RequestOf<R>>>;
   readonly view: NoInfer<ProtocolView<State, Message, RequestOf<R>>>;
   readonly bytes?: NoInfer<ProtocolBytes<Message, State, ConfigOf<S>>>;

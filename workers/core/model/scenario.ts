@@ -83,6 +83,11 @@ export type Scenario = {
    * edit.
    */
   readonly runs?: Runs;
+  /**
+   * The short form from which the scenario was expanded. `text` is how a person wrote the document, kept for its
+   * comments and layout; where the two differ, the document holds.
+   */
+  readonly source?: { readonly document: JsonObject; readonly text?: string };
   readonly parameters: readonly Parameter[];
   readonly workload: readonly WorkloadRequest[];
   /** The interventions that are part of the scenario. */

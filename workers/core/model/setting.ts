@@ -19,6 +19,8 @@ export type Range = {
   readonly filled?: true;
   readonly minimum?: number;
   readonly maximum?: number;
+  /** What a number measures, where the setting's name does not tell (`quantityOf`). */
+  readonly unit?: 'share' | 'rate' | 'bytes';
   /** For type 'integer': the value must be a prime. */
   readonly prime?: true;
   /** For type 'text': the values allowed. */

@@ -14,7 +14,9 @@ import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
  * @throws InputError where it names what is not there, or the network would be none
  */
 export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
-  const after = place(redrawn(scenario, drawing, registry), scenario, registry);
+  // The short form does not describe what is drawn over it.
+  const { source: _outdated, ...full } = scenario;
+  const after = place(redrawn(full, drawing, registry), scenario, registry);
   checkWhole(after, registry);
   return after;
 }

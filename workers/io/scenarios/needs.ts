@@ -30,9 +30,9 @@ export function registryForBuiltin(scenario: Scenario, catalog: Catalog): Promis
 function needsOf(document: Json): Needs | undefined {
   const recordings = [document, ...valuesAt(document, 'beside')];
   const scenarios = [document, ...valuesAt(recordings, 'scenario')];
-  // Any protocol may be placed on a drawn network.
+  // Any protocol may be placed on a drawn network, and the short form adds lower layers of any family.
   const placed = [...valuesAt(scenarios, 'runs'), ...valuesAt(recordings, 'branches', 'edit', 'do', 'runs')];
-  if (placed.length > 0) return undefined;
+  if (placed.length > 0 || valuesAt(scenarios, 'source').length > 0) return undefined;
   const parameters = valuesAt(scenarios, 'parameters');
   const exchanging = parameters.filter((parameter) => isObject(parameter) && parameter['exchanges'] === true);
   const protocols = [

@@ -20,6 +20,8 @@ import {
 /** Processes, workload and interventions that a document may hold: far beyond what a person writes. */
 const ENTRIES_MAX = 100_000;
 const PARAMETERS_MAX = 200;
+/** Characters of a scenario in the short form. */
+export const SOURCE_LENGTH_MAX = 2_000_000;
 
 const sentence = v.pipe(v.string(), v.maxLength(2_000, 'value.id'));
 const scenarioText = object({ title: sentence, watch: sentence, try: sentence });
@@ -28,7 +30,7 @@ const coordinate = v.pipe(v.number(), v.finite());
 
 const label = v.pipe(v.string(), v.maxLength(500, 'value.id'));
 
-const nodeSpec = object({
+export const nodeSpec = object({
   id: name,
   label,
   name: v.exactOptional(v.pipe(v.string(), v.maxLength(500, 'value.id'))),
@@ -82,6 +84,7 @@ const parameter = object({
   default: v.exactOptional(json),
   minimum: v.exactOptional(v.number()),
   maximum: v.exactOptional(v.number()),
+  unit: v.exactOptional(v.picklist(['share', 'rate', 'bytes'])),
   prime: v.exactOptional(v.literal(true)),
   choices: v.exactOptional(list(v.string(), 1_000)),
   between: v.exactOptional(v.string()),
@@ -188,6 +191,12 @@ export const scenarioSchema = object({
   topology: object({ nodes: list(nodeSpec, NODES_MAX), links: list(linkSpec, LINKS_MAX) }),
   processes: list(processSpec, ENTRIES_MAX),
   runs: v.exactOptional(runs),
+  source: v.exactOptional(
+    object({
+      document: jsonObject,
+      text: v.exactOptional(v.pipe(v.string(), v.maxLength(SOURCE_LENGTH_MAX, 'value.id'))),
+    }),
+  ),
   parameters: list(parameter, PARAMETERS_MAX),
   workload: list(object({ time, node: name, process: name, request: json }), ENTRIES_MAX),
   interventions: interventionsSchema,

@@ -252,7 +252,7 @@ export function bugsOf(scenario: Scenario, registry: Registry): string[] {
 export function checkWhole(scenario: Scenario, registry: Registry, prefix = ''): void {
   const { topology } = scenario;
   // Only a sheet on which somebody draws may be blank.
-  if (topology.nodes.length === 0 && !scenario.runs) {
+  if (topology.nodes.length === 0 && !scenario.runs && !scenario.source?.document['parts']) {
     throw new InputError('value.too-few', { path: `${prefix}topology.nodes` });
   }
   const nodes = assertUnique(

@@ -3,6 +3,7 @@ import { LINKS } from '../../core/model/parameter.ts';
 import type { Parameter } from '../../core/model/scenario.ts';
 import { MICROSECOND, MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { loadParameter } from './general-settings.ts';
+import { quantityOf, readQuantity } from '../../core/model/units.ts';
 
 /** A unit's symbol, and what one of it is in the setting's own number. */
 export type Unit = readonly [symbol: string, size: number];
@@ -30,7 +31,7 @@ export function unitsOf(parameter: Parameter): readonly Unit[] {
   const { type, maximum, name, sets } = parameter;
   if (type === 'duration') return durations;
   if (type !== 'number' && type !== 'integer') return [];
-  if (parameter === loadParameter || (type === 'number' && maximum === 1)) return shares;
+  if (parameter === loadParameter || parameter.unit === 'share' || (type === 'number' && maximum === 1)) return shares;
   if (sets.some(({ protocol, config }) => protocol === LINKS && config === 'bandwidth')) return bandwidths;
   return /(^|\.)rate(Limit)?$/.test(name) ? rates : [];
 }
@@ -46,7 +47,9 @@ export function readNumber(parameter: Parameter, text: string): number | null {
   if (digits === undefined) return null;
   if (symbol === '') return Number(digits) + 0; // −0 is no value of ours
   const unit = unitsOf(parameter).find(([known]) => known === symbol);
-  return unit ? tidy(Number(digits) * unit[1]) + 0 : null;
+  if (unit) return tidy(Number(digits) * unit[1]) + 0;
+  const quantity = quantityOf(parameter, parameter.name);
+  return quantity && readQuantity(text, quantity);
 }
 
 /** The one unit in which all these numbers read well. */

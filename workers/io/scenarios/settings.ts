@@ -14,6 +14,7 @@ import { nearest } from '../text/nearest.ts';
 import { checkParameterValue } from './parameter.ts';
 import { bugsOf } from './scenario.ts';
 import { readTrace } from './trace.ts';
+import { withSourceSettings } from './short/source.ts';
 
 /** What a person may lay over a scenario before it runs. */
 export type Overrides = {
@@ -175,6 +176,17 @@ export function applySettings(scenario: Scenario, settings: Overrides, registry:
   if (!Number.isSafeInteger(seed) || seed < 0) throw new InputError('settings.seed', { found: shown(seed) });
   const seeded: Scenario = { ...scenario, seed };
   checkParameterNames(scenario, Object.keys(set), registry);
+  const { load, ...others } = set;
+  const expanded = Object.keys(others).length > 0 ? withSourceSettings(seeded, others, registry) : null;
+  const rate = Object.keys(others).find((name) => /(^|\.)rate$/.test(name));
+  if (expanded && load !== undefined && rate) throw new InputError('settings.overridden', { name: rate, by: 'load' });
+  const parametrized = expanded
+    ? withParameters(expanded, load === undefined ? {} : { load }, registry)
+    : withParameters(seeded, set, registry);
+  return bugs.reduce((before, name) => withBug(before, name, registry), parametrized);
+}
+
+function withParameters(scenario: Scenario, set: NonNullable<Overrides['set']>, registry: Registry): Scenario {
   const implied = Object.keys(set).map((name) => parameterOf(scenario, name).implies ?? {});
   const all: { readonly [name: string]: Json } = Object.assign({}, ...implied, set);
   // The protocol is chosen first: a setting goes only to a protocol that runs. General settings go last: they depend on
@@ -184,8 +196,11 @@ export function applySettings(scenario: Scenario, settings: Overrides, registry:
     return parameter.exchanges ? -1 : Number(generalParameters.includes(parameter));
   };
   const ordered = Object.entries(all).toSorted((a, b) => rank(a) - rank(b));
-  const parametrized = ordered.reduce((before, [name, value]) => withParameter(before, name, value, registry), seeded);
+  const parametrized = ordered.reduce(
+    (before, [name, value]) => withParameter(before, name, value, registry),
+    scenario,
+  );
   checkNotOverridden(parametrized, set);
   checkTogether(parametrized, registry);
-  return bugs.reduce((before, name) => withBug(before, name, registry), parametrized);
+  return parametrized;
 }

@@ -6,6 +6,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { filled, type ProblemKey } from '../text/input-error.ts';
 import { sizeWarnings } from './size.ts';
 import { texts as english } from '../text/text.en.ts';
+import { sourceWarnings } from './short/source.ts';
 
 const PREFIX = 'warning.';
 
@@ -21,7 +22,8 @@ const checks: readonly ((scenario: Scenario, registry: Registry) => readonly War
 const hasText = (warning: ProtocolWarning): warning is Warning => Object.hasOwn(english, warning.key);
 
 function protocolWarnings(scenario: Scenario, registry: Registry): Warning[] {
-  const warnings = protocolsOf(scenario, registry).flatMap((entry) => entry.warnings?.(scenario) ?? []);
+  const ofProtocols = protocolsOf(scenario, registry).flatMap((entry) => entry.warnings?.(scenario) ?? []);
+  const warnings = [...sourceWarnings(scenario, registry), ...ofProtocols];
   return warnings.map((warning) => {
     if (hasText(warning)) return warning;
     throw new Error(`There is no text ${warning.key}`);

@@ -6,6 +6,7 @@ import { bittorrentBugs, bittorrentInvariants, bittorrentMetrics } from './check
 import { bittorrentView } from './panels.ts';
 import { bittorrent } from './protocol.ts';
 import { bittorrentRequests, bittorrentSettings } from './settings.ts';
+import { overTcp } from '../../shared/layers/lower-layers.ts';
 
 export const bittorrentDefinition = defineProtocol({
   protocol: bittorrent,
@@ -19,5 +20,6 @@ export const bittorrentDefinition = defineProtocol({
   keyMetric: 'filesComplete',
   bugs: bittorrentBugs,
   bytes: bittorrentBytes,
+  lowerLayers: (_config, nodes) => [overTcp(nodes, 'bittorrent')],
   limit: { nodes: 50 },
 });

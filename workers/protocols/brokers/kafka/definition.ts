@@ -13,6 +13,7 @@ import { kafka } from './protocol.ts';
 import { kafkaRequests, kafkaSettings } from './settings.ts';
 import { surpriseMetrics, surpriseWarnings } from './surprises.ts';
 import { kafkaWarnings } from './warnings/warnings.ts';
+import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
 
 const accounts = accounting(kafkaHoldings);
 
@@ -30,5 +31,10 @@ export const kafkaDefinition = defineProtocol({
   headline: deliveryHeadline,
   keyMetric: 'consumerLag',
   bugs: kafkaBugs,
+  lowerLayers: ({ brokers, controllers }, nodes) => {
+    const voters = controllers.length > 0 ? controllers : brokers;
+    const learners = brokers.filter((broker) => !voters.includes(broker));
+    return [overTcp(nodes, 'kafka'), overRaft('kafka', voters, learners)];
+  },
   limit: { nodes: 200 },
 });

@@ -9,6 +9,7 @@ import { mqttView } from './panels.ts';
 import { mqtt } from './protocol.ts';
 import { mqttRequests, mqttSettings } from './settings.ts';
 import { mqttWarnings } from './warnings.ts';
+import { overTcp } from '../../shared/layers/lower-layers.ts';
 
 export const mqttDefinition = defineProtocol({
   protocol: mqtt,
@@ -24,5 +25,6 @@ export const mqttDefinition = defineProtocol({
   keyMetric: 'messagesStored',
   bugs: mqttBugs,
   warnings: mqttWarnings,
+  lowerLayers: (_config, nodes) => [overTcp(nodes, 'mqtt')],
   limit: { nodes: 500 },
 });

@@ -10,6 +10,7 @@ import { rabbitmqView } from './panels.ts';
 import { rabbitmq } from './protocol.ts';
 import { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
 import { rabbitmqWarnings } from './warnings/warnings.ts';
+import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
 
 const { metrics, invariant, deliveries } = accounting(rabbitmqHoldings);
 
@@ -27,5 +28,9 @@ export const rabbitmqDefinition = defineProtocol({
   keyMetric: 'messagesStored',
   bugs: rabbitmqBugs,
   warnings: rabbitmqWarnings,
+  lowerLayers: ({ brokers }, nodes) => [
+    overTcp(nodes, 'rabbitmq'),
+    ...(brokers.length > 1 ? [overRaft('rabbitmq', brokers)] : []),
+  ],
   limit: { nodes: 500 },
 });

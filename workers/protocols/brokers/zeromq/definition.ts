@@ -8,6 +8,7 @@ import { zeromqView } from './panels.ts';
 import { zeromq } from './protocol.ts';
 import { zeromqRequests, zeromqSettings } from './settings.ts';
 import { zeromqWarnings } from './warnings.ts';
+import { overTcp } from '../../shared/layers/lower-layers.ts';
 
 export const zeromqDefinition = defineProtocol({
   protocol: zeromq,
@@ -23,5 +24,6 @@ export const zeromqDefinition = defineProtocol({
   keyMetric: 'messagesStored',
   bugs: zeromqBugs,
   warnings: zeromqWarnings,
+  lowerLayers: (_config, nodes) => [overTcp(nodes, 'zeromq')],
   limit: { nodes: 200 },
 });

@@ -17,5 +17,8 @@ export const kvDefinition = defineProtocol({
   headline: kvHeadline,
   keyMetric: 'operationGapMaxMs',
   bugs: [],
+  lowerLayers: ({ log, servers }, nodes) => [
+    { protocol: log, nodes: servers.length > 0 ? servers : nodes, config: { stateMachine: 'kv' } },
+  ],
   limit: { nodes: 200 },
 });

@@ -7,6 +7,7 @@ import { consulView } from './panels.ts';
 import { consul } from './protocol.ts';
 import { consulRequests, consulSettings, consulUnsimulated } from './settings.ts';
 import { consulWarnings } from './warnings.ts';
+import { overRaft } from '../../shared/layers/lower-layers.ts';
 
 export const consulDefinition = defineProtocol({
   protocol: consul,
@@ -22,5 +23,9 @@ export const consulDefinition = defineProtocol({
   headline: consulHeadline,
   keyMetric: 'refusedWithoutLeader',
   bugs: consulBugs,
+  lowerLayers: ({ servers }, nodes) => [
+    { protocol: 'gossip', nodes, config: { above: 'consul' } },
+    overRaft('consul', servers),
+  ],
   limit: { nodes: 500 },
 });

@@ -8,6 +8,7 @@ import { zookeeperView } from './panels.ts';
 import { zookeeper } from './protocol.ts';
 import { zookeeperRequests, zookeeperSettings, zookeeperUnsimulated } from './settings.ts';
 import { zookeeperWarnings } from './warnings.ts';
+import { overTcp } from '../../shared/layers/lower-layers.ts';
 
 export const zookeeperDefinition = defineProtocol({
   protocol: zookeeper,
@@ -23,5 +24,6 @@ export const zookeeperDefinition = defineProtocol({
   headline: zookeeperHeadline,
   keyMetric: 'sessionsExpired',
   bugs: zookeeperBugs,
+  lowerLayers: (_config, nodes) => [overTcp(nodes, 'zookeeper')],
   limit: { nodes: 200 },
 });

@@ -6,6 +6,7 @@ import { grpcBugs, grpcInvariants, grpcMetrics } from './checks.ts';
 import { grpcView } from './panels.ts';
 import { grpc } from './protocol.ts';
 import { grpcSettings } from './settings.ts';
+import { overTcp } from '../../shared/layers/lower-layers.ts';
 
 export const grpcDefinition = defineProtocol({
   protocol: grpc,
@@ -18,5 +19,6 @@ export const grpcDefinition = defineProtocol({
   keyMetric: 'handledMessages',
   bugs: grpcBugs,
   bytes: grpcStreamBytes,
+  lowerLayers: (_config, nodes) => [overTcp(nodes, 'grpc')],
   limit: { nodes: 1_000 },
 });

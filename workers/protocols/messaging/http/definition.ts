@@ -6,6 +6,7 @@ import { httpBugs, httpInvariants, httpMetrics } from './checks.ts';
 import { httpView } from './panels.ts';
 import { http } from './protocol.ts';
 import { httpSettings } from './settings.ts';
+import { overTcp } from '../../shared/layers/lower-layers.ts';
 
 export const httpDefinition = defineProtocol({
   protocol: http,
@@ -18,5 +19,6 @@ export const httpDefinition = defineProtocol({
   keyMetric: 'pageCompleteMs',
   bugs: httpBugs,
   bytes: httpBytes,
+  lowerLayers: (_config, nodes) => [overTcp(nodes, 'http')],
   limit: { nodes: 1_000 },
 });

@@ -3,6 +3,7 @@ import { tlsBytes } from './bytes.ts';
 import { tlsView } from './panels.ts';
 import { tls } from './protocol.ts';
 import { tlsSettings } from './settings.ts';
+import { overTcp } from '../../shared/layers/lower-layers.ts';
 
 export const tlsDefinition = defineProtocol({
   protocol: tls,
@@ -12,5 +13,6 @@ export const tlsDefinition = defineProtocol({
   metrics: [],
   bugs: [],
   bytes: tlsBytes,
+  lowerLayers: ({ encrypts }, nodes) => [overTcp(nodes, 'tls', ...encrypts)],
   limit: { nodes: 1_000 },
 });

@@ -1,0 +1,95 @@
+/** Numbers with units, as people write them: `80ms`, `1%`, `10Mbit/s`, `200/s`, `64kB`. */
+import type { Range } from './setting.ts';
+import { writeDuration } from './time.ts';
+
+type Units = readonly (readonly [names: string, size: number])[];
+
+const times = (second: number): Units => [
+  ['h', 3600 * second],
+  ['min', 60 * second],
+  ['s', second],
+  ['ms', second / 1e3],
+  ['us µs μs', second / 1e6],
+  ['ns', second / 1e9],
+];
+
+/** The units of each quantity, with their sizes in the numbers that settings hold. */
+const units = {
+  duration: times(1e9),
+  milliseconds: times(1e3),
+  share: [['%', 0.01]],
+  drift: [
+    ['ppm', 1],
+    ['%', 10_000],
+  ],
+  rate: [
+    ['/s', 1],
+    ['/ms', 1000],
+    ['/min', 1 / 60],
+    ['/h', 1 / 3600],
+  ],
+  bandwidth: [
+    ['Gbit/s Gb/s Gbps', 1e9],
+    ['Mbit/s Mb/s Mbps', 1e6],
+    ['kbit/s kb/s kbps Kbps', 1e3],
+    ['bit/s b/s bps', 1],
+    ['GB/s', 8e9],
+    ['MB/s', 8e6],
+    ['kB/s', 8e3],
+  ],
+  bytes: [
+    ['GB', 1e9],
+    ['MB', 1e6],
+    ['kB KB', 1e3],
+    ['GiB', 1024 * 1024 * 1024],
+    ['MiB', 1024 * 1024],
+    ['KiB', 1024],
+    ['B', 1],
+  ],
+} as const satisfies { readonly [quantity: string]: Units };
+
+export type Quantity = keyof typeof units;
+
+/** Settings say by their names what their numbers count. */
+const named: readonly (readonly [RegExp, Quantity])[] = [
+  [/\.ms$/, 'milliseconds'],
+  [/^drift$/, 'drift'],
+  [/(^|\.)bandwidth$/, 'bandwidth'],
+  [/(^|\.)rate(Limit)?$|[a-z]Rate$/, 'rate'],
+  [/bytes$|(^|\.)(receiveBuffer|SNDBUF|batch\.size|max\.request\.size|max_message_size)$/i, 'bytes'],
+];
+
+/** What a setting measures; null for a plain number, and for what is no number. */
+export function quantityOf({ type, maximum = Infinity, unit }: Range, name: string): Quantity | null {
+  if (type === 'duration') return 'duration';
+  if (type !== 'integer' && type !== 'number') return null;
+  if (unit !== undefined) return unit;
+  if (type === 'number' && maximum <= 1) return 'share';
+  return named.find(([pattern]) => pattern.test(name))?.[1] ?? null;
+}
+
+/** @returns null where the text is no number with a unit of this quantity */
+export function readQuantity(text: string, quantity: Quantity): number | null {
+  const [, digits, unit = ''] = /^([+-]?(?:\d+\.?\d*|\.\d+))\s*(\S+)$/.exec(text.trim()) ?? [];
+  const size = units[quantity].find(([names]) => names.split(' ').includes(unit))?.[1];
+  if (digits === undefined || size === undefined) return null;
+  const value = Number(digits) * size;
+  // Rounding takes away what binary fractions add: 7% is 0.07.
+  return (quantity === 'duration' ? Math.round(value) : Number(value.toPrecision(15))) + 0;
+}
+
+function textOf(value: number, quantity: Quantity): string {
+  if (quantity === 'duration') return value < 0 ? `-${writeDuration(-value)}` : writeDuration(value);
+  const all: Units = units[quantity];
+  const [names, size] = (all.length > 4 && all.find(([, each]) => value % each === 0 && value >= each)) || all[0]!;
+  return `${Number((value / size).toPrecision(15))}${names.split(' ')[0]}`;
+}
+
+/** A number with its unit, or the bare number where the text would not be read back exactly. */
+export function writeQuantity(value: number, quantity: Quantity): string | number {
+  if (quantity === 'milliseconds' || (quantity === 'bytes' && value < 1000)) return value;
+  if (value <= 0 && quantity !== 'duration') return value;
+  const text = textOf(value, quantity);
+  if (readQuantity(text, quantity) === value) return text;
+  return quantity === 'duration' ? `${value}ns` : value;
+}

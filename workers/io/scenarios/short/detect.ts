@@ -1,0 +1,17 @@
+/** Tells the short form of a scenario from the other files that are opened. */
+import { SHORT_KEYS } from './expand.ts';
+
+/** Node-link JSON has `nodes` and `links` too, and the full form has `version` and `topology`. */
+export function isShortDocument(document: object): boolean {
+  const has = (...keys: readonly string[]): boolean => keys.some((key) => key in document);
+  return (
+    !has('version', 'topology') &&
+    (has('run', 'parts') || (has('regions', 'until', 'events') && has('nodes', 'regions') && !has('edges')))
+  );
+}
+
+/** @param start the beginning of the file's text */
+export function isShortText(fileName: string, start: string): boolean {
+  const firstKey = /^(?:\s*(?:#.*|---)\r?\n)*\s*([\w$]+):(?:\s|$)/.exec(start)?.[1];
+  return /\.ya?ml$/i.test(fileName) || SHORT_KEYS.includes(firstKey ?? '');
+}

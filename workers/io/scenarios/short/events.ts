@@ -1,0 +1,285 @@
+/** The keys `events` and `workload`: what happens to a run, and when. */
+import { DRIFT_MAX, DRIFT_MIN } from '../../../core/model/clock.ts';
+import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import type { ProtocolEntry, Registry } from '../../../core/model/protocol.ts';
+import type { ProcessSpec, WorkloadRequest } from '../../../core/model/scenario.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { TIME_MAX } from '../../../core/model/time.ts';
+import type { LinkSpec, NodeId } from '../../../core/model/topology.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { shown } from '../../text/input-error.ts';
+import { validated } from '../../text/validate.ts';
+import { checkChange } from '../configuration.ts';
+import { interventionSchema } from '../scenario-schema.ts';
+import { directionSettings, linkValues, readEnds, type Links } from './links.ts';
+import { readNode, type Names } from './nodes.ts';
+import { isList, itemsOf, omitted, picked, type Path, type Reader } from './reader.ts';
+import { readNumber, readSettings, readValue } from './values.ts';
+
+/** What events may refer to. An event that adds a node or a link adds to `names` and `links`. */
+export type Context = {
+  readonly reader: Reader;
+  readonly names: Names;
+  readonly links: Links;
+  readonly processes: readonly ProcessSpec[];
+  readonly registry: Registry;
+};
+
+/** An event: `subject` is the value of the key that names the kind, and `given` holds the keys beside that one. */
+type Event = { readonly subject: Json; readonly at: Path; readonly given: JsonObject; readonly path: Path };
+
+type Kind = {
+  /** The keys that an event of this kind may have, beside `at`. */
+  readonly keys: readonly string[];
+  /** The interventions in the full form, without `kind`. */
+  readonly read: (event: Event, context: Context) => readonly JsonObject[];
+};
+
+/** Links by an id, by two ends, by a list of either, or `all`. */
+function linksOf(value: Json, path: Path, context: Context): readonly LinkSpec[] {
+  const { reader, names, links } = context;
+  if (value === 'all' && !links.has(value)) return links.all;
+  if (!isList(value)) {
+    const id = reader.name(value, path);
+    const link = links.all.find((each) => each.id === id) ?? links.all.find(({ ends: [a, b] }) => `${b}-${a}` === id);
+    if (!link && id !== undefined) {
+      reader.unknownName(
+        id,
+        path,
+        links.all.map((each) => each.id),
+      );
+    }
+    return link ? [link] : [];
+  }
+  if (value.every((item) => isList(item) || (typeof item === 'string' && !names.has(item)))) {
+    return value.flatMap((item, at) => linksOf(item, [...path, at], context));
+  }
+  const pairs = readEnds(reader, value, path, names);
+  const found = pairs.flatMap((ends) => links.between(ends).map((at) => links.all[at]!));
+  if (pairs.length > 0 && found.length === 0) reader.report(path, 'short.no-link', { found: shown(value) });
+  return found;
+}
+
+/** The links with `from`, where the event acts on one direction: the end that `from` names or contains. */
+function directed({ subject, at, given, path }: Event, context: Context): readonly JsonObject[] {
+  const links = linksOf(subject, at, context);
+  if (given['from'] === undefined) return links.map(({ id }) => ({ link: id }));
+  const senders = context.names.list(given['from'], [...path, 'from']);
+  return links.flatMap(({ id, ends }) => {
+    const from = ends.find((end) => senders.includes(end));
+    if (from !== undefined) return [{ link: id, from }];
+    const args = { found: shown(given['from']), link: shown(id) };
+    return (senders.length > 0 && context.reader.report([...path, 'from'], 'scenario.not-end', args)) || [];
+  });
+}
+
+/** `partition: eu` cuts nodes off from all others; `partition: [[a, b], [c]]` divides the network into sides. */
+function partition({ subject, at }: Event, { reader, names, links }: Context): readonly JsonObject[] {
+  const sides = isList(subject) && subject.some(isList) ? itemsOf(subject, at) : [[subject, at] as const];
+  const sideOf = new Map(sides.flatMap(([side, path], index) => names.list(side, path).map((id) => [id, index])));
+  const cuts = links.all.filter(({ ends: [a, b] }) => sideOf.get(a) !== sideOf.get(b));
+  if (sideOf.size > 0 && cuts.length === 0) reader.report(at, 'short.no-link', { found: shown(subject) });
+  return [{ cuts: cuts.map(({ id }) => ({ link: id })) }];
+}
+
+const entryOf = (protocol: string, registry: Registry): ProtocolEntry | undefined =>
+  registry.find((entry) => entry.protocol.name === protocol);
+
+const protocolsOn = (node: NodeId | undefined, processes: readonly ProcessSpec[]): string[] => [
+  ...new Set(
+    processes.flatMap(({ protocol, nodes }) =>
+      node === undefined || nodes === 'all' || nodes.includes(node) ? [protocol] : [],
+    ),
+  ),
+];
+
+/** Without `process`, a request goes to the highest layer on the node that takes its kind. */
+function requests({ subject, at, given, path }: Event, context: Context): readonly Omit<WorkloadRequest, 'time'>[] {
+  const { reader, names, processes, registry } = context;
+  const written = typeof subject === 'string' ? { kind: subject } : subject;
+  const kind = isObject(written) && typeof written['kind'] === 'string' ? written['kind'] : '';
+  const requestsOf = (protocol: string) => entryOf(protocol, registry)?.requests ?? {};
+  if (given['on'] === undefined) reader.report([...path, 'on'], 'value.missing');
+  return names.list(given['on'], [...path, 'on']).flatMap((node) => {
+    const running = protocolsOn(node, processes);
+    const process =
+      given['process'] === undefined
+        ? (running.findLast((protocol) => Object.hasOwn(requestsOf(protocol), kind)) ?? running.at(-1) ?? '')
+        : reader.choice(given['process'], [...path, 'process'], protocolsOn(undefined, processes));
+    if (process === undefined) return [];
+    const request = readValue(reader, { type: 'variant', by: 'kind', of: requestsOf(process) }, written, at, names);
+    return request === undefined ? [] : [{ node, process, request }];
+  });
+}
+
+function configure({ subject, at, given, path }: Event, context: Context): readonly JsonObject[] {
+  const { reader, names, processes, registry } = context;
+  const process = reader.choice(subject, at, protocolsOn(undefined, processes));
+  if (process === undefined) return [];
+  const settings = entryOf(process, registry)?.settings ?? {};
+  if (given['set'] === undefined) reader.report([...path, 'set'], 'value.missing');
+  const set = readSettings(reader, settings, given['set'], [...path, 'set'], names);
+  reader.attempt([...path, 'set'], (name) => checkChange(set, settings, null, (key) => `${name}.${key}`));
+  if (given['on'] === undefined) return [{ process, set }];
+  return names.list(given['on'], [...path, 'on']).map((node) => ({ node, process, set }));
+}
+
+export const clockSettings = {
+  offset: { type: 'duration', default: 0, minimum: -TIME_MAX },
+  drift: { type: 'integer', default: 0, minimum: DRIFT_MIN, maximum: DRIFT_MAX },
+} as const satisfies Settings;
+
+/** A kind whose further keys are these settings, or are taken as they stand. */
+function kindWith(
+  settings: Settings,
+  keys: readonly string[],
+  read: (event: Event, context: Context, values: JsonObject) => readonly JsonObject[],
+): Kind {
+  return {
+    keys: [...Object.keys(settings), ...keys],
+    read(event, context) {
+      const { given, path } = event;
+      const values = readSettings(context.reader, settings, picked(given, Object.keys(settings)), path, null);
+      return read(event, context, values);
+    },
+  };
+}
+
+const ofNodes = (settings: Settings = {}): Kind =>
+  kindWith(settings, [], ({ subject, at }, { names }, values) =>
+    names.list(subject, at).map((node) => ({ node, ...values })),
+  );
+
+const ofText = (key: string, settings: Settings = {}, keys: readonly string[] = []): Kind =>
+  kindWith(settings, keys, ({ subject, given }, _context, values) => [
+    { [key]: subject, ...picked(given, keys), ...values },
+  ]);
+
+const ofLinks: Kind = { keys: [], read: directed };
+
+const kinds: { readonly [kind in Intervention['kind']]: Kind } = {
+  cut: kindWith(
+    { position: { type: 'number', default: 0.5, minimum: 0, maximum: 1 } },
+    ['from'],
+    (event, context, values) => directed(event, context).map((cut) => ({ ...cut, ...values })),
+  ),
+  restore: ofLinks,
+  partition: { keys: [], read: partition },
+  heal: {
+    keys: [],
+    read: ({ subject, at }, context) => [{ links: linksOf(subject, at, context).map(({ id }) => id) }],
+  },
+  'set-link': kindWith(directionSettings, ['from'], (event, context, set) =>
+    directed(event, context).map((link) => ({ ...link, set })),
+  ),
+  crash: ofNodes({ disk: { type: 'text', choices: ['kept', 'synced', 'lost'], default: 'kept' } }),
+  stop: ofNodes(),
+  restart: ofNodes(),
+  'set-clock': ofNodes(clockSettings),
+  drop: ofText('packet'),
+  delay: ofText('packet', { by: { type: 'duration', default: 0 } }),
+  hold: ofText('packet'),
+  release: ofText('packet'),
+  duplicate: ofText('packet'),
+  change: ofText('packet', {}, ['message']),
+  damage: ofText('packet', {}, ['offset', 'bytes']),
+  'set-breakpoint': ofText('filter'),
+  'clear-breakpoint': ofText('filter'),
+  'add-node': {
+    keys: [],
+    read({ subject, at }, { reader, names }) {
+      const node = readNode(reader, subject, at);
+      if (node) names.add(node, at);
+      return node ? [{ node }] : [];
+    },
+  },
+  'remove-node': ofNodes(),
+  'add-link': kindWith(linkValues, [], ({ subject, at }, { reader, names, links }, values) =>
+    readEnds(reader, subject, at, names).map((ends) => ({ link: links.add(ends, values) })),
+  ),
+  'remove-link': ofLinks,
+  request: { keys: ['on', 'process'], read: requests },
+  configure: { keys: ['set', 'on'], read: configure },
+  redraw: { keys: [], read: ({ subject }) => [{ changes: subject }] },
+};
+
+const COMMON_KEYS = ['at', 'id', 'done', 'order'];
+const KINDS = [...Object.keys(kinds), 'do'];
+const isKind = (key: string): key is Intervention['kind'] => Object.hasOwn(kinds, key);
+
+/** What an intervention in the full form adds may be named by later events. */
+function remember(action: Intervention, context: Context): void {
+  const { names, links } = context;
+  if (action.kind === 'redraw') for (const change of action.changes) remember(change, context);
+  if (action.kind === 'add-node' && !names.has(action.node.id)) names.add(action.node, []);
+  if (action.kind === 'add-link' && !links.has(action.link.id)) links.add(action.link.ends, {}, {}, action.link.id);
+}
+
+function readActions(given: JsonObject, path: Path, context: Context): readonly Intervention[] {
+  const { reader } = context;
+  const errors = reader.findings.length;
+  const kind = Object.keys(given).find(isKind);
+  const keys = kind === undefined ? KINDS : [kind, ...kinds[kind].keys];
+  if (Object.keys(given).every((key) => COMMON_KEYS.includes(key))) {
+    reader.report(path, 'short.no-kind', { known: KINDS });
+  }
+  // Beside a misspelt kind, only that kind is reported.
+  const strangers = Object.keys(omitted(given, [...COMMON_KEYS, ...keys]));
+  for (const key of kind === undefined ? strangers.slice(0, 1) : strangers) {
+    reader.unknownKey([...path, key], [...COMMON_KEYS, ...keys]);
+  }
+  const at = [...path, kind ?? 'do'];
+  if (given[kind ?? 'do'] === null) reader.report(at, 'value.missing');
+  const drafts =
+    kind === undefined
+      ? itemsOf(given['do'], at).map(([draft]) => draft)
+      : kinds[kind].read({ subject: given[kind]!, at, given, path }, context).map((draft) => ({ kind, ...draft }));
+  if (reader.findings.length > errors) return [];
+  const actions = drafts.flatMap(
+    (draft) => reader.attempt(at, (name) => validated(interventionSchema, draft, name)) ?? [],
+  );
+  for (const action of actions) remember(action, context);
+  return actions;
+}
+
+function readTime(reader: Reader, given: JsonObject, path: Path): number {
+  if (given['at'] === undefined) reader.report([...path, 'at'], 'value.missing');
+  return readNumber(reader, { type: 'duration' }, given['at'], [...path, 'at']) ?? 0;
+}
+
+/** The id of an event that names none. */
+export const eventId = (index: number): string => `e${index + 1}`;
+
+/** An event on several nodes or links becomes one intervention for each. Those of one instant keep their order. */
+export function readEvents(
+  value: Json | undefined,
+  context: Context,
+): readonly (readonly [AddressedIntervention, Path])[] {
+  const { reader } = context;
+  const nextOrder = new Map<number, number>();
+  return itemsOf(value, ['events']).flatMap(([item, path], index) => {
+    if (!isObject(item)) return reader.report(path, 'short.object', { found: shown(item) }) ?? [];
+    const time = readTime(reader, item, path);
+    const id = item['id'] === undefined ? eventId(index) : (reader.name(item['id'], [...path, 'id']) ?? '');
+    const [done = 0, first = nextOrder.get(time) ?? 0] = ['done', 'order'].map((key) =>
+      readNumber(reader, { type: 'integer', minimum: 0 }, item[key], [...path, key]),
+    );
+    const actions = readActions(item, path, context);
+    nextOrder.set(time, first + actions.length);
+    return actions.map((action, at) => {
+      const address = { time, done, order: first + at };
+      return [{ id: actions.length > 1 ? `${id}.${at + 1}` : id, at: address, do: action }, path] as const;
+    });
+  });
+}
+
+export function readWorkload(value: Json, context: Context): readonly WorkloadRequest[] {
+  const { reader } = context;
+  return itemsOf(value, ['workload']).flatMap(([item, path]) => {
+    const given = reader.fields(item, path, ['at', 'request', ...kinds.request.keys]);
+    const time = readTime(reader, given, path);
+    const at = [...path, 'request'];
+    if (given['request'] === undefined) return reader.report(at, 'value.missing') ?? [];
+    return requests({ subject: given['request'], at, given, path }, context).map((request) => ({ time, ...request }));
+  });
+}

@@ -1,0 +1,188 @@
+/** Expands the short form of a scenario into the full form. docs/scenario-files.md describes both. */
+import * as v from 'valibot';
+import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
+import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
+import { SCENARIO_VERSION, type Scenario } from '../../../core/model/scenario.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { SECOND, writeDuration } from '../../../core/model/time.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { InputError } from '../../text/input-error.ts';
+import { json } from '../../text/validate.ts';
+import { bugsOf, checkIntervention, namesOf, readScenario } from '../scenario.ts';
+import { readEvents, readWorkload } from './events.ts';
+import { linksObject, readLinks } from './links.ts';
+import { Names, readNodes, readRegions } from './nodes.ts';
+import { isList, itemsOf, picked, Reader, type Finding, type Path } from './reader.ts';
+import { entriesOfRun, readRun, runnablesOf } from './run.ts';
+import { readSettings } from './values.ts';
+
+/** The keys that hold one value. */
+export const plainKeys = {
+  until: { type: 'duration', default: 10 * SECOND },
+  seed: { type: 'integer', default: 1, minimum: 0 },
+  ttl: { type: 'integer', default: 64, minimum: 1, maximum: 255 },
+  id: { type: 'text', default: '' },
+  family: { type: 'text', default: '' },
+  $schema: { type: 'text', default: '' },
+} as const satisfies Settings;
+
+export const openingKeys = {
+  time: { type: 'duration', default: 0 },
+  speed: { type: 'json', default: 'even' },
+  select: { type: 'node', default: '' },
+  paused: { type: 'boolean', default: false },
+} as const satisfies Settings;
+
+export const TEXT_KEYS = ['title', 'watch', 'try'] as const;
+const NETWORK_KEYS = ['parts', 'nodes', 'regions', 'links', 'run'];
+const OTHER_KEYS = [...TEXT_KEYS, ...NETWORK_KEYS, 'events', 'workload', 'bugs', 'opening', 'allows'];
+export const SHORT_KEYS = [...OTHER_KEYS, ...Object.keys(plainKeys)];
+
+/** The number of nodes of a scenario that names none. */
+const NODES_USUAL = 5;
+/** How long a run goes on after its last event, unless `until` says otherwise. */
+const AFTER_LAST_EVENT = 5 * SECOND;
+
+export type Expanded = { readonly scenario: Scenario; readonly warnings: readonly ProtocolWarning[] };
+
+/** All errors of a document. The message lists them. */
+export class ShortFormError extends InputError {
+  readonly findings: readonly Finding[];
+
+  constructor(findings: readonly Finding[]) {
+    const errors = findings.map(({ error }) => error.message).join(' ');
+    const [only] = findings.length === 1 ? findings : [];
+    super(only?.error.key ?? 'short.errors', only?.error.args ?? { count: findings.length, errors });
+    this.findings = findings;
+  }
+}
+
+/** A text in one language serves both. */
+function readText(reader: Reader, value: Json | undefined, path: Path, usual: InEachLanguage): InEachLanguage {
+  if (value === undefined || value === null) return usual;
+  const one = (text: Json | undefined, at: Path) => (text === undefined || text === '' ? text : reader.name(text, at));
+  const given = isObject(value) ? reader.fields(value, path, ['en', 'zh']) : { en: value };
+  const [en, zh] = ['en', 'zh'].map((language) => one(given[language], isObject(value) ? [...path, language] : path));
+  return { en: en ?? zh ?? usual.en, zh: zh ?? en ?? usual.zh };
+}
+
+function textOf(reader: Reader, document: JsonObject): Scenario['text'] {
+  const title = readText(reader, document['title'], ['title'], { en: 'My scenario', zh: '我的场景' });
+  const watch = readText(reader, document['watch'], ['watch'], { en: '', zh: '' });
+  const first = readText(reader, document['try'], ['try'], { en: '', zh: '' });
+  const inLanguage = (language: 'en' | 'zh') => ({
+    title: title[language],
+    watch: watch[language],
+    try: first[language],
+  });
+  return { en: inLanguage('en'), zh: inLanguage('zh') };
+}
+
+/** `my-checkout`: no built-in scenario has such an id. */
+function idOf(title: string): string {
+  const words = title.toLowerCase().match(/[a-z\d]+/g) ?? ['scenario'];
+  return (words[0] === 'my' ? words : ['my', ...words]).join('-').slice(0, 100);
+}
+
+/** The names of nodes in links and in the protocols' settings. */
+function mentionedNodes(document: JsonObject, registry: Registry): readonly string[] {
+  const links = linksObject(document['links']);
+  const ends = itemsOf(isObject(links) ? links['pairs'] : null, []).map(([pair]) =>
+    isObject(pair) ? (pair['ends'] ?? null) : pair,
+  );
+  const runnables = runnablesOf(registry);
+  const roles = entriesOfRun(document['run']).flatMap(([name, given]) =>
+    Object.entries(isObject(given) ? given : {}).flatMap(([key, value]) =>
+      key === 'on' || runnables.get(name)?.entry.settings[key]?.type === 'node' ? [value] : [],
+    ),
+  );
+  const names = [...ends, ...roles].flatMap((value): readonly Json[] => (isList(value) ? value : [value]));
+  const isName = (name: Json | undefined) => typeof name === 'string' || typeof name === 'number';
+  return [...new Set(names.filter(isName).map(String))].filter((name) => name !== 'all' && name !== '');
+}
+
+function readNames(reader: Reader, document: JsonObject, registry: Registry): Names {
+  const names = new Names(reader);
+  readNodes(reader, document['nodes'], names);
+  readRegions(reader, document['regions'], names, document['nodes'] === undefined);
+  if (names.nodes.length > 0 || document['nodes'] !== undefined) return names;
+  const mentioned = mentionedNodes(document, registry);
+  const isUsual = !isList(document['links']) && mentioned.every((name) => /^n[1-5]$/.test(name));
+  readNodes(reader, isUsual ? NODES_USUAL : mentioned, names);
+  return names;
+}
+
+function warningsOf(document: JsonObject, names: Names, { interventions, horizon }: Scenario): ProtocolWarning[] {
+  const { links } = document;
+  const hasOneRegion = new Set(names.nodes.map(({ id }) => names.regions.get(id))).size < 2;
+  const late = interventions.filter(({ at }) => at.time > horizon).length;
+  return [
+    ...(isObject(links) && 'between' in links && hasOneRegion
+      ? [{ key: 'warning.one-region', args: {} } as const]
+      : []),
+    ...(late > 0
+      ? [{ key: 'warning.late-events', args: { count: late, until: writeDuration(horizon) } } as const]
+      : []),
+  ];
+}
+
+const usualRun = (registry: Registry): Json =>
+  [...runnablesOf(registry)].find(([, { placement }]) => placement?.usual)?.[0] ?? [];
+
+function readDocument(reader: Reader, document: JsonObject, registry: Registry): Expanded {
+  const plain = readSettings(reader, plainKeys, document, [], null, OTHER_KEYS);
+  const text = textOf(reader, document);
+  const names = readNames(reader, document, registry);
+  const links = readLinks(reader, document['links'], names, null);
+  const topology = { nodes: [...names.nodes], links: [...links.all] };
+  const running = readRun(reader, document['run'] ?? usualRun(registry), names, topology, registry);
+  const { processes, parameters } = running;
+  const opening = readSettings(reader, openingKeys, document['opening'], ['opening'], names);
+  const context = { reader, names, links, processes, registry };
+  const events = readEvents(document['events'], context);
+  const given = document['workload'];
+  const workload = given === undefined ? (running.workload ?? []) : readWorkload(given, context);
+  const times = [...events.map(([{ at }]) => at.time), ...workload.map(({ time }) => time)];
+  const last = times.reduce((latest, time) => Math.max(latest, time), -Infinity);
+  const usualEnd = running.horizon ?? plainKeys.until.default;
+  const draft: Scenario = {
+    version: SCENARIO_VERSION,
+    id: idOf(text.en.title),
+    family: running.family ?? registry[0]?.family ?? '',
+    text,
+    seed: plainKeys.seed.default,
+    topology,
+    processes,
+    parameters,
+    workload,
+    interventions: events.map(([intervention]) => intervention),
+    bugs: [],
+    ttl: plainKeys.ttl.default,
+    horizon: typeof plain['until'] === 'number' ? plain['until'] : last < usualEnd ? usualEnd : last + AFTER_LAST_EVENT,
+    opening: { time: 0, speed: running.speed ?? 'even', ...opening },
+    ...picked(plain, ['id', 'family', 'seed', 'ttl']),
+    ...picked(document, ['allows']),
+  };
+  const switches = bugsOf(draft, registry);
+  const bugs = itemsOf(document['bugs'], ['bugs']).flatMap(([bug, path]) => reader.choice(bug, path, switches) ?? []);
+  const known = namesOf(draft, draft.interventions, registry);
+  for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
+  return { scenario: { ...draft, bugs }, warnings: warningsOf(document, names, draft) };
+}
+
+/**
+ * Expands a scenario in the short form. The scenario keeps the document as its `source`.
+ * @param registry all protocols, because lower layers may be of any family
+ * @param text the document as it was written, where it has comments or a layout to keep
+ * @throws ShortFormError with all errors
+ */
+export function expandShort(written: Json, registry: Registry, text?: string): Expanded {
+  const reader = new Reader();
+  const document = v.is(json, written) ? reader.object(written, []) : reader.report([], 'value.json');
+  const draft = document && readDocument(reader, document, registry);
+  if (!draft || reader.findings.length > 0) throw new ShortFormError(reader.findings);
+  const source = { document, ...(text !== undefined && { text }) };
+  const scenario = reader.attempt([], () => readScenario({ ...draft.scenario, source }, registry));
+  if (!scenario) throw new ShortFormError(reader.findings);
+  return { scenario, warnings: draft.warnings };
+}

@@ -1,0 +1,108 @@
+/** Reads the values of a document, and collects every error with its path instead of stopping at the first. */
+import type { NoteArgs } from '../../../core/model/event.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { InputError, shown, type ProblemKey } from '../../text/input-error.ts';
+import { nearest } from '../../text/nearest.ts';
+
+/** The keys and indices that lead to a value. */
+export type Path = readonly (string | number)[];
+
+/** An error, and the value to which it belongs. With `atKey`, the value's key is wrong. */
+export type Finding = { readonly path: Path; readonly atKey?: true; readonly error: InputError };
+
+/** `parts.api.calls[1]` */
+export function pathName(path: Path): string {
+  const steps = path.map((step, at) => (typeof step === 'number' ? `[${step}]` : at === 0 ? step : `.${step}`));
+  return steps.join('') || 'scenario';
+}
+
+export const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
+
+/** The items of a list with their paths. A single value counts as a list of one. */
+export function itemsOf(value: Json | undefined, path: Path): readonly (readonly [Json, Path])[] {
+  if (value === undefined || value === null) return [];
+  return isList(value) ? value.map((item, at) => [item, [...path, at]] as const) : [[value, path]];
+}
+
+/** The entries of an object whose keys are, or are not, among `keys`. */
+export function picked(object: JsonObject, keys: readonly string[]): JsonObject {
+  return Object.fromEntries(Object.entries(object).filter(([key]) => keys.includes(key)));
+}
+
+export function omitted(object: JsonObject, keys: readonly string[]): JsonObject {
+  return Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key)));
+}
+
+export class Reader {
+  readonly findings: Finding[] = [];
+
+  /** Records an error. The sentence's slots `path` and `name` are filled with the path. */
+  report(path: Path, key: ProblemKey, args: NoteArgs = {}): undefined {
+    const name = pathName(path);
+    this.findings.push({ path, error: new InputError(key, { path: name, name, ...args }) });
+    return undefined;
+  }
+
+  /** Records the `InputError` that a check throws. @returns the check's result, or undefined after an error */
+  attempt<Value>(path: Path, check: (name: string) => Value): Value | undefined {
+    try {
+      return check(pathName(path));
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      this.findings.push({ path, error });
+      return undefined;
+    }
+  }
+
+  /** An object. A key without a value counts as an empty object. */
+  object(value: Json | undefined, path: Path): JsonObject {
+    if (isObject(value)) return value;
+    if (value !== undefined && value !== null) this.report(path, 'short.object', { found: shown(value) });
+    return {};
+  }
+
+  /** The entries of an object that have a known key. The other keys are reported. */
+  fields(value: Json | undefined, path: Path, known: readonly string[]): JsonObject {
+    const object = this.object(value, path);
+    for (const key of Object.keys(object)) if (!known.includes(key)) this.unknownKey([...path, key], known);
+    return picked(object, known);
+  }
+
+  unknownKey(path: Path, known: readonly string[]): undefined {
+    const meant = nearest(String(path.at(-1)), known);
+    const name = shown(pathName(path));
+    const error =
+      meant === null
+        ? new InputError('value.unknown-key', { path: name, known })
+        : new InputError('value.unknown-key-nearest', { path: name, nearest: meant });
+    this.findings.push({ path, atKey: true, error });
+    return undefined;
+  }
+
+  /** A text. YAML reads `1` as a number, which is a name all the same. */
+  name(value: Json | undefined, path: Path): string | undefined {
+    if (value === undefined || value === null) return this.report(path, 'value.missing');
+    if (typeof value === 'number' || (typeof value === 'string' && value !== '')) return String(value);
+    return this.report(path, 'settings.text', { found: shown(value) });
+  }
+
+  /** One of a few words. */
+  choice<Word extends string>(value: Json | undefined, path: Path, words: readonly Word[]): Word | undefined {
+    if (value === undefined) return this.report(path, 'value.missing');
+    const word = words.find((candidate) => candidate === value);
+    if (word !== undefined) return word;
+    const meant = typeof value === 'string' ? nearest(value, words) : null;
+    const args = { found: shown(value), expected: words };
+    return meant === null
+      ? this.report(path, 'value.one-of', args)
+      : this.report(path, 'value.one-of-nearest', { ...args, nearest: meant });
+  }
+
+  /** Reports a name that the scenario does not define. */
+  unknownName(name: string, path: Path, known: Iterable<string>): undefined {
+    const meant = nearest(name, known);
+    return meant === null
+      ? this.report(path, 'scenario.reference', { found: shown(name) })
+      : this.report(path, 'scenario.reference-nearest', { found: shown(name), nearest: shown(meant) });
+  }
+}

@@ -1,0 +1,181 @@
+/** Writes any scenario in the short form. Each key gets the shortest spelling that expands to the same run. */
+import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import type { Registry } from '../../../core/model/protocol.ts';
+import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
+import { DEFAULT_DETECTION, defaultDirection, type LinkSpec, type NodeSpec } from '../../../core/model/topology.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { canonicalText } from '../../text/canonical.ts';
+import { InputError } from '../../text/input-error.ts';
+import { clockSettings, eventId } from './events.ts';
+import { expandShort, openingKeys, plainKeys, TEXT_KEYS } from './expand.ts';
+import { linkValues, SHAPES } from './links.ts';
+import { omitted, picked } from './reader.ts';
+import { differences, expansionOf } from './source.ts';
+import { writtenSettings, writtenValue } from './values.ts';
+
+const isSame = (a: Json | undefined, b: Json | undefined): boolean =>
+  canonicalText(a ?? null) === canonicalText(b ?? null);
+
+/** The entries of `values` that differ from those of `usual`. */
+function changed(values: JsonObject, usual: JsonObject): JsonObject {
+  return Object.fromEntries(Object.entries(values).filter(([key, value]) => !isSame(value, usual[key])));
+}
+
+const isEmpty = (object: JsonObject): boolean => Object.keys(object).length === 0;
+const duration = (time: number): Json => writtenValue({ type: 'duration' }, time, '');
+
+function textsOf({ text: { en, zh } }: Scenario): JsonObject {
+  const written = TEXT_KEYS.filter((key) => key === 'title' || en[key] !== '' || zh[key] !== '');
+  return Object.fromEntries(written.map((key) => [key, en[key] === zh[key] ? en[key] : { en: en[key], zh: zh[key] }]));
+}
+
+function nodeOf(node: NodeSpec): Json {
+  const more = changed(omitted(node, ['id']), { label: node.id });
+  return isEmpty(more) ? node.id : { id: node.id, ...more };
+}
+
+const valuesOf = ({ directions, detection }: LinkSpec): JsonObject => ({ ...directions[0], detection });
+
+/** The spellings of the links: each shape with the values that all links share, and last every link by itself. */
+function linkSpellings(links: readonly LinkSpec[]): readonly Json[] {
+  const usual = { ...defaultDirection, detection: DEFAULT_DETECTION };
+  const all = links.map(valuesOf);
+  const shared = Object.fromEntries(
+    Object.entries(all[0] ?? {}).filter(
+      ([key, value]) =>
+        all.every((values) => values[key] === value) &&
+        links.every(({ directions }) => key === 'detection' || key in directions[1]),
+    ),
+  );
+  const common = writtenSettings(linkValues, changed(shared, usual));
+  const pairOf = (link: LinkSpec, withId: boolean): Json => {
+    const back = writtenSettings(
+      linkValues,
+      changed({ ...(link.directions[0].reordering && { reordering: 0 }), ...link.directions[1] }, link.directions[0]),
+    );
+    const more = {
+      ...((withId || link.id !== link.ends.join('-')) && { id: link.id }),
+      ...writtenSettings(linkValues, changed(valuesOf(link), { ...usual, ...shared })),
+      ...(!isEmpty(back) && { back }),
+    };
+    return isEmpty(more) ? link.ends : { ends: link.ends, ...more };
+  };
+  const listed = [false, true].map((withId) => ({
+    shape: 'none',
+    ...common,
+    pairs: links.map((link) => pairOf(link, withId)),
+  }));
+  return [common, ...SHAPES.map((shape) => ({ shape, ...common })), ...listed];
+}
+
+/** The spellings of the processes: the highest protocols alone, then more and more, and last the exact list. */
+function runSpellings(processes: readonly ProcessSpec[], registry: Registry): readonly Json[] {
+  const entries = processes.map(({ protocol, nodes, config }) => {
+    const settings = registry.find((entry) => entry.protocol.name === protocol)?.settings ?? {};
+    return [protocol, { ...(nodes !== 'all' && { on: nodes }), ...writtenSettings(settings, config) }] as const;
+  });
+  const highest = entries.length > 4 ? [] : entries.map((_entry, at) => Object.fromEntries(entries.slice(-at - 1)));
+  return [...highest, entries.map(([protocol, given]) => ({ [protocol]: given }))];
+}
+
+function requestOf({ node, process, request }: Omit<WorkloadRequest, 'time'>, registry: Registry): JsonObject {
+  const of = registry.find((entry) => entry.protocol.name === process)?.requests ?? {};
+  return { request: writtenValue({ type: 'variant', by: 'kind', of }, request, ''), on: node, process };
+}
+
+function actionOf(action: Intervention, registry: Registry): JsonObject {
+  switch (action.kind) {
+    case 'crash':
+    case 'stop':
+    case 'restart':
+    case 'remove-node':
+    case 'set-clock':
+      return { [action.kind]: action.node, ...writtenSettings(clockSettings, omitted(action, ['kind', 'node'])) };
+    case 'cut':
+    case 'restore':
+    case 'remove-link':
+      return { [action.kind]: action.link, ...omitted(action, ['kind', 'link']) };
+    case 'set-link':
+      return { 'set-link': action.link, ...picked(action, ['from']), ...writtenSettings(linkValues, action.set) };
+    case 'heal':
+      return { heal: action.links };
+    case 'request':
+      return requestOf(action, registry);
+    case 'configure': {
+      if (action.of) return { do: action };
+      const settings = registry.find((entry) => entry.protocol.name === action.process)?.settings ?? {};
+      const on = action.node === undefined ? {} : { on: action.node };
+      return { configure: action.process, ...on, set: writtenSettings(settings, action.set) };
+    }
+    default:
+      return { do: action };
+  }
+}
+
+function eventsOf(interventions: readonly AddressedIntervention[], write: (action: Intervention) => JsonObject): Json {
+  const nextOrder = new Map<number, number>();
+  return interventions.map(({ id, at: { time, done, order }, do: action }, index) => {
+    const usual = { id: eventId(index), done: 0, order: nextOrder.get(time) ?? 0 };
+    nextOrder.set(time, order + 1);
+    return { at: duration(time), ...write(action), ...changed({ id, done, order }, usual) };
+  });
+}
+
+function expandsTo(document: JsonObject, scenario: Scenario, key: keyof Scenario, registry: Registry): boolean {
+  try {
+    return isSame(expandShort(document, registry).scenario[key], scenario[key]);
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
+}
+
+function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
+  const { topology, processes, interventions, workload, bugs, opening } = scenario;
+  let document: JsonObject = { ...textsOf(scenario), nodes: topology.nodes.map(nodeOf), links: 'none', run: [] };
+  /** Takes the first spelling that gives the scenario's value, or else the last one. Undefined leaves the key out. */
+  const spell = (key: string, spellings: readonly (Json | undefined)[], gives: keyof Scenario): void => {
+    const documents = spellings.map((value) =>
+      value === undefined || (key === 'links' && isObject(value) && isEmpty(value))
+        ? omitted(document, [key])
+        : { ...document, [key]: value },
+    );
+    document = documents.slice(0, -1).find((each) => expandsTo(each, scenario, gives, registry)) ?? documents.at(-1)!;
+  };
+  spell('links', linkSpellings(topology.links), 'topology');
+  spell('run', runSpellings(processes, registry), 'processes');
+  const spellings = [(action: Intervention) => actionOf(action, registry), (action: Intervention) => ({ do: action })];
+  spell('events', [undefined, ...spellings.map((write) => eventsOf(interventions, write))], 'interventions');
+  const requests = workload.map((each) => ({ at: duration(each.time), ...requestOf(each, registry) }));
+  spell('workload', [undefined, requests], 'workload');
+  spell('family', [undefined, scenario.family], 'family');
+  const shown = writtenSettings(openingKeys, changed(omitted(opening, ['beside']), { time: 0 }));
+  spell('opening', [undefined, shown], 'opening');
+  return {
+    ...document,
+    until: duration(scenario.horizon),
+    ...changed(
+      { seed: scenario.seed, ttl: scenario.ttl, bugs },
+      { seed: plainKeys.seed.default, ttl: plainKeys.ttl.default, bugs: [] },
+    ),
+    ...picked(scenario, ['allows']),
+  };
+}
+
+/** A scenario in the short form: its source where it has one, with the text in which that was written. */
+export function shortened(scenario: Scenario, registry: Registry): NonNullable<Scenario['source']> {
+  const expanded = expansionOf(scenario, registry)?.scenario;
+  if (!expanded?.source) return { document: fromFullForm(scenario, registry) };
+  const { seed, bugs, horizon, interventions, ...others } = differences(scenario, expanded);
+  if (!isEmpty(omitted(others, ['id', 'revision', 'parameters', 'opening']))) {
+    return { document: fromFullForm(scenario, registry) };
+  }
+  const document = {
+    ...expanded.source.document,
+    ...(seed !== undefined && { seed }),
+    ...(bugs && { bugs }),
+    ...(interventions && { events: eventsOf(interventions, (action) => ({ do: action })) }),
+    ...((horizon !== undefined || interventions) && { until: duration(scenario.horizon) }),
+  };
+  return { ...expanded.source, document };
+}

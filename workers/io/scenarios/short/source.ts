@@ -1,0 +1,185 @@
+/** A scenario that keeps its short form: settings change that source, which is then expanded again. */
+import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
+import type { Parameter, Scenario } from '../../../core/model/scenario.ts';
+import type { Setting, Settings } from '../../../core/model/setting.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { canonicalText } from '../../text/canonical.ts';
+import { InputError, shown } from '../../text/input-error.ts';
+import { nearest } from '../../text/nearest.ts';
+import { expandShort, plainKeys, type Expanded } from './expand.ts';
+import { linksObject, linkValues, SHAPES } from './links.ts';
+import { itemsOf, omitted } from './reader.ts';
+import { entriesOfRun, isExact, runnablesOf } from './run.ts';
+import { writtenValue } from './values.ts';
+import { rangeOf } from '../../../core/model/parameter.ts';
+import { generalParameters } from '../general-settings.ts';
+
+/** A value of the source that can be set by name. */
+type Target = {
+  readonly shape: Setting;
+  readonly key: string;
+  readonly set: (document: JsonObject, value: Json) => JsonObject;
+};
+
+const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
+
+function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], value: Json): JsonObject {
+  return { ...object, [key]: rest.length === 0 ? value : withValue(objectOf(object[key]), rest, value) };
+}
+
+function targetsAt(prefix: string, settings: Settings, set: (key: string) => Target['set']): [string, Target][] {
+  return Object.entries(settings).map(([key, shape]) => [`${prefix}${key}`, { shape, key, set: set(key) }]);
+}
+
+/** A value for all links replaces the values of regions and of single links. */
+function withLinkValue(document: JsonObject, path: readonly string[], value: Json): JsonObject {
+  const written = document['links'];
+  const links = Array.isArray(written) && 'parts' in document ? { pairs: written } : objectOf(linksObject(written));
+  const without = (values: Json): Json => {
+    if (!isObject(values)) return Array.isArray(values) ? values.map(without) : values;
+    return Object.fromEntries(Object.entries(omitted(values, path)).map(([key, inner]) => [key, without(inner)]));
+  };
+  return { ...document, links: withValue(path.length === 1 ? objectOf(without(links)) : links, path, value) };
+}
+
+function withRunValue(document: JsonObject, name: string, key: string, value: Json): JsonObject {
+  const { run } = document;
+  if (isExact(run)) {
+    const items = itemsOf(run, []).map(([item]) => (typeof item === 'string' ? { [item]: {} } : objectOf(item)));
+    return { ...document, run: items.map((item) => (name in item ? withValue(item, [name, key], value) : item)) };
+  }
+  const entries = Object.fromEntries(entriesOfRun(run).map(([each, given]) => [each, given ?? {}]));
+  return { ...document, run: withValue(entries, [name, key], value) };
+}
+
+function runTargets({ processes }: Scenario, document: JsonObject, registry: Registry): [string, Target][] {
+  const runnables = runnablesOf(registry);
+  const named = entriesOfRun(document['run']).map(([name]) => name);
+  const covered = named.map((name) => runnables.get(name)?.entry.protocol.name);
+  const lower =
+    'parts' in document ? [] : processes.map(({ protocol }) => protocol).filter((name) => !covered.includes(name));
+  const of = (name: string, prefix: string) =>
+    targetsAt(
+      prefix,
+      runnables.get(name)?.entry.settings ?? {},
+      (key) => (before, value) => withRunValue(before, name, key, value),
+    );
+  // Where one protocol is named, its settings need no prefix.
+  return [
+    ...(named.length === 1 ? of(named[0]!, '') : []),
+    ...[...lower, ...named].flatMap((name) => of(name, `${name}.`)),
+  ];
+}
+
+/** The counts among `nodes` and `regions`. */
+function countTargets(document: JsonObject): [string, Target][] {
+  const paths = ['nodes', 'regions'].flatMap((key) =>
+    Object.entries(objectOf(document[key])).flatMap(([name, count]) =>
+      typeof count === 'number' ? [[key, name]] : [],
+    ),
+  );
+  const isCounted =
+    typeof document['nodes'] === 'number' || !['nodes', 'regions', 'parts'].some((key) => key in document);
+  return [...(isCounted ? [['nodes']] : []), ...paths].map((path) => [
+    path.join('.'),
+    {
+      shape: { type: 'integer', default: 1, minimum: 1 },
+      key: '',
+      set: (before, value) => withValue(before, path, value),
+    },
+  ]);
+}
+
+function targetsOf(scenario: Scenario, document: JsonObject, registry: Registry): ReadonlyMap<string, Target> {
+  const ofLinks = (path: readonly string[], settings: Settings) =>
+    targetsAt(
+      `${['links', ...path].join('.')}.`,
+      settings,
+      (key) => (before, value) => withLinkValue(before, [...path, key], value),
+    );
+  return new Map([
+    ...runTargets(scenario, document, registry),
+    ...ofLinks([], { ...linkValues, shape: { type: 'text', choices: SHAPES, default: 'mesh' } }),
+    ...ofLinks(['within'], linkValues),
+    ...ofLinks(['between'], linkValues),
+    ...countTargets(document),
+    ...targetsAt('', { until: plainKeys.until }, (key) => (before, value) => ({ ...before, [key]: value })),
+  ]);
+}
+
+const isSame = (a: Json | undefined, b: Json | undefined): boolean =>
+  canonicalText(a ?? null) === canonicalText(b ?? null);
+
+/**
+ * What a scenario's source expands to. Null without a source, and where the scenario's network or processes are no
+ * longer those of the source: after an edit of the full form, or where another version of Netsplit has expanded it.
+ */
+export function expansionOf(scenario: Scenario, registry: Registry): Expanded | null {
+  if (!scenario.source) return null;
+  try {
+    const expanded = expandShort(scenario.source.document, registry, scenario.source.text);
+    return (['topology', 'processes'] as const).every((key) => isSame(expanded.scenario[key], scenario[key]))
+      ? expanded
+      : null;
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}
+
+export const sourceWarnings = (scenario: Scenario, registry: Registry): readonly ProtocolWarning[] =>
+  expansionOf(scenario, registry)?.warnings ?? [];
+
+/** The keys in which a scenario differs from its source, such as another seed, or the interventions of a recording. */
+export function differences(scenario: Scenario, expanded: Scenario): Partial<Scenario> {
+  const base: JsonObject = expanded;
+  return Object.fromEntries(Object.entries<Json>(scenario).filter(([key, value]) => !isSame(value, base[key])));
+}
+
+function targetOf(name: string, targets: ReadonlyMap<string, Target>): Target {
+  const target = targets.get(name);
+  if (target) return target;
+  const meant = nearest(name, targets.keys());
+  if (meant !== null) throw new InputError('settings.unknown-nearest', { name: shown(name), nearest: meant });
+  const prefix = name.slice(0, name.indexOf('.') + 1);
+  const related = [...targets.keys()].filter((known) => prefix !== '' && known.startsWith(prefix));
+  const roots = new Set([...targets.keys()].map((known) => known.replace(/\..*/, '.…')));
+  throw new InputError('settings.unknown', { name: shown(name), known: related.length > 0 ? related : [...roots] });
+}
+
+/**
+ * The scenario with a parameter for each of these names, by which a typed value is read. A source has far more settings
+ * than its scenario declares.
+ * @throws InputError for a name that the source does not have
+ */
+export function declaring(scenario: Scenario, names: readonly string[], registry: Registry): Scenario {
+  const known = [...scenario.parameters, ...generalParameters].map(({ name }) => name);
+  const missing = names.filter((name) => !known.includes(name));
+  const document = missing.length > 0 ? expansionOf(scenario, registry)?.scenario.source?.document : undefined;
+  if (!document) return scenario;
+  const targets = targetsOf(scenario, document, registry);
+  const more = missing.map((name): Parameter => {
+    const { shape } = targetOf(name, targets);
+    const range = rangeOf({ [name]: shape }, name);
+    if (!range) throw new InputError('short.structured', { name });
+    return { ...range, name, default: shape.default, sets: [] };
+  });
+  return { ...scenario, parameters: [...scenario.parameters, ...more] };
+}
+
+/**
+ * The scenario with values set in its source, by names such as `api.count`, `raft.preVote` or `links.between.latency`.
+ * @returns null where the scenario has no source that it still follows
+ * @throws InputError for a name that the source does not have, or a value that does not fit
+ */
+export function withSourceSettings(scenario: Scenario, set: JsonObject, registry: Registry): Scenario | null {
+  const before = expansionOf(scenario, registry)?.scenario;
+  if (!before?.source) return null;
+  const targets = targetsOf(before, before.source.document, registry);
+  const document = Object.entries(set).reduce((changed, [name, value]) => {
+    const target = targetOf(name, targets);
+    return target.set(changed, writtenValue(target.shape, value, target.key));
+  }, before.source.document);
+  const after = expandShort(document, registry, before.source.text).scenario;
+  return { ...after, ...differences(scenario, before), parameters: after.parameters };
+}

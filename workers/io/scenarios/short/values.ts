@@ -1,0 +1,162 @@
+/** Values as a person writes them, read by the declarations of settings: with units, and with one item for a list. */
+import {
+  defaultsOf,
+  misfitOf,
+  misfitOfSetting,
+  misfitWithOthers,
+  type Fields,
+  type Misfit,
+  type Range,
+  type Settings,
+  type Shape,
+} from '../../../core/model/setting.ts';
+import { quantityOf, readQuantity, writeQuantity } from '../../../core/model/units.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { InputError, shown } from '../../text/input-error.ts';
+import { refusal } from '../parameter.ts';
+import type { Names } from './nodes.ts';
+import { isList, itemsOf, type Path, type Reader } from './reader.ts';
+
+/** The key that decides which units a value takes: for an item of a list, the list's. */
+const keyOf = (path: Path): string => path.findLast((step) => typeof step === 'string') ?? '';
+
+function plainOne(range: Range, value: Json, path: Path, name: string): Json {
+  if (range.type === 'text' || range.type === 'node') {
+    return typeof value === 'number' || typeof value === 'boolean' ? String(value) : value;
+  }
+  const quantity = quantityOf(range, keyOf(path));
+  // In the full form a bare number is nanoseconds, which nobody means by `work: 10`.
+  if (quantity === 'duration' && typeof value === 'number' && value > 0) {
+    throw new InputError('short.no-unit', { path: name, found: value });
+  }
+  if (quantity === null || typeof value !== 'string') return value;
+  const number = readQuantity(value, quantity);
+  if (number === null) throw new InputError(`short.${quantity}`, { path: name, found: shown(value) });
+  return number;
+}
+
+function fieldsOf(shape: Shape, value: JsonObject): Fields {
+  if (shape.type === 'object') return shape.fields;
+  const which = shape.type === 'variant' ? value[shape.by] : undefined;
+  return shape.type === 'variant' && typeof which === 'string' && Object.hasOwn(shape.of, which)
+    ? shape.of[which]!
+    : {};
+}
+
+/** An object with each declared field converted. */
+function mapFields(shape: Shape, value: Json, convert: (field: Shape, item: Json, key: string) => Json): Json {
+  if (!isObject(value)) return value;
+  const fields = fieldsOf(shape, value);
+  return Object.fromEntries(
+    Object.entries(value).map(([key, item]) => [
+      key,
+      Object.hasOwn(fields, key) ? convert(fields[key]!, item, key) : item,
+    ]),
+  );
+}
+
+/** A value as the full form has it. Whether the value fits is judged afterwards. */
+function plain(reader: Reader, shape: Shape, value: Json, path: Path, names: Names | null): Json {
+  if (shape.type === 'json' || shape.type === 'trace' || value === null) return value;
+  const one = (item: Json, at: Path): Json =>
+    shape.type === 'object' || shape.type === 'variant'
+      ? mapFields(shape, item, (field, inner, key) => plain(reader, field, inner, [...at, key], names))
+      : (reader.attempt(at, (name) => plainOne(shape, item, at, name)) ?? null);
+  if (!shape.list) return one(value, path);
+  if (shape.type === 'node' && names) return names.list(value, path);
+  return itemsOf(value, path).map(([item, at]) => one(item, at));
+}
+
+function checked(
+  reader: Reader,
+  path: Path,
+  read: () => Json,
+  misfit: (value: Json, name: string) => Misfit | null,
+): Json | undefined {
+  const errors = reader.findings.length;
+  const value = read();
+  if (reader.findings.length > errors) return undefined;
+  return reader.attempt(path, (name) => {
+    const wrong = misfit(value, name);
+    if (wrong) throw refusal(wrong);
+    return value;
+  });
+}
+
+/** @returns undefined after an error */
+export function readValue(
+  reader: Reader,
+  shape: Shape,
+  value: Json,
+  path: Path,
+  names: Names | null,
+): Json | undefined {
+  return checked(
+    reader,
+    path,
+    () => plain(reader, shape, value, path, names),
+    (read, name) => misfitOf(shape, read, name, names?.ids ?? null),
+  );
+}
+
+/** @returns undefined where the value is left out, and after an error */
+export function readNumber(reader: Reader, range: Range, value: Json | undefined, path: Path): number | undefined {
+  const number = value === undefined ? undefined : readValue(reader, range, value, path, null);
+  return typeof number === 'number' ? number : undefined;
+}
+
+/**
+ * The settings that an object gives, without those that are wrong.
+ * @param others further keys that the object may have
+ */
+export function readSettings(
+  reader: Reader,
+  settings: Settings,
+  given: Json | undefined,
+  path: Path,
+  names: Names | null,
+  others: readonly string[] = [],
+): JsonObject {
+  const fields = reader.fields(given, path, [...others, ...Object.keys(settings)]);
+  const entries = Object.entries(fields).flatMap(([key, written]) => {
+    if (others.includes(key)) return [];
+    const [setting, at] = [settings[key]!, [...path, key]];
+    const value = checked(
+      reader,
+      at,
+      () => plain(reader, setting, written, at, names),
+      (read, name) => misfitOfSetting(setting, read, name, names?.ids ?? null),
+    );
+    return value === undefined ? [] : [[key, value] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Reports the settings that do not go with the others. */
+export function checkBounds(reader: Reader, settings: Settings, config: JsonObject, path: Path): void {
+  const whole = { ...defaultsOf(settings), ...config };
+  for (const [key, setting] of Object.entries(settings)) {
+    reader.attempt([...path, key], (name) => {
+      const misfit = misfitWithOthers(setting, whole, key, name);
+      if (misfit) throw refusal(misfit);
+    });
+  }
+}
+
+/** A value of the full form as a person writes it. */
+export function writtenValue(shape: Shape, value: Json, key: string): Json {
+  if (shape.type === 'json' || shape.type === 'trace') return value;
+  if (isList(value)) return value.map((item) => writtenValue(shape, item, key));
+  if (shape.type === 'object' || shape.type === 'variant') return mapFields(shape, value, writtenValue);
+  const quantity = quantityOf(shape, key);
+  return quantity !== null && typeof value === 'number' ? writeQuantity(value, quantity) : value;
+}
+
+export function writtenSettings(settings: Settings, config: JsonObject): JsonObject {
+  return Object.fromEntries(
+    Object.entries(config).map(([key, value]) => [
+      key,
+      settings[key] ? writtenValue(settings[key], value, key) : value,
+    ]),
+  );
+}

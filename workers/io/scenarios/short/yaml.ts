@@ -1,0 +1,171 @@
+/** The short form as text. JSON is YAML too. Loaded only when a text is read or written. */
+import {
+  CST,
+  Document,
+  Lexer,
+  isCollection,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  parseDocument,
+  visit,
+  type Node,
+} from 'yaml';
+import type { PlacedProblem, Problem } from '../../../core/contract/types.ts';
+import type { Registry } from '../../../core/model/protocol.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
+import { canonicalText } from '../../text/canonical.ts';
+import { placesIn } from '../../text/decode.ts';
+import { InputError } from '../../text/input-error.ts';
+import { SOURCE_LENGTH_MAX } from '../scenario-schema.ts';
+import { expandShort, ShortFormError, type Expanded } from './expand.ts';
+import { isList, type Finding, type Path } from './reader.ts';
+
+/** More errors than these are counted, and not listed. */
+const LISTED_MAX = 50;
+const LINE_LENGTH = 120;
+
+type Located = { readonly error: InputError; readonly from: number; readonly to: number };
+
+/** The errors of a text, in the order of their places. */
+class TextError extends InputError {
+  readonly #placed: readonly PlacedProblem[];
+
+  constructor(text: string, errors: readonly Located[]) {
+    const placeOf = placesIn(text);
+    const listed = errors.toSorted((a, b) => a.from - b.from).slice(0, LISTED_MAX);
+    const sentences = listed.map(
+      ({ error, from }) => new InputError('short.at', { ...placeOf(from), error: error.message }),
+    );
+    const [only] = errors.length === 1 ? sentences : [];
+    const all = { count: errors.length, errors: sentences.map(({ message }) => message).join(' ') };
+    super(only?.key ?? 'short.errors', only?.args ?? all);
+    this.#placed = listed.map(({ error: { key, args }, from, to }) => ({ key, args, from, to, ...placeOf(from) }));
+  }
+
+  override get problem(): Problem {
+    return { ...super.problem, placed: this.#placed };
+  }
+}
+
+const pairOf = (node: unknown, key: string | number) =>
+  isMap(node) ? node.items.find((pair) => isScalar(pair.key) && String(pair.key.value) === String(key)) : undefined;
+
+/** The value at the path or, where that value is missing or spans lines, the last key on the way. */
+function located(document: Document, text: string, { path, atKey, error }: Finding): Located {
+  let node: unknown = document.contents;
+  let key: unknown;
+  let isFound = true;
+  for (const step of path) {
+    const pair = pairOf(node, step);
+    const next = pair ? pair.value : isSeq(node) && typeof step === 'number' ? node.items[step] : undefined;
+    isFound = pair !== undefined || next !== undefined;
+    if (!isFound) break;
+    [node, key] = [next, pair?.key];
+  }
+  const rangeOf = (of: unknown) => (isNode(of) ? of.range : undefined) ?? undefined;
+  const [from = 0, to = 0] = rangeOf(node) ?? [];
+  const isKey = atKey || !isFound || from === to || text.slice(from, to).includes('\n');
+  const [start, end] = (isKey ? rangeOf(key) : undefined) ?? [from, to];
+  return { error, from: start, to: Math.min(end, `${text}\n`.indexOf('\n', start)) };
+}
+
+/** @throws InputError with the line and column of every error */
+export function parseYaml(text: string): { readonly document: Document; readonly value: Json } {
+  if (text.length > SOURCE_LENGTH_MAX) throw new InputError('short.too-long', { maximum: SOURCE_LENGTH_MAX });
+  const document = parseDocument(text, { prettyErrors: false, merge: true, stringKeys: true, logLevel: 'silent' });
+  const syntax = (message: string, from: number, to: number): Located => ({
+    error: new InputError('short.syntax', { message }),
+    from,
+    to,
+  });
+  const errors = [...document.errors, ...document.warnings].map(({ message, pos }) => syntax(message, ...pos));
+  if (errors.length > 0) throw new TextError(text, errors);
+  try {
+    return { document, value: document.toJS() };
+  } catch (error) {
+    // An alias without an anchor, or aliases that multiply the document.
+    if (!(error instanceof Error)) throw error;
+    throw new TextError(text, [syntax(error.message, Math.max(0, text.search(/\*\w/)), 0)]);
+  }
+}
+
+/** @throws InputError with the line and column of every error */
+export function readShort(text: string, registry: Registry): Expanded {
+  const { document, value } = parseYaml(text);
+  try {
+    return expandShort(value, registry, text);
+  } catch (error) {
+    if (!(error instanceof ShortFormError)) throw error;
+    throw new TextError(
+      text,
+      error.findings.map((finding) => located(document, text, finding)),
+    );
+  }
+}
+
+/** A node for a value. What fits on a line is written on one, but each part and each event has its own line. */
+function nodeOf(document: Document, value: Json, path: Path): Node {
+  const node = document.createNode(value, { aliasDuplicateObjects: false });
+  visit(node, {
+    Collection(_key, collection, ancestors) {
+      const depth = path.length + ancestors.filter(isCollection).length;
+      const isFlat = collection.items.every(
+        (item) => isScalar(item) || (isMap(collection) && isScalar((item as { value: unknown }).value)),
+      );
+      const fits = JSON.stringify(collection).length < LINE_LENGTH - 4 * depth;
+      collection.flow = depth > 0 && (isFlat ? fits || isSeq(collection) : depth > 1 && fits);
+    },
+  });
+  return node;
+}
+
+/** Changes only the values that differ, so that comments and layout stay. */
+function patch(document: Document, path: Path, before: Json | undefined, after: Json): void {
+  if (before !== undefined && canonicalText(before) === canonicalText(after)) return;
+  const node = path.length === 0 ? document.contents : document.getIn(path, true);
+  if (isObject(before) && isObject(after) && isMap(node) && node.items.length > 0) {
+    for (const key of Object.keys(before)) if (!Object.hasOwn(after, key)) node.delete(key);
+    for (const [key, value] of Object.entries(after)) patch(document, [...path, key], before[key], value);
+  } else if (isScalar(node) && !isObject(after) && !isList(after)) {
+    node.value = after;
+  } else if (path.length === 0) {
+    document.contents = nodeOf(document, after, path);
+  } else {
+    document.setIn(path, nodeOf(document, after, path));
+  }
+}
+
+/** The library pads both kinds of brackets or none; people write `{ a: 1 }` and `[a, b]`. */
+function textOf(document: Document, lineWidth: number): string {
+  const marks: readonly string[] = [CST.DOCUMENT, CST.FLOW_END, CST.SCALAR];
+  const tokens = [...new Lexer().lex(document.toString({ lineWidth }))].filter((token) => !marks.includes(token));
+  const isPadding = (at: number): boolean =>
+    tokens[at - 1] === '[' || (tokens[at + 1] === ']' && tokens[at - 1] !== '\n');
+  return tokens.filter((token, at) => token !== ' ' || !isPadding(at)).join('');
+}
+
+function patched(text: string, after: Json): string | null {
+  try {
+    const { document, value } = parseYaml(text);
+    if (canonicalText(value) === canonicalText(after)) return text;
+    patch(document, [], value, after);
+    const written = textOf(document, 0);
+    // Through an alias, one change may reach other values.
+    return canonicalText(parseYaml(written).value) === canonicalText(after) ? written : null;
+  } catch {
+    // The text is a scenario's memory of its layout, and may come from any link.
+    return null;
+  }
+}
+
+/** The text of a source: the text in which it was written, with what has changed since. */
+export function writeShort({ document: value, text }: NonNullable<Scenario['source']>): string {
+  const kept = text === undefined || text.trimStart().startsWith('{') ? null : patched(text, value);
+  if (kept !== null) return kept;
+  const document = new Document();
+  document.contents = nodeOf(document, value, []);
+  return textOf(document, LINE_LENGTH);
+}
