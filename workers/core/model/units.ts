@@ -93,3 +93,20 @@ export function writeQuantity(value: number, quantity: Quantity): string | numbe
   if (readQuantity(text, quantity) === value) return text;
   return quantity === 'duration' ? `${value}ns` : value;
 }
+
+/** The units of axes and tables, the largest first: those in which round numbers stay round. */
+const usualUnits: { readonly [quantity in Quantity]: readonly string[] } = {
+  duration: ['s', 'ms', 'us', 'ns'],
+  milliseconds: ['ms'],
+  share: ['%'],
+  drift: ['ppm'],
+  rate: ['/s'],
+  bandwidth: ['Gbit/s', 'Mbit/s', 'kbit/s', 'bit/s'],
+  bytes: ['B'],
+};
+
+/** The unit for numbers up to this one, and its size. */
+export function unitFor(quantity: Quantity, largest: number): readonly [symbol: string, size: number] {
+  const sized = usualUnits[quantity].map((symbol) => [symbol, readQuantity(`1${symbol}`, quantity)!] as const);
+  return sized.find(([, size]) => size <= largest) ?? sized.at(-1)!;
+}

@@ -13,6 +13,7 @@ import { benchRelease } from './peers/release.ts';
 import { benchSimPy } from './peers/simpy.ts';
 import { benchSpin } from './peers/spin.ts';
 import { benchStart } from './peers/start.ts';
+import { benchSweep } from './peers/sweep.ts';
 import { benchRaft } from './raft.ts';
 import { benchRouting } from './routing.ts';
 import { benchSeek } from './seek.ts';
@@ -22,6 +23,7 @@ import { benchWire } from './wire.ts';
 
 const parts: readonly { readonly name: string; readonly title: string; readonly run: () => string }[] = [
   { name: 'start', title: 'Starting the command line', run: benchStart },
+  { name: 'sweep', title: 'A sweep of 150 runs of 2,000 requests', run: benchSweep },
   { name: 'simpy', title: '4 servers and 30,000 requests, beside SimPy', run: benchSimPy },
   { name: 'ns-3', title: 'TCP, 50,000 segments and 0.1% loss, beside ns-3', run: benchNs3 },
   { name: 'spin', title: 'Two-phase commit with 7 managers, beside Spin', run: benchSpin },

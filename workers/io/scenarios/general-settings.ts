@@ -16,6 +16,7 @@ const linkParameters = (['latency', 'jitter', 'loss', 'bandwidth'] as const).map
 export const loadParameter: Parameter = {
   name: 'load',
   type: 'number',
+  unit: 'share',
   minimum: 0.001,
   maximum: 4,
   default: 0.5,
