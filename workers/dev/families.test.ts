@@ -8,7 +8,9 @@ const sources = filesUnder(PROTOCOLS, /\.ts$/).filter(({ path }) => !isTest(path
 
 /** The folder directly below `protocols/`: a family, or `shared`. Undefined for any other file. */
 const folderOf = (path: string): string | undefined => /^workers\/protocols\/([^/]+)\//.exec(path)?.[1];
-const isScenario = (path: string): boolean => /^workers\/protocols\/(?!shared\/)[^/]+\/scenarios(\/|\.ts$)/.test(path);
+/** Parts are what scenarios are put together from. */
+const isScenario = (path: string): boolean =>
+  /^workers\/protocols\/(?!shared\/)[^/]+\/(scenarios|parts)(\/|\.ts$)/.test(path);
 const isPublic = (path: string): boolean => path === `${PROTOCOLS}/${folderOf(path)}/public.ts`;
 
 /** The imports of a file that reach into another family, except those of a scenario from a `public.ts`. */
@@ -39,7 +41,7 @@ test('a family imports from another only in its scenarios, and only public.ts', 
 
 test('no public.ts brings handlers with it', () => {
   const publicFiles = sources.filter(({ path }) => isPublic(path));
-  const isDeclaration = (path: string): boolean => /\/(settings|workload|policy)\.ts$/.test(path);
+  const isDeclaration = (path: string): boolean => /\/(settings|workload|policy|keys|field-table)\.ts$/.test(path);
   const others = publicFiles
     .flatMap(dependenciesOf)
     .filter((path) => !(isPublic(path) || isScenario(path) || isDeclaration(path) || folderOf(path) === 'shared'));

@@ -18,6 +18,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
     scenarios: () => import('./balancing/scenarios.ts'),
     protocols: {
       balance: async () => (await import('./balancing/balance/definition.ts')).balanceDefinition,
+      service: async () => (await import('./balancing/balance/service/definition.ts')).serviceDefinition,
     },
   },
   {

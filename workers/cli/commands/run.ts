@@ -6,6 +6,7 @@ import { readInterventions } from '../../io/recordings/recording.ts';
 import { recordingWarnings } from '../../io/recordings/replay-report.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { firstViolations, type Violation } from '../../core/model/invariant.ts';
+import type { PartLoad } from '../../core/model/presentation/chart.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { interventionsOf, kernelOf, nativeDigest, runUntilInterrupted, type End } from './execution.ts';
@@ -42,6 +43,7 @@ export type RunOptions = {
 function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | null) {
   const { world, folds } = kernel;
   const { delayMeanMs, delayP50Ms, delayP99Ms, throughputPerS, reliability } = folds.headline(world)!;
+  const parts = folds.parts(world);
   return {
     scenario: scenario.id,
     seed: scenario.seed,
@@ -53,6 +55,7 @@ function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | null) {
     headline: { delayMeanMs, delayP50Ms, delayP99Ms, throughputPerS, reliability },
     metrics: folds.metricValues(world),
     drops: world.drops,
+    ...(parts[0] && { parts, bottleneck: parts[0].name }),
   };
 }
 
@@ -77,6 +80,11 @@ function entriesText(entries: readonly (readonly [string, number | null])[]): st
   return entries.length === 0 ? 'none' : entries.map(([name, value]) => `${name} ${rounded(value)}`).join(', ');
 }
 
+function partText({ instances, utilisation, utilisationMax, waiting, done, failed }: PartLoad): string {
+  const busiest = instances > 1 ? ` (busiest of ${instances}: ${Math.round(100 * utilisationMax)}%)` : '';
+  return `${Math.round(100 * utilisation)}% busy${busiest}, ${waiting} waiting, ${done} done, ${failed} failed`;
+}
+
 function summaryTable(summary: ReturnType<typeof summaryOf>): string {
   const rows: readonly (readonly [string, string])[] = [
     ['seed', String(summary.seed)],
@@ -87,6 +95,8 @@ function summaryTable(summary: ReturnType<typeof summaryOf>): string {
     ...(summary.losses.length === 0 ? [] : [['losses', violationsText(summary.losses)] as const]),
     ['drops', entriesText(Object.entries(summary.drops))],
     ['headline', entriesText(Object.entries(summary.headline))],
+    ...(summary.bottleneck === undefined ? [] : [['bottleneck', summary.bottleneck] as const]),
+    ...(summary.parts ?? []).map((part) => [`part ${part.name}`, partText(part)] as const),
     ...Object.entries(summary.metrics).map(([name, value]) => [name, rounded(value)] as const),
   ];
   return table(['scenario', summary.scenario], rows);

@@ -1,5 +1,5 @@
 /** Invariants and metrics: folds over events, whose values are part of the world and so of every keyframe. */
-import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
+import type { PartLoad, ChartFold, ChartReading } from '../model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../model/event.ts';
 import {
   figuresOf,
@@ -126,7 +126,7 @@ export function headlineOf(
   scenario: Scenario,
   entries: readonly ProtocolEntry[],
 ): { fold: Headline; subject: HeadlineSubject } {
-  const top = entries.at(-1);
+  const top = entries.findLast(({ headline }) => !headline?.defers || headline.concerns?.(scenario));
   const isOwn = top?.headline && (top.headline.concerns?.(scenario) ?? true);
   const fold = isOwn ? top.headline : packetHeadline(top?.protocol.name ?? '');
   const keyMetric = entries.findLast((entry) => entry.keyMetric)?.keyMetric ?? null;
@@ -145,6 +145,7 @@ export class Folds {
   readonly charts: readonly ChartFold[];
   readonly subject: HeadlineSubject;
   readonly #headline: Headline | null;
+  readonly #parts: ProtocolEntry['parts'];
   /** Invariants that have a deadline, the soonest first. */
   readonly #deadlines: readonly {
     readonly invariant: Invariant;
@@ -172,6 +173,7 @@ export class Folds {
     const measures = wanted === 'all' || wanted === 'metrics';
     this.#headline = measures ? headline : null;
     this.subject = subject;
+    this.#parts = entries.find((entry) => entry.parts)?.parts;
     this.invariants = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
     this.metrics = measures ? entries.flatMap((entry) => entry.metrics) : [];
     // Charts are listed from the highest layer down, and those of connections last.
@@ -298,6 +300,11 @@ export class Folds {
     return this.#headline.read(value, (name) => this.#metric(world, name), new KernelWorldView(world));
   }
 
+  /** The parts of a system, the bottleneck first; none in other scenarios. */
+  parts(world: World): readonly PartLoad[] {
+    return this.#parts?.(new KernelWorldView(world)) ?? [];
+  }
+
   /** Reads the headline at the world's current time; null if the run computes no metrics. */
   headline(world: World): HeadlineReading | null {
     const outcomes = this.outcomes(world);
@@ -326,6 +333,8 @@ export class Folds {
       tracks: readings.flatMap(({ tracks = [] }) => tracks),
       loads: readings.flatMap(({ loads = [] }) => loads),
       streams: readings.flatMap(({ streams = [] }) => streams),
+      parts: readings.flatMap(({ parts = [] }) => parts),
+      waterfalls: readings.flatMap(({ waterfalls = [] }) => waterfalls),
       ...readings.flatMap(({ delays }) => (delays ? [{ delays }] : []))[0],
     };
   }

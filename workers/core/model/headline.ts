@@ -28,6 +28,8 @@ export interface Headline<Value extends Json = Json> extends Fold<Value> {
   readonly unit: HeadlineUnit;
   /** Whether the scenario has such messages or requests. Default: always. */
   readonly concerns?: (scenario: Scenario) => boolean;
+  /** Where this headline does not concern a scenario, the layer below is measured, not this protocol's packets. */
+  readonly defers?: true;
   read(value: Value, metric: MetricReader, worldView: WorldView): Outcomes;
 }
 

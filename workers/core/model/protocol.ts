@@ -1,10 +1,10 @@
 import type { AnyMessageBytes, ProtocolBytes } from './bytes.ts';
-import type { ChartFold } from './presentation/chart.ts';
+import type { ChartFold, PartLoad } from './presentation/chart.ts';
 import type { NoteArgs } from './event.ts';
 import type { Family } from './presentation/family.ts';
 import type { Headline } from './headline.ts';
-import type { Invariant, Metric } from './invariant.ts';
 import type { Json, JsonObject } from '../util/json.ts';
+import type { Invariant, Metric, WorldView } from './invariant.ts';
 import type { CarriedMessage } from './packet.ts';
 import type { Placement } from './placement.ts';
 import type { ConfigOf, RequestOf, Requests, Settings } from './setting.ts';
@@ -221,6 +221,8 @@ export interface ProtocolEntry {
   readonly keyMetric?: string;
   /** For `--set load`: the settings with which requests arrive at this share of the capacity; null if there are none. */
   atLoad?(config: JsonObject, load: number): JsonObject | null;
+  /** The parts of a system, the bottleneck first. */
+  readonly parts?: (worldView: WorldView) => readonly PartLoad[];
   readonly charts?: readonly ChartFold[];
   readonly bugs: readonly BugSwitch[];
   /** How messages are encoded in packets. Without this, the protocol's messages do not appear in captures. */

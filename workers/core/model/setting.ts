@@ -336,3 +336,11 @@ export function defaultsOf<const S extends Settings>(settings: S): ConfigOf<S> {
     Object.entries<Setting>(settings).map(([name, setting]) => [name, setting.default]),
   ) as ConfigOf<S>;
 }
+
+/** Some of the settings, in the order of `names`. */
+export function picked<S extends Settings, const Name extends keyof S>(
+  settings: S,
+  names: readonly Name[],
+): Pick<S, Name> {
+  return Object.fromEntries(names.map((name) => [name, settings[name]])) as Pick<S, Name>;
+}

@@ -29,6 +29,28 @@ const placed = {
 const plain = {
   'file.too-large': 'The file has {bytes} bytes; at most {maximum} are read.',
   'file.too-large-to-write': 'The file would have more than {maximum} bytes.',
+  'parts.name': 'the name {part} has one of / # + *, which topics and arrows use; choose another',
+  'parts.unknown': '{part} names {name}, which is no part; the parts are {known}',
+  'parts.arrow': '{part} cannot have “{arrow}: {name}”, because {name} is of the kind {kind}; possible kinds: {kinds}',
+  'parts.no-topic': '{part} names {text}; a part is expected, or PART/TOPIC after publishes and consumes',
+  'parts.cycle': '{part} calls itself, directly or through other parts, so no request would end',
+  'parts.one-broker':
+    '{part} is a second broker beside {first}; a system has one, with any number of topics ({first}/TOPIC)',
+  'parts.one-raft': '{part} and {first} both run Raft, and a system can have only one Raft cluster',
+  'parts.one-replicated': '{part} and {first} both have replicas, and a system can have only one replicated database',
+  'parts.one-queue': '{part} can consume one queue or filter; use a pattern, or a second service',
+  'parts.two-routers': '{part} is connected to the routers {routers}; a part has one router',
+  'parts.no-servers': 'the balancer {part} has no servers; give it “calls: SERVICE”',
+  'parts.weights': '{part} has {weights} weights for {servers} servers',
+  'parts.node-twice': '{part} would have a node {node}, and so has another part; rename one of them',
+  'warning.parts-idle': '{part} gets no requests: the system has no clients.',
+  'warning.parts-unused': '{part} gets no requests: no part calls it or publishes to it.',
+  'warning.parts-nothing': '{part} neither calls nor publishes, so its requests go nowhere.',
+  'warning.parts-workers':
+    'Each instance of {part} can use only {slots} of its {workers} workers: it handles one message at a time of a Kafka partition or an MQTT subscription, and no more than RabbitMQ’s prefetch.',
+  'warning.parts-fan-out': '{part} has a fan-out of {fanOut}, but can call only {instances} instances at once.',
+  'warning.parts-unread': '{part} consumes the topic {topic}, to which nobody publishes.',
+  'warning.parts-setting': '{part}.{name} has no effect without “{needs}”.',
   'file.empty': 'The file is empty.',
   'file.encoding-unknown': 'The file says that its encoding is {encoding}, which is not supported; save it as UTF-8.',
   'file.encoding-broken':

@@ -46,10 +46,20 @@ export const workloadSettings = {
   publishFrom: { type: 'duration', default: 0, maximum: DAY, ...workload },
 } as const satisfies Settings;
 
+/** Of the brokers whose clients can serve a process above them (`shared/layers/application.ts`). */
+export const applicationSettings = {
+  /** The protocol that makes and handles the messages, in the place of the workload; empty: none. */
+  application: { type: 'text', default: '', fixed: true },
+} as const satisfies Settings;
+
 export type Workload = ConfigOf<typeof workloadSettings>;
 
 /** What is needed of a process: `self` of any broker's protocol fits. */
-type Worker = { readonly id: NodeId; readonly config: Workload; draw(of: DrawKey, below: number): number };
+type Worker = {
+  readonly id: NodeId;
+  readonly config: Workload & { readonly application?: string };
+  draw(of: DrawKey, below: number): number;
+};
 
 /**
  * How long a producer waits before its next message; null: it has sent its last one. It depends on nothing but the
@@ -58,7 +68,7 @@ type Worker = { readonly id: NodeId; readonly config: Workload; draw(of: DrawKey
  */
 export function gapAfter(self: Worker, sent: number): Nanoseconds | null {
   const { messages, publishRate, spacing, publishFrom } = self.config;
-  if (messages > 0 && sent >= messages) return null;
+  if (self.config.application || (messages > 0 && sent >= messages)) return null;
   if (sent === 0) return publishFrom;
   const mean = Math.round(SECOND / publishRate);
   return spacing === 'poisson'

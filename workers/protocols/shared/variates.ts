@@ -68,6 +68,25 @@ export function variate(distribution: Distribution, mean: Nanoseconds, shape: nu
   return mean === 0 ? 0 : Math.max(1, Math.round(mean * ofMeanOne(distribution, shape, draws)));
 }
 
+/**
+ * A rank from 1 to `count`, with a probability in proportion to 1 / rank^skew (Zipf). By rejection-inversion (Hörmann,
+ * Derflinger: "Rejection-inversion to generate variates from monotone discrete distributions", 1996), which needs no
+ * table.
+ */
+export function zipfRank(count: number, skew: number, draws: Draws): number {
+  if (skew === 0) return draws(0, count) + 1;
+  const rest = 1 - skew;
+  const density = (rank: number): number => exp(-skew * ln(rank));
+  const integral = (rank: number): number => (rest === 0 ? ln(rank) : (exp(rest * ln(rank)) - 1) / rest);
+  const inverse = (area: number): number => exp(rest === 0 ? area : ln(1 + rest * area) / rest);
+  const [low, high] = [integral(1.5) - 1, integral(count + 0.5)];
+  for (let n = 0; ; n++) {
+    const area = high + even(draws, n) * (low - high);
+    const rank = Math.min(count, Math.max(1, Math.round(inverse(area))));
+    if (area >= integral(rank + 0.5) - density(rank)) return rank;
+  }
+}
+
 function ofMeanOne(distribution: Distribution, shape: number, draws: Draws): number {
   switch (distribution) {
     case 'constant':

@@ -238,6 +238,36 @@ export type LinkLoad = { readonly link: LinkId; readonly part: number };
 /** A stream of data between two nodes. `part` is the stream's fraction of all data. */
 export type DataStream = { readonly from: NodeId; readonly to: NodeId; readonly part: number };
 
+/** How busy a part of a system is. Utilisation is of the last 60 s: the mean of the instances, and the busiest one. */
+export type PartLoad = {
+  readonly name: string;
+  readonly instances: number;
+  readonly workers: number;
+  readonly utilisation: number;
+  readonly utilisationMax: number;
+  readonly waiting: number;
+  readonly done: number;
+  readonly failed: number;
+};
+
+/** A period in the life of a request. `name` is a node or a topic; `until` is null while the period lasts. */
+export type WaterfallSpan = {
+  readonly kind: 'request' | 'call' | 'queue' | 'work' | 'message';
+  readonly name: string;
+  readonly depth: number;
+  readonly from: Nanoseconds;
+  readonly until: Nanoseconds | null;
+  readonly failed: boolean;
+};
+
+/** One request on its way through a system. `omitted` counts the spans for which there was no room. */
+export type Waterfall = {
+  readonly which: 'recent' | 'slowest' | 'failed';
+  readonly name: string;
+  readonly spans: readonly WaterfallSpan[];
+  readonly omitted: number;
+};
+
 /** A chart's own tab on a phone. `name` is the text key of the label, and tabs are sorted by `place`. */
 export type ChartTab = { readonly chart: string; readonly name: string; readonly place: number };
 
@@ -263,6 +293,9 @@ export type ChartReading = {
   readonly panels?: readonly NodePanel[];
   readonly tracks?: readonly Track[];
   readonly delays?: Delays;
+  /** The parts of a system, the bottleneck first. */
+  readonly parts?: readonly PartLoad[];
+  readonly waterfalls?: readonly Waterfall[];
   /** Link loads, which are drawn as the width of each link. */
   readonly loads?: readonly LinkLoad[];
   /** The data streams that are currently active. */

@@ -5,7 +5,7 @@
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { kafkaSettings } from '../../../protocols/brokers/kafka/settings.ts';
-import { controllersOn } from '../../../protocols/brokers/scenarios/kafka/build.ts';
+import { controllersOn } from '../../../protocols/brokers/public.ts';
 import { bytesOfOctets } from '../../../wire/kinds/octets.ts';
 import { distinct, every, median, rateOf, type Message } from './messages.ts';
 import type { Simulated } from './setting.ts';

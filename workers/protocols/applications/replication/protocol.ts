@@ -8,8 +8,10 @@
  * 3. `monitor.ts`: failover.
  */
 import type { Protocol } from '../../../core/model/protocol.ts';
+import { SERVICE, type StoreOperation } from '../../shared/layers/application.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { jsonSize } from '../../shared/packets/json-size.ts';
+import { confirmDelegated, delegate, failDelegated } from './application.ts';
 import { giveUp, refused, row, writeNext, written } from './client.ts';
 import { noLog, timelineOf } from './log.ts';
 import { answered, check, hasStopped } from './monitor.ts';
@@ -51,7 +53,7 @@ export const replication: Protocol<Config, State, Message, Timer, Request> = {
   },
   receive(self, state, from, message) {
     if (state.role === 'client') return receiveAtClient(self, state, from, message);
-    if (state.role !== 'monitor') return receiveAtServer(self, state, from, message);
+    if (state.role !== 'monitor') return failDelegated(self, receiveAtServer(self, state, from, message));
     if (message.kind === 'Alive') return answered(state, from, message);
     return message.kind === 'Stopped' ? hasStopped(self, state, from, message) : state;
   },
@@ -61,6 +63,8 @@ export const replication: Protocol<Config, State, Message, Timer, Request> = {
     if (timer === 'apply') return apply(self, state);
     return timer === 'fallback' ? fallBack(self, state) : keepAlive(self, state);
   },
+  told: (self, state, layer, data) =>
+    layer === SERVICE && 'log' in state ? delegate(self, state, data as StoreOperation) : state,
   request(self, state) {
     return state.role === 'replica' || state.role === 'diverged'
       ? promote(self, state, timelineOf(self.config.servers, self.id, state.timeline + 1), null)
@@ -83,6 +87,7 @@ function startServer(self: Process, disk: Extract<Disk, { log: unknown }> | unde
     pending: [],
     readings: [],
     fallen: false,
+    delegated: [],
   };
   return keepAlive(self, state);
 }
@@ -91,6 +96,8 @@ function receiveAtServer(self: Process, state: ServerState, from: string, messag
   switch (message.kind) {
     case 'Write':
       return write(self, state, from, message.number);
+    case 'Written':
+      return confirmDelegated(self, state, message.number);
     case 'Read':
       return read(self, state, from, message);
     case 'Follow':

@@ -70,6 +70,8 @@ export type ServerState = {
   readonly readings: readonly Reading[];
   /** It has waited for replicas too long, and does without them until one has caught up. */
   readonly fallen: boolean;
+  /** The writes of a service on this node that are not confirmed yet (`application.ts`). */
+  readonly delegated: readonly { readonly ref: number; readonly at: Nanoseconds }[];
 };
 
 export type ClientState = {

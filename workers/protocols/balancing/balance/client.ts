@@ -8,7 +8,7 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.
 import type { NodeId } from '../../../core/model/topology.ts';
 import { timeOf } from '../../../core/model/trace.ts';
 import { clientWith } from './copies.ts';
-import type { ClientState, Config, Disk, Message, State, Timer } from './state.ts';
+import type { BalancerConfig, ClientState, Config, Disk, Message, State, Timer } from './state.ts';
 import { variate } from '../../shared/variates.ts';
 
 type Process = Self<Config, Message, Timer>;
@@ -19,7 +19,10 @@ export function keyOf(number: number): string {
 }
 
 /** All nodes that are neither balancer nor server, in their order. */
-export function clientsOf({ config, peers }: Process): readonly NodeId[] {
+export function clientsOf({
+  config,
+  peers,
+}: Pick<Self<BalancerConfig, Message, Timer>, 'config' | 'peers'>): readonly NodeId[] {
   const others = new Set([...config.servers, ...config.balancers]);
   return peers.filter((peer) => !others.has(peer));
 }
@@ -85,7 +88,10 @@ function traced({ place, clients }: ClientState, begun: number): number {
 }
 
 /** Time from one request of this client to the next, in an open loop. */
-function gap(self: Process, state: ClientState): Nanoseconds {
+export function gap(
+  self: { readonly config: Pick<Config, 'arrivals' | 'rate' | 'burst'> } & Pick<Process, 'draw'>,
+  state: Pick<ClientState, 'begun' | 'place' | 'clients'>,
+): Nanoseconds {
   const { arrivals, rate, burst } = self.config;
   const { begun, place, clients } = state;
   const mean = Math.round((SECOND * clients) / rate);

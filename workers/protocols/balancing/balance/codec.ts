@@ -13,7 +13,7 @@ type RequestMessage = Extract<Message, { readonly kind: 'Request' }>;
 type ResponseMessage = Extract<Message, { readonly kind: 'Response' }>;
 type Header = readonly [name: string, value: string | number];
 /** What stands before the body: three words, and the headers. */
-type Head = { readonly start: readonly [string, string | number, string]; readonly headers: readonly Header[] };
+export type Head = { readonly start: readonly [string, string | number, string]; readonly headers: readonly Header[] };
 
 const PROXY: Header = ['Via', '1.1 balancer'];
 /** RFC 9110, section 15. */
@@ -31,11 +31,22 @@ const phrases: { readonly [status in Status]?: string } = {
  * Letters, digits, `.`, `_`, `~` and `-` stand for themselves (RFC 3986, section 2.3). Half of a pair of code units has
  * no encoding.
  */
-function encoded(text: string): string {
+export function encoded(text: string): string {
   return /^[\w.~-]*$/.test(text) ? text : encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\ufffd'));
 }
 
-function requestHead({ client, request, key, demand, attempt, leg, stream, bytes, answer }: RequestMessage): Head {
+function requestHead({
+  client,
+  request,
+  key,
+  demand,
+  attempt,
+  leg,
+  stream,
+  bytes,
+  answer,
+  context,
+}: RequestMessage): Head {
   const headers: Header[] = [['Host', 'service']];
   if (leg === 2) headers.push(PROXY);
   headers.push(
@@ -45,6 +56,13 @@ function requestHead({ client, request, key, demand, attempt, leg, stream, bytes
     ['X-Work', demand],
     ['X-Answer', answer],
   );
+  if (context) {
+    headers.push(
+      ['X-Trace-Id', encoded(context.trace)],
+      ['X-Write', Number(context.write)],
+      ['X-Timeout', context.timeout],
+    );
+  }
   if (bytes > 0) headers.push(['Content-Length', bytes]);
   return { start: [bytes > 0 ? 'POST' : 'GET', `/?key=${encoded(key)}`, 'HTTP/1.1'], headers };
 }
@@ -62,7 +80,7 @@ function responseHead({ client, request, attempt, leg, stream, status, server, q
   return { start: ['HTTP/1.1', status, phrases[status] ?? ''], headers };
 }
 
-function headOf(message: Message): Head {
+export function headOf(message: Message): Head {
   switch (message.kind) {
     case 'Request':
       return requestHead(message);
@@ -94,8 +112,7 @@ export function bodyOf(message: Message): number {
 }
 
 /** Bytes before the body: two spaces, a colon and a space in each header, and the ends of the lines. */
-export function headLength(message: Message): number {
-  const { start, headers } = headOf(message);
+export function lengthOfHead({ start, headers }: Head): number {
   let length = start[0].length + String(start[1]).length + start[2].length + 6;
   for (const [name, value] of headers) length += name.length + String(value).length + 4;
   return length;
@@ -103,7 +120,10 @@ export function headLength(message: Message): number {
 
 /** What stands before the body, in the words of `workers/wire`. */
 export function fieldsOf(message: Message): JsonObject {
-  const { start, headers } = headOf(message);
+  return fieldsOfHead(headOf(message));
+}
+
+export function fieldsOfHead({ start, headers }: Head): JsonObject {
   const [first, second, third] = start;
   const line: JsonObject =
     typeof second === 'number'

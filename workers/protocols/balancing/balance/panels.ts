@@ -3,7 +3,7 @@ import { tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { LaneChoice, RequestQueue } from '../../../core/model/presentation/view.ts';
+import type { LaneChoice, RequestQueue, View } from '../../../core/model/presentation/view.ts';
 import { unweighted } from '../policies/policies.ts';
 import { hashPanels } from './panels-hash.ts';
 import { memoryFields } from './panels-memory.ts';
@@ -111,8 +111,8 @@ function requestsPanel({ begun, pending, done, failed }: ClientState): Panel {
 }
 
 /** So many of those who wait, and so many workers, are drawn. */
-const WAITING_MAX = 64;
-const SERVING_MAX = 16;
+export const WAITING_MAX = 64;
+export const SERVING_MAX = 16;
 
 function lineOf({ waiting, serving, workers, rate }: ServerState): RequestQueue {
   const since: Nanoseconds[] = [];
@@ -138,6 +138,19 @@ function weightsOf({ policy, servers }: BalancerState): Pick<LaneChoice, 'weight
   return differ ? { weights: servers.map(({ server, weight }) => [server, weight] as const) } : {};
 }
 
+export function balancerView(state: BalancerState): View {
+  return {
+    glyph: 'balancer',
+    choice: { ...state.chosen, out: state.out, ...weightsOf(state) },
+    ...(state.panic && { says: { key: 'balance.says.panic' } }),
+    numbers: { underway: state.underway.size, up: state.open.length, waiting: state.waiting.size },
+  };
+}
+
+export function balancerPanels(state: BalancerState): readonly Panel[] {
+  return [...hashPanels(state), serversPanel(state), underwayPanel(state)];
+}
+
 export const balanceView: ProtocolView<State, Message> = {
   ...balanceAppearance,
   project(state) {
@@ -148,12 +161,7 @@ export const balanceView: ProtocolView<State, Message> = {
           numbers: { begun: state.begun, pending: state.pending.size, done: state.done, failed: state.failed },
         };
       case 'balancer':
-        return {
-          glyph: 'balancer',
-          choice: { ...state.chosen, out: state.out, ...weightsOf(state) },
-          ...(state.panic && { says: { key: 'balance.says.panic' } }),
-          numbers: { underway: state.underway.size, up: state.open.length, waiting: state.waiting.size },
-        };
+        return balancerView(state);
       case 'server':
         return {
           glyph: 'server',
@@ -174,7 +182,7 @@ export const balanceView: ProtocolView<State, Message> = {
       case 'client':
         return [requestsPanel(state)];
       case 'balancer':
-        return [...hashPanels(state), serversPanel(state), underwayPanel(state)];
+        return balancerPanels(state);
       case 'server':
         return [linePanel(state)];
     }

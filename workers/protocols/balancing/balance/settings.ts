@@ -1,5 +1,5 @@
 import type { Live } from '../../../core/model/presentation/control.ts';
-import type { Requests, Settings } from '../../../core/model/setting.ts';
+import { picked, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { distributions } from '../../shared/variates.ts';
 import { policyIds } from '../policies/policy.ts';
@@ -303,6 +303,50 @@ export const balanceSettings = {
   /** From when a server is asked for until it takes requests. */
   bootTime: { type: 'duration', default: 10 * SECOND, maximum: HOUR, group: 'scaling', live: balancers },
 } as const satisfies Settings;
+
+/** The settings that a balancer reads, for the other protocol that has balancers (`service/`). */
+export const balancerSettings = picked(balanceSettings, [
+  'balancers',
+  'servers',
+  'draining',
+  'policy',
+  'choices',
+  'virtualNodes',
+  'loadBound',
+  'tableSize',
+  'decay',
+  'weights',
+  'attempts',
+  'attemptTimeout',
+  'backOff',
+  'retryBudget',
+  'healthInterval',
+  'unhealthyAfter',
+  'healthyAfter',
+  'closeOnDown',
+  'reports',
+  'ejectAfter',
+  'ejectMost',
+  'ejectTime',
+  'sweepInterval',
+  'panicThreshold',
+  'slowStart',
+  'aggression',
+  'requestsMax',
+  'connectionsMax',
+  'pendingMax',
+  'rateLimit',
+  'rateBurst',
+  'keys',
+  'sticky',
+  'scaleTarget',
+  'scaleInterval',
+  'scaleTolerance',
+  'scaleDownWindow',
+  'scaleMin',
+  'scaleMax',
+  'bootTime',
+]);
 
 /** What a person may ask of a client: one request now. */
 export const balanceRequests = { ask: {} } as const satisfies Requests;

@@ -7,9 +7,10 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { LaneChoice } from '../../../core/model/presentation/view.ts';
 import type { Members } from '../policies/members.ts';
 import type { Candidate, PolicyId } from '../policies/policy.ts';
-import type { balanceRequests, balanceSettings } from './settings.ts';
+import type { balanceRequests, balancerSettings, balanceSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof balanceSettings>;
+export type BalancerConfig = ConfigOf<typeof balancerSettings>;
 
 /** Where keys lie: who could be chosen at the last choice by a hash, and before that set changed last. */
 export type KeyAssignment = {
@@ -18,6 +19,15 @@ export type KeyAssignment = {
   readonly now: Members;
   /** Null where the set has not changed. */
   readonly before: Members | null;
+};
+
+/** What travels with a request from service to service. A balancer passes it on unchanged. */
+export type RequestContext = {
+  /** Names the user's request that caused this one. */
+  readonly trace: string;
+  readonly write: boolean;
+  /** How long the caller will wait; 0: for ever. */
+  readonly timeout: Nanoseconds;
 };
 
 /** What a request is, wherever it is. */
@@ -30,6 +40,7 @@ export type ClientRequest = {
   /** Of its body, and of the body of its answer. */
   readonly bytes: number;
   readonly answer: number;
+  readonly context?: RequestContext;
 };
 
 /**

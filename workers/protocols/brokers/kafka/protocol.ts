@@ -14,6 +14,7 @@
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
+import type { BrokerCall } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireAtBroker, receiveAtBroker, startBroker, toldAtBroker } from './broker/broker.ts';
@@ -33,7 +34,7 @@ import {
   synced,
   tooSlow,
 } from './clients/membership.ts';
-import { proceed, workedOn } from './clients/polling.ts';
+import { handledByApplication, proceed, workedOn } from './clients/polling.ts';
 import {
   beginProducing,
   confirm,
@@ -42,6 +43,7 @@ import {
   newProducer,
   produceNext,
   publish,
+  publishTo,
   repartition,
   unanswered,
   withProducer,
@@ -148,6 +150,12 @@ function toldAtClient(self: Process, state: ClientState, news: ConnectionEnded):
   return broker === null ? state : lose(self, ...disconnected(state, broker));
 }
 
+function toldByApplication(self: Process, state: ClientState, call: BrokerCall): ClientState {
+  if (call.kind === 'drain') return withConsumer(state, { closing: true });
+  if (call.kind === 'publish') return state.produces ? publishTo(self, state, call.to, call.key) : state;
+  return handledByApplication(self, state, call);
+}
+
 /** What follows from any input of a client. */
 function goOn(self: Process, before: ClientState): ClientState {
   const state = transact(self, proceed(self, before));
@@ -222,6 +230,7 @@ export const kafka: Protocol<Config, State, Message, string, Request> = {
   connection: connectionOf,
   told(self, state, layer, data) {
     if (state.role === 'broker') return toldAtBroker(self, state, layer, data);
+    if (layer === self.config.application) return goOn(self, toldByApplication(self, state, data as BrokerCall));
     return layer === 'tcp' ? goOn(self, toldAtClient(self, state, data as ConnectionEnded)) : state;
   },
 };

@@ -1,5 +1,5 @@
 import type { Requests, Settings } from '../../../core/model/setting.ts';
-import { workloadSettings } from '../workload.ts';
+import { applicationSettings, workloadSettings } from '../workload.ts';
 
 /** The longest time that an `int` of milliseconds holds, which is what most of these settings are. */
 const INT_MAX = 2_147_483_647;
@@ -39,6 +39,7 @@ const topicFields = {
  */
 export const kafkaSettings = {
   ...workloadSettings,
+  ...applicationSettings,
   brokers: { type: 'node', list: true, default: [], fixed: true },
   /** Dedicated controllers (`process.roles=controller`). Without any, the brokers are controllers too. */
   controllers: { type: 'node', list: true, default: [], fixed: true },

@@ -14,6 +14,7 @@ import { isObject } from '../../../core/util/json.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import type { BrokerCall } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireAtBroker, hear, receiveAtBroker, startBroker, SWEEP } from './broker.ts';
@@ -30,6 +31,7 @@ import {
   type Disk,
 } from './client.ts';
 import { publishAt, publishCarried } from './publishing.ts';
+import { finish } from './receiving.ts';
 import { sizeOf } from './size.ts';
 import { goOnStopping, stopBroker, stopClient } from './stopping.ts';
 import type { BrokerState, ClientState, Config, Message, Process, Request, State } from './state.ts';
@@ -54,6 +56,14 @@ function requested(self: Process, state: ClientState, request: Request): ClientS
     case 'connect':
       return state.phase === 'away' ? connect(self, { ...state, clean: request.clean ?? state.clean }) : state;
   }
+}
+
+function toldByApplication(self: Process, state: ClientState, call: BrokerCall): ClientState {
+  if (call.kind === 'drain') return stopClient(self, state);
+  const { config } = self;
+  const after =
+    call.kind === 'publish' ? publishAt(self, state, call.to, config, config.messageBytes) : finish(self, state);
+  return conclude(self, state, after);
 }
 
 /** Clients that publish and subscribe, and a broker, over simulated TCP. */
@@ -83,6 +93,9 @@ export const mqtt: Protocol<Config, State, Message, string, Request> = {
   told(self, state, layer, data) {
     if (self.config.carries.includes(layer) && state.role !== 'broker') {
       return conclude(self, state, publishCarried(self, state, data as CarriedMessage));
+    }
+    if (layer === self.config.application && state.role !== 'broker') {
+      return toldByApplication(self, state, data as BrokerCall);
     }
     if (layer === 'config' && state.role !== 'broker') return conclude(self, state, followQuality(self, state));
     if (layer !== 'tcp') return state;

@@ -1,6 +1,7 @@
 /** What a consumer does with messages: it works on one after the other, and acknowledges. */
 import { extended } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
+import type { Consumed } from '../../shared/layers/application.ts';
 import { timeFor } from '../workload.ts';
 import { forget, keep, released, say } from './flow.ts';
 import { publishResult, wayOf } from './publishing.ts';
@@ -65,7 +66,10 @@ function enqueue(self: Process, state: ClientState, message: Publish): ClientSta
 }
 
 function begin(self: Process, message: Publish): void {
-  const takes = timeFor(self, message.origin, message.number);
+  const { origin, number, topic: key } = message;
+  const { application } = self.config;
+  if (application !== '') return self.tell(application, { kind: 'message', origin, number, key } satisfies Consumed);
+  const takes = timeFor(self, origin, number);
   if (isCounted(message)) {
     self.note('broker.work', extended(aboutOf(self, message), { takes: takes / MILLISECOND }));
   }

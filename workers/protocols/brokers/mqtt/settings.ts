@@ -1,6 +1,6 @@
 import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { workloadSettings } from '../workload.ts';
+import { applicationSettings, workloadSettings } from '../workload.ts';
 
 /** The longest that two bytes and four bytes can say in seconds. */
 const SHORT = 65_535 * SECOND;
@@ -12,6 +12,7 @@ const LONG = 4 * DAY;
  */
 export const mqttSettings = {
   ...workloadSettings,
+  ...applicationSettings,
   broker: { type: 'node', default: '', fixed: true },
   /**
    * Protocols on the same nodes whose messages travel through the broker, each on the topic `to/NODE` of whom it is

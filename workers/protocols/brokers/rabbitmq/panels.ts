@@ -58,10 +58,10 @@ function rowOf(queue: Queue, { definitions, leads, memory }: BrokerState): Row {
   };
 }
 
-function placesOf({ line, until, prefetch }: ClientState): Row {
+function placesOf({ line, begun, prefetch }: ClientState): Row {
   const cells = line.slice(0, CELLS_MAX).map(({ number, attempt }, at): QueueCell => ({
     text: String(number),
-    state: at === 0 && until !== null ? 'works' : 'waits',
+    state: at < begun ? 'works' : 'waits',
     attempt,
   }));
   const says = {
@@ -212,7 +212,7 @@ export const rabbitmqView: ProtocolView<State, Message> = {
     }
     return { glyph: part, queues: [{ ...placesOf(state), ...blocked }], numbers: { delivered: line.length, handled } };
   },
-  ring: (state) => (state.role === 'client' && state.until !== null ? 'handled' : null),
+  ring: (state) => (state.role === 'client' && state.begun > 0 ? 'handled' : null),
   panels: (state) =>
     state.role === 'broker'
       ? [

@@ -13,6 +13,7 @@
 import { isObject } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { LeaderChange, LogNotification } from '../../shared/layers/replicated-log.ts';
+import type { BrokerCall } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import {
@@ -36,9 +37,24 @@ import {
   stopClient,
 } from './clients/client.ts';
 import { finishWork } from './clients/consumer.ts';
-import { publishNext } from './clients/producer.ts';
+import { draftOf, publish, publishNext } from './clients/producer.ts';
 import { sizeOf } from './size.ts';
-import type { BrokerDisk, ClientDisk, Config, Message, Request, State, Timer } from './state.ts';
+import type { BrokerDisk, ClientState, Process, ClientDisk, Config, Message, Request, State, Timer } from './state.ts';
+
+function toldByApplication(self: Process, state: ClientState, call: BrokerCall): ClientState {
+  const { config } = self;
+  if (call.kind === 'drain') return stopClient(self, state);
+  if (call.kind === 'publish') {
+    return publish(
+      self,
+      state,
+      { ...draftOf(config, state.number + 1), key: call.to },
+      { mandatory: config.mandatory },
+    );
+  }
+  const at = state.line.findIndex(({ origin, number }) => origin === call.origin && number === call.number);
+  return at < 0 || at >= state.begun ? state : followPrefetch(self, finishWork(self, state, at));
+}
 
 /** Producers, brokers and consumers, over simulated TCP. */
 export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
@@ -76,6 +92,9 @@ export const rabbitmq: Protocol<Config, State, Message, Timer, Request> = {
   told(self, state, layer, data) {
     if (layer === 'raft' && state.role === 'broker') {
       return heardOfRaft(self, state, data as LogNotification | LeaderChange);
+    }
+    if (layer === self.config.application && state.role === 'client') {
+      return toldByApplication(self, state, data as BrokerCall);
     }
     if (layer === 'config') return state.role === 'client' ? followPrefetch(self, state) : followPolicy(self, state);
     if (layer !== 'tcp') return state;

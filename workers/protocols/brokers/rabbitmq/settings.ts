@@ -1,6 +1,6 @@
 import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { workloadSettings } from '../workload.ts';
+import { applicationSettings, workloadSettings } from '../workload.ts';
 import { overflows, queueTypes, versions } from './definitions/keys.ts';
 import { misfitOfHeaders, misfitOfValue } from './field-table.ts';
 
@@ -11,6 +11,7 @@ const client = { group: 'client' } as const;
 /** What can be set of RabbitMQ and of the programs that use it, under the names that it has there. */
 export const rabbitmqSettings = {
   ...workloadSettings,
+  ...applicationSettings,
   version: { type: 'text', choices: versions, default: '4.2', fixed: true, ...policy },
   /** The nodes of the cluster. Quorum queues live on all, a classic queue on its `node` or else on the first. */
   brokers: { type: 'node', list: true, default: [], fixed: true },
@@ -100,6 +101,8 @@ export const rabbitmqSettings = {
     ...client,
     live: { at: 'consumers', step: 'one' },
   },
+  /** Messages that a consumer hands to its `application` at once. */
+  concurrency: { type: 'integer', default: 1, minimum: 1, maximum: 100_000, fixed: true },
   /** Consumers acknowledge nothing: a message is done when it was sent to one. */
   'no-ack': { type: 'boolean', default: false, ...client },
   /** Numbers of messages that no consumer can handle, and whether these put them back into the queue. */

@@ -307,7 +307,8 @@ export type ClientState = {
    * until it is asked.
    */
   readonly line: readonly (Delivery & { readonly connection: number })[];
-  readonly until: Nanoseconds | null;
+  /** It works on so many at the front of its line. */
+  readonly begun: number;
   readonly handled: number;
   /** With which a consumer has subscribed; null while it has not. */
   readonly prefetch: number | null;

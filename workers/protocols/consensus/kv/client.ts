@@ -39,6 +39,7 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
     waiting: [],
     known: config.keys.map(() => null),
     past: [],
+    delegated: [],
   };
   planNext(self, state, Math.max(0, config.start - self.monotonic));
   return state;

@@ -11,8 +11,10 @@
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
+import { SERVICE, type StoreOperation } from '../../shared/layers/application.ts';
 import type { LogNotification } from '../../shared/layers/replicated-log.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
+import { delegate, reportEnded } from './application.ts';
 import { expireAtClient, receiveAtClient, requestAtClient, startClient } from './client.ts';
 import { receiveAtServer, startServer, toldAtServer } from './server.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
@@ -29,12 +31,17 @@ export const kv: Protocol<Config, State, Message, Timer, Request> = {
   start: (self, config, disk) =>
     config.servers.includes(self.id) ? startServer() : startClient(self, config, disk as Disk | undefined),
   receive: (self, state, from, message) =>
-    state.role === 'server' ? receiveAtServer(self, state, from, message) : receiveAtClient(self, state, from, message),
-  expire: (self, state, timer) => (state.role === 'client' ? expireAtClient(self, state, timer) : state),
+    state.role === 'server'
+      ? receiveAtServer(self, state, from, message)
+      : reportEnded(self, receiveAtClient(self, state, from, message)),
+  expire: (self, state, timer) =>
+    state.role === 'client' ? reportEnded(self, expireAtClient(self, state, timer)) : state,
   request: (self, state, request) =>
     state.role === 'client' ? requestAtClient(self, state, request.operation) : state,
-  told: (self, state, layer, data) =>
-    state.role === 'server' && layer === self.config.log && isTold(data) ? toldAtServer(self, state, data) : state,
+  told(self, state, layer, data) {
+    if (state.role === 'client') return layer === SERVICE ? delegate(self, state, data as StoreOperation) : state;
+    return layer === self.config.log && isTold(data) ? toldAtServer(self, state, data) : state;
+  },
 };
 
 function isTold(data: Json): data is LogNotification & Json {

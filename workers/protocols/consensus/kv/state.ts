@@ -160,6 +160,8 @@ export type ClientState = {
   readonly known: readonly (string | null)[];
   /** The newest operations that have ended, newest last. */
   readonly past: readonly Past[];
+  /** The operations of a service on this node that have not ended (`application.ts`). */
+  readonly delegated: readonly { readonly ref: number; readonly request: number }[];
 };
 
 export type State = ServerState | ClientState;
@@ -193,6 +195,7 @@ export function clientDraft({
   waiting,
   known,
   past,
+  delegated,
 }: ClientState): Draft<ClientState> {
-  return { role, clientId, server, sequence, requests, worked, pending, waiting, known, past };
+  return { role, clientId, server, sequence, requests, worked, pending, waiting, known, past, delegated };
 }

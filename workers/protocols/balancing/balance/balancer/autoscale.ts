@@ -5,9 +5,9 @@
  */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { SECOND } from '../../../../core/model/time.ts';
-import type { BalancerState, Config, Message, Scale, Timer } from '../state.ts';
+import type { BalancerState, BalancerConfig, Message, Scale, Timer } from '../state.ts';
 
-type Process = Self<Config, Message, Timer>;
+type Process = Self<BalancerConfig, Message, Timer>;
 
 /**
  * Kubernetes, the defaults of `behavior.scaleUp`: within 15 s the count at most doubles, or grows by four. Down it may
@@ -94,14 +94,14 @@ export function syncScale(self: Process, state: BalancerState): BalancerState {
  * How many servers the requests need: ⌈rate / target⌉, or as many as there are where that is near enough.
  * @param rate requests a second of all
  */
-function wantedOf({ scaleTarget, scaleTolerance }: Config, current: number, rate: number): number {
+function wantedOf({ scaleTarget, scaleTolerance }: BalancerConfig, current: number, rate: number): number {
   const ratio = rate / (current * scaleTarget);
   return Math.abs(ratio - 1) <= scaleTolerance ? current : Math.ceil(rate / scaleTarget);
 }
 
 /** How few and how many there may be now, by what was proposed and done of late. */
 function boundsOf(
-  { scaleMin, scaleMax, servers }: Config,
+  { scaleMin, scaleMax, servers }: BalancerConfig,
   current: number,
   { proposals, changes }: Pick<Scale, 'proposals' | 'changes'>,
 ): { readonly least: number; readonly most: number } {

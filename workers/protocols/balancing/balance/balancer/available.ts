@@ -5,15 +5,15 @@ import type { LaneChoice } from '../../../../core/model/presentation/view.ts';
 import type { Candidate, PolicyId } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { isSame } from '../../../../core/util/counts.ts';
-import type { BalancerState, Config, Known, Message, Timer } from '../state.ts';
+import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
 import { exp, ln } from '../../../shared/variates.ts';
 
-type Process = Self<Config, Message, Timer>;
+type Process = Self<BalancerConfig, Message, Timer>;
 
 /** Per cent (Envoy, overprovisioning_factor). */
 const OVERPROVISIONING = 140;
 
-export function weightOf({ weights }: Pick<Config, 'weights'>, index: number): number {
+export function weightOf({ weights }: Pick<BalancerConfig, 'weights'>, index: number): number {
   return weights.length === 0 ? 1 : (weights[index] ?? 0);
 }
 
@@ -77,7 +77,7 @@ function isForgivable(why: Why): boolean {
   return why === 'down' || why === 'ejected';
 }
 
-function whyOut({ draining }: Config, { ready, starting }: BalancerState['scale'], known: Known): Why | null {
+function whyOut({ draining }: BalancerConfig, { ready, starting }: BalancerState['scale'], known: Known): Why | null {
   const { index, server, weight, healthy } = known;
   if (index >= ready && index < ready + starting.length) return 'starting';
   if (index >= ready || weight === 0) return 'standby';
@@ -101,7 +101,7 @@ export function candidatesOf({ config, now }: Process, { servers, open }: Balanc
 }
 
 /** As it is in its slow start. */
-function eased({ slowStart, aggression }: Config, now: Nanoseconds, known: Known): Candidate {
+function eased({ slowStart, aggression }: BalancerConfig, now: Nanoseconds, known: Known): Candidate {
   const { since, weight } = known;
   return since < 0 || now - since >= slowStart
     ? known

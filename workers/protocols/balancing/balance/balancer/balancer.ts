@@ -10,15 +10,24 @@ import { availability, reopened, weightOf } from './available.ts';
 import { policyIn } from './choosing.ts';
 import { balancerWith, knownWith } from '../copies.ts';
 import { keyOf } from '../client.ts';
-import { admitted, admitWaiting, armTimeout, dispatch, reply } from './forwarding.ts';
+import { admitted, admitWaiting, armTimeout, contextOf, dispatch, reply } from './forwarding.ts';
 import { checkAll, checkAnswered, knowsNothing, planChecks } from './health.ts';
+import { backOffRange, retriesAllowed } from './limits.ts';
 import { judged, planSweep, sweep } from './outliers.ts';
 import { reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
-import type { PendingRetry, BalancerState, Config, Message, State, Status, Timer, ForwardedRequest } from '../state.ts';
+import type {
+  PendingRetry,
+  BalancerState,
+  BalancerConfig,
+  Message,
+  Status,
+  Timer,
+  ForwardedRequest,
+} from '../state.ts';
 
-type Process = Self<Config, Message, Timer>;
+type Process = Self<BalancerConfig, Message, Timer>;
 
-export function startBalancer(self: Process, config: Config): State {
+export function startBalancer(self: Process, config: BalancerConfig): BalancerState {
   planChecks(self, self.now);
   const servers = config.servers.map((_server, index) => knowsNothing(config, index));
   const scale = startScale(self);
@@ -76,6 +85,7 @@ export function receiveAtBalancer(self: Process, state: BalancerState, from: Nod
         asked: stream,
         attempt: 1,
         due: self.now,
+        ...contextOf(message),
       };
       const { scale } = state;
       return admitted(self, scale.on ? { ...state, scale: { ...scale, requests: scale.requests + 1 } } : state, asked);
@@ -130,12 +140,16 @@ function overdue(self: Process, state: BalancerState): BalancerState {
 
 /** Closes the connections to servers that have just been marked down: their requests fail. */
 function closed(self: Process, before: BalancerState, after: BalancerState): BalancerState {
-  const { closeOnDown, ejectAfter } = self.config;
-  const gone = closeOnDown
+  const gone = self.config.closeOnDown
     ? after.servers.filter(({ index, healthy }) => !healthy && before.servers[index]!.healthy)
     : [];
-  if (gone.length === 0) return after;
-  const lost = tableValues(after.underway).filter(({ server }) => gone.some(({ index }) => index === server));
+  return gone.reduce((state, { index }) => failAllAt(self, state, index), after);
+}
+
+/** The connection to a server has ended: the requests under way there fail. */
+export function failAllAt(self: Process, after: BalancerState, index: number): BalancerState {
+  const { ejectAfter } = self.config;
+  const lost = tableValues(after.underway).filter(({ server }) => server === index);
   const rest = lost.reduce((state, asked) => {
     const { client, request, server } = asked;
     self.note('balance.bad', {
@@ -216,14 +230,12 @@ function failedAt(
   const { client, request, attempt } = asked;
   if (attempt >= attempts) return reply(self, state, asked, status, self.config.servers[asked.server]!, queue);
   const retries = state.retrying + state.again.length;
-  const allowed = Math.max(3, Math.floor(((state.underway.size + state.waiting.size) * retryBudget) / 100));
+  const allowed = retriesAllowed(state.underway.size + state.waiting.size, retryBudget);
   if (retries >= allowed && !self.bug('no-retry-budget')) {
     self.note('balance.budget', { node: self.id, client, request, retries, allowed });
     return reply(self, state, asked, status, self.config.servers[asked.server]!, queue);
   }
-  let factor = 1;
-  for (let tried = 1; tried < attempt && factor < 10; tried++) factor *= 2;
-  const range = backOff * Math.min(10, factor);
+  const range = backOffRange(backOff, attempt);
   const delay = range === 0 ? 0 : self.draw(['back-off', client, request, attempt], range);
   self.note('balance.retry', {
     node: self.id,
@@ -246,6 +258,7 @@ function failedAt(
     asked: asked.asked,
     attempt: attempt + 1,
     due: self.now + delay,
+    ...contextOf(asked),
   };
   const after = { ...state, again: [...state.again, again].sort((a, b) => a.due - b.due) };
   planRetry(self, after);

@@ -3,9 +3,9 @@ import type { Self } from '../../../../core/model/protocol.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import type { Candidate, Choice, PolicyId } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
-import type { PendingRetry, BalancerState, Config, Message, Timer } from '../state.ts';
+import type { PendingRetry, BalancerState, BalancerConfig, Message, Timer } from '../state.ts';
 
-type Process = Self<Config, Message, Timer>;
+type Process = Self<BalancerConfig, Message, Timer>;
 
 /** `held`: by a sticky session, not by the policy. */
 type Chosen = Choice<BalancerState['memory']> & { readonly held?: true };

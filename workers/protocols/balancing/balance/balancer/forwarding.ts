@@ -1,7 +1,6 @@
 /** A request's way through a balancer: rate limit, circuit breaker, choice of a server, and the reply. */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { tableFirst, tableRemove, tableSet } from '../../../../core/util/table.ts';
-import { SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { lookedAt } from '../../policies/peak-ewma.ts';
 import { candidatesOf } from './available.ts';
@@ -9,19 +8,34 @@ import { chosenFrom } from './choosing.ts';
 import { balancerWith, knownWith } from '../copies.ts';
 import { keyOf } from '../client.ts';
 import { keyAssignmentAfter } from './key-assignment.ts';
-import type { BalancerState, Config, ForwardedRequest, Message, PendingRetry, Status, Timer } from '../state.ts';
+import { takeToken } from './limits.ts';
+import type {
+  BalancerState,
+  BalancerConfig,
+  ClientRequest,
+  ForwardedRequest,
+  Message,
+  PendingRetry,
+  Status,
+  Timer,
+} from '../state.ts';
 
-type Process = Self<Config, Message, Timer>;
+type Process = Self<BalancerConfig, Message, Timer>;
 
 /** Rate limiting by a token bucket: a request without a token gets 429. */
 export function admitted(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { rateLimit, rateBurst } = self.config;
   if (rateLimit === 0) return dispatch(self, state, asked);
-  const level = Math.min(rateBurst, state.bucket.level + ((self.now - state.bucket.at) * rateLimit) / SECOND);
-  const after = { ...state, bucket: { level: level >= 1 ? level - 1 : level, at: self.now } };
-  if (level >= 1) return dispatch(self, after, asked);
+  const { bucket, granted } = takeToken(state.bucket, self.now, rateLimit, rateBurst);
+  const after = { ...state, bucket };
+  if (granted) return dispatch(self, after, asked);
   self.note('balance.limit', { node: self.id, client: asked.client, request: asked.request, limit: rateLimit });
   return reply(self, after, asked, 429, '', 0);
+}
+
+/** The fields to add to a copy of a request; null, which is fastest to spread, where the request has no context. */
+export function contextOf({ context }: ClientRequest): Pick<ClientRequest, 'context'> | null {
+  return context ? { context } : null;
 }
 
 /** How many requests may be under way at once. */
@@ -69,7 +83,19 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
   const target = config.servers[server]!;
   notePick(self, state, asked, choice);
   const stream = state.streams + 1;
-  self.send(target, { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer });
+  self.send(target, {
+    kind: 'Request',
+    client,
+    request,
+    attempt,
+    leg: 2,
+    stream,
+    key,
+    demand,
+    bytes,
+    answer,
+    ...contextOf(asked),
+  });
   const servers = state.policy === 'peak-ewma' ? withDecayedLatencies(self, state.servers, drawn) : state.servers;
   const known = servers[server]!;
   const busier = knownWith(known, { active: known.active + 1, picked: known.picked + 1 });
@@ -85,6 +111,7 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
     at: self.now,
     stream,
     asked: asked.asked,
+    ...contextOf(asked),
   };
   const changes = {
     memory: choice.state,
@@ -144,7 +171,7 @@ function notePick(
 }
 
 /** The servers that the policy drew and did not choose. */
-function runnersUp({ servers }: Config, drawn: readonly number[], chosen: number): readonly NodeId[] {
+function runnersUp({ servers }: BalancerConfig, drawn: readonly number[], chosen: number): readonly NodeId[] {
   return drawn
     .filter((index) => index !== chosen)
     .slice(0, AMONG_MAX)

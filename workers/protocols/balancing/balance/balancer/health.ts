@@ -3,12 +3,12 @@ import type { Self } from '../../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { isEjected, reopened, weightOf } from './available.ts';
 import { returned } from './outliers.ts';
-import type { BalancerState, Config, Known, Message, Timer } from '../state.ts';
+import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
 
-type Process = Self<Config, Message, Timer>;
+type Process = Self<BalancerConfig, Message, Timer>;
 
 /** What a balancer knows of a server before it has heard of it. */
-export function knowsNothing(config: Pick<Config, 'servers' | 'weights'>, index: number): Known {
+export function knowsNothing(config: Pick<BalancerConfig, 'servers' | 'weights'>, index: number): Known {
   return {
     index,
     server: config.servers[index]!,

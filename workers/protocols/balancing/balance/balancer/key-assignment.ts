@@ -6,9 +6,9 @@ import type { Self } from '../../../../core/model/protocol.ts';
 import { areMembers, membersOf, nobody } from '../../policies/members.ts';
 import type { Candidate, PolicyId } from '../../policies/policy.ts';
 import { clientsOf } from '../client.ts';
-import type { Config, Message, KeyAssignment, Timer } from '../state.ts';
+import type { BalancerConfig, Message, KeyAssignment, Timer } from '../state.ts';
 
-type Process = Self<Config, Message, Timer>;
+type Process = Self<BalancerConfig, Message, Timer>;
 
 /** Keys that are followed: as many as a person can look over. */
 const KEYS_MAX = 40;

@@ -5,14 +5,14 @@
 import type { Self } from '../../../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { isEjected, reopened } from './available.ts';
-import type { BalancerState, Config, Known, Message, Timer } from '../state.ts';
+import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
 
-type Process = Self<Config, Message, Timer>;
+type Process = Self<BalancerConfig, Message, Timer>;
 
 /** No ejection is longer, unless the base time is (`max_ejection_time`). */
 const LONGEST = 300 * SECOND;
 
-function timeFor({ ejectTime }: Config, ejections: number): Nanoseconds {
+function timeFor({ ejectTime }: BalancerConfig, ejections: number): Nanoseconds {
   return Math.min(ejectTime * ejections, Math.max(LONGEST, ejectTime));
 }
 

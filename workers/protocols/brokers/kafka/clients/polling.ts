@@ -3,6 +3,7 @@
  * rebalances and `close` happen between two such batches, never within one (`KafkaConsumer.poll`).
  */
 import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { Consumed, Handled } from '../../../shared/layers/application.ts';
 import { timeFor } from '../../workload.ts';
 import { commitIfDue } from './committing.ts';
 import { causeOf, fetchMore, withConsumer } from './consumer.ts';
@@ -17,7 +18,7 @@ export function proceed(self: Process, before: ClientState): ClientState {
   while (mayPoll(self, state)) {
     state = poll(self, state);
     if (state.consumes!.polled.length === 0) break;
-    state = work(self, state);
+    state = self.config.application === '' ? work(self, state) : handOverBatch(self, state);
   }
   return state;
 }
@@ -96,7 +97,7 @@ function done(self: Process, state: ClientState, taken: Taken): ClientState {
   const { entry } = taken;
   const { polled, fetched, uncommitted, handled } = state.consumes!;
   const after = withConsumer(state, {
-    polled: polled.slice(1),
+    polled: polled[0] === taken ? polled.slice(1) : polled.filter((other) => other !== taken),
     handled: handled + 1,
     uncommitted: [...uncommitted, taken],
   });
@@ -117,4 +118,34 @@ function done(self: Process, state: ClientState, taken: Taken): ClientState {
 export function workedOn(self: Process, state: ClientState): ClientState {
   const [first] = state.consumes!.polled;
   return first ? work(self, done(self, state, first)) : state;
+}
+
+/** An application works on the partitions of a batch side by side, and on the records of each one in order. */
+function handOverBatch(self: Process, state: ClientState): ClientState {
+  const { polled, generation } = state.consumes!;
+  if (generation >= 0) self.setTimer('poll', self.config['max.poll.interval.ms'] * MILLISECOND);
+  const partitions = new Set(polled.map(({ partition }) => partition));
+  return [...partitions].reduce((before, partition) => handOverNext(self, before, partition), state);
+}
+
+function handOverNext(self: Process, state: ClientState, partition: string): ClientState {
+  const { polled } = state.consumes!;
+  if (polled.length === 0) {
+    self.clearTimer('poll');
+    return fetchMore(self, state);
+  }
+  const next = polled.find((taken) => taken.partition === partition);
+  if (!next) return state;
+  const { origin, number, key } = next.entry;
+  if (origin === undefined) return handOverNext(self, done(self, state, next), partition);
+  self.tell(self.config.application, { kind: 'message', origin, number: number!, key } satisfies Consumed);
+  return state;
+}
+
+/** A record that is not the next of its partition belongs to a batch that was given up. */
+export function handledByApplication(self: Process, state: ClientState, { origin, number }: Handled): ClientState {
+  const polled = state.consumes?.polled ?? [];
+  const taken = polled.find(({ entry }) => entry.origin === origin && entry.number === number);
+  if (!taken || polled.find(({ partition }) => partition === taken.partition) !== taken) return state;
+  return handOverNext(self, done(self, state, taken), taken.partition);
 }

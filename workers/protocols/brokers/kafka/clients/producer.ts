@@ -84,6 +84,10 @@ export function publish(
   return send(self, state, self.config.topic, { key }, bytes);
 }
 
+export function publishTo(self: Process, state: ClientState, topic: string, key: string): ClientState {
+  return send(self, state, topic, { key }, self.config.messageBytes);
+}
+
 /** What a program writes to `output` for a message that it has handled. */
 export function publishOutput(self: Process, state: ClientState, { key, origin, number }: Entry): ClientState {
   const { output, messageBytes, 'group.id': group } = self.config;

@@ -25,7 +25,7 @@ export function startClient(self: Process, { number, produced }: ClientDisk = { 
     unconfirmed: emptyTable(),
     unsent: [],
     line: [],
-    until: null,
+    begun: 0,
     handled: 0,
     prefetch: null,
     isStopping: false,
@@ -38,12 +38,12 @@ export function startClient(self: Process, { number, produced }: ClientDisk = { 
 export function stopClient(self: Process, state: ClientState): ClientState {
   self.clearTimer('publish');
   const stopping = { ...state, isStopping: true };
-  return state.prefetch === null ? stopping : say(self, stopping, { kind: 'Cancel' });
+  return state.prefetch === null || state.isStopping ? stopping : say(self, stopping, { kind: 'Cancel' });
 }
 
 /** The broker requeues the deliveries that were not begun. */
 export function exitIfDone(self: Process, state: ClientState): ClientState {
-  if (!state.isStopping || state.until !== null || state.unsent.length + state.unconfirmed.size > 0) return state;
+  if (!state.isStopping || state.begun > 0 || state.unsent.length + state.unconfirmed.size > 0) return state;
   const closed = state.link.connection === 0 ? state : lostLink(self, state, true);
   self.exit();
   return closed;
@@ -111,7 +111,7 @@ function opened(self: Process, state: ClientState): ClientState {
  * connects again.
  */
 export function followPrefetch(self: Process, state: ClientState): ClientState {
-  if (state.until !== null || state.isStopping || !hasOldPrefetch(self, state)) return state;
+  if (state.begun > 0 || state.isStopping || !hasOldPrefetch(self, state)) return state;
   self.note('rabbitmq.resubscribe', { node: self.id, prefetch: self.config.prefetch });
   const closed = lostLink(self, state, true);
   self.clearTimer('connect');
@@ -129,7 +129,7 @@ function lostLink(self: Process, state: ClientState, says: boolean): ClientState
     ...tableValues(state.unconfirmed).map((publication) => ({ ...publication, again: true })),
     ...state.unsent,
   ];
-  const begun = state.until === null ? 0 : 1;
+  const { begun } = state;
   for (const { origin, number, queue } of state.line.slice(begun)) {
     const named = { node: self.id, origin, number, group: queue };
     if (self.config['no-ack']) self.note('broker.lose', { ...named, form: 'unacknowledged' });

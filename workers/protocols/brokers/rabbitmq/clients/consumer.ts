@@ -1,6 +1,7 @@
-/** A consumer: one message at a time; what was delivered meanwhile waits in its line. */
+/** A consumer: one message at a time, unless it has an application; what was delivered meanwhile waits in its line. */
 import { extended } from '../../../../core/util/json.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { Consumed } from '../../../shared/layers/application.ts';
 import { timeFor } from '../../workload.ts';
 import { say } from './connection.ts';
 import type { ClientState, Config, Content, Message, Process } from '../state.ts';
@@ -37,30 +38,38 @@ export function hasOldPrefetch({ config }: Process, { prefetch }: ClientState): 
   return prefetch !== null && prefetch !== config.prefetch && !config['no-ack'];
 }
 
-/** Begins with the first message, if it is free. A program that is led by hand does nothing by itself. */
+/** Begins with the next message, if it is free. A program that is led by hand does nothing by itself. */
 function beginWork(self: Process, state: ClientState): ClientState {
-  const [first] = state.line;
-  if (!first || state.until !== null || state.part !== 'consumer' || hasOldPrefetch(self, state)) return state;
+  const { application, concurrency } = self.config;
+  const next = state.line[state.begun];
+  const isFree = state.begun < (application === '' ? 1 : concurrency);
+  if (!next || !isFree || state.part !== 'consumer' || hasOldPrefetch(self, state)) return state;
   // Without acknowledgements nobody would get the waiting messages again, so a stopping consumer handles them.
   if (state.isStopping && !self.config['no-ack']) return state;
-  const { origin, number, attempt, queue } = first;
-  const takes = timeFor(self, origin, number);
-  self.note('broker.work', { node: self.id, origin, number, group: queue, attempt, takes: takes / MILLISECOND });
-  self.setTimer('handled', takes);
-  return { ...state, until: self.now + takes };
+  const { origin, number, attempt, queue } = next;
+  if (application === '') {
+    const takes = timeFor(self, origin, number);
+    self.note('broker.work', { node: self.id, origin, number, group: queue, attempt, takes: takes / MILLISECOND });
+    self.setTimer('handled', takes);
+  } else self.tell(application, { kind: 'message', origin, number, key: next.key } satisfies Consumed);
+  return { ...state, begun: state.begun + 1 };
 }
 
-/** It is done with a message, and says so; or it could not handle it. */
-export function finishWork(self: Process, state: ClientState): ClientState {
-  const [done, ...line] = state.line;
+/**
+ * It is done with a message, and says so; or it could not handle it.
+ * @param at the message's place in the line
+ */
+export function finishWork(self: Process, state: ClientState, at = 0): ClientState {
+  const done = state.line[at];
   if (!done) return state;
+  const line = state.line.toSpliced(at, 1);
   const { origin, number, attempt, tag, queue, connection } = done;
   const { poison, requeue } = self.config;
   const isPoison = poison.includes(number);
   const named = { node: self.id, origin, number, group: queue, attempt };
   if (isPoison) self.note('broker.reject', { ...named, ...(requeue && { form: 'requeue' }) });
   else self.note('broker.handle', extended(named, { waiting: line.length }));
-  let after: ClientState = { ...state, line, until: null, handled: state.handled + (isPoison ? 0 : 1) };
+  let after: ClientState = { ...state, line, begun: state.begun - 1, handled: state.handled + (isPoison ? 0 : 1) };
   // A delivery can only be acknowledged over the channel that brought it.
   const isOwed = connection === state.link.connection && !self.config['no-ack'];
   const sequel = isPoison ? null : sequelOf(self.config, self.id, done);

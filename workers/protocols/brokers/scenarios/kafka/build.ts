@@ -1,12 +1,13 @@
 import type { JsonObject } from '../../../../core/util/json.ts';
 import { parameterOf, type ParameterDraft } from '../../../../core/model/parameter.ts';
 import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../../core/model/scenario.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId, Topology } from '../../../../core/model/topology.ts';
 import { campaignAt } from '../../../consensus/public.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
 import { linksBetween, meshOf, nodesOf } from '../../../shared/scenarios/topology.ts';
 import { kafkaSettings } from '../../kafka/settings.ts';
+import { controllersOn } from '../../public.ts';
 import { rabbitmqSettings } from '../../rabbitmq/settings.ts';
 import { workloadSettings } from '../../workload.ts';
 import { brokerScenario, groupedIn } from '../build.ts';
@@ -24,22 +25,6 @@ type Draft = Omit<Parameters<typeof brokerScenario>[0], 'system' | 'protocol' | 
 };
 
 const three: readonly NodeId[] = ['b1', 'b2', 'b3'];
-
-/**
- * The controller is the voter whose Raft leads, with the times of KRaft (`controller.quorum.election.timeout.ms`,
- * `controller.quorum.fetch.timeout.ms`).
- */
-export function controllersOn(voters: readonly NodeId[], learners: readonly NodeId[] = []): ProcessSpec {
-  const times = {
-    electionTimeoutMin: SECOND,
-    electionTimeoutMax: 2 * SECOND,
-    heartbeatInterval: 500 * MILLISECOND,
-    preVote: true,
-    checkQuorum: true,
-  };
-  const config = { voters, ...(learners.length > 0 && { learners }), stateMachine: 'kafka', ...times };
-  return { protocol: 'raft', nodes: [...voters, ...learners], config };
-}
 
 /** Controllers are linked to each other and to the brokers. Clients never talk to them. */
 function withControllers(topology: Topology, controllers: readonly NodeId[], brokers: readonly NodeId[]): Topology {

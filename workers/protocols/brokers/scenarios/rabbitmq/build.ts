@@ -1,7 +1,8 @@
 import type { JsonObject } from '../../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
-import { campaignAt, raftOn } from '../../../consensus/public.ts';
+import { campaignAt } from '../../../consensus/public.ts';
+import { quorumRaftOn } from '../../public.ts';
 import { rabbitmqSettings } from '../../rabbitmq/settings.ts';
 import { brokerScenario } from '../build.ts';
 
@@ -26,14 +27,7 @@ export function clusterScenario(draft: Omit<Draft, 'brokers'>): Scenario {
   const brokers = ['b1', 'b2', 'b3'];
   const scenario = rabbitScenario({ ...draft, brokers });
   const [tcp, rabbitmq] = scenario.processes;
-  const raft = raftOn(brokers, {
-    stateMachine: 'rabbitmq',
-    electionTimeoutMin: 500 * MILLISECOND,
-    electionTimeoutMax: SECOND,
-    heartbeatInterval: 100 * MILLISECOND,
-    preVote: true,
-    checkQuorum: true,
-  });
+  const raft = quorumRaftOn(brokers);
   // RabbitMQ and its clients set TCP_NODELAY.
   const processes = [{ ...tcp!, config: { ...tcp!.config, nagle: false } }, raft, rabbitmq!];
   return { ...scenario, processes, workload: [campaignAt(MILLISECOND, 'b1')] };

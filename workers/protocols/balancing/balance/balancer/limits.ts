@@ -1,0 +1,28 @@
+/** The arithmetic of rate limits and retries, which balancers and services share. */
+import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+
+export type TokenBucket = { readonly level: number; readonly at: Nanoseconds };
+
+/** Refills the bucket by `rate` tokens a second up to `burst`, and takes one token if there is one. */
+export function takeToken(
+  before: TokenBucket,
+  now: Nanoseconds,
+  rate: number,
+  burst: number,
+): { readonly bucket: TokenBucket; readonly granted: boolean } {
+  const level = Math.min(burst, before.level + ((now - before.at) * rate) / SECOND);
+  const granted = level >= 1;
+  return { bucket: { level: granted ? level - 1 : level, at: now }, granted };
+}
+
+/** A retry waits a drawn part of this time: it doubles with each attempt, up to 10 times the base (Envoy). */
+export function backOffRange(base: Nanoseconds, attempt: number): Nanoseconds {
+  let factor = 1;
+  for (let tried = 1; tried < attempt && factor < 10; tried++) factor *= 2;
+  return base * Math.min(10, factor);
+}
+
+/** Retries at once: a per cent of the requests under way, and 3 in any case (Envoy, `retry_budget`). */
+export function retriesAllowed(underway: number, percent: number): number {
+  return Math.max(3, Math.floor((underway * percent) / 100));
+}

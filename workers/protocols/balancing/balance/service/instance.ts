@@ -1,0 +1,191 @@
+/** The handlers of clients, services, caches and databases. */
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { emptyTable, tableForEach, tableGet, tableValues } from '../../../../core/util/table.ts';
+import type { Consumed, Drain, StoreResult } from '../../../shared/layers/application.ts';
+import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
+import { numberKey } from '../../../shared/streams/message-id.ts';
+import { unknownPeer } from './breaker.ts';
+import { emptyCache } from './cache.ts';
+import { retry, settle } from './calls.ts';
+import { makeRequest, planRequest } from './clients.ts';
+import { nextId } from './ids.ts';
+import { admit, callEnded, fillWorkers, finishWork, outcomeOf, releaseWorker } from './jobs.ts';
+import { accrued, sample, startLoad } from './load.ts';
+import type {
+  Config,
+  Disk,
+  HttpRequest,
+  HttpResponse,
+  Instance,
+  InstanceState,
+  Message,
+  Process,
+  Timer,
+} from './state.ts';
+import { messageTrace, spanOf } from './trace.ts';
+
+function roleOf(node: NodeId, { clients, caches, databases }: Config): InstanceState['role'] {
+  if (clients.includes(node)) return 'clients';
+  if (caches.includes(node)) return 'cache';
+  return databases.includes(node) ? 'database' : 'service';
+}
+
+export function startInstance(self: Process, config: Config, disk: Disk | undefined): InstanceState {
+  const instance: Instance = {
+    role: roleOf(self.id, config),
+    part: config.part === '' ? self.id : config.part,
+    ids: disk?.ids ?? 0,
+    begun: disk?.begun ?? 0,
+    since: Math.max(config.start, self.monotonic),
+    workers: config.workers,
+    waiting: emptyTable(),
+    busy: emptyTable(),
+    calling: emptyTable(),
+    calls: emptyTable(),
+    retrying: 0,
+    peers: config.calls.map(() => unknownPeer),
+    bucket: { level: config.rateBurst, at: self.monotonic },
+    cache: emptyCache,
+    load: startLoad(self),
+    done: 0,
+    failed: 0,
+    isStopping: false,
+  };
+  if (instance.role === 'clients') planRequest(self, instance);
+  else self.setTimer('sample', SECOND, true);
+  return instance;
+}
+
+/** An idle instance that is stopping waits this long, because its consumer may be handing over the next message. */
+const EXIT_DELAY = MILLISECOND;
+
+function isIdle({ waiting, busy, calling, calls }: InstanceState): boolean {
+  return waiting.size + busy.size + calling.size + calls.size === 0;
+}
+
+/** One event: `change` works on a copy of the state, and then idle workers take up what waits. */
+export function handled(self: Process, state: InstanceState, change: (instance: Instance) => void): InstanceState {
+  const instance: Instance = { ...state };
+  instance.load = accrued(state, self.monotonic);
+  change(instance);
+  fillWorkers(self, instance);
+  if (instance.isStopping && isIdle(instance)) self.setTimer('exit', EXIT_DELAY);
+  return instance;
+}
+
+export function receiveAtInstance(self: Process, instance: Instance, from: NodeId, message: Message): void {
+  switch (message.kind) {
+    case 'Request':
+      return requested(self, instance, from, message);
+    case 'Response':
+      return responded(self, instance, from, message);
+    case 'Release':
+      return release(instance, message.connection);
+    case 'HealthCheck': {
+      const queue = instance.waiting.size + instance.busy.size;
+      if (!instance.isStopping) {
+        self.send(from, { kind: 'HealthReply', number: message.number, queue }, undefined, true);
+      }
+      return;
+    }
+    case 'HealthReply':
+      return;
+  }
+}
+
+function requested(self: Process, instance: Instance, from: NodeId, message: HttpRequest): void {
+  const { client, request, attempt, stream, key } = message;
+  const parent = spanOf(client, request);
+  const { trace, write, timeout } = message.context ?? { trace: parent, write: false, timeout: 0 };
+  const deadline = self.config.deadlines && timeout > 0 ? self.monotonic + timeout : null;
+  admit(self, instance, {
+    id: nextId(self, instance),
+    source: { kind: 'call', from, client, request, attempt, stream },
+    scope: { trace, parent, key, write, deadline },
+    arrivedAt: self.monotonic,
+  });
+}
+
+function responded(self: Process, instance: Instance, from: NodeId, response: HttpResponse): void {
+  const { stream, status, connection, primary } = response;
+  if (connection !== undefined) self.send(from, { kind: 'Release', connection });
+  const isUnderway = tableGet(instance.calls, numberKey(stream))?.node === from;
+  if (isUnderway) callEnded(self, instance, settle(self, instance, stream, outcomeOf(status), primary));
+  else self.note('service.late', { node: self.id });
+}
+
+/** A connection whose query is still running stays busy. */
+function release(instance: Instance, id: number): void {
+  if (tableGet(instance.busy, numberKey(id))?.isAnswered) releaseWorker(instance, id);
+}
+
+export function expireAtInstance(self: Process, instance: Instance, timer: Timer): void {
+  if (timer === 'sample') return sample(self, instance);
+  if (timer === 'exit') return isIdle(instance) ? self.exit() : undefined;
+  if (timer === 'next') {
+    instance.since = self.monotonic;
+    makeRequest(self, instance);
+    return planRequest(self, instance);
+  }
+  const id = Number(timer.slice(timer.indexOf(':') + 1));
+  if (timer.startsWith('work')) return finishWork(self, instance, id);
+  callEnded(
+    self,
+    instance,
+    timer.startsWith('wait') ? settle(self, instance, id, 'timeout') : retry(self, instance, id),
+  );
+}
+
+export function reconfigureInstance(self: Process, instance: Instance): void {
+  instance.workers = self.config.workers;
+  if (instance.role === 'clients' && !instance.isStopping) planRequest(self, instance);
+}
+
+/** A graceful stop: no new requests, and the process exits when those under way are answered. */
+export function stopInstance(self: Process, instance: Instance): void {
+  instance.isStopping = true;
+  self.clearTimer('next');
+  if (self.config.consumes) self.tell(self.config.broker, { kind: 'drain' } satisfies Drain);
+}
+
+export function toldAtInstance(
+  self: Process,
+  instance: Instance,
+  news: ConnectionEnded | Consumed | StoreResult,
+): void {
+  switch (news.kind) {
+    case 'ended':
+      return disconnected(self, instance, news.peer);
+    case 'message':
+      return consume(self, instance, news);
+    case 'result': {
+      const outcome = news.ok ? 'ok' : 'overload';
+      if (instance.role === 'database') {
+        return callEnded(self, instance, { job: news.ref, outcome }, news.primary ?? undefined);
+      }
+      return callEnded(self, instance, settle(self, instance, news.ref, outcome));
+    }
+  }
+}
+
+function consume(self: Process, instance: Instance, { origin, number, key }: Consumed): void {
+  const trace = messageTrace(origin, number);
+  const id = nextId(self, instance);
+  admit(self, instance, {
+    id,
+    source: { kind: 'message', origin, number },
+    scope: { trace, parent: spanOf(self.id, id), key, write: true, deadline: null },
+    arrivedAt: self.monotonic,
+  });
+}
+
+/** The calls to that node fail, and the connections that it has not given back are free. */
+function disconnected(self: Process, instance: Instance, peer: NodeId): void {
+  for (const { job } of tableValues(instance.busy)) {
+    if (job.source.kind === 'call' && job.source.from === peer) release(instance, job.id);
+  }
+  tableForEach(instance.calls, ({ node, at }, key) => {
+    if (node === peer && at !== null) callEnded(self, instance, settle(self, instance, Number(key), 'connection'));
+  });
+}

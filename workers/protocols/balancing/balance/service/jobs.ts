@@ -1,0 +1,218 @@
+/**
+ * A request's way through an instance: rate limit, queue, work, calls, messages, answer. Clients have no work; a cache
+ * calls only after a miss; a database keeps its worker, a connection, until the caller releases it.
+ */
+import { MILLISECOND } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { tableFirst, tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
+import type { Handled, Publish, StoreOperation } from '../../../shared/layers/application.ts';
+import { numberKey } from '../../../shared/streams/message-id.ts';
+import { variate } from '../../../shared/variates.ts';
+import { takeToken } from '../balancer/limits.ts';
+import type { Status } from '../state.ts';
+import { lookedUp, stored, without } from './cache.ts';
+import { attempt, isLate, type Ended } from './calls.ts';
+import { fanOutOf, scopeFor } from './routing.ts';
+import type { Instance, Job, Outcome, Process } from './state.ts';
+
+const LAST = 999_999_999_999;
+
+/** Queues a job, or refuses it. A message is never refused: the broker's client limits how many come. */
+export function admit(self: Process, instance: Instance, job: Job): void {
+  const { rateLimit, rateBurst, queueLimit, discipline } = self.config;
+  const isCall = job.source.kind === 'call';
+  if (isCall && instance.isStopping) return answer(self, instance, job, 'overload');
+  if (isCall && rateLimit > 0) {
+    const { bucket, granted } = takeToken(instance.bucket, self.monotonic, rateLimit, rateBurst);
+    instance.bucket = bucket;
+    if (!granted) return answer(self, instance, job, 'rate-limit');
+  }
+  const mustWait = instance.busy.size >= instance.workers;
+  if (isCall && mustWait && instance.waiting.size >= queueLimit) return answer(self, instance, job, 'overload');
+  instance.waiting = tableSet(instance.waiting, numberKey(discipline === 'LIFO' ? LAST - job.id : job.id), job);
+  if (mustWait) self.note('service.queue', { node: self.id, trace: job.scope.trace, waiting: instance.waiting.size });
+}
+
+/** Idle workers take up the jobs that wait. Called at the end of each event. */
+export function fillWorkers(self: Process, instance: Instance): void {
+  while (instance.busy.size < instance.workers && instance.waiting.size > 0) {
+    const { key, value: job } = tableFirst(instance.waiting)!;
+    instance.waiting = tableRemove(instance.waiting, key);
+    if (isLate(self, job.scope)) answer(self, instance, job, 'timeout');
+    else beginWork(self, instance, job);
+  }
+}
+
+function beginWork(self: Process, instance: Instance, job: Job): void {
+  const { distribution, work, shape } = self.config;
+  const takes = variate(distribution, work, shape, (n, below) => self.draw(['work', job.id, n], below));
+  const now = self.monotonic;
+  instance.busy = tableSet(instance.busy, numberKey(job.id), { job, from: now, until: now + takes, isAnswered: false });
+  self.setTimer(`work:${job.id}`, takes);
+  self.note('service.work', {
+    node: self.id,
+    part: instance.part,
+    trace: job.scope.trace,
+    parent: job.scope.parent,
+    waited: (now - job.arrivedAt) / MILLISECOND,
+    takes: takes / MILLISECOND,
+  });
+}
+
+export function releaseWorker(instance: Instance, job: number): void {
+  instance.busy = tableRemove(instance.busy, numberKey(job));
+}
+
+/** A share is drawn in so many parts. */
+const PARTS = 1_000_000_000;
+
+export function happens(self: Process, share: number, purpose: string, id: number): boolean {
+  return share > 0 && self.draw([purpose, id], PARTS) < share * PARTS;
+}
+
+export function finishWork(self: Process, instance: Instance, id: number): void {
+  const { job } = tableGet(instance.busy, numberKey(id))!;
+  const { errors, blocking, replication } = self.config;
+  if (instance.role !== 'database' && !blocking) releaseWorker(instance, id);
+  if (happens(self, errors, 'error', id)) return answer(self, instance, job, 'error');
+  if (instance.role === 'cache') return lookUpInCache(self, instance, job);
+  if (replication === '' || !job.scope.write) return beginCalls(self, instance, job);
+  instance.calling = tableSet(instance.calling, numberKey(id), { job, next: 0, open: 1 });
+  self.tell(replication, { kind: 'write', ref: id, key: job.scope.key } satisfies StoreOperation);
+}
+
+function lookUpInCache(self: Process, instance: Instance, job: Job): void {
+  const { key, write, trace } = job.scope;
+  if (write) return beginCalls(self, instance, job);
+  const { cache, isHit } = lookedUp(instance.cache, key, self.monotonic);
+  const waiting = tableGet(cache.fetching, key);
+  const form = isHit ? 'hit' : waiting ? 'joined' : 'miss';
+  self.note('service.cache', { node: self.id, trace, key, hits: cache.hits, misses: cache.misses, form });
+  const isShared = !isHit && (waiting !== undefined || self.config.coalescing);
+  instance.cache = isShared
+    ? { ...cache, fetching: tableSet(cache.fetching, key, waiting ? [...waiting, job] : []) }
+    : cache;
+  if (isHit) answer(self, instance, job, 'ok');
+  else if (!waiting) beginCalls(self, instance, job);
+}
+
+/** What was read is kept, what was written is invalidated, and those who waited for the same key are answered. */
+function updateCache(self: Process, instance: Instance, { scope: { key, write } }: Job, outcome: Outcome): void {
+  const { cache } = instance;
+  if (write) {
+    instance.cache = without(cache, key);
+    return;
+  }
+  const kept = outcome === 'ok' ? stored(cache, key, self.monotonic, self.config) : cache;
+  instance.cache = { ...kept, fetching: tableRemove(cache.fetching, key) };
+  for (const other of tableGet(cache.fetching, key) ?? []) answer(self, instance, other, outcome);
+}
+
+export function beginCalls(self: Process, instance: Instance, job: Job): void {
+  const { calls, async } = self.config;
+  if (!async) return callFrom(self, instance, job, 0);
+  // Nobody waits for these calls, so the caller's deadline does not bind them.
+  const detached = { ...job, scope: { ...job.scope, deadline: null } };
+  for (const target of calls.keys()) callPart(self, instance, detached, target, 0);
+  finish(self, instance, job, 'ok');
+}
+
+/** Calls the next part, or all that are left at once; after the last one the job is done. */
+function callFrom(self: Process, instance: Instance, job: Job, first: number): void {
+  const { calls, parallel } = self.config;
+  if (first >= calls.length) return finish(self, instance, job, 'ok');
+  const next = parallel ? calls.length : first + 1;
+  const results: (Ended | null)[] = [];
+  for (let target = first; target < next; target++) results.push(...callPart(self, instance, job, target, job.id));
+  const refused = results.find((result) => result !== null);
+  if (refused) return finish(self, instance, job, refused.outcome);
+  instance.calling = tableSet(instance.calling, numberKey(job.id), { job, next, open: results.length });
+}
+
+function callPart(self: Process, instance: Instance, job: Job, target: number, waiter: number): (Ended | null)[] {
+  const called = self.config.calls[target]!;
+  const scope = scopeFor(self, job.scope, called);
+  return fanOutOf(self, called, job.id).map((node) =>
+    attempt(self, instance, { job: waiter, scope, target, node, isPinned: node !== null, attempt: 1, at: null }),
+  );
+}
+
+/**
+ * A job learns the outcome of one of its calls. The first failure fails the job.
+ * @param primary where a write that this replica cannot take has to go
+ */
+export function callEnded(self: Process, instance: Instance, ended: Ended | null, primary?: NodeId): void {
+  const calling = ended && tableGet(instance.calling, numberKey(ended.job));
+  if (!ended || !calling) return;
+  const { job, next, open } = calling;
+  if (ended.outcome !== 'ok') return finish(self, instance, job, ended.outcome, primary);
+  if (open === 1) return callFrom(self, instance, job, next);
+  instance.calling = tableSet(instance.calling, numberKey(job.id), { job, next, open: open - 1 });
+}
+
+function finish(self: Process, instance: Instance, job: Job, outcome: Outcome, primary?: NodeId): void {
+  const { broker, publishes } = self.config;
+  const { key, trace, parent } = job.scope;
+  instance.calling = tableRemove(instance.calling, numberKey(job.id));
+  if (outcome === 'ok') {
+    for (const to of publishes) self.tell(broker, { kind: 'publish', to, key, trace, parent } satisfies Publish);
+  }
+  answer(self, instance, job, outcome, primary);
+  if (instance.role === 'cache') updateCache(self, instance, job, outcome);
+}
+
+const statuses: { readonly [outcome in Outcome]: Status } = {
+  ok: 200,
+  'rate-limit': 429,
+  error: 500,
+  connection: 502,
+  overload: 503,
+  breaker: 503,
+  timeout: 504,
+};
+
+/** What a caller makes of a status. */
+export function outcomeOf(status: number): Outcome {
+  const known = ['ok', 'rate-limit', 'connection', 'overload', 'timeout'] as const;
+  return known.find((outcome) => statuses[outcome] === status) ?? 'error';
+}
+
+function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, primary?: NodeId): void {
+  const { source, scope, id } = job;
+  const isOk = outcome === 'ok';
+  const connection = instance.role === 'database' ? tableGet(instance.busy, numberKey(id)) : undefined;
+  if (connection) instance.busy = tableSet(instance.busy, numberKey(id), { ...connection, isAnswered: true });
+  else releaseWorker(instance, id);
+  if (isOk) instance.done++;
+  else instance.failed++;
+  const took = (self.monotonic - job.arrivedAt) / MILLISECOND;
+  const about = isOk
+    ? { node: self.id, trace: scope.trace, took }
+    : { node: self.id, trace: scope.trace, took, form: outcome };
+  if (source.kind === 'user') {
+    if (self.config.calls.length > 0 && (isOk || !self.bug('failure-unreported'))) {
+      self.note(isOk ? 'service.done' : 'service.fail', about);
+    }
+    return;
+  }
+  if (source.kind === 'message') {
+    if (!isOk) self.note('service.skip', { node: self.id, trace: scope.trace, took });
+    self.tell(self.config.broker, { kind: 'handled', origin: source.origin, number: source.number } satisfies Handled);
+    return;
+  }
+  self.note(isOk ? 'service.answer' : 'service.refuse', about);
+  self.send(source.from, {
+    kind: 'Response',
+    client: source.client,
+    request: source.request,
+    attempt: source.attempt,
+    leg: 3,
+    stream: source.stream,
+    status: statuses[outcome],
+    server: self.id,
+    queue: instance.waiting.size + instance.busy.size,
+    bytes: isOk ? self.config.responseBytes : 0,
+    ...(connection && { connection: id }),
+    ...(primary !== undefined && { primary }),
+  });
+}

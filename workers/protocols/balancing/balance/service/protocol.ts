@@ -1,0 +1,79 @@
+/**
+ * A system of services: clients, balancers, services, caches and databases that call one another over HTTP, and use
+ * the clients of brokers and stores on their own nodes. The balancer is that of `balance`, one folder up.
+ *
+ * Reading order:
+ * 1. `settings.ts`, `state.ts`.
+ * 2. `instance.ts`: the handlers; `clients.ts`: where requests come from.
+ * 3. `jobs.ts`: a request's way through an instance; `cache.ts`, `load.ts`.
+ * 4. `calls.ts`, `routing.ts`, `breaker.ts`: its calls to other parts.
+ */
+import type { Protocol } from '../../../../core/model/protocol.ts';
+import type { Json } from '../../../../core/util/json.ts';
+import type { Consumed, StoreResult } from '../../../shared/layers/application.ts';
+import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
+import { FRAME_CHECK, TCP_HEADERS } from '../../../shared/packets/header-sizes.ts';
+import {
+  expireAtBalancer,
+  failAllAt,
+  receiveAtBalancer,
+  reconfigureBalancer,
+  startBalancer,
+} from '../balancer/balancer.ts';
+import { admitWaiting } from '../balancer/forwarding.ts';
+import type { BalancerState, Timer as BalancerTimer } from '../state.ts';
+import { sizeOf } from './bytes.ts';
+import { makeRequest } from './clients.ts';
+import {
+  expireAtInstance,
+  handled,
+  receiveAtInstance,
+  reconfigureInstance,
+  startInstance,
+  stopInstance,
+  toldAtInstance,
+} from './instance.ts';
+import type { Config, Disk, Message, Process, Request, State, Timer } from './state.ts';
+
+function toldAtBalancer(self: Process, state: BalancerState, layer: string, data: Json): BalancerState {
+  if (layer === 'config') return reconfigureBalancer(self, state);
+  const server = self.config.servers.indexOf((data as ConnectionEnded).peer);
+  return server < 0 ? state : admitWaiting(self, failAllAt(self, state, server));
+}
+
+export const service: Protocol<Config, State, Message, Timer, Request> = {
+  name: 'service',
+  behaviour: 1,
+  header: TCP_HEADERS - FRAME_CHECK,
+  settling: () => 0,
+  size: sizeOf,
+  followsConnections: true,
+  start: (self, config, disk) =>
+    config.balancers.includes(self.id)
+      ? startBalancer(self, config)
+      : startInstance(self, config, disk as Disk | undefined),
+  afterDiskLoss: (disk) => disk,
+  receive(self, state, from, message) {
+    if (state.role !== 'balancer') {
+      return handled(self, state, (instance) => receiveAtInstance(self, instance, from, message));
+    }
+    return message.kind === 'Release' ? state : receiveAtBalancer(self, state, from, message);
+  },
+  expire: (self, state, timer) =>
+    state.role === 'balancer'
+      ? expireAtBalancer(self, state, timer as BalancerTimer)
+      : handled(self, state, (instance) => expireAtInstance(self, instance, timer)),
+  request: (self, state) =>
+    state.role === 'clients' ? handled(self, state, (instance) => makeRequest(self, instance)) : state,
+  told(self, state, layer, data) {
+    if (state.role === 'balancer') return toldAtBalancer(self, state, layer, data);
+    if (layer === 'config') return handled(self, state, (instance) => reconfigureInstance(self, instance));
+    const news = data as ConnectionEnded | Consumed | StoreResult;
+    return handled(self, state, (instance) => toldAtInstance(self, instance, news));
+  },
+  stop(self, state) {
+    if (state.role !== 'balancer') return handled(self, state, (instance) => stopInstance(self, instance));
+    self.exit();
+    return state;
+  },
+};

@@ -1,0 +1,87 @@
+import { picked, type Requests, type Settings } from '../../../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { distributions } from '../../../shared/variates.ts';
+import { balancerSettings, balanceSettings } from '../settings.ts';
+
+const HOUR = 3600 * SECOND;
+const MANY = 1_000_000;
+
+/** A part that is called. */
+const targetFields = {
+  part: { type: 'text' },
+  nodes: { type: 'node', list: true, filled: true },
+  /**
+   * Which node gets a call: one at random, the owner of the key, or the primary (`replicas`: for writes only). With
+   * `kv` the store's client on the caller's own node finds the leader.
+   */
+  route: { type: 'text', choices: ['random', 'key', 'primary', 'replicas', 'kv'] },
+  /** The call's key is drawn from so many, with Zipf's exponent `skew`. Absent: the request keeps its key. */
+  keys: { type: 'integer', minimum: 1, maximum: 1_000_000_000, optional: true },
+  skew: { type: 'number', minimum: 0, maximum: 5, optional: true },
+} as const;
+
+/** One process is one instance of a part. A balancer reads the settings of `balance`, and none of the others. */
+export const serviceSettings = {
+  ...balancerSettings,
+  /** The name of the part; empty: the node's own. */
+  part: { type: 'text', default: '', fixed: true },
+  /** The role of each node; a node in none of these lists, and not among the balancers, is a service. */
+  clients: { type: 'node', list: true, default: [], fixed: true },
+  caches: { type: 'node', list: true, default: [], fixed: true },
+  databases: { type: 'node', list: true, default: [], fixed: true },
+
+  ...picked(balanceSettings, ['rate', 'burst', 'requests']),
+  arrivals: { type: 'text', choices: ['poisson', 'constant', 'bursty'], default: 'poisson' },
+  start: { type: 'duration', default: 0, maximum: DAY },
+  /** The share of the clients' requests that write. */
+  writes: { type: 'number', default: 0, minimum: 0, maximum: 1 },
+
+  /** Requests that an instance works on at once; of a database, its connections. */
+  workers: { type: 'integer', default: 4, minimum: 1, maximum: 100_000 },
+  /** The mean time of work for a request. `shape` is σ of a log-normal, and α of a Pareto distribution. */
+  work: { type: 'duration', default: 10 * MILLISECOND, maximum: HOUR },
+  distribution: { type: 'text', choices: distributions, default: 'exponential' },
+  shape: { type: 'number', default: 2, minimum: 0.01, maximum: 20 },
+  /** Requests that may wait for a worker; more are refused (503). */
+  queueLimit: { type: 'integer', default: 10_000, minimum: 0, maximum: MANY },
+  discipline: { type: 'text', choices: ['FIFO', 'LIFO'], default: 'FIFO', fixed: true },
+  /** The share of requests that fail (500) after their work. */
+  errors: { type: 'number', default: 0, minimum: 0, maximum: 1 },
+  responseBytes: { type: 'integer', default: 200, minimum: 0, maximum: 100_000_000 },
+
+  calls: { type: 'object', list: true, fields: targetFields, default: [], fixed: true },
+  /** All parts are called at once, not one after the other. */
+  parallel: { type: 'boolean', default: false },
+  /** The request is answered without waiting for its calls. */
+  async: { type: 'boolean', default: false },
+  /** A worker stays with its request during the calls. */
+  blocking: { type: 'boolean', default: false },
+  /** So many instances of each part are called at once, and all must answer. */
+  fanOut: { type: 'integer', default: 1, minimum: 1, maximum: 1000 },
+  /** Of each attempt; 0: none. */
+  timeout: { type: 'duration', default: 0, maximum: HOUR },
+  /** The caller's timeout is a deadline: a request that is past it is dropped, and calls get only the time left. */
+  deadlines: { type: 'boolean', default: false },
+  /** Further attempts of a call that failed. They wait by `backOff`, within `retryBudget` unless that is 0. */
+  retries: { type: 'integer', default: 0, minimum: 0, maximum: 99 },
+  /** After so many failures in a row, calls to a part fail at once for `breakerTime`; 0: no circuit breaker. */
+  breaker: { type: 'integer', default: 0, minimum: 0, maximum: MANY },
+  breakerTime: { type: 'duration', default: 5 * SECOND, minimum: MILLISECOND, maximum: DAY },
+
+  /** The protocol of the broker's client on this node, and the topics that get a message for each request. */
+  broker: { type: 'text', default: '', fixed: true },
+  publishes: { type: 'text', list: true, default: [], fixed: true },
+  consumes: { type: 'boolean', default: false, fixed: true },
+  /** The protocol on a database's node that replicates its writes; empty: none. */
+  replication: { type: 'text', default: '', fixed: true },
+
+  /** Entries of one cache instance; the least recently used one is evicted. */
+  size: { type: 'integer', default: 10_000, minimum: 1, maximum: MANY },
+  /** 0: entries do not expire. */
+  ttl: { type: 'duration', default: 0, maximum: 100 * DAY },
+  /** Misses of one key share one call. */
+  coalescing: { type: 'boolean', default: false },
+} as const satisfies Settings;
+
+/** What a person may ask of clients: one request now. */
+export const serviceRequests = { ask: {} } as const satisfies Requests;

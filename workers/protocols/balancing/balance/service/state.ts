@@ -1,0 +1,146 @@
+import type { Self } from '../../../../core/model/protocol.ts';
+import type { ConfigOf, RequestOf } from '../../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import type { Table } from '../../../../core/util/table.ts';
+import type { TokenBucket } from '../balancer/limits.ts';
+import type { BalancerState, Message as Http, Timer as BalancerTimer } from '../state.ts';
+import type { serviceRequests, serviceSettings } from './settings.ts';
+
+export type Config = ConfigOf<typeof serviceSettings>;
+export type Request = RequestOf<typeof serviceRequests>;
+export type Target = Config['calls'][number];
+
+export type HttpRequest = Extract<Http, { kind: 'Request' }>;
+/** `connection`: the database holds this connection until `Release`. `primary`: where the write has to go instead. */
+export type HttpResponse = Extract<Http, { kind: 'Response' }> & {
+  readonly connection?: number;
+  readonly primary?: NodeId;
+};
+export type Message =
+  | Exclude<Http, { kind: 'Response' }>
+  | HttpResponse
+  | { readonly kind: 'Release'; readonly connection: number };
+
+/** How a request or a call ended. */
+export type Outcome = 'ok' | 'timeout' | 'overload' | 'rate-limit' | 'error' | 'connection' | 'breaker';
+
+/** Where a job comes from: a caller, a broker, or the clients' own arrivals. */
+export type Source =
+  | {
+      readonly kind: 'call';
+      readonly from: NodeId;
+      readonly client: NodeId;
+      readonly request: number;
+      readonly attempt: number;
+      readonly stream: number;
+    }
+  | { readonly kind: 'message'; readonly origin: NodeId; readonly number: number }
+  | { readonly kind: 'user' };
+
+/** What a job hands down to its calls. `deadline` is by this node's monotonic clock. */
+export type Scope = {
+  readonly trace: string;
+  /** The span that the calls belong to. */
+  readonly parent: string;
+  readonly key: string;
+  readonly write: boolean;
+  readonly deadline: Nanoseconds | null;
+};
+
+/** A request at an instance, from its arrival to its answer. */
+export type Job = {
+  readonly id: number;
+  readonly source: Source;
+  readonly scope: Scope;
+  readonly arrivedAt: Nanoseconds;
+};
+
+/** A job after its work: `open` calls are under way, and the parts from `next` on are still to be called. */
+export type Calling = { readonly job: Job; readonly next: number; readonly open: number };
+
+/** A worker with its job. `until` is the end of the work; a database's connection stays until after the answer. */
+export type Worker = {
+  readonly job: Job;
+  readonly from: Nanoseconds;
+  readonly until: Nanoseconds;
+  readonly isAnswered: boolean;
+};
+
+/** An attempt of a call. `job` is 0 where nobody waits for it, and `node` is null until the node is chosen. */
+export type Call = {
+  readonly job: number;
+  readonly scope: Scope;
+  readonly target: number;
+  readonly node: NodeId | null;
+  /** The node is given: by a fan-out, or by a replica that has named the primary. */
+  readonly isPinned: boolean;
+  readonly attempt: number;
+  /** When the attempt went out; null before that. */
+  readonly at: Nanoseconds | null;
+};
+
+/** What a caller knows of a part. `openUntil` is null while the breaker is closed; `probe` is the call that tries it. */
+export type Peer = {
+  readonly failures: number;
+  readonly openUntil: Nanoseconds | null;
+  readonly probe: number;
+  readonly primary: number;
+};
+
+export type CacheEntry = { readonly expires: Nanoseconds | null; readonly used: number };
+
+export type Cache = {
+  readonly entries: Table<CacheEntry>;
+  /** The keys by their last use, the oldest first. */
+  readonly byUse: Table<string>;
+  readonly uses: number;
+  /** With coalescing: the keys that are being fetched, each with the jobs that wait besides the one that fetches. */
+  readonly fetching: Table<readonly Job[]>;
+  readonly hits: number;
+  readonly misses: number;
+};
+
+/** Busy workers ÷ workers, integrated over the time from `since` to `at`; and the same for each of the last seconds. */
+export type Load = {
+  readonly since: Nanoseconds;
+  readonly at: Nanoseconds;
+  readonly area: number;
+  readonly seconds: readonly number[];
+};
+
+export type InstanceState = {
+  readonly role: 'clients' | 'service' | 'cache' | 'database';
+  readonly part: string;
+  /** The last number given to a job or a call. */
+  readonly ids: number;
+  /** Of clients: how many requests they have made, and when the last one came. */
+  readonly begun: number;
+  readonly since: Nanoseconds;
+  readonly workers: number;
+  /** By their turn: the first is next. */
+  readonly waiting: Table<Job>;
+  /** The next three are by the number of the job or call. */
+  readonly busy: Table<Worker>;
+  readonly calling: Table<Calling>;
+  readonly calls: Table<Call>;
+  /** Calls that are not a first attempt, under way or waiting. */
+  readonly retrying: number;
+  readonly peers: readonly Peer[];
+  readonly bucket: TokenBucket;
+  readonly cache: Cache;
+  readonly load: Load;
+  readonly done: number;
+  readonly failed: number;
+  readonly isStopping: boolean;
+};
+
+export type State = InstanceState | BalancerState;
+
+/** The state while one event changes it: a copy that the handlers of that event write to. */
+export type Instance = { -readonly [Key in keyof InstanceState]: InstanceState[Key] };
+
+/** Numbers must not repeat after a restart: `ids` is above all that were given. */
+export type Disk = { readonly ids: number; readonly begun: number };
+export type Timer = BalancerTimer | 'sample' | 'exit' | `${'work' | 'wait' | 'back-off'}:${number}`;
+export type Process = Self<Config, Message, Timer>;

@@ -1,0 +1,185 @@
+/** Single requests, followed through all parts: a recent one, the slowest, and the last that failed. */
+import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
+import type { ChartFold, Waterfall, WaterfallSpan } from '../../../../core/model/presentation/chart.ts';
+import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
+import type { Publish } from '../../../shared/layers/application.ts';
+import { timeOf } from '../checks/metrics.ts';
+import { messageTrace } from './trace.ts';
+
+type Span = Omit<WaterfallSpan, 'depth'> & { readonly id: string; readonly parent: string };
+/** `messages`: those that the request has caused, by the names that their consumers give them. */
+type Trace = { readonly spans: readonly Span[]; readonly messages: readonly string[]; readonly omitted: number };
+type Message = { readonly trace: string; readonly parent: string; readonly to: string; readonly at: Nanoseconds };
+type Chosen = { readonly [which in Waterfall['which']]: string | null };
+
+/** `traces` has the requests under way, and the chosen ones. */
+type Traces = { readonly traces: Table<Trace>; readonly messages: Table<Message>; readonly chosen: Chosen };
+
+/** Past these, further requests are not followed, and further spans only counted. */
+const TRACES_MAX = 5000;
+const SPANS_MAX = 120;
+/** A chosen request stays so long, so that a person can read it and its messages can be consumed. */
+const SHOWN = SECOND;
+
+function withSpans(value: Traces, name: string, ...added: readonly Span[]): Traces {
+  const trace = tableGet(value.traces, name);
+  if (!trace) return value;
+  const fits = trace.spans.length + added.length <= SPANS_MAX;
+  const after = fits
+    ? { ...trace, spans: [...trace.spans, ...added] }
+    : { ...trace, omitted: trace.omitted + added.length };
+  return { ...value, traces: tableSet(value.traces, name, after) };
+}
+
+function closed(value: Traces, name: string, id: string, until: Nanoseconds, failed: boolean): Traces {
+  const trace = tableGet(value.traces, name);
+  if (!trace) return value;
+  const spans = trace.spans.map((span) => (span.id === id && span.until === null ? { ...span, until, failed } : span));
+  return { ...value, traces: tableSet(value.traces, name, { ...trace, spans }) };
+}
+
+function forgotten(value: Traces, name: string | null): Traces {
+  const { recent, slowest, failed } = value.chosen;
+  const trace = name === null || [recent, slowest, failed].includes(name) ? undefined : tableGet(value.traces, name);
+  if (!trace) return value;
+  const messages = trace.messages.reduce((left, message) => tableRemove(left, message), value.messages);
+  return { ...value, traces: tableRemove(value.traces, name!), messages };
+}
+
+function rootOf({ traces }: Traces, name: string | null): Span | undefined {
+  return name === null ? undefined : tableGet(traces, name)?.spans[0];
+}
+
+/** A request has ended: it takes the place of a chosen one, or is forgotten. */
+function ended(before: Traces, name: string, time: Nanoseconds, hasFailed: boolean): Traces {
+  const value = closed(before, name, '', time, hasFailed);
+  const root = rootOf(value, name);
+  if (!root) return value;
+  const { recent, slowest, failed } = value.chosen;
+  const isStale = (other: string | null): boolean => time - (rootOf(value, other)?.until ?? -Infinity) >= SHOWN;
+  const record = rootOf(value, slowest);
+  const chosen = {
+    recent: !hasFailed && isStale(recent) ? name : recent,
+    slowest: !hasFailed && time - root.from > (record ? record.until! - record.from : 0) ? name : slowest,
+    failed: hasFailed && isStale(failed) ? name : failed,
+  };
+  return [name, recent, slowest, failed].reduce(forgotten, { ...value, chosen });
+}
+
+function worked(value: Traces, args: NoteArgs, time: Nanoseconds): Traces {
+  const message = tableGet(value.messages, String(args['trace']));
+  const [name, parent] = [String(args['node']), String(args['parent'])];
+  const arrived = time - timeOf(args, 'waited');
+  const span = { id: 'leaf', parent, name, failed: false };
+  const own: readonly Span[] = [
+    ...(arrived < time ? [{ ...span, kind: 'queue', from: arrived, until: time } as const] : []),
+    { ...span, kind: 'work', from: time, until: time + timeOf(args, 'takes') },
+  ];
+  if (!message) return withSpans(value, String(args['trace']), ...own);
+  const carried: Span = {
+    id: parent,
+    parent: message.parent,
+    name: message.to,
+    kind: 'message',
+    from: message.at,
+    until: arrived,
+    failed: false,
+  };
+  return withSpans(value, message.trace, carried, ...own);
+}
+
+function published(value: Traces, args: NoteArgs, { input, time }: TapeEvent): Traces {
+  if (input.kind !== 'told' || input.layer !== 'service') return value;
+  const { trace: said, parent, to } = input.data as Publish;
+  const name = tableGet(value.messages, said)?.trace ?? said;
+  const trace = tableGet(value.traces, name);
+  if (!trace || trace.messages.length >= SPANS_MAX) return value;
+  const id = messageTrace(String(args['node']), Number(args['number']));
+  const traces = tableSet(value.traces, name, { ...trace, messages: [...trace.messages, id] });
+  return { ...value, traces, messages: tableSet(value.messages, id, { trace: name, parent, to, at: time }) };
+}
+
+function noted(value: Traces, key: string, args: NoteArgs, event: TapeEvent): Traces {
+  const { time } = event;
+  const said = String(args['trace']);
+  const name = tableGet(value.messages, said)?.trace ?? said;
+  switch (key) {
+    case 'service.request': {
+      if (value.traces.size >= TRACES_MAX) return value;
+      const root: Span = {
+        id: '',
+        parent: 'none',
+        name: String(args['node']),
+        kind: 'request',
+        from: time,
+        until: null,
+        failed: false,
+      };
+      const begun = { ...value, traces: tableSet(value.traces, name, { spans: [root], messages: [], omitted: 0 }) };
+      return args['form'] === 'publishes' ? ended(begun, name, time, false) : begun;
+    }
+    case 'service.call': {
+      const [id, parent, to] = [String(args['span']), String(args['parent']), String(args['to'])];
+      return withSpans(value, name, { id, parent, name: to, kind: 'call', from: time, until: null, failed: false });
+    }
+    case 'service.return':
+      return closed(value, name, String(args['span']), time, args['form'] !== undefined);
+    case 'service.work':
+      return worked(value, args, time);
+    case 'service.done':
+    case 'service.fail':
+      return ended(value, name, time, key === 'service.fail');
+    case 'broker.publish':
+      return published(value, args, event);
+    default:
+      return value;
+  }
+}
+
+/** The requests of a client that went down will never end. */
+function abandoned(before: Traces, node: string): Traces {
+  let value = before;
+  tableForEach(before.traces, ({ spans }, name) => {
+    if (spans[0]!.name === node) value = forgotten(value, name);
+  });
+  return value;
+}
+
+/** Each span is followed by those below it, in the order in which they began. */
+function ordered(spans: readonly Span[], parent: string, depth: number): readonly WaterfallSpan[] {
+  return spans
+    .filter((span) => span.parent === parent)
+    .flatMap(({ id, name, kind, from, until, failed }) => [
+      { name, kind, from, until, failed, depth },
+      ...ordered(spans, id, depth + 1),
+    ]);
+}
+
+export const waterfallChart: ChartFold<Traces> = {
+  name: 'service.waterfalls',
+  on: [
+    'service.request',
+    'service.call',
+    'service.return',
+    'service.work',
+    'service.done',
+    'service.fail',
+    'broker.publish',
+    'intervention',
+  ],
+  initial: { traces: emptyTable(), messages: emptyTable(), chosen: { recent: null, slowest: null, failed: null } },
+  step: (before, event) =>
+    event.effects.reduce((value, effect) => {
+      if (effect.kind === 'note') return noted(value, effect.key, effect.args, event);
+      return effect.kind === 'node' && !effect.up ? abandoned(value, effect.node) : value;
+    }, before),
+  read({ traces, chosen }) {
+    const requests = (['recent', 'slowest', 'failed'] as const).flatMap((which): Waterfall[] => {
+      const name = chosen[which];
+      const trace = name === null ? undefined : tableGet(traces, name);
+      return trace ? [{ which, name: name!, spans: ordered(trace.spans, 'none', 0), omitted: trace.omitted }] : [];
+    });
+    return { charts: [], waterfalls: requests, warnings: [] };
+  },
+};

@@ -1,0 +1,28 @@
+/** A client that reads and writes for a service on its node. */
+import type { Self } from '../../../core/model/protocol.ts';
+import { SERVICE, type StoreOperation, type StoreResult } from '../../shared/layers/application.ts';
+import { requestAtClient } from './client.ts';
+import type { ClientState, Config, Message, Timer } from './state.ts';
+
+type Process = Self<Config, Message, Timer>;
+
+export function delegate(self: Process, state: ClientState, { kind, ref, key }: StoreOperation): ClientState {
+  // Operations that wait for the session begin in their order.
+  const request = state.requests + state.waiting.length + 1;
+  const expecting = { ...state, delegated: [...state.delegated, { ref, request }] };
+  const value = `${self.id}.${request}`;
+  return requestAtClient(self, expecting, kind === 'read' ? { op: 'get', key } : { op: 'put', key, value });
+}
+
+/** Tells the service of its operations that this event has ended. */
+export function reportEnded(self: Process, state: ClientState): ClientState {
+  if (state.delegated.length === 0) return state;
+  const underway = new Set(state.pending.map(({ request }) => request));
+  const isOpen = ({ request }: { readonly request: number }): boolean =>
+    request > state.requests || underway.has(request);
+  for (const { ref, request } of state.delegated.filter((operation) => !isOpen(operation))) {
+    const ok = state.past.some((past) => past.request === request && past.outcome === 'ok');
+    self.tell(SERVICE, { kind: 'result', ref, ok, primary: null } satisfies StoreResult);
+  }
+  return { ...state, delegated: state.delegated.filter(isOpen) };
+}

@@ -1,0 +1,43 @@
+/**
+ * The interface between a service and what it uses on its own node: a broker's client, a store's client, or a
+ * database's replication. Both sides call `self.tell`.
+ */
+import type { NodeId } from '../../../core/model/topology.ts';
+
+/** The name of the protocol above. */
+export const SERVICE = 'service';
+
+/** `to` is a topic or a routing key. `trace` and `parent` serve only the waterfall. */
+export type Publish = {
+  readonly kind: 'publish';
+  readonly to: string;
+  readonly key: string;
+  readonly trace: string;
+  readonly parent: string;
+};
+
+/** The `number`-th message of the program `origin`: the client hands it over, and the service hands it back. */
+export type Consumed = {
+  readonly kind: 'message';
+  readonly origin: NodeId;
+  readonly number: number;
+  readonly key: string;
+};
+export type Handled = { readonly kind: 'handled'; readonly origin: NodeId; readonly number: number };
+
+/** A read or a write, which is answered with the same `ref`. */
+export type StoreOperation = { readonly kind: 'read' | 'write'; readonly ref: number; readonly key: string };
+
+/** `primary`: who takes writes, if this server does not and knows who does. */
+export type StoreResult = {
+  readonly kind: 'result';
+  readonly ref: number;
+  readonly ok: boolean;
+  readonly primary: NodeId | null;
+};
+
+/** The service is stopping: a consumer hands over what it has taken, and takes no more. */
+export type Drain = { readonly kind: 'drain' };
+
+/** What a service tells a broker's client. */
+export type BrokerCall = Publish | Handled | Drain;

@@ -1,0 +1,51 @@
+/** From the parts of a system to the nodes, links and processes of a scenario. */
+import type { ProcessSpec, WorkloadRequest } from '../../../core/model/scenario.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { campaignAt } from '../../consensus/public.ts';
+import { brokerOf, brokerProcesses, usesRaft } from './brokers.ts';
+import { instancesOf, nodesOfPart, type Part } from './part.ts';
+import { problemsOf, warningsOf, type PartWarning, type Problem } from './problems.ts';
+import { serviceProcesses, storeProcesses } from './services.ts';
+import { columnsOf, pairsOf, type Pair } from './wiring.ts';
+
+export type Composition = {
+  /** `column` counts from the left, along the way of requests and messages. */
+  readonly nodes: readonly { readonly id: NodeId; readonly part: string; readonly column: number }[];
+  /** The nodes to link. What a link is like is not the parts' business. */
+  readonly pairs: readonly Pair[];
+  readonly processes: readonly ProcessSpec[];
+  readonly workload: readonly WorkloadRequest[];
+  readonly warnings: readonly PartWarning[];
+};
+
+export function compose(parts: readonly Part[]): Composition | { readonly problems: readonly Problem[] } {
+  const problems = problemsOf(parts);
+  if (problems.length > 0) return { problems };
+  const columns = columnsOf(parts);
+  const broker = brokerOf(parts);
+  const above = [...storeProcesses(parts), ...brokerProcesses(parts), ...serviceProcesses(parts)];
+  return {
+    nodes: parts.flatMap((part) =>
+      nodesOfPart(part).map((id) => ({ id, part: part.name, column: columns.get(part)! })),
+    ),
+    pairs: pairsOf(parts),
+    processes: [...networkProcesses(parts, above), ...above],
+    // A broker's cluster has its leader from the start, as a running system has.
+    workload: broker && usesRaft(broker) ? [campaignAt(MILLISECOND, instancesOf(broker)[0]!)] : [],
+    warnings: warningsOf(parts),
+  };
+}
+
+/** Calls and messages travel over TCP without Nagle's algorithm, as servers and their clients set it. */
+function networkProcesses(parts: readonly Part[], above: readonly ProcessSpec[]): readonly ProcessSpec[] {
+  const carried = above.filter(({ protocol }) => ['service', 'kafka', 'rabbitmq', 'mqtt'].includes(protocol));
+  const carries = [...new Set(carried.map(({ protocol }) => protocol))];
+  const nodes = [...new Set(carried.flatMap((spec) => spec.nodes))];
+  // The routers of a running system have booted long ago, and do not hold back their calculations any more.
+  const routing: ProcessSpec = { protocol: 'link-state', nodes: 'all', config: { spfLong: 200 * MILLISECOND } };
+  return [
+    ...(parts.some(({ is }) => is === 'router') ? [routing] : []),
+    ...(carries.length > 0 ? [{ protocol: 'tcp', nodes, config: { carries, nagle: false } }] : []),
+  ];
+}

@@ -1,0 +1,196 @@
+/** The kinds of parts that a system is made of: what can be set of each, and which arrows may leave it. */
+import { picked, type Setting, type Settings } from '../../../core/model/setting.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { serviceSettings as service } from '../../balancing/public.ts';
+import { kafkaSettings, mqttSettings, rabbitmqSettings } from '../../brokers/public.ts';
+import { raftSettings } from '../../consensus/public.ts';
+import { replicationSettings } from '../../applications/public.ts';
+
+/** `unit` says how a number is written: a `rate` as `200/s`, a `share` from 0 to 1 as `5%`. */
+export type PartSetting = Setting & { readonly unit?: 'rate' | 'share' };
+export type PartSettings = { readonly [name: string]: PartSetting };
+
+/**
+ * An arrow names other parts. `publishes` and `consumes` may name a topic too, as `PART/TOPIC`: for RabbitMQ that is
+ * the routing key or the queue, and for MQTT the topic or the filter.
+ */
+export type Arrow = 'calls' | 'publishes' | 'consumes' | 'connects';
+
+export const kindNames = [
+  'clients',
+  'balancer',
+  'service',
+  'cache',
+  'database',
+  'kafka',
+  'rabbitmq',
+  'mqtt',
+  'raft',
+  'router',
+] as const;
+export type KindName = (typeof kindNames)[number];
+
+export type PartKind = {
+  /** The most used first. */
+  readonly settings: PartSettings;
+  /** The kinds of parts at which each arrow may end. */
+  readonly arrows: { readonly [arrow in Arrow]?: readonly KindName[] };
+};
+
+const INSTANCES_MAX = 200;
+const count = (usual: number, maximum = INSTANCES_MAX) =>
+  ({ type: 'integer', default: usual, minimum: 1, maximum }) as const;
+
+const called: readonly KindName[] = ['balancer', 'service', 'cache', 'database', 'raft'];
+const brokers: readonly KindName[] = ['kafka', 'rabbitmq', 'mqtt'];
+
+const retryBudget = { type: 'number', default: 0, minimum: 0, maximum: 100, unit: 'share' } as const;
+const rateLimit = { rateLimit: { ...service.rateLimit, unit: 'rate' }, rateBurst: service.rateBurst } as const;
+
+const working = {
+  ...picked(service, ['workers', 'work', 'distribution', 'shape', 'queueLimit', 'discipline']),
+  errors: { ...service.errors, unit: 'share' },
+  ...picked(service, ['deadlines', 'responseBytes']),
+} as const;
+
+const calling = {
+  ...picked(service, ['timeout', 'retries', 'backOff']),
+  retryBudget,
+  ...picked(service, ['breaker', 'breakerTime']),
+} as const;
+
+/** The settings of a broker that the page has names for, except those of the workload: services make the messages. */
+function ofBroker(settings: Settings, without: readonly string[]): Settings {
+  const isOffered = (name: string): boolean =>
+    ![undefined, 'workload'].includes(settings[name]!.group) && !without.includes(name);
+  return picked(settings, Object.keys(settings).sort().filter(isOffered));
+}
+
+const queueFields = {
+  name: { type: 'text' },
+  type: { type: 'text', choices: ['classic', 'quorum'], optional: true },
+  /** Patterns of routing keys, as for a topic exchange. Default: the queue's name. */
+  bindings: { type: 'text', list: true, optional: true },
+} as const;
+
+export const partKinds: { readonly [kind in KindName]: PartKind } = {
+  clients: {
+    settings: {
+      count: count(1),
+      rate: { ...service.rate, unit: 'rate' },
+      ...picked(service, ['arrivals', 'burst', 'requests', 'start']),
+      keys: { ...service.keys, default: 1000 },
+      writes: { ...service.writes, unit: 'share' },
+      ...calling,
+      timeout: { ...service.timeout, default: 10 * SECOND },
+      ...picked(service, ['parallel', 'fanOut']),
+    },
+    arrows: { calls: called, publishes: brokers },
+  },
+  balancer: {
+    settings: {
+      count: count(1, 12),
+      ...picked(service, ['policy', 'weights', 'choices', 'sticky']),
+      ...picked(service, ['timeout', 'retries', 'backOff']),
+      retryBudget: { ...retryBudget, default: 0.2 },
+      healthInterval: { ...service.healthInterval, default: SECOND },
+      ...picked(service, ['unhealthyAfter', 'healthyAfter', 'ejectAfter', 'ejectTime', 'slowStart']),
+      ...picked(service, ['requestsMax', 'connectionsMax', 'pendingMax']),
+      ...rateLimit,
+    },
+    arrows: { calls: ['service'] },
+  },
+  service: {
+    settings: {
+      count: count(1),
+      ...working,
+      ...rateLimit,
+      ...picked(service, ['parallel', 'async', 'blocking', 'fanOut']),
+      ...calling,
+      /** The consumer group; empty: the part's name. */
+      group: { type: 'text', default: '' },
+    },
+    arrows: { calls: called, publishes: brokers, consumes: brokers },
+  },
+  cache: {
+    settings: {
+      count: count(1),
+      ...picked(service, ['size', 'ttl']),
+      keys: { type: 'integer', default: 1000, minimum: 1, maximum: 1_000_000_000 },
+      /** Zipf's exponent; 0: all keys are equally likely. */
+      skew: { type: 'number', default: 0, minimum: 0, maximum: 5 },
+      coalescing: service.coalescing,
+      ...working,
+      workers: { ...service.workers, default: 1 },
+      work: { ...service.work, default: MILLISECOND / 10 },
+      ...calling,
+    },
+    arrows: { calls: called },
+  },
+  database: {
+    settings: {
+      /** The primary and its replicas. */
+      count: count(1, 9),
+      connections: { ...service.workers, default: 10 },
+      ...picked(working, ['work', 'distribution', 'shape', 'queueLimit', 'errors', 'deadlines', 'responseBytes']),
+      replication: replicationSettings.mode,
+      readFrom: { type: 'text', choices: ['primary', 'replicas'], default: 'primary' },
+      /** A monitor on a node of its own promotes a replica. */
+      failover: { type: 'boolean', default: true },
+    },
+    arrows: {},
+  },
+  kafka: {
+    settings: {
+      brokers: count(3, 9),
+      partitions: count(3, 64),
+      /** Topics with settings of their own. Those that arrows name need not be listed. */
+      topics: kafkaSettings.topics,
+      messageBytes: kafkaSettings.messageBytes,
+      ...ofBroker(kafkaSettings, [
+        'num.partitions',
+        'group.id',
+        'group.instance.id',
+        'transactional.id',
+        'transaction.timeout.ms',
+      ]),
+      'default.replication.factor': { ...kafkaSettings['default.replication.factor'], default: 3 },
+      'min.insync.replicas': { ...kafkaSettings['min.insync.replicas'], default: 2 },
+      'offsets.topic.num.partitions': { ...kafkaSettings['offsets.topic.num.partitions'], default: 1 },
+      'auto.offset.reset': { ...kafkaSettings['auto.offset.reset'], default: 'earliest' },
+      'group.initial.rebalance.delay.ms': { ...kafkaSettings['group.initial.rebalance.delay.ms'], default: 100 },
+    },
+    arrows: {},
+  },
+  rabbitmq: {
+    settings: {
+      brokers: count(1, 7),
+      /** Queues with bindings of their own. Those that arrows name need not be listed. */
+      queues: { type: 'object', list: true, fields: queueFields, default: [] },
+      messageBytes: rabbitmqSettings.messageBytes,
+      ...ofBroker(rabbitmqSettings, ['requeue', 'acknowledge']),
+    },
+    arrows: {},
+  },
+  mqtt: {
+    settings: {
+      messageBytes: mqttSettings.messageBytes,
+      ...ofBroker(mqttSettings, ['subscriptionQos', 'disconnectAfter']),
+    },
+    arrows: {},
+  },
+  raft: {
+    settings: {
+      count: count(3, 15),
+      ...picked(raftSettings, [
+        'electionTimeoutMin',
+        'electionTimeoutMax',
+        'heartbeatInterval',
+        'preVote',
+        'checkQuorum',
+      ]),
+    },
+    arrows: {},
+  },
+  router: { settings: {}, arrows: { connects: kindNames } },
+};

@@ -1,0 +1,174 @@
+/** Why a system cannot run, and what its author should know of one that can. */
+import { brokerOf, consumedBy, publishedBy, slotsOf, usesRaft } from './brokers.ts';
+import { partKinds, type Arrow } from './kinds.ts';
+import {
+  endOf,
+  endsOf,
+  instancesOf,
+  isReplicated,
+  nodesOfPart,
+  numberOf,
+  settingOf,
+  type Part,
+  type Remark,
+} from './part.ts';
+
+export type Problem = Remark<`parts.${
+  | 'name'
+  | 'unknown'
+  | 'arrow'
+  | 'no-topic'
+  | 'cycle'
+  | 'one-broker'
+  | 'one-raft'
+  | 'one-replicated'
+  | 'one-queue'
+  | 'two-routers'
+  | 'no-servers'
+  | 'weights'
+  | 'node-twice'}`>;
+export type PartWarning =
+  Remark<`warning.parts-${'idle' | 'unused' | 'nothing' | 'workers' | 'fan-out' | 'unread' | 'setting'}`>;
+
+const arrows: readonly Arrow[] = ['calls', 'publishes', 'consumes', 'connects'];
+
+function remarkIf<Key extends string>(
+  applies: boolean,
+  part: Part,
+  at: string | null,
+  key: Key,
+  args: Remark<Key>['args'] = {},
+): Remark<Key>[] {
+  return applies ? [{ part: part.name, at, key, args: { part: part.name, ...args } }] : [];
+}
+
+export function problemsOf(parts: readonly Part[]): readonly Problem[] {
+  const ofArrows = parts.flatMap((part) => arrows.flatMap((arrow) => arrowProblems(parts, part, arrow)));
+  if (ofArrows.length > 0) return ofArrows;
+  return [
+    ...parts.flatMap((part) => partProblems(parts, part)),
+    ...beyondFirst(parts, (part) => ['kafka', 'rabbitmq', 'mqtt'].includes(part.is), 'parts.one-broker'),
+    ...beyondFirst(parts, usesRaft, 'parts.one-raft'),
+    ...beyondFirst(parts, isReplicated, 'parts.one-replicated'),
+  ];
+}
+
+function arrowProblems(parts: readonly Part[], part: Part, arrow: Arrow): readonly Problem[] {
+  const kinds = partKinds[part.is].arrows[arrow] ?? [];
+  return (part[arrow] ?? []).flatMap((text): Problem[] => {
+    const { part: name, topic } = endOf(text);
+    const end = parts.find((other) => other.name === name);
+    if (!end) return remarkIf(true, part, arrow, 'parts.unknown', { name, known: parts.map((other) => other.name) });
+    if (!kinds.includes(end.is)) {
+      return remarkIf(true, part, arrow, 'parts.arrow', { arrow, name, kind: end.is, kinds });
+    }
+    const hasTopics = arrow === 'publishes' || arrow === 'consumes';
+    return remarkIf(topic === '' || (topic !== null && !hasTopics), part, arrow, 'parts.no-topic', { text });
+  });
+}
+
+function partProblems(parts: readonly Part[], part: Part): readonly Problem[] {
+  const servers = endsOf(parts, part, 'calls').flatMap(instancesOf).length;
+  const weights = part.settings['weights'];
+  const weighed = Array.isArray(weights) && weights.length > 0 ? weights.length : servers;
+  const routers = parts.filter((other) => endsOf(parts, other, 'connects').includes(part)).map(({ name }) => name);
+  const earlier = parts.slice(0, parts.indexOf(part)).flatMap(nodesOfPart);
+  const twice = nodesOfPart(part).find((node) => earlier.includes(node));
+  return [
+    ...remarkIf(/[/#+*]/.test(part.name), part, null, 'parts.name'),
+    ...remarkIf(twice !== undefined, part, null, 'parts.node-twice', { node: twice ?? null }),
+    ...remarkIf(calledFrom(parts, part).has(part), part, 'calls', 'parts.cycle'),
+    ...remarkIf(part.is === 'balancer' && servers === 0, part, null, 'parts.no-servers'),
+    ...remarkIf(weighed !== servers, part, 'weights', 'parts.weights', { weights: weighed, servers }),
+    ...remarkIf(
+      (part.consumes ?? []).length > 1 && brokerOf(parts)?.is !== 'kafka',
+      part,
+      'consumes',
+      'parts.one-queue',
+    ),
+    ...remarkIf(part.is !== 'router' && routers.length > 1, part, null, 'parts.two-routers', { routers }),
+  ];
+}
+
+/** The parts that a part calls, directly or through others. */
+function calledFrom(parts: readonly Part[], start: Part): ReadonlySet<Part> {
+  const reached = new Set(endsOf(parts, start, 'calls'));
+  for (const part of reached) for (const next of endsOf(parts, part, 'calls')) reached.add(next);
+  return reached;
+}
+
+/** The checks of brokers, of Raft and of replication each judge one cluster. */
+function beyondFirst(parts: readonly Part[], counts: (part: Part) => boolean, key: Problem['key']): readonly Problem[] {
+  const [first, ...others] = parts.filter(counts);
+  return others.flatMap((part) => remarkIf(true, part, null, key, { first: first!.name }));
+}
+
+export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {
+  const hasLoad = parts.some((part) => part.is === 'clients');
+  return parts.flatMap((part): PartWarning[] => {
+    const isUsed = parts.some((other) =>
+      (['calls', 'publishes'] as const).some((arrow) => endsOf(parts, other, arrow).includes(part)),
+    );
+    const needsRequests = part.is !== 'clients' && part.is !== 'router' && part.is !== 'raft';
+    const sends = (part.calls ?? []).length + (part.publishes ?? []).length > 0;
+    const [workers, slots] = [numberOf(part, 'workers'), slotsOf(parts, part)];
+    const widest = Math.max(
+      1,
+      ...endsOf(parts, part, 'calls')
+        .filter(({ is }) => is !== 'database' && is !== 'raft')
+        .map((end) => instancesOf(end).length),
+    );
+    const fanOut = numberOf(part, 'fanOut');
+    return [
+      ...remarkIf(part.is === 'clients' && !sends, part, null, 'warning.parts-nothing'),
+      ...remarkIf(
+        needsRequests && !isUsed && !part.consumes?.length,
+        part,
+        null,
+        hasLoad ? 'warning.parts-unused' : 'warning.parts-idle',
+      ),
+      ...remarkIf(part.settings['workers'] !== undefined && slots < workers, part, 'workers', 'warning.parts-workers', {
+        workers,
+        slots,
+      }),
+      ...remarkIf(fanOut > widest, part, 'fanOut', 'warning.parts-fan-out', { fanOut, instances: widest }),
+      ...unwritten(parts, part).flatMap((topic) => remarkIf(true, part, 'consumes', 'warning.parts-unread', { topic })),
+      ...ineffective(part).flatMap(([name, needs]) =>
+        remarkIf(true, part, name, 'warning.parts-setting', { name, needs }),
+      ),
+    ];
+  });
+}
+
+/** Kafka's topics that a part reads and nobody writes. The other brokers have warnings of their own for that. */
+function unwritten(parts: readonly Part[], part: Part): readonly string[] {
+  const broker = brokerOf(parts);
+  if (broker?.is !== 'kafka') return [];
+  const written = parts.flatMap((other) => publishedBy(broker, other));
+  return consumedBy(broker, part).filter((topic) => !written.includes(topic));
+}
+
+/** Settings that were given and change nothing, each with what it lacks. */
+function ineffective(part: Part): readonly (readonly [name: string, needs: string])[] {
+  const calls = (part.calls ?? []).length;
+  const rules: readonly (readonly [names: readonly string[], needs: string, has: boolean])[] = [
+    [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking'], 'calls', calls > 0],
+    [['backOff', 'retryBudget'], 'retries', numberOf(part, 'retries') > 0],
+    [['breakerTime'], 'breaker', numberOf(part, 'breaker') > 0],
+    [['burst'], 'arrivals: bursty', settingOf(part, 'arrivals') === 'bursty'],
+    [
+      ['shape'],
+      'distribution: log-normal | pareto',
+      ['log-normal', 'pareto'].some((name) => name === settingOf(part, 'distribution')),
+    ],
+    [['group'], 'consumes', (part.consumes ?? []).length > 0],
+    [['replication', 'readFrom', 'failover'], 'count: 2', isReplicated(part)],
+  ];
+  return rules.flatMap(([names, needs, has]) =>
+    has
+      ? []
+      : names
+          .filter((name) => name in part.settings && part.settings[name] !== partKinds[part.is].settings[name]?.default)
+          .map((name) => [name, needs] as const),
+  );
+}
