@@ -10,6 +10,7 @@ import { preferences } from '../base/preferences/preferences.ts';
 import { classes } from './scene/classes.ts';
 import { useIsSheet } from './useIsSheet.ts';
 import type { PartitionDialog } from './PartitionDialog.tsx';
+import { useRuns } from '../run/state/runs.ts';
 
 const LazyPartition = lazyComponent(
   () => import('./PartitionDialog.tsx'),
@@ -20,6 +21,11 @@ const LazyPartition = lazyComponent(
 const ShapesButton = lazyComponent(
   () => import('./editor/ShapesButton.tsx'),
   (module) => module.ShapesButton,
+);
+
+const ViewButtons = lazyComponent(
+  () => import('./editor/system/ViewButtons.tsx'),
+  (module) => module.ViewButtons,
 );
 
 const tools: readonly { readonly tool: Tool; readonly icon: IconName; readonly shortcut: string }[] = [
@@ -41,6 +47,8 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
   const enlarged = useStore(session.store, (state) => state.enlarged ?? false);
   const drawing = useIsSheet(session);
   const fixed = useStore(session.store, (state) => state.info.fixed ?? false);
+  const hasSource = useStore(session.store, (state) => state.info.scenario.source !== undefined);
+  const isAlone = useRuns(session).length < 2;
   useEffect(() => {
     const listen = (event: KeyboardEvent): void => {
       const pressed = event.key === 'P' && event.shiftKey && !event.metaKey && !event.ctrlKey && !event.altKey;
@@ -61,6 +69,7 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
   }, [fixed]);
   return (
     <div className="tools" role="toolbar" aria-label={text('stage.tools')}>
+      {(hasSource || drawing) && isAlone ? <ViewButtons session={session} /> : null}
       {drawing ? <ShapesButton session={session} fit={fit} /> : null}
       {(fixed ? tools.slice(0, 1) : tools).map(({ tool, icon, shortcut }) => (
         <IconButton

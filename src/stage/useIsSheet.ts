@@ -1,7 +1,17 @@
 import { useStore } from 'zustand';
-import type { Session } from '../run/state/types.ts';
+import type { Session, SessionState } from '../run/state/types.ts';
+import { useRuns } from '../run/state/runs.ts';
 
 /** Whether somebody draws here: on a sheet of his own, or with the tool that adds to any network. */
 export function useIsSheet({ store }: Session): boolean {
   return useStore(store, ({ info, tool }) => info.scenario.runs !== undefined || tool === 'add');
+}
+
+export const hasParts = ({ info }: SessionState): boolean => info.scenario.source?.document['parts'] !== undefined;
+
+/** Whether the stage shows parts instead of nodes. A built-in scenario opens on its nodes, of which its texts speak. */
+export function useShowsParts(session: Session): boolean {
+  const isAlone = useRuns(session).length < 2;
+  const isBuiltin = (state: SessionState): boolean => state.branches[0]?.facts?.scenario.revision !== undefined;
+  return useStore(session.store, (state) => isAlone && hasParts(state) && (state.showsParts ?? !isBuiltin(state)));
 }

@@ -26,6 +26,7 @@ import type { Json } from '../core/util/json.ts';
 import type { PacketId } from '../core/model/packet.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
 import type { LinkId, NodeId } from '../core/model/topology.ts';
+import type { ShortForm } from '../core/contract/short.ts';
 
 export type * from '../core/contract/types.ts';
 
@@ -48,6 +49,10 @@ export interface Simulator {
   open(request: OpenRequest): Promise<Answer<RunInfo>>;
   /** The placements that can run on a drawn network. */
   offers(): Promise<readonly Offer[]>;
+  /** A branch's scenario in the short form. */
+  shortForm(run: RunId, branch: BranchId): Promise<ShortForm>;
+  /** Reads the text of a short form. The problem has each error with its place. */
+  readShort(text: string): Promise<Answer<Scenario>>;
   /** Decodes a text file in any supported encoding. */
   readText(bytes: Uint8Array): Promise<Answer<string>>;
   summarize(name: string, bytes: Uint8Array): Promise<Answer<FileSummary>>;

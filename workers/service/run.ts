@@ -16,7 +16,7 @@ import { changedProtocols, violationFindings, type Finding } from '../io/recordi
 import { warningsOf } from '../io/scenarios/warnings.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../core/tape/keyframes.ts';
 import { edited, Tape, type Steps } from '../core/tape/tape.ts';
-import { behavioursOf, headlineOf } from '../core/kernel/folds.ts';
+import { behavioursOf, headlineOf, protocolsOf } from '../core/kernel/folds.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../core/model/intervention.ts';
 import { firstViolations } from '../core/model/invariant.ts';
 import type { ProtocolEntry, Registry } from '../core/model/protocol.ts';
@@ -104,7 +104,7 @@ export class Run {
       warnings,
       ...(fixed && { fixed }),
       bugs,
-      subject: headlineOf(scenario, entries).subject,
+      subject: headlineOf(scenario, protocolsOf(scenario, this.registry)).subject,
       charts,
       chartTabs,
       figures,
@@ -165,8 +165,16 @@ export class Run {
   #draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>): BranchInfo {
     const { setup } = parent.tape;
     const scenario = drawn(setup.scenario, edit.do, this.registry);
-    const tape = Tape.start({ ...setup, scenario, registry: this.registry }, this.#keyframes);
-    const { branch: from, interventions } = parent.info;
+    const isNew = edit.do.kind === 'source';
+    const interventions = isNew
+      ? scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at))
+      : parent.info.interventions;
+    const seed = isNew ? scenario.seed : setup.seed;
+    const tape = Tape.start({ ...setup, scenario, seed, interventions, registry: this.registry }, this.#keyframes);
+    const wanted = Math.max(isNew ? 0 : parent.wanted, scenario.horizon);
+    // Each edit is a new run, and nobody waits for the end of the one before.
+    if (isNew) parent.wanted = Math.min(parent.wanted, parent.tape.head.world.time);
+    const from = parent.info.branch;
     const info: BranchInfo = {
       branch: this.#branches.length,
       parent: from,
@@ -176,7 +184,7 @@ export class Run {
       interventions,
       facts: this.#factsOf(scenario),
     };
-    this.#branches.push({ info, tape, wanted: Math.max(parent.wanted, scenario.horizon) });
+    this.#branches.push({ info, tape, wanted });
     return info;
   }
 

@@ -38,6 +38,7 @@ import {
   type Progress,
   type RunId,
   type RunInfo,
+  type ShortForm,
   type Simulator,
   type TapeIndex,
   type Task,
@@ -47,7 +48,7 @@ import { drawn } from '../io/scenarios/drawn.ts';
 import { readFilter } from '../io/scenarios/filter.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { graphProtocolsOf, offersOf } from '../io/scenarios/placement.ts';
-import { readRecording } from '../io/recordings/recording.ts';
+import { fromLastSource, readRecording } from '../io/recordings/recording.ts';
 import { scenarioFindings } from '../io/recordings/replay-report.ts';
 import { checkIntervention, namesOf } from '../io/scenarios/scenario.ts';
 import { readLink, writeLink } from '../io/recordings/share.ts';
@@ -136,6 +137,17 @@ class Service implements Simulator {
 
   async offers(): Promise<readonly Offer[]> {
     return offersOf(await this.#catalog.registry());
+  }
+
+  async shortForm(run: RunId, branch: BranchId): Promise<ShortForm> {
+    const { scenario } = this.#runs.find(run, branch).branch.tape.setup;
+    const { shortFormOf } = await import('../io/scenarios/short/describe.ts');
+    return shortFormOf(scenario, await this.#catalog.registry());
+  }
+
+  async readShort(text: string): Promise<Answer<Scenario>> {
+    const { readShort } = await import('../io/scenarios/short/describe.ts');
+    return answered(async () => readShort(text, await this.#catalog.registry()).scenario);
   }
 
   async readText(bytes: Uint8Array): Promise<Answer<string>> {
@@ -244,7 +256,9 @@ class Service implements Simulator {
     ) {
       return { ok: false, problem: { key: 'branch.no-intervention', args: { id: edit.id } } };
     }
-    if (edit.kind === 'draw' && edit.do.kind === 'run') found.run.registry = await this.#catalog.registry();
+    if (edit.kind === 'draw' && ['run', 'source'].includes(edit.do.kind)) {
+      found.run.registry = await this.#catalog.registry();
+    }
     const fits = await answered(() => checkEdit(edit, found.branch.tape.setup, found.run.registry));
     if (!fits.ok) return fits;
     const track = this.#tasks.stoppable('run');
@@ -395,7 +409,7 @@ class Service implements Simulator {
   async export(run: RunId, branch: BranchId, playhead: number, extras: RecordingExtras = {}): Promise<Recording> {
     const found = this.#runs.find(run, branch);
     const work = found.run.record(found.branch, playhead, this.#tasks.stoppable('digest'));
-    return { ...(await this.#jobs.finish(Urgency.answer, work)), ...extras };
+    return fromLastSource({ ...(await this.#jobs.finish(Urgency.answer, work)), ...extras }, found.run.registry);
   }
 
   async share(run: RunId, branch: BranchId, playhead: number, extras?: RecordingExtras): Promise<string | null> {

@@ -10,11 +10,17 @@ export function MakeYourOwn(): ReactNode {
   const id = useId();
   const openFile = use(OpenFileContext);
   const [sheet] = useState(() => scenarioHash(newSheet()));
+  const [system] = useState(() => scenarioHash(newSheet('my-system')));
   return (
     <section className="own" aria-labelledby={id}>
       <h2 id={id}>
         {text('gallery.own')} <span>{text('gallery.own.lead')}</span>
       </h2>
+      <a href={system} aria-label={text('gallery.system')} aria-describedby={`${id}system`}>
+        <Icon name="beside" />
+        <strong>{text('gallery.system')}</strong>
+        <span id={`${id}system`}>{text('gallery.system.lead')}</span>
+      </a>
       <a href={sheet} aria-label={text('gallery.draw')} aria-describedby={`${id}draw`}>
         <Icon name="pen" />
         <strong>{text('gallery.draw')}</strong>

@@ -29,6 +29,8 @@ export const texts = {
   'gallery.path.lead': 'Eight topics, from routing to Kafka',
   'gallery.own': 'Make your own',
   'gallery.own.lead': 'Everything runs in your browser',
+  'gallery.system': 'Build a system',
+  'gallery.system.lead': 'From clients, services, caches and brokers, or as text',
   'gallery.draw.lead': 'Place nodes, link them, choose what they run',
   'gallery.open.lead': 'A scenario, recording, graph or packet capture',
   'gallery.topics': 'Topics',

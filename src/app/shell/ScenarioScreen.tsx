@@ -27,6 +27,7 @@ import { Progress } from '../../run/progress/Progress.tsx';
 import { useDeferredUi } from './useDeferredUi.ts';
 import { useSession } from './useSession.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import { useShowsParts } from '../../stage/useIsSheet.ts';
 
 // Only some protocols have something to say about a run as such; of two, each has a letter.
 const Said = lazyComponent(
@@ -40,6 +41,19 @@ const Warnings = lazyComponent(
 const RunHead = lazyComponent(
   () => import('../../panels/compare/RunHead.tsx'),
   (module) => module.RunHead,
+);
+
+const SystemSheet = lazyComponent(
+  () => import('../../stage/editor/system/SystemSheet.tsx'),
+  (module) => module.SystemSheet,
+);
+const PhoneFields = lazyComponent(
+  () => import('../../stage/editor/system/SystemInspector.tsx'),
+  (module) => module.PhoneFields,
+);
+const TextPane = lazyComponent(
+  () => import('../../stage/editor/system/TextPane.tsx'),
+  (module) => module.TextPane,
 );
 
 let hadFocus = false;
@@ -150,6 +164,8 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   }, [title]);
   const warnings = useStore(session.store, (state) => state.info.warnings);
   const enlarged = useStore(first.store, (state) => state.enlarged ?? false);
+  const showsParts = useShowsParts(session);
+  const writing = useStore(session.store, (state) => state.writing);
   const deferredUi = useDeferredUi(session);
   const {
     Bar,
@@ -182,6 +198,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
         <main ref={main} className={classes('main', { enlarged })}>
           <WelcomeBanner session={session} className="only-phone" />
           <section className={classes('stage', { two: pair !== null })}>
+            {showsParts ? <SystemSheet session={session} /> : null}
             {stages.map((run) => (
               <RetryBoundary key={run.number}>
                 <StageOf run={run} pair={pair} focused={run === session} deferredUi={deferredUi} />
@@ -193,6 +210,8 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
           </section>
           {first.store.getState().info.recorded?.comment === undefined ? null : <Said session={first} />}
           {warnings?.length ? <Warnings warnings={warnings} /> : null}
+          {writing && !pair ? <TextPane session={session} /> : null}
+          {showsParts ? <PhoneFields session={session} /> : null}
           <RetryBoundary>
             <Caption session={session} />
           </RetryBoundary>

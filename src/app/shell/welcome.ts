@@ -1,6 +1,6 @@
 import type { SessionState } from '../../run/state/types.ts';
 
-/** Whether the line of a first visit fits this run: a blank sheet, a story and a capture have no use for its advice. */
+/** Whether the line of a first visit fits this run: a sheet, a story and a capture have no use for its advice. */
 export function showsWelcome({ info, story }: SessionState): boolean {
-  return !info.fixed && !info.scenario.runs && !story;
+  return !info.fixed && !info.scenario.runs && !info.scenario.source?.document['parts'] && !story;
 }

@@ -27,7 +27,7 @@ export function printed(keys: string): string {
 }
 
 /** Text, which has keys and an undo of its own. */
-const TEXT = 'input:not([type=range], [type=checkbox]), textarea, [contenteditable]';
+const TEXT = 'input:not([type=range], [type=checkbox]), textarea, [contenteditable], .codeeditor';
 
 /** What has opened above the page. */
 const OPENED = '[role=menu], dialog, [popover]';

@@ -8,6 +8,7 @@ import { translate, useText } from '../../base/i18n/text.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
+import { listedBranches } from '../../run/state/branches.ts';
 
 const BranchDifference = lazyComponent(
   () => import('../compare/BranchDifference.tsx'),
@@ -18,7 +19,7 @@ const BranchDifference = lazyComponent(
 function branchName(branch: BranchInfo, branches: readonly BranchInfo[], session: Session): string {
   const names = sessionNames(session);
   const { edit } = branch;
-  if (!edit) return translate('drawer.branches.first');
+  if (!edit || branch.parent === null) return translate('drawer.branches.first');
   if (edit.kind !== 'remove') return actionText(edit.do, names);
   const removed = branches
     .find(({ branch: id }) => id === branch.parent)
@@ -34,8 +35,9 @@ type Digests = { readonly [branch: BranchId]: string };
  */
 export function Branches({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
-  const branches = useStore(session.store, (state) => state.branches);
+  const all = useStore(session.store, (state) => state.branches);
   const current = useStore(session.store, (state) => state.branch);
+  const branches = listedBranches(all, current);
   const [compared, setCompared] = useState<BranchId | null>(null);
   const [digests, setDigests] = useState<Digests | 'asked'>({});
   const compareEnds = async (): Promise<void> => {
@@ -114,7 +116,7 @@ function Level({ session, level, branches, current, compared, compare, digests }
               onClick={() => session.switchBranch(branch.branch)}
             >
               <span className="name">{branchName(branch, branches, session)}</span>
-              {branch.edit ? (
+              {branch.parent !== null ? (
                 <span className="muted">{text('drawer.branches.from', { time: formatInstant(branch.forkTime) })}</span>
               ) : null}
               {digest === undefined ? null : <span className="mono digest">{digest.slice(0, 12)}</span>}

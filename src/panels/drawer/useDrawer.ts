@@ -6,6 +6,7 @@ import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { firstPage } from '../shared/drawer-pages.ts';
 import { tabIds, tabOf, usePages, type Page, type TabId } from './pages.ts';
+import { listedBranches } from '../../run/state/branches.ts';
 
 type DrawerState = {
   readonly tabs: readonly Tab<TabId>[];
@@ -23,7 +24,7 @@ export function useDrawer(session: Session): DrawerState {
   const pagesOf = usePages(session);
   const open = useStore(session.store, (state) => state.drawer);
   const broken = useStore(session.store, (state) => state.index?.violations.length ?? 0);
-  const branches = useStore(session.store, (state) => state.branches.length);
+  const branches = useStore(session.store, (state) => listedBranches(state.branches, state.branch).length);
   const isCompared = useRuns(session).length > 1;
   const [leftAt, setLeftAt] = useState<{ readonly [Id in TabId]?: Page }>({});
   const isPresent = (page: Page): boolean => pagesOf(tabOf(page)).includes(page);

@@ -11,6 +11,7 @@ import { useIsPseudocodeOpen } from '../pseudocode/visibility.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { NodeInspector } from './NodeInspector.tsx';
 import './inspector.css';
+import { useShowsParts } from '../../stage/useIsSheet.ts';
 
 // A scenario may open with a node selected, never with a link or a packet.
 const LinkInspector = lazyComponent(
@@ -28,6 +29,11 @@ const Why = lazyComponent(
   (module) => module.Why,
 );
 
+const SystemInspector = lazyComponent(
+  () => import('../../stage/editor/system/SystemInspector.tsx'),
+  (module) => module.SystemInspector,
+);
+
 const pseudocode = () => import('../pseudocode/Pseudocode.tsx');
 const PseudocodePanel = lazyComponent(pseudocode, (module) => module.PseudocodePanel);
 const CurrentLine = lazyComponent(pseudocode, (module) => module.CurrentLine);
@@ -41,7 +47,15 @@ export function Inspector({ session }: { readonly session: Session }): ReactNode
   const selected = useStore(session.store, (state) => state.selection !== null || isAsked(state));
   const phone = useMedia(PHONE);
   const isPseudocodeOpen = useIsPseudocodeOpen(session);
+  const showsParts = useShowsParts(session);
   if (phone) return null;
+  if (!selected && showsParts) {
+    return (
+      <section className="inspector" aria-label={text('inspector.title')}>
+        <SystemInspector session={session} />
+      </section>
+    );
+  }
   if (!selected) {
     return isPseudocodeOpen ? (
       <section className="inspector" aria-label={text('drawer.pseudocode')}>

@@ -75,6 +75,7 @@ function actionArgs(action: Action): NoteArgs {
       return { count: action.changes.length };
     case 'rename':
       return { label: action.label };
+    case 'source':
     case 'run':
       return {};
     case 'request':

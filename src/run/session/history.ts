@@ -22,7 +22,9 @@ export type HistoryOptions = {
 
 /** Something else that runs has a speed of its own at which it can be followed. */
 function paceOf({ edit, facts }: BranchInfo): Partial<SessionState> {
-  return facts && edit?.kind === 'draw' && edit.do.kind === 'run' ? { speed: facts.scenario.opening.speed } : {};
+  return facts && edit?.kind === 'draw' && (edit.do.kind === 'run' || edit.do.kind === 'source')
+    ? { speed: facts.scenario.opening.speed }
+    : {};
 }
 
 /**

@@ -73,13 +73,28 @@ export function isRenaming({ edit }: BranchInfo): boolean {
 }
 
 /**
+ * The branches as a person knows them. Drawing is kept as branches too, for undo: of those only the current one is
+ * listed, and those in which something was done to the run.
+ */
+export function listedBranches(branches: readonly BranchInfo[], current: BranchId): readonly BranchInfo[] {
+  const isDraft = ({ edit }: BranchInfo): boolean => edit === null || edit.kind === 'draw';
+  const actedIn = new Set(branches.flatMap((info) => (isDraft(info) ? [] : [info.branch, info.parent])));
+  const isListed = ({ branch }: BranchInfo): boolean => branch === current || actedIn.has(branch);
+  return branches.filter(isListed).map((info) => ({
+    ...info,
+    parent: lineage(branches, info.branch).slice(1).find(isListed)?.branch ?? null,
+  }));
+}
+
+/**
  * The branch that an action at this address leaves from: the nearest one in which nothing was done by hand after it.
  * What was done later stays in its own branch, and is one undo away. What the scenario does itself belongs to every
  * branch.
  */
 export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: Address): BranchId {
   const line = lineage(branches, branch);
-  const root = line.at(-1);
+  // An edit of the short form brings its own interventions.
+  const root = line.find(({ edit }) => edit?.kind === 'draw' && edit.do.kind === 'source') ?? line.at(-1);
   const own = new Set(root?.interventions.map((intervention) => intervention.id));
   const trunk = line.find((info) =>
     info.interventions.every((intervention) => own.has(intervention.id) || compareAddresses(intervention.at, at) < 0),

@@ -119,6 +119,10 @@ export type SessionState = {
   readonly filter?: { readonly text: string; readonly packets: ReadonlySet<PacketId> | null } | null;
   /** Somebody wants to read again what the scenario says of itself. */
   readonly reading?: boolean;
+  /** A system is shown as its parts, not as its nodes. Absent: as `showsParts` decides. */
+  readonly showsParts?: boolean;
+  /** The scenario's text is open. */
+  readonly writing?: boolean;
   /** On a phone: the stage is enlarged, and shows its legend. */
   readonly enlarged?: boolean;
   /** Nothing is being loaded for the picture under the playhead. */

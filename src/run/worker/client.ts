@@ -21,6 +21,7 @@ import {
   type ChunkRequest,
   type ChunkSlot,
   type RunInfo,
+  type ShortForm,
   type Simulator,
 } from '../../../workers/service/contract.ts';
 
@@ -182,6 +183,8 @@ export function connect(start: () => Worker): SimulatorClient {
       hello: (version) => ask((remote) => remote.hello(version)),
       open: (request) => askToOpen((remote) => remote.open(request)),
       offers: () => ask((remote) => remote.offers()),
+      shortForm: (run, branch) => askOf<ShortForm>(run, (remote) => remote.shortForm(run, branch)),
+      readShort: (text) => ask<Answer<Scenario>>((remote) => remote.readShort(text)),
       readText: (bytes) => ask<Answer<string>>((remote) => remote.readText(bytes)),
       summarize: (name, bytes) => ask<Answer<FileSummary>>((remote) => remote.summarize(name, bytes)),
       openFile: (request) => askToOpen((remote) => remote.openFile(request)),

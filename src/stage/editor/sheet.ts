@@ -1,22 +1,29 @@
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { sheetOf } from '../../../workers/core/model/sheet.ts';
+import { SECOND } from '../../../workers/core/model/time.ts';
+import { currentLanguage } from '../../base/i18n/text.ts';
 
 /** Ids of sheets on which somebody draws: each has an address of its own, and is kept under it. */
-const SHEET = /^sheet-[a-z0-9]+$/;
+const SHEET = /^(sheet|my-system)-[a-z0-9]+$/;
 
 export function isSheet(id: string): boolean {
   return SHEET.test(id);
 }
 
 /** An address that no sheet had before. */
-export function newSheet(): string {
-  return `sheet-${Date.now().toString(36)}`;
+export function newSheet(kind: 'sheet' | 'my-system' = 'sheet'): string {
+  return `${kind}-${Date.now().toString(36)}`;
 }
 
 /**
  * A sheet with nothing on it. The first algorithm that can run on any network runs on whatever is drawn, until another
- * one is chosen.
+ * one is chosen. A system has no parts yet.
  */
 export function blankSheet(id: string): Scenario {
+  if (id.startsWith('my-system')) {
+    const title = { en: 'My system', zh: '我的系统' };
+    const { runs: _drawn, ...blank } = sheetOf(id, title);
+    return { ...blank, horizon: 10 * SECOND, source: { document: { title: title[currentLanguage()], parts: {} } } };
+  }
   return sheetOf(id, { en: 'My network', zh: '我的网络' });
 }

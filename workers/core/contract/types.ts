@@ -7,6 +7,7 @@ export type * from './progress.ts';
 export type * from './recording.ts';
 export type * from './run.ts';
 export type * from './search.ts';
+export type * from './short.ts';
 export type * from './sweep.ts';
 export type * from './tape.ts';
 export type * from './why.ts';

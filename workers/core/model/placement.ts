@@ -2,7 +2,7 @@
 import type { InEachLanguage } from './presentation/language.ts';
 import type { NetworkChange } from './intervention.ts';
 import type { ParameterDraft } from './parameter.ts';
-import type { Runs, Scenario } from './scenario.ts';
+import type { Runs, Scenario, Source } from './scenario.ts';
 import type { NodeId, Topology } from './topology.ts';
 
 /**
@@ -58,5 +58,7 @@ export type Drawing =
   | { readonly kind: 'redraw'; readonly changes: readonly NetworkChange[] }
   /** Changes a node's label. Labels do not affect events, so all interventions stay valid. */
   | { readonly kind: 'rename'; readonly node: NodeId; readonly label: string }
+  /** Replaces the scenario by a short form, and all interventions by that form's own. */
+  | { readonly kind: 'source'; readonly source: Source }
   /** Applies `changes` to the network, and places another protocol on the network. */
   | { readonly kind: 'run'; readonly runs: Runs; readonly changes: readonly NetworkChange[] };

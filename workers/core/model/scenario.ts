@@ -63,6 +63,12 @@ export type Runs = { readonly what?: string; readonly first?: NodeId };
  */
 export type Allowance = { readonly losses: number; readonly duplicates: number | 'any'; readonly crashes: number };
 
+/**
+ * The short form from which a scenario was expanded. `text` is how a person wrote the document, kept for its comments
+ * and layout; where the two differ, the document holds.
+ */
+export type Source = { readonly document: JsonObject; readonly text?: string };
+
 /** Everything that a run starts with: the network, the processes, the workload and the scripted interventions. */
 export type Scenario = {
   readonly version: typeof SCENARIO_VERSION;
@@ -83,11 +89,7 @@ export type Scenario = {
    * edit.
    */
   readonly runs?: Runs;
-  /**
-   * The short form from which the scenario was expanded. `text` is how a person wrote the document, kept for its
-   * comments and layout; where the two differ, the document holds.
-   */
-  readonly source?: { readonly document: JsonObject; readonly text?: string };
+  readonly source?: Source;
   readonly parameters: readonly Parameter[];
   readonly workload: readonly WorkloadRequest[];
   /** The interventions that are part of the scenario. */

@@ -1,4 +1,4 @@
-import type { BranchId, Recording } from '../../core/contract/types.ts';
+import type { BranchId, RecordedBranch, Recording } from '../../core/contract/types.ts';
 import { edited } from '../../core/tape/tape.ts';
 import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
@@ -146,7 +146,7 @@ function checkBranches(
     }
     scenarios.push(edit.kind === 'draw' ? drawn(begun, edit.do, registry) : begun);
     if (edit.kind === 'draw') {
-      lists.push(before);
+      lists.push(edit.do.kind === 'source' ? scenarios.at(-1)!.interventions : before);
       return;
     }
     const { id = '' } = edit;
@@ -191,14 +191,37 @@ export function scenarioIn(
   return made.edit.kind === 'draw' ? drawn(before, made.edit.do, registry) : before;
 }
 
+/**
+ * The recording from the last edit of the short form on that led to its branch: that scenario, and the branches that
+ * came of it. Earlier drafts are left out.
+ */
+export function fromLastSource(recording: Recording, registry: Registry): Recording {
+  const { branches, undone: _undone, ...rest } = recording;
+  const isSource = ({ edit }: RecordedBranch): boolean => edit.kind === 'draw' && edit.do.kind === 'source';
+  let root = recording.branch;
+  while (root > 0 && !isSource(branches[root - 1]!)) root = branches[root - 1]!.parent;
+  if (!branches.some(isSource)) return recording;
+  const numbers = new Map([[root, 0]]);
+  const kept = branches.flatMap((made, at) => {
+    const parent = numbers.get(made.parent);
+    if (parent === undefined || isSource(made)) return [];
+    numbers.set(at + 1, numbers.size);
+    return [{ ...made, parent }];
+  });
+  const scenario = scenarioIn(recording, root, registry);
+  const start = root > 0 && { scenario, seed: scenario.seed, interventions: scenario.interventions };
+  return { ...rest, ...start, branches: kept, branch: numbers.get(recording.branch)! };
+}
+
 /** The branch that a recording looks at, as a scenario with its seed and its interventions. */
 export function recordedScenario(recording: Recording, registry: Registry): Scenario {
-  const scenario = scenarioIn(recording, recording.branch, registry);
-  const interventions = interventionsIn(recording, recording.branch);
+  const rooted = fromLastSource(recording, registry);
+  const scenario = scenarioIn(rooted, rooted.branch, registry);
+  const interventions = interventionsIn(rooted, rooted.branch);
   // An intervention after the horizon gets time to take effect, as on the page.
   const last = interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0);
   const horizon = last > scenario.horizon ? last + Math.ceil(scenario.horizon / 2) : scenario.horizon;
-  return { ...scenario, seed: recording.seed, interventions, horizon };
+  return { ...scenario, seed: rooted.seed, interventions, horizon };
 }
 
 type HandWritten = string | { readonly time: number; readonly done?: number; readonly order?: number };

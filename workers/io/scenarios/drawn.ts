@@ -8,12 +8,14 @@ import type { LinkId, LinkSpec, NodeId, Topology } from '../../core/model/topolo
 import { InputError, shown } from '../text/input-error.ts';
 import { place } from './placement.ts';
 import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
+import { withSource } from './short/source.ts';
 
 /**
  * The scenario with its network, or what runs on it, drawn otherwise.
  * @throws InputError where it names what is not there, or the network would be none
  */
 export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
+  if (drawing.kind === 'source') return withSource(scenario, drawing.source, registry);
   // The short form does not describe what is drawn over it.
   const { source: _outdated, ...full } = scenario;
   const after = place(redrawn(full, drawing, registry), scenario, registry);
@@ -21,7 +23,7 @@ export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry):
   return after;
 }
 
-function redrawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
+function redrawn(scenario: Scenario, drawing: Exclude<Drawing, { kind: 'source' }>, registry: Registry): Scenario {
   if (drawing.kind === 'run') return { ...changed(scenario, drawing.changes, registry), runs: drawing.runs };
   if (drawing.kind !== 'rename') {
     return changed(scenario, drawing.kind === 'redraw' ? drawing.changes : [drawing], registry);

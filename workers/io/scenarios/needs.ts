@@ -32,7 +32,8 @@ function needsOf(document: Json): Needs | undefined {
   const scenarios = [document, ...valuesAt(recordings, 'scenario')];
   // Any protocol may be placed on a drawn network, and the short form adds lower layers of any family.
   const placed = [...valuesAt(scenarios, 'runs'), ...valuesAt(recordings, 'branches', 'edit', 'do', 'runs')];
-  if (placed.length > 0 || valuesAt(scenarios, 'source').length > 0) return undefined;
+  const sources = [...valuesAt(scenarios, 'source'), ...valuesAt(recordings, 'branches', 'edit', 'do', 'source')];
+  if (placed.length > 0 || sources.length > 0) return undefined;
   const parameters = valuesAt(scenarios, 'parameters');
   const exchanging = parameters.filter((parameter) => isObject(parameter) && parameter['exchanges'] === true);
   const protocols = [

@@ -19,7 +19,7 @@ import {
 
 /** Processes, workload and interventions that a document may hold: far beyond what a person writes. */
 const ENTRIES_MAX = 100_000;
-const PARAMETERS_MAX = 200;
+export const PARAMETERS_MAX = 200;
 /** Characters of a scenario in the short form. */
 export const SOURCE_LENGTH_MAX = 2_000_000;
 
@@ -76,6 +76,11 @@ const processSpec = object({
 
 const runs = object({ what: v.exactOptional(name), first: v.exactOptional(name) });
 
+const source = object({
+  document: jsonObject,
+  text: v.exactOptional(v.pipe(v.string(), v.maxLength(SOURCE_LENGTH_MAX, 'value.id'))),
+});
+
 /** What it does not say is said by the first setting that it sets. */
 const parameter = object({
   name,
@@ -115,6 +120,7 @@ const redraw = object({ kind: v.literal('redraw'), changes: changesSchema });
 export const drawingSchema = v.variant('kind', [
   ...changes,
   redraw,
+  object({ kind: v.literal('source'), source }),
   object({ kind: v.literal('rename'), node: name, label }),
   object({ kind: v.literal('run'), runs, changes: changesSchema }),
 ]);
@@ -191,12 +197,7 @@ export const scenarioSchema = object({
   topology: object({ nodes: list(nodeSpec, NODES_MAX), links: list(linkSpec, LINKS_MAX) }),
   processes: list(processSpec, ENTRIES_MAX),
   runs: v.exactOptional(runs),
-  source: v.exactOptional(
-    object({
-      document: jsonObject,
-      text: v.exactOptional(v.pipe(v.string(), v.maxLength(SOURCE_LENGTH_MAX, 'value.id'))),
-    }),
-  ),
+  source: v.exactOptional(source),
   parameters: list(parameter, PARAMETERS_MAX),
   workload: list(object({ time, node: name, process: name, request: json }), ENTRIES_MAX),
   interventions: interventionsSchema,

@@ -12,3 +12,8 @@ export function canonicalText(value: JsonWith<bigint>): string {
 function isList(value: object): value is readonly JsonWith<bigint>[] {
   return Array.isArray(value);
 }
+
+/** Whether two values are equal, whatever the order of their keys. A missing value counts as null. */
+export function isSame(a: JsonWith<bigint> | undefined, b: JsonWith<bigint> | undefined): boolean {
+  return canonicalText(a ?? null) === canonicalText(b ?? null);
+}

@@ -15,6 +15,7 @@ import { directionSettings, linkValues, readEnds, type Links } from './links.ts'
 import { readNode, type Names } from './nodes.ts';
 import { isList, itemsOf, omitted, picked, type Path, type Reader } from './reader.ts';
 import { readNumber, readSettings, readValue } from './values.ts';
+import type { PartChanges } from './parts.ts';
 
 /** What events may refer to. An event that adds a node or a link adds to `names` and `links`. */
 export type Context = {
@@ -23,6 +24,7 @@ export type Context = {
   readonly links: Links;
   readonly processes: readonly ProcessSpec[];
   readonly registry: Registry;
+  readonly parts: PartChanges | undefined;
 };
 
 /** An event: `subject` is the value of the key that names the kind, and `given` holds the keys beside that one. */
@@ -38,6 +40,7 @@ type Kind = {
 /** Links by an id, by two ends, by a list of either, or `all`. */
 function linksOf(value: Json, path: Path, context: Context): readonly LinkSpec[] {
   const { reader, names, links } = context;
+  if (names.isIncomplete) return [];
   if (value === 'all' && !links.has(value)) return links.all;
   if (!isList(value)) {
     const id = reader.name(value, path);
@@ -78,7 +81,9 @@ function partition({ subject, at }: Event, { reader, names, links }: Context): r
   const sides = isList(subject) && subject.some(isList) ? itemsOf(subject, at) : [[subject, at] as const];
   const sideOf = new Map(sides.flatMap(([side, path], index) => names.list(side, path).map((id) => [id, index])));
   const cuts = links.all.filter(({ ends: [a, b] }) => sideOf.get(a) !== sideOf.get(b));
-  if (sideOf.size > 0 && cuts.length === 0) reader.report(at, 'short.no-link', { found: shown(subject) });
+  if (sideOf.size > 0 && !names.isIncomplete && cuts.length === 0) {
+    reader.report(at, 'short.no-link', { found: shown(subject) });
+  }
   return [{ cuts: cuts.map(({ id }) => ({ link: id })) }];
 }
 
@@ -96,6 +101,7 @@ const protocolsOn = (node: NodeId | undefined, processes: readonly ProcessSpec[]
 /** Without `process`, a request goes to the highest layer on the node that takes its kind. */
 function requests({ subject, at, given, path }: Event, context: Context): readonly Omit<WorkloadRequest, 'time'>[] {
   const { reader, names, processes, registry } = context;
+  if (names.isIncomplete) return [];
   const written = typeof subject === 'string' ? { kind: subject } : subject;
   const kind = isObject(written) && typeof written['kind'] === 'string' ? written['kind'] : '';
   const requestsOf = (protocol: string) => entryOf(protocol, registry)?.requests ?? {};
@@ -113,11 +119,16 @@ function requests({ subject, at, given, path }: Event, context: Context): readon
 }
 
 function configure({ subject, at, given, path }: Event, context: Context): readonly JsonObject[] {
-  const { reader, names, processes, registry } = context;
-  const process = reader.choice(subject, at, protocolsOn(undefined, processes));
+  const { reader, names, processes, registry, parts } = context;
+  if (names.isIncomplete) return [];
+  const process = reader.choice(subject, at, [...(parts?.names ?? []), ...protocolsOn(undefined, processes)]);
   if (process === undefined) return [];
-  const settings = entryOf(process, registry)?.settings ?? {};
   if (given['set'] === undefined) reader.report([...path, 'set'], 'value.missing');
+  if (parts?.names.includes(process)) {
+    if (given['on'] !== undefined) reader.unknownKey([...path, 'on'], ['set']);
+    return parts.configure(reader, process, given['set'], [...path, 'set']);
+  }
+  const settings = entryOf(process, registry)?.settings ?? {};
   const set = readSettings(reader, settings, given['set'], [...path, 'set'], names);
   reader.attempt([...path, 'set'], (name) => checkChange(set, settings, null, (key) => `${name}.${key}`));
   if (given['on'] === undefined) return [{ process, set }];
@@ -257,20 +268,26 @@ export function readEvents(
 ): readonly (readonly [AddressedIntervention, Path])[] {
   const { reader } = context;
   const nextOrder = new Map<number, number>();
-  return itemsOf(value, ['events']).flatMap(([item, path], index) => {
+  const timed = itemsOf(value, ['events']).flatMap(([item, path], index) => {
     if (!isObject(item)) return reader.report(path, 'short.object', { found: shown(item) }) ?? [];
-    const time = readTime(reader, item, path);
-    const id = item['id'] === undefined ? eventId(index) : (reader.name(item['id'], [...path, 'id']) ?? '');
-    const [done = 0, first = nextOrder.get(time) ?? 0] = ['done', 'order'].map((key) =>
-      readNumber(reader, { type: 'integer', minimum: 0 }, item[key], [...path, key]),
-    );
-    const actions = readActions(item, path, context);
-    nextOrder.set(time, first + actions.length);
-    return actions.map((action, at) => {
-      const address = { time, done, order: first + at };
-      return [{ id: actions.length > 1 ? `${id}.${at + 1}` : id, at: address, do: action }, path] as const;
-    });
+    return [{ item, path, index, time: readTime(reader, item, path) }];
   });
+  // In the order of time, because an event may rely on what earlier ones have added or set.
+  const read = timed
+    .toSorted((a, b) => a.time - b.time)
+    .flatMap(({ item, path, index, time }) => {
+      const id = item['id'] === undefined ? eventId(index) : (reader.name(item['id'], [...path, 'id']) ?? '');
+      const [done = 0, first = nextOrder.get(time) ?? 0] = ['done', 'order'].map((key) =>
+        readNumber(reader, { type: 'integer', minimum: 0 }, item[key], [...path, key]),
+      );
+      const actions = readActions(item, path, context);
+      nextOrder.set(time, first + actions.length);
+      return actions.map((action, at) => {
+        const address = { time, done, order: first + at };
+        return { index, path, id: actions.length > 1 ? `${id}.${at + 1}` : id, at: address, do: action };
+      });
+    });
+  return read.toSorted((a, b) => a.index - b.index).map(({ index: _index, path, ...event }) => [event, path]);
 }
 
 export function readWorkload(value: Json, context: Context): readonly WorkloadRequest[] {

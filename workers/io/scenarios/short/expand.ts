@@ -13,8 +13,13 @@ import { readEvents, readWorkload } from './events.ts';
 import { linksObject, readLinks } from './links.ts';
 import { Names, readNodes, readRegions } from './nodes.ts';
 import { isList, itemsOf, picked, Reader, type Finding, type Path } from './reader.ts';
-import { entriesOfRun, readRun, runnablesOf } from './run.ts';
+import { entriesOfRun, readRun, runnablesOf, type Running } from './run.ts';
 import { readSettings } from './values.ts';
+import { laidOut } from './layout.ts';
+import { PartChanges, partParameters, readPartRegions, readParts, type System } from './parts.ts';
+import type { ShortForm } from '../../../core/contract/types.ts';
+import { PARAMETERS_MAX } from '../scenario-schema.ts';
+import type { Topology } from '../../../core/model/topology.ts';
 
 /** The keys that hold one value. */
 export const plainKeys = {
@@ -43,7 +48,11 @@ const NODES_USUAL = 5;
 /** How long a run goes on after its last event, unless `until` says otherwise. */
 const AFTER_LAST_EVENT = 5 * SECOND;
 
-export type Expanded = { readonly scenario: Scenario; readonly warnings: readonly ProtocolWarning[] };
+export type Expanded = {
+  readonly scenario: Scenario;
+  readonly warnings: readonly ProtocolWarning[];
+  readonly instances: ShortForm['instances'];
+};
 
 /** All errors of a document. The message lists them. */
 export class ShortFormError extends InputError {
@@ -101,15 +110,48 @@ function mentionedNodes(document: JsonObject, registry: Registry): readonly stri
   return [...new Set(names.filter(isName).map(String))].filter((name) => name !== 'all' && name !== '');
 }
 
-function readNames(reader: Reader, document: JsonObject, registry: Registry): Names {
-  const names = new Names(reader);
-  readNodes(reader, document['nodes'], names);
-  readRegions(reader, document['regions'], names, document['nodes'] === undefined);
-  if (names.nodes.length > 0 || document['nodes'] !== undefined) return names;
+/** Fills `names` from `parts`, `nodes` and `regions`, or else from what the document mentions. */
+function readNames(reader: Reader, document: JsonObject, names: Names, registry: Registry): System | undefined {
+  const { parts, nodes, regions } = document;
+  const system = parts === undefined ? undefined : readParts(reader, parts, names);
+  readNodes(reader, nodes, names);
+  readPartRegions(reader, document, names);
+  const isListed = nodes !== undefined || parts !== undefined;
+  readRegions(reader, regions, names, !isListed);
+  if (isListed || names.nodes.length > 0) return system;
   const mentioned = mentionedNodes(document, registry);
   const isUsual = !isList(document['links']) && mentioned.every((name) => /^n[1-5]$/.test(name));
   readNodes(reader, isUsual ? NODES_USUAL : mentioned, names);
-  return names;
+  return undefined;
+}
+
+/** What runs: the protocols of `run`, and above them those of the parts. */
+function readProcesses(
+  reader: Reader,
+  document: JsonObject,
+  names: Names,
+  topology: Topology,
+  system: System | undefined,
+  registry: Registry,
+): Running {
+  const running = readRun(
+    reader,
+    document['run'] ?? ('parts' in document ? [] : usualRun(registry)),
+    names,
+    topology,
+    registry,
+  );
+  if (!system) return running;
+  const twice = running.processes.find(({ protocol }) => system.processes.some((own) => own.protocol === protocol));
+  if (twice) reader.report(['run'], 'short.run-by-parts', { protocol: twice.protocol });
+  const highest = system.processes.at(-1)?.protocol;
+  return {
+    processes: [...running.processes, ...system.processes],
+    parameters: [...running.parameters, ...partParameters(system)].slice(0, PARAMETERS_MAX),
+    workload: [...(running.workload ?? []), ...system.workload],
+    family: registry.find(({ protocol }) => protocol.name === highest)?.family,
+    speed: 1,
+  };
 }
 
 function warningsOf(document: JsonObject, names: Names, { interventions, horizon }: Scenario): ProtocolWarning[] {
@@ -129,22 +171,27 @@ function warningsOf(document: JsonObject, names: Names, { interventions, horizon
 const usualRun = (registry: Registry): Json =>
   [...runnablesOf(registry)].find(([, { placement }]) => placement?.usual)?.[0] ?? [];
 
+function horizonAfter(times: readonly number[], usual: number = plainKeys.until.default): number {
+  const last = times.reduce((latest, time) => Math.max(latest, time), 0);
+  return last < usual ? usual : last + AFTER_LAST_EVENT;
+}
+
 function readDocument(reader: Reader, document: JsonObject, registry: Registry): Expanded {
   const plain = readSettings(reader, plainKeys, document, [], null, OTHER_KEYS);
   const text = textOf(reader, document);
-  const names = readNames(reader, document, registry);
-  const links = readLinks(reader, document['links'], names, null);
-  const topology = { nodes: [...names.nodes], links: [...links.all] };
-  const running = readRun(reader, document['run'] ?? usualRun(registry), names, topology, registry);
+  const names = new Names(reader);
+  const system = readNames(reader, document, names, registry);
+  const links = readLinks(reader, document['links'], names, 'parts' in document ? (system?.pairs ?? []) : null);
+  const topology = { nodes: laidOut(names, system), links: [...links.all] };
+  const running = readProcesses(reader, document, names, topology, system, registry);
   const { processes, parameters } = running;
   const opening = readSettings(reader, openingKeys, document['opening'], ['opening'], names);
-  const context = { reader, names, links, processes, registry };
+  const context = { reader, names, links, processes, registry, parts: system && new PartChanges(system, registry) };
   const events = readEvents(document['events'], context);
   const given = document['workload'];
-  const workload = given === undefined ? (running.workload ?? []) : readWorkload(given, context);
+  const workload =
+    given === undefined ? (running.workload ?? []) : [...(system?.workload ?? []), ...readWorkload(given, context)];
   const times = [...events.map(([{ at }]) => at.time), ...workload.map(({ time }) => time)];
-  const last = times.reduce((latest, time) => Math.max(latest, time), -Infinity);
-  const usualEnd = running.horizon ?? plainKeys.until.default;
   const draft: Scenario = {
     version: SCENARIO_VERSION,
     id: idOf(text.en.title),
@@ -158,16 +205,20 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
     interventions: events.map(([intervention]) => intervention),
     bugs: [],
     ttl: plainKeys.ttl.default,
-    horizon: typeof plain['until'] === 'number' ? plain['until'] : last < usualEnd ? usualEnd : last + AFTER_LAST_EVENT,
+    horizon: typeof plain['until'] === 'number' ? plain['until'] : horizonAfter(times, running.horizon),
     opening: { time: 0, speed: running.speed ?? 'even', ...opening },
     ...picked(plain, ['id', 'family', 'seed', 'ttl']),
     ...picked(document, ['allows']),
   };
   const switches = bugsOf(draft, registry);
-  const bugs = itemsOf(document['bugs'], ['bugs']).flatMap(([bug, path]) => reader.choice(bug, path, switches) ?? []);
+  const bugs = itemsOf(names.isIncomplete ? [] : document['bugs'], ['bugs']).flatMap(
+    ([bug, path]) => reader.choice(bug, path, switches) ?? [],
+  );
   const known = namesOf(draft, draft.interventions, registry);
   for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
-  return { scenario: { ...draft, bugs }, warnings: warningsOf(document, names, draft) };
+  const ofParts = (system?.warnings ?? []).map(({ key, args }) => ({ key, args }));
+  const instances = (system?.nodes ?? []).map(({ id, part }) => ({ id, part, region: names.regions.get(id) ?? null }));
+  return { scenario: { ...draft, bugs }, warnings: [...ofParts, ...warningsOf(document, names, draft)], instances };
 }
 
 /**
@@ -184,5 +235,5 @@ export function expandShort(written: Json, registry: Registry, text?: string): E
   const source = { document, ...(text !== undefined && { text }) };
   const scenario = reader.attempt([], () => readScenario({ ...draft.scenario, source }, registry));
   if (!scenario) throw new ShortFormError(reader.findings);
-  return { scenario, warnings: draft.warnings };
+  return { ...draft, scenario };
 }

@@ -15,6 +15,8 @@ export class Names {
   readonly groups = new Map<string, readonly NodeId[]>();
   /** The region of each node that has one. */
   readonly regions = new Map<NodeId, string>();
+  /** After an error in the parts their nodes are not known, so no name of a node is reported as wrong. */
+  isIncomplete = false;
   readonly #reader: Reader;
 
   constructor(reader: Reader) {
@@ -56,6 +58,7 @@ export class Names {
       if (name === undefined) return [];
       if (this.ids.has(name)) return [name];
       const group = this.groups.get(name) ?? (name === 'all' ? this.nodes.map(({ id }) => id) : undefined);
+      if (!group && this.isIncomplete && /-(\d+|monitor)$/.test(name)) return [];
       return group ?? this.#reader.unknownName(name, at, [...this.ids, ...this.groups.keys()]) ?? [];
     });
   }

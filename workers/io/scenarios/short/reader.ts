@@ -18,6 +18,9 @@ export function pathName(path: Path): string {
 
 export const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
 
+/** For a value whose errors are reported elsewhere. */
+export const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
+
 /** The items of a list with their paths. A single value counts as a list of one. */
 export function itemsOf(value: Json | undefined, path: Path): readonly (readonly [Json, Path])[] {
   if (value === undefined || value === null) return [];

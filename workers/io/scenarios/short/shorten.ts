@@ -1,20 +1,17 @@
 /** Writes any scenario in the short form. Each key gets the shortest spelling that expands to the same run. */
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
-import type { ProcessSpec, Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
+import type { ProcessSpec, Scenario, Source, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { DEFAULT_DETECTION, defaultDirection, type LinkSpec, type NodeSpec } from '../../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { canonicalText } from '../../text/canonical.ts';
+import { isSame } from '../../text/canonical.ts';
 import { InputError } from '../../text/input-error.ts';
 import { clockSettings, eventId } from './events.ts';
 import { expandShort, openingKeys, plainKeys, TEXT_KEYS } from './expand.ts';
 import { linkValues, SHAPES } from './links.ts';
 import { omitted, picked } from './reader.ts';
-import { differences, expansionOf } from './source.ts';
+import { differences, expansionOf, isUnfinished } from './source.ts';
 import { writtenSettings, writtenValue } from './values.ts';
-
-const isSame = (a: Json | undefined, b: Json | undefined): boolean =>
-  canonicalText(a ?? null) === canonicalText(b ?? null);
 
 /** The entries of `values` that differ from those of `usual`. */
 function changed(values: JsonObject, usual: JsonObject): JsonObject {
@@ -163,7 +160,8 @@ function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
 }
 
 /** A scenario in the short form: its source where it has one, with the text in which that was written. */
-export function shortened(scenario: Scenario, registry: Registry): NonNullable<Scenario['source']> {
+export function shortened(scenario: Scenario, registry: Registry): Source {
+  if (isUnfinished(scenario)) return scenario.source;
   const expanded = expansionOf(scenario, registry)?.scenario;
   if (!expanded?.source) return { document: fromFullForm(scenario, registry) };
   const { seed, bugs, horizon, interventions, ...others } = differences(scenario, expanded);

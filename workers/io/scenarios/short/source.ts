@@ -1,18 +1,19 @@
 /** A scenario that keeps its short form: settings change that source, which is then expanded again. */
 import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
-import type { Parameter, Scenario } from '../../../core/model/scenario.ts';
+import type { Parameter, Scenario, Source } from '../../../core/model/scenario.ts';
 import type { Setting, Settings } from '../../../core/model/setting.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { canonicalText } from '../../text/canonical.ts';
+import { isSame } from '../../text/canonical.ts';
 import { InputError, shown } from '../../text/input-error.ts';
 import { nearest } from '../../text/nearest.ts';
 import { expandShort, plainKeys, type Expanded } from './expand.ts';
 import { linksObject, linkValues, SHAPES } from './links.ts';
-import { itemsOf, omitted } from './reader.ts';
+import { itemsOf, objectOf, omitted } from './reader.ts';
 import { entriesOfRun, isExact, runnablesOf } from './run.ts';
 import { writtenValue } from './values.ts';
 import { rangeOf } from '../../../core/model/parameter.ts';
 import { generalParameters } from '../general-settings.ts';
+import { kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 
 /** A value of the source that can be set by name. */
 type Target = {
@@ -20,8 +21,6 @@ type Target = {
   readonly key: string;
   readonly set: (document: JsonObject, value: Json) => JsonObject;
 };
-
-const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 
 function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], value: Json): JsonObject {
   return { ...object, [key]: rest.length === 0 ? value : withValue(objectOf(object[key]), rest, value) };
@@ -71,6 +70,17 @@ function runTargets({ processes }: Scenario, document: JsonObject, registry: Reg
   ];
 }
 
+function partTargets(document: JsonObject): [string, Target][] {
+  return Object.entries(objectOf(document['parts'])).flatMap(([name, written]) => {
+    const part = typeof written === 'string' ? { is: written } : objectOf(written);
+    const is = kindNames.find((kind) => kind === part['is']);
+    return targetsAt(`${name}.`, is ? partKinds[is].settings : {}, (key) => (before, value) => {
+      const now = objectOf(before['parts'])[name];
+      return withValue(before, ['parts', name], { ...(isObject(now) ? now : part), [key]: value });
+    });
+  });
+}
+
 /** The counts among `nodes` and `regions`. */
 function countTargets(document: JsonObject): [string, Target][] {
   const paths = ['nodes', 'regions'].flatMap((key) =>
@@ -103,12 +113,10 @@ function targetsOf(scenario: Scenario, document: JsonObject, registry: Registry)
     ...ofLinks(['within'], linkValues),
     ...ofLinks(['between'], linkValues),
     ...countTargets(document),
+    ...partTargets(document),
     ...targetsAt('', { until: plainKeys.until }, (key) => (before, value) => ({ ...before, [key]: value })),
   ]);
 }
-
-const isSame = (a: Json | undefined, b: Json | undefined): boolean =>
-  canonicalText(a ?? null) === canonicalText(b ?? null);
 
 /**
  * What a scenario's source expands to. Null without a source, and where the scenario's network or processes are no
@@ -127,8 +135,30 @@ export function expansionOf(scenario: Scenario, registry: Registry): Expanded | 
   }
 }
 
-export const sourceWarnings = (scenario: Scenario, registry: Registry): readonly ProtocolWarning[] =>
-  expansionOf(scenario, registry)?.warnings ?? [];
+/** Whether the source has errors, so that the scenario is empty: see `withSource`. */
+export function isUnfinished(scenario: Scenario): scenario is Scenario & { readonly source: Source } {
+  return scenario.source !== undefined && scenario.topology.nodes.length === 0;
+}
+
+export function sourceWarnings(scenario: Scenario, registry: Registry): readonly ProtocolWarning[] {
+  const warnings = expansionOf(scenario, registry)?.warnings;
+  return warnings ?? (isUnfinished(scenario) ? [{ key: 'warning.unfinished', args: {} }] : []);
+}
+
+/**
+ * Another source for a scenario that is being edited. A system with errors is kept as an empty scenario: on the way to
+ * a balancer with servers lies a balancer without.
+ * @throws InputError for errors in a source without parts
+ */
+export function withSource(before: Scenario, source: Source, registry: Registry): Scenario {
+  const { id, family, text, seed, ttl, horizon } = before;
+  try {
+    return { ...expandShort(source.document, registry, source.text).scenario, id };
+  } catch (error) {
+    if (!(error instanceof InputError) || !isObject(source.document['parts'])) throw error;
+    return { ...expandShort({ parts: {} }, registry).scenario, id, family, text, seed, ttl, horizon, source };
+  }
+}
 
 /** The keys in which a scenario differs from its source, such as another seed, or the interventions of a recording. */
 export function differences(scenario: Scenario, expanded: Scenario): Partial<Scenario> {

@@ -6,17 +6,18 @@ import {
   isCollection,
   isMap,
   isNode,
+  isPair,
   isScalar,
   isSeq,
   parseDocument,
   visit,
   type Node,
 } from 'yaml';
-import type { PlacedProblem, Problem } from '../../../core/contract/types.ts';
+import type { PlacedProblem, Problem, ShortForm } from '../../../core/contract/types.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
+import type { Source } from '../../../core/model/scenario.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
-import { canonicalText } from '../../text/canonical.ts';
+import { isSame } from '../../text/canonical.ts';
 import { placesIn } from '../../text/decode.ts';
 import { InputError } from '../../text/input-error.ts';
 import { SOURCE_LENGTH_MAX } from '../scenario-schema.ts';
@@ -106,17 +107,29 @@ export function readShort(text: string, registry: Registry): Expanded {
   }
 }
 
+/** The offsets at which each part begins and ends. */
+export function partRanges(text: string): ShortForm['ranges'] {
+  const parts = parseYaml(text).document.get('parts', true);
+  const entries = (isMap(parts) ? parts.items : []).flatMap(({ key, value }) =>
+    isScalar(key) && key.range && isNode(value) && value.range ? [[key.value, [key.range[0], value.range[1]]]] : [],
+  );
+  return Object.fromEntries(entries);
+}
+
+const keyOf = (ancestors: readonly unknown[]): unknown =>
+  ancestors.filter(isPair).map(({ key }) => isScalar(key) && key.value)[0];
+
 /** A node for a value. What fits on a line is written on one, but each part and each event has its own line. */
 function nodeOf(document: Document, value: Json, path: Path): Node {
   const node = document.createNode(value, { aliasDuplicateObjects: false });
   visit(node, {
     Collection(_key, collection, ancestors) {
       const depth = path.length + ancestors.filter(isCollection).length;
-      const isFlat = collection.items.every(
-        (item) => isScalar(item) || (isMap(collection) && isScalar((item as { value: unknown }).value)),
-      );
+      const isFlat = collection.items.every((item) => isScalar(item) || (isPair(item) && isScalar(item.value)));
       const fits = JSON.stringify(collection).length < LINE_LENGTH - 4 * depth;
-      collection.flow = depth > 0 && (isFlat ? fits || isSeq(collection) : depth > 1 && fits);
+      const isListing = depth === 1 && ['parts', 'events'].includes(String(path[0] ?? keyOf(ancestors)));
+      collection.flow =
+        depth > 0 && !isListing && (isFlat ? fits || depth > 1 || isSeq(collection) : depth > 1 && fits);
     },
   });
   return node;
@@ -124,7 +137,7 @@ function nodeOf(document: Document, value: Json, path: Path): Node {
 
 /** Changes only the values that differ, so that comments and layout stay. */
 function patch(document: Document, path: Path, before: Json | undefined, after: Json): void {
-  if (before !== undefined && canonicalText(before) === canonicalText(after)) return;
+  if (before !== undefined && isSame(before, after)) return;
   const node = path.length === 0 ? document.contents : document.getIn(path, true);
   if (isObject(before) && isObject(after) && isMap(node) && node.items.length > 0) {
     for (const key of Object.keys(before)) if (!Object.hasOwn(after, key)) node.delete(key);
@@ -150,11 +163,11 @@ function textOf(document: Document, lineWidth: number): string {
 function patched(text: string, after: Json): string | null {
   try {
     const { document, value } = parseYaml(text);
-    if (canonicalText(value) === canonicalText(after)) return text;
+    if (isSame(value, after)) return text;
     patch(document, [], value, after);
     const written = textOf(document, 0);
     // Through an alias, one change may reach other values.
-    return canonicalText(parseYaml(written).value) === canonicalText(after) ? written : null;
+    return isSame(parseYaml(written).value, after) ? written : null;
   } catch {
     // The text is a scenario's memory of its layout, and may come from any link.
     return null;
@@ -162,7 +175,7 @@ function patched(text: string, after: Json): string | null {
 }
 
 /** The text of a source: the text in which it was written, with what has changed since. */
-export function writeShort({ document: value, text }: NonNullable<Scenario['source']>): string {
+export function writeShort({ document: value, text }: Source): string {
   const kept = text === undefined || text.trimStart().startsWith('{') ? null : patched(text, value);
   if (kept !== null) return kept;
   const document = new Document();

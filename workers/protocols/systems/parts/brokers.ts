@@ -96,7 +96,7 @@ function kafkaSetup(broker: Part, clients: readonly Part[]): Setup {
     ofClient: (part) => ({
       topic: publishedBy(broker, part)[0] ?? consumedBy(broker, part)[0]!,
       subscribe: consumedBy(broker, part),
-      'group.id': groupOf(part),
+      ...(consumedBy(broker, part).length > 0 && { 'group.id': groupOf(part) }),
     }),
     below: [controllersOn(brokers)],
   };

@@ -1,0 +1,94 @@
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { syntaxHighlighting, type Language } from '@codemirror/language';
+import { setDiagnostics } from '@codemirror/lint';
+import { Annotation, Compartment, Transaction, type Text } from '@codemirror/state';
+import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { useEffect, useEffectEvent, useRef, type ReactNode } from 'react';
+import { highlighting, theme } from './theme.ts';
+
+type Props = {
+  /** The accessible name. */
+  readonly name: string;
+  readonly code: string;
+  readonly language: Language;
+  /** Places are offsets into `code`. */
+  readonly errors: readonly { readonly from: number; readonly to: number; readonly message: string }[];
+  /** The lines that these ranges touch are shaded. */
+  readonly shaded: readonly (readonly [from: number, to: number])[];
+  /** Called for what a person types, not for a new `code`. */
+  readonly change: (code: string) => void;
+};
+
+const fromOutside = Annotation.define<true>();
+const shading = new Compartment();
+const naming = new Compartment();
+const shadedLine = Decoration.line({ class: 'shaded' });
+
+function shadedLines(doc: Text, ranges: Props['shaded']): ReturnType<typeof Decoration.set> {
+  const lineAt = (offset: number): number => doc.lineAt(Math.min(offset, doc.length)).number;
+  const lines = ranges.flatMap(([from, to]) =>
+    Array.from({ length: lineAt(Math.max(from, to - 1)) - lineAt(from) + 1 }, (_line, at) => lineAt(from) + at),
+  );
+  return Decoration.set(
+    lines.map((line) => shadedLine.range(doc.line(line).from)),
+    true,
+  );
+}
+
+/**
+ * CodeMirror in a shadow root: there it adopts its style sheets, while in the document it would write a `<style>`, which
+ * the Content-Security-Policy refuses. Tab leaves the editor.
+ */
+export function CodeEditor({ name, code, language, errors, shaded, change }: Props): ReactNode {
+  const host = useRef<HTMLDivElement>(null);
+  const view = useRef<EditorView | null>(null);
+  const changed = useEffectEvent(change);
+  useEffect(() => {
+    const root = host.current!.shadowRoot ?? host.current!.attachShadow({ mode: 'open' });
+    const editor = new EditorView({
+      root,
+      parent: root,
+      extensions: [
+        language,
+        lineNumbers(),
+        history(),
+        keymap.of([...defaultKeymap, ...historyKeymap]),
+        EditorView.lineWrapping,
+        syntaxHighlighting(highlighting),
+        theme,
+        shading.of([]),
+        naming.of([]),
+        EditorView.updateListener.of(({ docChanged, transactions, state }) => {
+          if (docChanged && !transactions.some((each) => each.annotation(fromOutside))) changed(state.doc.toString());
+        }),
+      ],
+    });
+    view.current = editor;
+    return () => editor.destroy();
+  }, [language]);
+  useEffect(() => {
+    const editor = view.current!;
+    const { doc } = editor.state;
+    if (doc.eq(editor.state.toText(code))) return;
+    // The first text is no edit that could be undone.
+    const annotations = [fromOutside.of(true), Transaction.addToHistory.of(doc.length > 0)];
+    editor.dispatch({ changes: { from: 0, to: doc.length, insert: code }, annotations });
+  }, [code]);
+  useEffect(() => {
+    const editor = view.current!;
+    const { doc } = editor.state;
+    const within = (offset: number): number => Math.min(offset, doc.length);
+    const diagnostics = errors.map(({ from, to, message }) => ({
+      from: within(from),
+      to: within(Math.max(from, to)),
+      message,
+      severity: 'error' as const,
+    }));
+    const effects = [
+      shading.reconfigure(EditorView.decorations.of(shadedLines(doc, shaded))),
+      naming.reconfigure(EditorView.contentAttributes.of({ 'aria-label': name, tabindex: '0' })),
+    ];
+    editor.dispatch(setDiagnostics(editor.state, diagnostics), { effects });
+  }, [name, errors, shaded]);
+  return <div ref={host} className="codeeditor" />;
+}

@@ -1,0 +1,71 @@
+import type { ReactNode } from 'react';
+import type { ShortForm } from '../../../../workers/service/contract.ts';
+import { translateOr, useText } from '../../../base/i18n/text.ts';
+import { IconButton } from '../../../base/ui/IconButton.tsx';
+import { Section } from '../../../base/ui/Section.tsx';
+import { TypedField } from '../../../base/ui/TypedField.tsx';
+import { freeName, kindOf, namesOf, partOfEnd, partsOf, topicOfEnd, withEnds } from './document.ts';
+import type { Editing } from './editing.ts';
+
+type Props = { readonly editing: Editing; readonly form: ShortForm; readonly part: string; readonly kind: string };
+
+/** A part's arrows of one kind. Those to and from a broker have a topic, so there may be several to one broker. */
+export function ArrowFields({ editing, form: { document, kinds }, part, kind }: Props): ReactNode {
+  const text = useText();
+  const title = translateOr(`system.arrows.${kind}`, kind);
+  const hasTopics = kind === 'publishes' || kind === 'consumes';
+  const ends = namesOf(partsOf(document).get(part)?.[kind]);
+  const allowed = kindOf(document, part, kinds)?.arrows[kind] ?? [];
+  const offered = [...partsOf(document).keys()].filter(
+    (name) =>
+      name !== part &&
+      allowed.includes(kindOf(document, name, kinds)?.name ?? '') &&
+      (hasTopics || !ends.includes(name)),
+  );
+  const change = (edit: (before: readonly string[]) => readonly string[]): void =>
+    editing.change((before) => withEnds(before, { part, kind }, edit));
+  const append = (name: string): void =>
+    change((before) => [
+      ...before,
+      before.map(partOfEnd).includes(name) ? freeName(`${name}/topic`, (end) => before.includes(end)) : name,
+    ]);
+  if (ends.length + offered.length === 0) return null;
+  return (
+    <Section title={title}>
+      {ends.map((end, at) => (
+        // oxlint-disable-next-line react/no-array-index-key -- the topic is being edited
+        <div key={at} className="settingrow">
+          <b>{partOfEnd(end)}</b>
+          {hasTopics ? (
+            <TypedField
+              name={text('system.topic', { arrow: title, number: at + 1 })}
+              shown={topicOfEnd(end) || partOfEnd(end)}
+              read={(typed) => ({ value: typed.trim() })}
+              change={(topic) => change((before) => before.with(at, partOfEnd(end) + (topic && `/${topic}`)))}
+            />
+          ) : null}
+          <IconButton
+            icon="close"
+            name={text('system.remove-arrow', { arrow: title, name: end })}
+            onClick={() => change((before) => before.toSpliced(at, 1))}
+          />
+        </div>
+      ))}
+      {offered.length > 0 ? (
+        <div className="acts">
+          {offered.map((name) => (
+            <button
+              key={name}
+              type="button"
+              className="act-b"
+              aria-label={text('system.add-arrow', { arrow: title, name })}
+              onClick={() => append(name)}
+            >
+              + {name}
+            </button>
+          ))}
+        </div>
+      ) : null}
+    </Section>
+  );
+}

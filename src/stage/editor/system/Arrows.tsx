@@ -1,0 +1,47 @@
+import type { ReactNode } from 'react';
+import { translateOr, useText } from '../../../base/i18n/text.ts';
+import { partOfEnd, topicOfEnd, type Arrow } from './document.ts';
+import { curveBetween, type Flow, type Layout } from './layout.ts';
+
+/** An arrow points the way in which requests or messages travel. */
+export function flowOf({ part, kind, end }: Arrow): Flow {
+  return kind === 'consumes' ? { from: partOfEnd(end), to: part } : { from: part, to: partOfEnd(end) };
+}
+
+type Props = { readonly arrows: readonly Arrow[]; readonly layout: Layout; readonly downward: boolean };
+
+/** The arrows between the cards. Screen readers find them in the inspector. */
+export function Arrows({ arrows, layout, downward }: Props): ReactNode {
+  useText();
+  const keyOf = ({ part, kind, end }: Arrow): string => JSON.stringify([part, kind, partOfEnd(end)]);
+  const distinct = [...new Map(arrows.map((arrow) => [keyOf(arrow), arrow]))];
+  return (
+    <svg className="arrows" width={layout.width} height={layout.height} aria-hidden="true">
+      <marker id="arrowhead" viewBox="0 0 8 8" refX="8" refY="4" markerWidth="6" markerHeight="6" orient="auto">
+        <path d="M0 0l8 4-8 4z" />
+      </marker>
+      {distinct.map(([key, arrow]) => {
+        const { from, to } = flowOf(arrow);
+        const start = layout.cards.find(({ part }) => part === from);
+        const ends = layout.cards.filter(({ part }) => part === to);
+        const end = ends.find(({ region }) => region === start?.region) ?? ends[0];
+        if (!start || !end) return null;
+        const { path, middle } = curveBetween(start, end, downward);
+        const topics = arrows.flatMap((each) => (keyOf(each) === key && topicOfEnd(each.end)) || []);
+        return (
+          <g key={key} className={arrow.kind}>
+            <path d={path} />
+            <text x={middle.x} y={middle.y - (downward ? 2 : 7)}>
+              {translateOr(`system.arrow.${arrow.kind}`, arrow.kind)}
+            </text>
+            {topics.map((topic, at) => (
+              <text key={topic} className="topic" x={middle.x} y={middle.y + (downward ? 10 : 15) + 12 * at}>
+                {topic}
+              </text>
+            ))}
+          </g>
+        );
+      })}
+    </svg>
+  );
+}

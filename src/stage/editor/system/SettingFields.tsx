@@ -1,0 +1,114 @@
+import type { ReactNode } from 'react';
+import type { Declarations } from '../../../../workers/service/contract.ts';
+import { misfitOf, saidWith, type Fields, type Range, type Shape } from '../../../../workers/core/model/setting.ts';
+import { writeDuration } from '../../../../workers/core/model/time.ts';
+import type { Json, JsonObject } from '../../../../workers/core/util/json.ts';
+import { runtimeKey } from '../../../base/i18n/keys.ts';
+import { translate, translateOr, useText } from '../../../base/i18n/text.ts';
+import { IconButton } from '../../../base/ui/IconButton.tsx';
+import { TypedField, type ParseResult } from '../../../base/ui/TypedField.tsx';
+import { freeName, listOf, objectOf, withValue } from './document.ts';
+import { isRange, shownValue, typedValue } from './values.ts';
+
+/** Undefined takes a value away, so that its default holds. */
+type Change = (value: Json | undefined) => void;
+
+type FieldProps<Of = Shape> = {
+  readonly shape: Of & { readonly default?: Json };
+  /** The setting's key in the text. */
+  readonly id: string;
+  readonly name: string;
+  readonly value: Json | undefined;
+  readonly change: Change;
+};
+
+/** Settings without a name of ours have that of the real system, such as `linger.ms`. */
+const settingName = (key: string): string => translateOr(`system.setting.${key}`, key);
+
+type Props = {
+  readonly settings: Declarations | Fields;
+  readonly values: JsonObject;
+  readonly change: (key: string, value: Json | undefined) => void;
+  /** Tells these fields from others with the same names. */
+  readonly whose?: string;
+};
+
+export function SettingFields({ settings, values, change, whose }: Props): ReactNode {
+  useText();
+  return Object.entries(settings).map(([id, shape]) => {
+    const name = whose === undefined ? settingName(id) : `${settingName(id)}, ${whose}`;
+    const props = { id, name, value: values[id], change: (value: Json | undefined) => change(id, value) };
+    if (shape.type === 'object' && shape.list) return <Items key={id} shape={shape} {...props} />;
+    return isRange(shape) ? (
+      <label key={id} className="settingrow" title={id}>
+        <span>{settingName(id)}</span>
+        <Field shape={shape} {...props} />
+      </label>
+    ) : null;
+  });
+}
+
+function Field({ shape, id, name, value, change }: FieldProps<Range>): ReactNode {
+  const shown = shownValue(shape, id, value);
+  if (shape.type === 'boolean') {
+    const toggle = (): void => change(shown !== 'true');
+    return <input type="checkbox" className="switch" aria-label={name} checked={shown === 'true'} onChange={toggle} />;
+  }
+  if (shape.choices && !shape.list) {
+    return (
+      <select className="field" aria-label={name} value={shown} onChange={({ target }) => change(target.value)}>
+        {[...new Set([...shape.choices, shown])].map((choice) => (
+          <option key={choice}>{choice}</option>
+        ))}
+      </select>
+    );
+  }
+  const read = (typed: string): ParseResult<Json | undefined> => {
+    if (typed.trim() === '') return { value: undefined };
+    const items = (shape.list ? typed.split(',') : [typed]).map((item) => typedValue(shape, id, item.trim(), shown));
+    const [written, plain] = [0, 1].map((side) => (shape.list ? items.map((item) => item[side]!) : items[0]![side]!));
+    const misfit = misfitOf(shape, plain!, name, null);
+    return misfit
+      ? { problem: translate(runtimeKey(misfit.key), saidWith(misfit, writeDuration)) }
+      : { value: written };
+  };
+  return <TypedField name={name} shown={shown} read={read} change={change} />;
+}
+
+/** A list of named things, such as topics, or queues with their bindings. */
+function Items({ shape, id, name, value, change }: FieldProps<{ readonly fields: Fields }>): ReactNode {
+  const text = useText();
+  const items = listOf(value).map(objectOf);
+  const nameOf = (item: JsonObject): string => shownValue({ type: 'text' }, 'name', item['name']);
+  const added = { name: freeName(id.replace(/s$/, ''), (each) => items.some((item) => nameOf(item) === each)) };
+  return (
+    <div className="settingitems">
+      <div className="settingrow">
+        <span>{name}</span>
+        <IconButton
+          icon="plus"
+          name={text('system.add-to', { list: name })}
+          onClick={() => change([...items, added])}
+        />
+      </div>
+      {items.map((item, at) => (
+        // oxlint-disable-next-line react/no-array-index-key -- the name is being edited
+        <div key={at} className="item">
+          <div>
+            <SettingFields
+              settings={shape.fields}
+              values={item}
+              whose={nameOf(item)}
+              change={(key, inner) => change(items.with(at, withValue(item, [key], inner)))}
+            />
+          </div>
+          <IconButton
+            icon="close"
+            name={text('system.remove', { name: nameOf(item) })}
+            onClick={() => change(items.length > 1 ? items.toSpliced(at, 1) : undefined)}
+          />
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,247 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Declarations, ShortForm } from '../../../../workers/service/contract.ts';
+import { linkSettings } from '../../../../workers/core/model/parameter.ts';
+import type { Json, JsonObject } from '../../../../workers/core/util/json.ts';
+import { runtimeKey } from '../../../base/i18n/keys.ts';
+import { useLanguage, useText } from '../../../base/i18n/text.ts';
+import { IconButton } from '../../../base/ui/IconButton.tsx';
+import { Section } from '../../../base/ui/Section.tsx';
+import { TypedField, type ParseResult } from '../../../base/ui/TypedField.tsx';
+import type { Session } from '../../../run/state/types.ts';
+import { useFrame } from '../../../run/state/useFrame.ts';
+import { ArrowFields } from './ArrowFields.tsx';
+import {
+  inRegions,
+  isTaken,
+  kindOf,
+  objectOf,
+  partsOf,
+  regionsOf,
+  regionsOfPart,
+  renamed,
+  withLinkValue,
+  without,
+  withSetting,
+  withValue,
+} from './document.ts';
+import { editingOf, type Editing } from './editing.ts';
+import { kindName } from './Palette.tsx';
+import { PartIcon } from './PartIcon.tsx';
+import { SettingFields } from './SettingFields.tsx';
+import './system.css';
+import { PHONE, useMedia } from '../../../base/ui/useMedia.ts';
+
+/** So many of a kind's settings are shown at once. */
+const MAIN_SETTINGS = 5;
+
+type Props = { readonly editing: Editing; readonly form: ShortForm };
+type SelectionProps = Props & { readonly names: readonly string[] };
+
+/** The settings of the selected parts; while none is selected, those of the whole system. */
+export function SystemInspector({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const editing = editingOf(session);
+  const form = useStore(editing.store, (state) => state.form);
+  const selected = useStore(editing.store, (state) => state.selected);
+  if (!form) return null;
+  const names = selected.filter((name) => isTaken(form.document, name));
+  const parts = names.filter((name) => partsOf(form.document).has(name));
+  return (
+    <div className="inspectorbody systemfields">
+      {names.length > 0 ? <Header editing={editing} form={form} names={names} /> : null}
+      {form.problems.length > 0 ? (
+        <ul className="sec fieldproblem" role="alert">
+          {form.problems.map(({ key, args, from }) => (
+            <li key={`${key} ${from}`}>{text(runtimeKey(key), args)}</li>
+          ))}
+        </ul>
+      ) : null}
+      {parts.length > 0 ? (
+        <PartSections key={parts.join('/')} editing={editing} form={form} names={parts} />
+      ) : (
+        <SystemSections editing={editing} form={form} />
+      )}
+    </div>
+  );
+}
+
+/** A phone has no inspector beside the stage, so the settings stand below it. */
+export function PhoneFields({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  return useMedia(PHONE) ? (
+    <section className="phonefields" aria-label={text('system.settings')}>
+      <SystemInspector session={session} />
+    </section>
+  ) : null;
+}
+
+function Header({ editing, form: { document, kinds }, names }: SelectionProps): ReactNode {
+  const text = useText();
+  const [name = ''] = names;
+  const kind = kindOf(document, name, kinds)?.name ?? 'region';
+  const read = (typed: string): ParseResult<string> => {
+    const value = typed.trim();
+    if (!/^[\p{L}\p{N}][\p{L}\p{N}_.-]{0,59}$/u.test(value)) return { problem: text('system.name.letters') };
+    return isTaken(document, value) ? { problem: text('system.name.taken', { name: value }) } : { value };
+  };
+  const rename = (to: string): void =>
+    editing.change((before) => {
+      editing.store.setState(({ selected }) => ({ selected: selected.map((each) => (each === name ? to : each)) }));
+      return renamed(before, name, to, kinds);
+    });
+  return (
+    <div className="sec ihead">
+      {names.length === 1 ? <PartIcon kind={kind} /> : null}
+      <div className="iname">
+        {names.length === 1 ? (
+          <TypedField key={name} name={text('system.setting.name')} shown={name} read={read} change={rename} />
+        ) : (
+          <h2>{text('system.selected', { count: names.length })}</h2>
+        )}
+        <p>{names.length === 1 ? kindName(kind) : names.join(', ')}</p>
+      </div>
+      <IconButton
+        icon="bin"
+        name={text('system.remove', { name: names.join(', ') })}
+        shortcut="Del"
+        onClick={() => editing.change((before) => without(before, names, kinds))}
+      />
+      <IconButton icon="close" name={text('kit.close')} shortcut="Esc" onClick={() => editing.select([])} />
+    </div>
+  );
+}
+
+/** Several parts show the settings that all of them have, with the values of the first. A change goes to all. */
+function PartSections({ editing, form, names }: SelectionProps): ReactNode {
+  const text = useText();
+  const { document, kinds } = form;
+  const [first = ''] = names;
+  const [kind, ...others] = names.map((name) => kindOf(document, name, kinds));
+  const shared = Object.entries(kind?.settings ?? {}).filter(([key]) => others.every((each) => each?.settings[key]));
+  const values = partsOf(document).get(first) ?? {};
+  const change = (key: string, value: Json | undefined): void =>
+    editing.change((before) => names.reduce((changed, name) => withSetting(changed, name, key, value), before));
+  const [main = {}, more = {}] = [shared.slice(0, MAIN_SETTINGS), shared.slice(MAIN_SETTINGS)].map(Object.fromEntries);
+  return (
+    <>
+      {shared.length > 0 ? (
+        <Section title={text('system.settings')}>
+          <SettingFields settings={main} values={values} change={change} />
+          {shared.length > MAIN_SETTINGS ? (
+            <details>
+              <summary>{text('system.more', { count: shared.length - MAIN_SETTINGS })}</summary>
+              <SettingFields settings={more} values={values} change={change} />
+            </details>
+          ) : null}
+        </Section>
+      ) : null}
+      {Object.keys((names.length === 1 && kind?.arrows) || {}).map((arrow) => (
+        <ArrowFields key={arrow} editing={editing} form={form} part={first} kind={arrow} />
+      ))}
+      <Regions editing={editing} form={form} names={names} />
+      <Instances editing={editing} form={form} names={names} />
+    </>
+  );
+}
+
+function Regions({ editing, form: { document }, names }: SelectionProps): ReactNode {
+  const text = useText();
+  const regions = regionsOf(document);
+  const toggle = (region: string, isIn: boolean): void =>
+    editing.change((before) =>
+      names.reduce((changed, name) => {
+        const own = regionsOfPart(changed, name);
+        return inRegions(
+          changed,
+          name,
+          regions.filter((each) => (each === region ? isIn : own.includes(each))),
+        );
+      }, before),
+    );
+  if (regions.length === 0) return null;
+  return (
+    <Section title={text('system.regions')} aside={text('system.regions.spread')}>
+      {regions.map((region) => {
+        const isIn = names.every((name) => regionsOfPart(document, name).includes(region));
+        return (
+          <label key={region} className="settingrow">
+            <span>{region}</span>
+            <input type="checkbox" className="switch" checked={isIn} onChange={() => toggle(region, !isIn)} />
+          </label>
+        );
+      })}
+    </Section>
+  );
+}
+
+/** Each instance is a node, which has an inspector of its own. */
+function Instances({ editing: { session }, form, names }: SelectionProps): ReactNode {
+  const text = useText();
+  const ids = form.instances.flatMap(({ id, part }) => (names.includes(part) ? [id] : []));
+  const nodes = useFrame(session)?.nodes.filter(({ spec }) => ids.includes(spec.id)) ?? [];
+  if (nodes.length === 0) return null;
+  return (
+    <Section title={text('system.instances')}>
+      {nodes.map(({ spec: { id, name }, up }) => (
+        <div key={id} className="settingrow">
+          <button type="button" className="inlineb" onClick={() => session.select({ kind: 'node', id })}>
+            {name ?? id}
+          </button>
+          <IconButton
+            icon={up ? 'crash' : 'restart'}
+            className="handtext"
+            name={text(up ? 'system.crash' : 'system.restart', { name: id })}
+            onClick={() => void session.act({ kind: up ? 'crash' : 'restart', node: id })}
+          />
+        </div>
+      ))}
+    </Section>
+  );
+}
+
+const { latency, jitter, loss, bandwidth } = linkSettings;
+const linkFields: Declarations = { latency, jitter, loss, bandwidth };
+
+function SystemSections({ editing, form: { document } }: Props): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const scenario = useStore(editing.session.store, (state) => state.info.scenario);
+  const general: Declarations = {
+    title: { type: 'text', default: '' },
+    until: { type: 'duration', default: scenario.horizon, minimum: 1 },
+    seed: { type: 'integer', default: scenario.seed, minimum: 0 },
+  };
+  const links = objectOf(document['links']);
+  const ofLinks = (title: string, path: readonly string[], values: JsonObject): ReactNode => (
+    <Section title={title} aside={text('system.links.one-way')}>
+      <SettingFields
+        settings={linkFields}
+        values={values}
+        whose={title}
+        change={(key, value) => editing.change((before) => withLinkValue(before, [...path, key], value))}
+      />
+    </Section>
+  );
+  const hasRegions = regionsOf(document).length > 0 || 'within' in links;
+  return (
+    <>
+      <Section title={text('system.whole')}>
+        <SettingFields
+          settings={general}
+          values={{ ...document, title: scenario.text[language].title }}
+          change={(key, value) => editing.change((before) => withValue(before, [key], value))}
+        />
+      </Section>
+      {hasRegions ? (
+        <>
+          {ofLinks(text('system.links.within'), ['within'], { ...links, ...objectOf(links['within']) })}
+          {ofLinks(text('system.links.between'), ['between'], { ...links, ...objectOf(links['between']) })}
+        </>
+      ) : (
+        ofLinks(text('system.links'), [], links)
+      )}
+      <p className="sec muted">{text('system.how')}</p>
+    </>
+  );
+}

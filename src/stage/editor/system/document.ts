@@ -1,0 +1,199 @@
+/** Edits of a system in the short form. Each is a function from a document to another. */
+import type { KindOfPart } from '../../../../workers/service/contract.ts';
+import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
+
+export type Kinds = readonly KindOfPart[];
+
+/** An arrow as `part` states it. `end` is the other part, and may have a topic: `bus/orders`. */
+export type Arrow = { readonly part: string; readonly kind: string; readonly end: string };
+
+/** The one-way latency between regions, until somebody sets another. */
+const BETWEEN_REGIONS = '40ms';
+
+export const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
+
+export function listOf(value: Json | undefined): readonly Json[] {
+  return Array.isArray(value) ? value : value === undefined || value === null ? [] : [value];
+}
+
+export const namesOf = (value: Json | undefined): readonly string[] =>
+  listOf(value).flatMap((item) => (typeof item === 'string' || typeof item === 'number' ? [String(item)] : []));
+
+/** A list as a person writes it: nothing for none, and one item without brackets. */
+const written = (items: readonly string[]): Json | undefined => (items.length > 1 ? items : items[0]);
+
+/** The object with a value at a path of keys; undefined removes the value. */
+export function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], value?: Json): JsonObject {
+  const inner = rest.length === 0 ? value : withValue(objectOf(object[key]), rest, value);
+  if (inner !== undefined) return { ...object, [key]: inner };
+  return Object.fromEntries(Object.entries(object).filter(([other]) => other !== key));
+}
+
+export function partsOf(document: JsonObject): ReadonlyMap<string, JsonObject> {
+  const entries = Object.entries(objectOf(document['parts']));
+  return new Map(entries.map(([name, part]) => [name, typeof part === 'string' ? { is: part } : objectOf(part)]));
+}
+
+export function kindOf(document: JsonObject, name: string, kinds: Kinds): KindOfPart | undefined {
+  const is = partsOf(document).get(name)?.['is'];
+  return kinds.find((kind) => kind.name === is);
+}
+
+export function withSetting(document: JsonObject, name: string, key: string, value?: Json): JsonObject {
+  const part = partsOf(document).get(name);
+  return part ? withValue(document, ['parts', name], withValue(part, [key], value)) : document;
+}
+
+export const partOfEnd = (end: string): string => end.split('/')[0]!;
+export const topicOfEnd = (end: string): string => end.slice(partOfEnd(end).length + 1);
+
+export function arrowsOf(document: JsonObject, kinds: Kinds): readonly Arrow[] {
+  return [...partsOf(document)].flatMap(([part, given]) =>
+    Object.keys(kindOf(document, part, kinds)?.arrows ?? {}).flatMap((kind) =>
+      namesOf(given[kind]).map((end) => ({ part, kind, end })),
+    ),
+  );
+}
+
+/** Changes the ends of a part's arrows of one kind. */
+export function withEnds(
+  document: JsonObject,
+  { part, kind }: Omit<Arrow, 'end'>,
+  change: (ends: readonly string[]) => readonly string[],
+): JsonObject {
+  return withSetting(document, part, kind, written(change(namesOf(partsOf(document).get(part)?.[kind]))));
+}
+
+/** The arrow by which requests or messages get from one part to another, if their kinds allow one. */
+export function arrowBetween(document: JsonObject, from: string, to: string, kinds: Kinds): Arrow | undefined {
+  const allows = (part: string, kind: string, end: string): boolean =>
+    kindOf(document, part, kinds)?.arrows[kind]?.includes(kindOf(document, end, kinds)?.name ?? '') ?? false;
+  const candidates = [
+    ...['calls', 'publishes', 'connects'].map((kind) => ({ part: from, kind, end: to })),
+    ...['consumes', 'connects'].map((kind) => ({ part: to, kind, end: from })),
+  ];
+  return from === to ? undefined : candidates.find(({ part, kind, end }) => allows(part, kind, end));
+}
+
+export function connected(document: JsonObject, from: string, to: string, kinds: Kinds): JsonObject {
+  const arrow = arrowBetween(document, from, to, kinds);
+  if (!arrow) return document;
+  return withEnds(document, arrow, (ends) => (ends.map(partOfEnd).includes(arrow.end) ? ends : [...ends, arrow.end]));
+}
+
+export function regionsOf(document: JsonObject): readonly string[] {
+  const named = [...partsOf(document).values()].flatMap((part) => namesOf(part['region']));
+  return [...new Set([...Object.keys(objectOf(document['regions'])), ...named])];
+}
+
+export function regionsOfPart(document: JsonObject, name: string): readonly string[] {
+  const own = namesOf(partsOf(document).get(name)?.['region']);
+  return regionsOf(document).filter(
+    (region) => own.includes(region) || namesOf(objectOf(document['regions'])[region]).includes(name),
+  );
+}
+
+export const isTaken = (document: JsonObject, name: string): boolean =>
+  partsOf(document).has(name) || regionsOf(document).includes(name);
+
+/** `service`, then `service2`. */
+export function freeName(stem: string, isUsed: (name: string) => boolean): string {
+  let name = stem;
+  for (let number = 2; isUsed(name); number++) name = `${stem}${number}`;
+  return name;
+}
+
+/** The document with each region's list of members changed. */
+function withMembers(document: JsonObject, change: (members: readonly string[]) => readonly string[]): JsonObject {
+  return Object.entries(objectOf(document['regions'])).reduce(
+    (changed, [region, members]) =>
+      typeof members === 'number' ? changed : withValue(changed, ['regions', region], change(namesOf(members))),
+    document,
+  );
+}
+
+/** `api` and `api-2` belong to the part `api`. */
+const belongsTo = (member: string, name: string): boolean =>
+  member === name || (member.startsWith(name) && /^-(\d+|monitor)$/.test(member.slice(name.length)));
+
+export function inRegions(document: JsonObject, name: string, regions: readonly string[]): JsonObject {
+  const declared = regionsOf(document).reduce(
+    (changed, region) => withValue(changed, ['regions', region], objectOf(changed['regions'])[region] ?? []),
+    document,
+  );
+  const unlisted = withMembers(declared, (members) => members.filter((member) => !belongsTo(member, name)));
+  return withSetting(unlisted, name, 'region', written(regions));
+}
+
+export function withRegion(document: JsonObject, name: string): JsonObject {
+  const all = [...regionsOf(document), name].reduce(
+    (changed, region) => withValue(changed, ['regions', region], objectOf(changed['regions'])[region] ?? []),
+    document,
+  );
+  const hasLatency = 'between' in objectOf(document['links']) || 'latency' in objectOf(document['links']);
+  return hasLatency || regionsOf(all).length < 2 ? all : withLinkValue(all, ['between', 'latency'], BETWEEN_REGIONS);
+}
+
+export function withLinkValue(document: JsonObject, path: readonly string[], value?: Json): JsonObject {
+  const { links } = document;
+  const given = Array.isArray(links)
+    ? { pairs: links }
+    : typeof links === 'string'
+      ? { shape: links }
+      : objectOf(links);
+  return { ...document, links: withValue(given, path, value) };
+}
+
+/** Removes parts and regions, with the arrows to them. */
+export function without(document: JsonObject, names: readonly string[], kinds: Kinds): JsonObject {
+  const isLeft = (name: string): boolean =>
+    !names.some((gone) => belongsTo(partOfEnd(name), gone) && (gone === partOfEnd(name) || !isTaken(document, name)));
+  const references = [
+    ...arrowsOf(document, kinds),
+    ...[...partsOf(document).keys()].map((part) => ({ part, kind: 'region' })),
+  ];
+  const unreferenced = references.reduce(
+    (changed, arrow) => withEnds(changed, arrow, (ends) => ends.filter(isLeft)),
+    document,
+  );
+  return ['parts', 'regions']
+    .filter((key) => key in document)
+    .flatMap((key) => names.map((name) => [key, name]))
+    .reduce(
+      (changed, path) => withValue(changed, path),
+      withMembers(unreferenced, (members) => members.filter(isLeft)),
+    );
+}
+
+/** Renames a part or a region wherever the document refers to it. */
+export function renamed(document: JsonObject, from: string, to: string, kinds: Kinds): JsonObject {
+  const rename = (name: string): string => {
+    const isOwn = partOfEnd(name) === from || (belongsTo(name, from) && !isTaken(document, name));
+    return isOwn ? to + name.slice(from.length) : name;
+  };
+  const inValues = (value: Json): Json => {
+    if (typeof value === 'string') return rename(value);
+    if (Array.isArray(value)) return value.map(inValues);
+    if (!isObject(value)) return value;
+    return Object.fromEntries(
+      Object.entries(value).map(([key, inner]) => [key, key === 'set' ? inner : inValues(inner)]),
+    );
+  };
+  const references = [
+    ...arrowsOf(document, kinds),
+    ...[...partsOf(document).keys()].map((part) => ({ part, kind: 'region' })),
+  ];
+  const referred = references.reduce(
+    (changed, arrow) => withEnds(changed, arrow, (ends) => ends.map(rename)),
+    document,
+  );
+  const entries = Object.entries(withMembers(referred, (members) => members.map(rename))).map(([key, value]) => {
+    if (['events', 'workload', 'links', 'opening'].includes(key)) return [key, inValues(value)];
+    if (key !== 'parts' && key !== 'regions') return [key, value];
+    return [
+      key,
+      Object.fromEntries(Object.entries(objectOf(value)).map(([name, inner]) => [name === from ? to : name, inner])),
+    ];
+  });
+  return Object.fromEntries(entries);
+}

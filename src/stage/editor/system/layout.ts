@@ -1,0 +1,123 @@
+/** Where the parts stand on the sheet: columns along the way of requests and messages, and one band for each region. */
+import type { Point, Size } from '../../layout/geometry.ts';
+
+export const CARD: Size = { width: 152, height: 84 };
+const PADDING = 14;
+/** Room for a region's name. */
+const HEAD = 30;
+/** Room between two regions for their round-trip time. */
+const BETWEEN_BANDS = 26;
+
+export type Box = Point & Size;
+export type Flow = { readonly from: string; readonly to: string };
+/** A part that is spread over regions has a card in each. */
+export type Card = Box & { readonly part: string; readonly region: string | null };
+export type Band = Box & { readonly region: string | null };
+export type Layout = Size & { readonly cards: readonly Card[]; readonly bands: readonly Band[] };
+
+/** A part stands after all from which something comes to it. A flow that closes a cycle does not count. */
+function columnsOf(parts: readonly string[], flows: readonly Flow[]): ReadonlyMap<string, number> {
+  const finished: string[] = [];
+  const seen = new Set<string>();
+  const visit = (part: string): void => {
+    if (seen.has(part)) return;
+    seen.add(part);
+    for (const { from, to } of flows) if (from === part) visit(to);
+    finished.unshift(part);
+  };
+  for (const part of [...parts.filter((each) => !flows.some(({ to }) => to === each)), ...parts]) visit(part);
+  const columns = new Map<string, number>();
+  for (const part of finished) {
+    const before = flows.flatMap(({ from, to }) => (to === part ? (columns.get(from) ?? []) : []));
+    columns.set(part, Math.max(-1, ...before) + 1);
+  }
+  return columns;
+}
+
+/**
+ * @param parts each part with its regions
+ * @param downward the flow runs from top to bottom, as on a phone
+ */
+export function layoutOf(
+  parts: ReadonlyMap<string, readonly string[]>,
+  regions: readonly string[],
+  flows: readonly Flow[],
+  downward: boolean,
+): Layout {
+  const columns = columnsOf([...parts.keys()], flows);
+  const [along, across] = downward ? [CARD.height + 48, CARD.width + 12] : [CARD.width + 76, CARD.height + 16];
+  const head = regions.length > 0 ? HEAD : PADDING;
+  const inside = (column: number, row: number): Point =>
+    downward
+      ? { x: PADDING + row * across, y: head + column * along }
+      : { x: PADDING + column * along, y: head + row * across };
+  const lastColumn = Math.max(0, ...columns.values());
+  const isOutside = regions.length === 0 || [...parts.values()].some((own) => own.length === 0);
+  const [cards, bands]: [Card[], Band[]] = [[], []];
+  let start = 0;
+  for (const region of [...(isOutside ? [null] : []), ...regions]) {
+    const origin = downward ? { x: start, y: 0 } : { x: 0, y: start };
+    const rows = new Map<number, number>();
+    for (const [part, own] of parts) {
+      if (region === null ? own.length > 0 : !own.includes(region)) continue;
+      const column = columns.get(part)!;
+      const { x, y } = inside(column, rows.get(column) ?? 0);
+      rows.set(column, (rows.get(column) ?? 0) + 1);
+      cards.push({ part, region, x: origin.x + x, y: origin.y + y, ...CARD });
+    }
+    const last = inside(lastColumn, Math.max(1, ...rows.values()) - 1);
+    const size = { width: last.x + CARD.width + PADDING, height: last.y + CARD.height + PADDING };
+    bands.push({ region, ...origin, ...size });
+    start += (downward ? size.width : size.height) + BETWEEN_BANDS;
+  }
+  const { x, y, width, height } = bands.at(-1)!;
+  return { cards, bands, width: x + width, height: y + height };
+}
+
+/** The curve of an arrow from one card's edge to another's, and its middle. */
+export function curveBetween(from: Box, to: Box, downward: boolean): { readonly path: string; readonly middle: Point } {
+  const turned = ({ x, y, width, height }: Box): Box =>
+    downward ? { x: y, y: x, width: height, height: width } : { x, y, width, height };
+  const [a, b] = [turned(from), turned(to)];
+  const gap = b.x - a.x - a.width;
+  const points = gap > 0 ? forward(a, b, gap) : a.x === b.x ? sideways(a, b) : backward(a, b);
+  const [start, first, second, end] = points.map(([x, y]) => (downward ? { x: y, y: x } : { x, y }));
+  const mean = (axis: 'x' | 'y'): number => (start![axis] + 3 * first![axis] + 3 * second![axis] + end![axis]) / 8;
+  const path = [start, first, second, end].map((point) => `${point!.x} ${point!.y}`);
+  return { path: `M${path[0]}C${path.slice(1).join(' ')}`, middle: { x: mean('x'), y: mean('y') } };
+}
+
+type Curve = readonly (readonly [number, number])[];
+
+function forward(a: Box, b: Box, gap: number): Curve {
+  const [fromY, toY] = [a.y + a.height / 2, b.y + b.height / 2];
+  // An arrow that skips a column passes beside the cards there.
+  const bend = gap > a.width && a.y === b.y ? a.height * 0.8 : 0;
+  const reach = Math.min(gap / 2, 60);
+  return [
+    [a.x + a.width, fromY],
+    [a.x + a.width + reach, fromY + bend],
+    [b.x - reach, toY + bend],
+    [b.x, toY],
+  ];
+}
+
+function sideways(a: Box, b: Box): Curve {
+  const [fromY, toY] = [a.y + a.height / 2, b.y + b.height / 2];
+  return [
+    [a.x, fromY],
+    [a.x - 30, fromY],
+    [b.x - 30, toY],
+    [b.x, toY],
+  ];
+}
+
+function backward(a: Box, b: Box): Curve {
+  const [fromX, toX] = [a.x + a.width / 4, b.x + (3 * b.width) / 4];
+  return [
+    [fromX, a.y + a.height],
+    [fromX, a.y + a.height + 30],
+    [toX, b.y + b.height + 30],
+    [toX, b.y + b.height],
+  ];
+}

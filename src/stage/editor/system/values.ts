@@ -1,0 +1,34 @@
+/** The values of settings as they stand in fields and in the short form. */
+import type { Range, Shape } from '../../../../workers/core/model/setting.ts';
+import { quantityOf, readQuantity, writeQuantity } from '../../../../workers/core/model/units.ts';
+import type { Json } from '../../../../workers/core/util/json.ts';
+import { listOf } from './document.ts';
+
+export const isRange = (shape: Shape): shape is Range => !['object', 'variant', 'json'].includes(shape.type);
+
+/** The value that is given, or else the default, with its unit. */
+export function shownValue(shape: Shape & { readonly default?: Json }, key: string, given: Json | undefined): string {
+  const quantity = isRange(shape) ? quantityOf(shape, key) : null;
+  const shown = (item: Json): string => {
+    if (typeof item === 'number') return String(quantity ? writeQuantity(item, quantity) : item);
+    return typeof item === 'string' ? item : JSON.stringify(item);
+  };
+  return listOf(given ?? shape.default)
+    .map(shown)
+    .join(', ');
+}
+
+/**
+ * One typed value, as the short form has it and as the full form has it. A bare number has the unit that the field
+ * showed: `20` in place of `10ms` is 20 ms.
+ */
+export function typedValue(range: Range, key: string, typed: string, shown: string): readonly [Json, Json] {
+  if (range.type === 'text' || range.type === 'node') return [typed, typed];
+  const quantity = quantityOf(range, key);
+  const isBare = /^-?(\d+\.?\d*|\.\d+)$/.test(typed);
+  const usual = quantity === 'duration' ? 'ms' : quantity === 'share' ? '%' : '';
+  const unit = /^0s?$/.test(shown) || shown === '' ? usual : (/[^\d.]*$/.exec(shown)?.[0] ?? '');
+  if (isBare && (quantity === null || unit === '')) return [Number(typed) + 0, Number(typed) + 0];
+  const written = (isBare ? typed + unit : typed).replaceAll(' ', '');
+  return [written, (quantity && readQuantity(written, quantity)) ?? typed];
+}

@@ -1,0 +1,28 @@
+/** What the page needs to edit a scenario as a sheet of parts or as text. */
+import type { KindOfPart, ShortForm } from '../../../core/contract/types.ts';
+import type { Registry } from '../../../core/model/protocol.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
+import { InputError } from '../../text/input-error.ts';
+import { shortened } from './shorten.ts';
+import { partRanges, readShort, writeShort } from './yaml.ts';
+
+export { readShort };
+
+/** As JSON, which leaves out the functions of a declaration. */
+const kinds: readonly KindOfPart[] = JSON.parse(
+  JSON.stringify(kindNames.map((name) => ({ name, ...partKinds[name] }))),
+);
+
+export function shortFormOf(scenario: Scenario, registry: Registry): ShortForm {
+  const source = shortened(scenario, registry);
+  const text = writeShort(source);
+  const form = { document: source.document, text, kinds, ranges: {}, problems: [], instances: [] };
+  try {
+    const ranges = partRanges(text);
+    return { ...form, ranges, instances: readShort(text, registry).instances };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return { ...form, problems: error.problem.placed ?? [] };
+  }
+}
