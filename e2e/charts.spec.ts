@@ -102,11 +102,11 @@ test('who points at a server’s share sees its line in both runs', async ({ pag
   await openStoppedAt(page, 'balance-unequal', '3 s');
   const charts = await drawer(page, 'Compare');
   const waiting = charts.locator('figure').first();
-  await expect(waiting.locator('.endname').filter({ hasText: 'A S4' })).toHaveCount(1);
+  await expect(waiting.locator('.endname').filter({ hasText: 'Round-robin S4' })).toHaveCount(1);
   await charts.locator('.rowname').filter({ hasText: 'S2' }).hover();
-  await expect(waiting.locator('.endname')).toHaveText(['A S2', 'B S2']);
+  await expect(waiting.locator('.endname')).toHaveText(['Round-robin S2', 'Power of two… S2']);
   await page.mouse.move(5, 5);
-  await expect(waiting.locator('.endname').filter({ hasText: 'A S4' })).toHaveCount(1);
+  await expect(waiting.locator('.endname').filter({ hasText: 'Round-robin S4' })).toHaveCount(1);
 });
 
 test('one run alone has its charts, without letters', async ({ page }) => {

@@ -6,7 +6,7 @@ import { joinNames } from '../../../workers/core/util/names.ts';
 import { windowEndMeasures } from '../charts/window-end-measures.ts';
 import { useMeasures } from '../../run/state/measures.ts';
 import { labelWidth } from '../charts/dimensions.ts';
-import { Past } from '../charts/drawings/Past.tsx';
+import { TimeRows, type TimeRow } from '../charts/drawings/TimeRows.tsx';
 import type { Scale } from '../charts/scales.ts';
 import { roundLength, useTimeWindow } from '../charts/time-window.ts';
 import { TimeAxis } from '../charts/drawings/TimeAxis.tsx';
@@ -116,26 +116,13 @@ const GAP = 24;
 /** Rows of one node are told apart by their names. */
 const keyOf = ({ node, name = '' }: ActivityRow): string => joinNames([node, name]);
 
-/** What still goes on at a time is certain up to there. */
-function knownUntil(span: ActivityRow['spans'][number], time: number): ActivityRow['spans'] {
-  return span.until === null && span.from < time
-    ? [
-        { ...span, until: time },
-        { ...span, from: time, text: '' },
-      ]
-    : [span];
-}
-
 /**
  * Each row as it is at the playhead, and as it is drawn: with what is still to come. Which rows there are must not
  * depend on that.
  */
 function useRows(session: Session): readonly (ActivityRow & { readonly drawn: ActivityRow })[] {
   const now = useMeasures(session)?.activity ?? [];
-  const { activity: later = [], time = 0 } = useAhead(session) ?? {};
-  const ahead = new Map(
-    later.map((row) => [keyOf(row), { ...row, spans: row.spans.flatMap((span) => knownUntil(span, time)) }]),
-  );
+  const ahead = new Map(useAhead(session)?.activity?.map((row) => [keyOf(row), row]));
   return now.filter(({ aside }) => !aside).map((row) => ({ ...row, drawn: ahead.get(keyOf(row)) ?? row }));
 }
 
@@ -157,6 +144,22 @@ function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): R
   const summary = rows
     .map((row) => text('activity.summary', { node: nameOf(row), says: says(row).join(', ') }))
     .join(' ');
+  const knownUntil = useAhead(session)?.time ?? 0;
+  const timeRows = rows.map((row): TimeRow => ({
+    key: keyOf(row),
+    height: heightOf(row.drawn, sizes),
+    marks: <Row row={row.drawn} x={x} sizes={sizes} />,
+    label: (
+      <>
+        <span style={{ maxWidth: x.range()[0]! - 6 }}>{nameOf(row)}</span>
+        {width < NARROW ? null : (
+          <small style={{ width: width - x.range()[1]! - 10 }}>
+            {says(row).map((said, place) => (place === 0 ? <b key={said}>{said}</b> : <i key={said}>{said}</i>))}
+          </small>
+        )}
+      </>
+    ),
+  }));
   return (
     <div className="activityrun">
       <div className="activityhead">
@@ -171,35 +174,8 @@ function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): R
           </p>
         ))}
       </div>
-      <div className="activityrows">
-        <Past
-          session={session}
-          x={x}
-          width={width}
-          height={rows.reduce((sum, { drawn }) => sum + heightOf(drawn, sizes), 0)}
-          summary={summary}
-        >
-          {rows.map(({ drawn }, at) => (
-            <g
-              key={keyOf(drawn)}
-              transform={`translate(0 ${rows.slice(0, at).reduce((sum, row) => sum + heightOf(row.drawn, sizes), 0)})`}
-            >
-              <Row row={drawn} x={x} sizes={sizes} />
-            </g>
-          ))}
-        </Past>
-        <ul className="activitynames">
-          {rows.map((row) => (
-            <li key={keyOf(row)} style={{ height: heightOf(row.drawn, sizes), lineHeight: `${sizes.bar + 4}px` }}>
-              <span style={{ maxWidth: x.range()[0]! - 6 }}>{nameOf(row)}</span>
-              {width < NARROW ? null : (
-                <small style={{ width: width - x.range()[1]! - 10 }}>
-                  {says(row).map((said, place) => (place === 0 ? <b key={said}>{said}</b> : <i key={said}>{said}</i>))}
-                </small>
-              )}
-            </li>
-          ))}
-        </ul>
+      <div className="activityrows" style={{ lineHeight: `${sizes.bar + 4}px` }}>
+        <TimeRows session={session} x={x} rows={timeRows} summary={summary} knownUntil={knownUntil} />
       </div>
     </div>
   );

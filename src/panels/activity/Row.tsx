@@ -72,7 +72,7 @@ function Span({
   const [left, right] = [Math.max(x(from), x.range()[0]!), x(until ?? end)];
   if (right < left || (kind !== 'works' && right === left)) return null;
   return (
-    <g className={until === null ? `${kind} unended` : kind}>
+    <g className={kind}>
       {kind === 'pauses' ? (
         <path d={`M${left} ${2 + bar / 2}H${right}`} />
       ) : (

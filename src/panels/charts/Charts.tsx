@@ -1,4 +1,5 @@
 import { useRef, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import type { Measures } from '../../../workers/service/contract.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { formatCount } from '../../base/i18n/format.ts';
@@ -13,7 +14,7 @@ import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
 import { Tracks } from './tracks/Tracks.tsx';
-import { groupsOf, ofKind, type ChartGroup } from './groups.ts';
+import { groupsOf, ofKind, shortNames, type ChartGroup } from './groups.ts';
 import { LinesChart } from './drawings/LinesChart.tsx';
 import { useMeasuresOf } from '../../run/state/measures.ts';
 import { passesFilter, type ChartFilter } from './chart-filter.ts';
@@ -26,6 +27,7 @@ import { useHeight } from './useHeight.ts';
 import { useInView } from './useInView.ts';
 import { useHighlightedNode } from './useHighlightedNode.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import { useRunName } from '../settings/RunLabel.tsx';
 import './charts.css';
 
 const all: ChartFilter = { kind: 'all' };
@@ -41,7 +43,12 @@ export function Charts({
   const text = useText();
   const runs = useRuns(session);
   const measures = useMeasuresOf(runs.map((run) => run.session));
-  const groups = groupsOf(runs, measures).filter(({ id }) => passesFilter(id, shown, session.store.getState().info));
+  const names = shortNames([useRunName(runs[0]!.session), useRunName(runs.at(-1)!.session)]);
+  // Charts come and go with the layers.
+  useStore(session.store, ({ hidden }) => hidden);
+  const groups = groupsOf(runs, measures, names).filter(({ id }) =>
+    passesFilter(id, shown, session.store.getState().info),
+  );
   const looked = useHighlightedNode(runs);
   const page = useRef<HTMLElement>(null);
   const room = useHeight(page);
@@ -133,11 +140,11 @@ function Findings({ group }: { readonly group: ChartGroup }): ReactNode {
   if (runs.length === 0) return null;
   return (
     <div className="findings">
-      {runs.map(({ letter, names, chart }) => (
+      {runs.map(({ letter, run, names, chart }) => (
         <NamesContext key={letter} value={names}>
           {chart.findings?.map(({ key, args }, at) => (
             <p key={key} className={at === 0 ? 'first' : undefined}>
-              {at === 0 && letter ? `${letter} · ` : null}
+              {at === 0 && run ? `${run} · ` : null}
               <Text id={runtimeKey(key)} args={args ?? {}} />
             </p>
           ))}

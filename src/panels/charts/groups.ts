@@ -16,6 +16,8 @@ export type ChartOf<Kind extends ChartKind> = Extract<Chart, { readonly kind: Ki
 /** A chart, and the run of which it is. */
 export type RunChart<Kind extends ChartKind = ChartKind> = {
   readonly letter: Letter;
+  /** The run's name, short enough for a label; null where there is one run. */
+  readonly run: string | null;
   readonly names: DisplayNames;
   readonly chart: ChartOf<Kind>;
 };
@@ -30,37 +32,74 @@ export type ChartGroup = {
   readonly of: readonly RunChart[];
 };
 
+/** A label has room for so many characters of a run's name. */
+const NAME_MAX = 14;
+
+/** Long names of two runs lose the words that they begin with in common, and then their end. */
+export function shortNames(names: readonly string[]): readonly string[] {
+  if (names.every(({ length }) => length <= NAME_MAX)) return names;
+  const [first = [], second = []] = names.map((name) => name.split(/(?<=[ =])/));
+  const common = Math.min(
+    first.length - 1,
+    second.length - 1,
+    first.findIndex((word, at) => word !== second[at]),
+  );
+  const own = [first, second].map((words) => words.slice(Math.max(0, common)).join(''));
+  const cut = own.map((name) => (name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 1).trimEnd()}…` : name));
+  return cut[0] === cut[1] ? own : cut;
+}
+
+/** The charts of the layers that are shown; all charts where those layers have none. */
+function shownCharts({ charts, chartLayers = [] }: Measures, hidden: readonly string[]): readonly Chart[] {
+  const shown = charts.filter((_chart, at) => !hidden.includes(chartLayers[at] ?? ''));
+  return shown.length > 0 ? shown : charts;
+}
+
 /** All charts of the runs, by their ids, in the order in which their protocols give them. */
-export function groupsOf(runs: readonly RunOnPage[], measures: readonly (Measures | null)[]): readonly ChartGroup[] {
+export function groupsOf(
+  runs: readonly RunOnPage[],
+  measures: readonly (Measures | null)[],
+  runNames: readonly string[],
+): readonly ChartGroup[] {
   const known = runs.flatMap(({ session, letter }, index) => {
     const measured = measures[index];
-    return measured
-      ? [{ letter, names: sessionNames(session), horizon: session.store.getState().info.scenario.horizon, measured }]
-      : [];
+    if (!measured) return [];
+    const { info, hidden = [] } = session.store.getState();
+    const own = { letter, run: letter && runNames[index]!, names: sessionNames(session) };
+    return [
+      {
+        horizon: info.scenario.horizon,
+        measured,
+        charts: shownCharts(measured, hidden).map((chart) => ({ ...own, chart })),
+      },
+    ];
   });
   const now = Math.max(0, ...known.map(({ measured }) => measured.time));
   const horizon = Math.max(0, ...known.map((each) => each.horizon));
-  const ids = [...new Set(known.flatMap(({ measured }) => measured.charts.map(({ id }) => id)))];
-  return ids.map((id) => {
-    const of = known.flatMap(({ letter, names, measured }) =>
-      measured.charts.filter((chart) => chart.id === id).map((chart) => ({ letter, names, chart })),
-    );
+  const all = known.flatMap(({ charts }) => charts);
+  return [...new Set(all.map(({ chart }) => chart.id))].map((id) => {
+    const of = all.filter(({ chart }) => chart.id === id);
     return { id, title: of[0]!.chart.title, now, horizon, of };
   });
 }
 
 /** Those of this kind: charts of one id are of one kind. */
 export function ofKind<Kind extends ChartKind>({ of }: ChartGroup, kind: Kind): readonly RunChart<Kind>[] {
-  return of.flatMap(({ letter, names, chart }) => (isOfKind(chart, kind) ? [{ letter, names, chart }] : []));
+  return of.flatMap(({ chart, ...run }) => (isOfKind(chart, kind) ? [{ ...run, chart }] : []));
 }
 
 function isOfKind<Kind extends ChartKind>(chart: Chart, kind: Kind): chart is ChartOf<Kind> {
   return chart.kind === kind;
 }
 
-/** A name after the letter of its run, where there are two: `A s4`. */
-export function withLetter(letter: Letter, name: string): string {
-  return letter === null ? name : `${letter} ${name}`;
+/** A name after that of its run, where there are two: `Random S4`. */
+export function withRun(run: string | null, name: string): string {
+  return run === null ? name : `${run} ${name}`;
+}
+
+/** The class of a run's hue, where there are two: the same as in the strip of metrics. */
+export function hueOfRun(letter: Letter): string {
+  return letter === null ? '' : `hued ${letter === 'A' ? 'k-orange' : 'k-blue'}`;
 }
 
 /** What a line is called: by its title, or as the node that it is of. */

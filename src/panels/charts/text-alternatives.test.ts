@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { plainNames } from '../../base/i18n/names.ts';
 import { formatAmount, formatNow, formatTick, latency } from './amounts.ts';
-import type { ChartGroup, RunChart } from './groups.ts';
+import { shortNames, type ChartGroup, type RunChart } from './groups.ts';
 import { passesFilter, type ChartFilter } from './chart-filter.ts';
 import { summaryOf, tableOf } from './text-alternatives.ts';
 
@@ -17,6 +17,7 @@ function group(...of: readonly RunChart[]): ChartGroup {
 const title = { key: 'title' };
 const shares: RunChart = {
   letter: null,
+  run: null,
   names: plainNames,
   chart: {
     kind: 'shares',
@@ -31,6 +32,7 @@ const shares: RunChart = {
 };
 const percentiles = (letter: 'A' | 'B', median: number): RunChart => ({
   letter,
+  run: letter,
   names: plainNames,
   chart: {
     kind: 'percentiles',
@@ -47,6 +49,7 @@ const percentiles = (letter: 'A' | 'B', median: number): RunChart => ({
 });
 const lines: RunChart = {
   letter: 'A',
+  run: 'A',
   names: plainNames,
   chart: {
     kind: 'lines',
@@ -120,6 +123,7 @@ describe('a summary', () => {
   test('is empty where nothing has been measured', () => {
     const none: RunChart = {
       letter: null,
+      run: null,
       names: plainNames,
       chart: { kind: 'percentiles', id: 'latency', title, unit: 'time', count: 0, counted: 'things', points: [] },
     };
@@ -169,4 +173,25 @@ test('a time of more than 1,000 s is written without an exponent', () => {
 
 test('a share from which something is missing is not written as 100%', () => {
   expect([0.99, 610 / 611, 1].map((share) => formatAmount(share, 'part'))).toEqual(['99%', '99.8%', '100%']);
+});
+
+test.each([
+  [
+    ['acks=1', 'acks=all'],
+    ['acks=1', 'acks=all'],
+  ],
+  [
+    ['hello interval 10 s', 'hello interval 1 s'],
+    ['10 s', '1 s'],
+  ],
+  [
+    ['overflow=drop-head', 'overflow=reject-publish'],
+    ['drop-head', 'reject-publish'],
+  ],
+  [
+    ['Round-robin', 'Power of two choices'],
+    ['Round-robin', 'Power of two…'],
+  ],
+])('in a chart the runs %j are called %j', (names, short) => {
+  expect(shortNames(names)).toEqual(short);
 });

@@ -3,7 +3,7 @@ import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import type { Translate } from '../../base/i18n/text.ts';
 import { formatAmount, formatTick } from './amounts.ts';
-import { lineName, ofKind, withLetter, type ChartOf, type ChartGroup, type Letter, type RunChart } from './groups.ts';
+import { lineName, ofKind, withRun, type ChartOf, type ChartGroup, type RunChart } from './groups.ts';
 import { highest, topLine, valueAt } from './drawings/lines.ts';
 import { timeScale } from './scales.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
@@ -19,13 +19,13 @@ const NOTHING = '–';
 
 /** A chart summed up in one sentence for each run; empty before anything was measured. */
 export function summaryOf(group: ChartGroup, text: Translate): string {
-  const sentences = group.of.flatMap((run) => {
-    const said = sentenceOf(run, group, text);
+  const sentences = group.of.flatMap((own) => {
+    const said = sentenceOf(own, group, text);
     if (!said) return [];
     return [
-      run.letter === null
+      own.run === null
         ? text(runtimeKey(said.key), said.args)
-        : text('charts.summary.run', { run: run.letter, sentence: text(runtimeKey(said.key), said.args) }),
+        : text('charts.summary.run', { run: own.run, sentence: text(runtimeKey(said.key), said.args) }),
     ];
   });
   const [one, other] = sentences;
@@ -117,11 +117,11 @@ export function tableOf(group: ChartGroup, text: Translate): ChartTable {
 function linesTable(group: ChartGroup, text: Translate): ChartTable {
   const scale = timeScale(group.now, group.horizon, [0, 1]);
   const ticks = scale.ticks(5).filter((tick) => tick <= group.now);
-  const rows = ofKind(group, 'lines').flatMap(({ letter, names, chart }) =>
+  const rows = ofKind(group, 'lines').flatMap(({ run, names, chart }) =>
     chart.lines.map((line) => {
       const cells = [...ticks, group.now].map((time) => valueAt(line, time));
       return {
-        name: withLetter(letter, lineName(line, names, text)),
+        name: withRun(run, lineName(line, names, text)),
         cells: [...cells, line.points.length === 0 ? null : highest(line)].map((value) =>
           value === null ? NOTHING : formatAmount(value, chart.unit),
         ),
@@ -147,10 +147,7 @@ function percentilesTable(runs: readonly RunChart<'percentiles'>[], text: Transl
     }),
   }));
   return {
-    columns: [
-      text('charts.column.percentile'),
-      ...runs.map(({ letter }) => withLetter(letter, text('charts.column.most'))),
-    ],
+    columns: [text('charts.column.percentile'), ...runs.map(({ run }) => withRun(run, text('charts.column.most')))],
     rows,
   };
 }
@@ -164,19 +161,19 @@ function sharesTable(runs: readonly RunChart<'shares'>[], text: Translate): Char
       return [bar?.part, bar?.capacity].map((part) => (part === undefined ? NOTHING : formatAmount(part, 'part')));
     }),
   }));
-  const columns = (letter: Letter): readonly string[] =>
-    [text('charts.column.share'), text('charts.capacity')].map((column) => withLetter(letter, column));
-  return { columns: [text('charts.column.node'), ...runs.flatMap(({ letter }) => columns(letter))], rows };
+  const columns = (run: string | null): readonly string[] =>
+    [text('charts.column.share'), text('charts.capacity')].map((column) => withRun(run, column));
+  return { columns: [text('charts.column.node'), ...runs.flatMap(({ run }) => columns(run))], rows };
 }
 
 /** A row a log: where it begins and ends, and where each reader goes on. */
 function readersTable(runs: readonly RunChart<'readers'>[], text: Translate): ChartTable {
   const readers = [...new Set(runs.flatMap(({ chart }) => chart.readers))];
-  const rows = runs.flatMap(({ letter, chart }) =>
+  const rows = runs.flatMap(({ run, chart }) =>
     chart.logs.map(({ name, start, end, read }) => {
       const at = readers.map((reader) => read[chart.readers.indexOf(reader)] ?? null);
       return {
-        name: withLetter(letter, name),
+        name: withRun(run, name),
         cells: [start, end, ...at].map((offset) => (offset === null ? NOTHING : formatCount(offset))),
       };
     }),

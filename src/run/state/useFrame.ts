@@ -47,3 +47,24 @@ export function useFrame(session: Session, interval = INTERVAL): Frame | null {
   }, [session, interval]);
   return frame;
 }
+
+/**
+ * Calls `show` at once and after each move of the playhead; while the run plays, as often as words can be read.
+ * @returns unsubscribes
+ */
+export function followSlowly({ player, store }: Session, show: () => void): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const showLater = (): void => {
+    timer = undefined;
+    show();
+  };
+  show();
+  const stop = player.onFrame(() => {
+    if (store.getState().playing) timer ??= setTimeout(showLater, INTERVAL);
+    else show();
+  });
+  return () => {
+    stop();
+    clearTimeout(timer);
+  };
+}

@@ -21,6 +21,7 @@ import {
 import type { CarriedMessage } from '../model/packet.ts';
 import { isObject, type Json } from '../util/json.ts';
 import type { ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
+import { EVERY_LAYER } from '../model/presentation/layers.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { emptyTable } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
@@ -144,6 +145,7 @@ export class Folds {
   readonly metrics: readonly Metric[];
   readonly charts: readonly ChartFold[];
   readonly subject: HeadlineSubject;
+  readonly #layerOf: (chart: ChartFold) => string;
   readonly #headline: Headline | null;
   readonly #parts: ProtocolEntry['parts'];
   /** Invariants that have a deadline, the soonest first. */
@@ -181,6 +183,7 @@ export class Folds {
       .toReversed()
       .toSorted((a, b) => Number(a.view.streams ?? false) - Number(b.view.streams ?? false));
     this.charts = wanted === 'all' ? [...charted.flatMap((entry) => entry.charts ?? []), trafficChart] : [];
+    this.#layerOf = (chart) => entries.find((entry) => entry.charts?.includes(chart))?.protocol.name ?? EVERY_LAYER;
     this.#deadlines = (wanted === 'none' ? [] : entries)
       .flatMap(({ invariants, protocol }) => invariants.map((invariant) => ({ invariant, protocol: protocol.name })))
       .flatMap((owned) =>
@@ -315,6 +318,7 @@ export class Folds {
       delivered: outcomes.delays.histogram.count,
       lost: outcomes.lost,
       key: this.#metric(world, this.subject.keyMetric),
+      underWay: outcomes.underWay ?? null,
     };
   }
 
@@ -325,6 +329,7 @@ export class Folds {
     );
     return {
       charts: readings.flatMap(({ charts }) => charts),
+      chartLayers: readings.flatMap(({ charts }, index) => charts.map(() => this.#layerOf(this.charts[index]!))),
       warnings: readings.flatMap(({ warnings }) => warnings),
       logs: readings.flatMap(({ logs = [] }) => logs),
       activity: readings.flatMap(({ activity = [] }) => activity),

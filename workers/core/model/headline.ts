@@ -17,8 +17,8 @@ export function withDelay({ histogram, sum, max }: DelaySamples, delay: Nanoseco
   return { histogram: withSample(histogram, delay), sum: sum + delay, max: Math.max(max, delay) };
 }
 
-/** What is still under way counts neither as delivered nor as lost. */
-export type Outcomes = { readonly delays: DelaySamples; readonly lost: number };
+/** What is still under way counts neither as delivered nor as lost. Bare packets have no count of it. */
+export type Outcomes = { readonly delays: DelaySamples; readonly lost: number; readonly underWay?: number };
 
 /** Reads a metric of the run by its name. */
 export type MetricReader = (name: string) => number | null;
@@ -48,6 +48,8 @@ export type HeadlineReading = HeadlineFigures & {
   readonly time: Nanoseconds;
   readonly delivered: number;
   readonly lost: number;
+  /** Begun, and neither delivered nor lost; null where that is not counted. */
+  readonly underWay: number | null;
   /** The value of the protocol's `keyMetric`. */
   readonly key: number | null;
 };

@@ -4,10 +4,11 @@ import type { ChartLine, ChartUnit } from '../../../../workers/core/model/presen
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { formatAmount, formatTick } from '../amounts.ts';
-import { lineName, ofKind, withLetter, type ChartGroup, type RunChart } from '../groups.ts';
+import { hueOfRun, lineName, ofKind, withRun, type ChartGroup, type RunChart } from '../groups.ts';
 import { drawnLines, highest, within, type DrawnLine } from './lines.ts';
 import { apart, periodScale, timeScale, valueScale, type Scale } from '../scales.ts';
-import { LABEL_HEIGHT, TICK_GAP, labelWidth, type ChartSize } from '../dimensions.ts';
+import { TimeTicks } from './TimeAxis.tsx';
+import { LABEL_HEIGHT, labelWidth, type ChartSize } from '../dimensions.ts';
 import { huesOf } from '../../../base/ui/hues.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 
@@ -29,8 +30,8 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
   const runs = ofKind(group, 'lines');
   const unit = runs[0]?.chart.unit ?? 'count';
   const whole = drawnLines(runs, looked);
-  const nameOf = ({ letter, line }: DrawnLine): string =>
-    withLetter(letter, lineName(line, runs.find((run) => run.letter === letter)!.names, text));
+  const runOf = ({ letter }: DrawnLine): RunChart<'lines'> => runs.find((run) => run.letter === letter)!;
+  const nameOf = (each: DrawnLine): string => withRun(runOf(each).run, lineName(each.line, runOf(each).names, text));
   // Room for the longest name there is, so that the axis stays where it is when another line becomes the highest.
   const names = Math.max(...whole.map((each) => labelWidth(nameOf(each))), 0);
   const most = Math.max(0, ...whole.map(({ line }) => highest(line)));
@@ -73,27 +74,24 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
     LABEL_HEIGHT,
     bottom + 4,
   );
-  // Two runs are told apart by their dashes; the lines of one run by their hues.
+  // Hues tell two runs apart, or else the lines of the one run.
   const hues = huesOf(runs.length === 1 ? runs[0]!.chart.lines.map(({ name }) => name) : []);
-  const hueOf = ({ name }: ChartLine): string => (hues.has(name) ? `hued ${hues.get(name)}` : '');
+  const hueOf = ({ name }: ChartLine, letter: DrawnLine['letter']): string =>
+    hues.has(name) ? `hued ${hues.get(name)}` : hueOfRun(letter);
   return (
     <svg
-      className="chart"
+      className={runs.length > 1 ? 'chart compares' : 'chart'}
       viewBox={`0 0 ${size.width} ${size.height}`}
       width={size.width}
       height={size.height}
       aria-hidden="true"
     >
       <ValueAxis scale={y} unit={unit} left={left} right={right} />
-      {x.ticks(Math.max(2, Math.floor((right - left) / TICK_GAP))).map((tick) => (
-        <text key={tick} className="tick" x={x(tick)} y={size.height - 5}>
-          {formatTick(tick, until)}
-        </text>
-      ))}
+      <TimeTicks x={x} y={size.height - 5} />
       {drawn.map(({ letter, line, isHeavy }) => (
         <path
           key={`${letter ?? ''} ${line.name}`}
-          className={`${letter === 'A' ? 'ca' : 'cb'} ${isHeavy ? 'main' : ''} ${hueOf(line)}`}
+          className={`${letter === 'A' ? 'ca' : 'cb'} ${isHeavy ? 'main' : ''} ${hueOf(line, letter)}`}
           d={pathOf(line, x, y, now)}
         />
       ))}
@@ -105,12 +103,12 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
       })}
       {labelled.map((each, index) => (
         <text
-          key={nameOf(each)}
-          className={`endname ${each.isHeavy ? '' : 'faint'} ${hueOf(each.line)}`}
+          key={`${each.letter ?? ''} ${each.line.name}`}
+          className={`endname ${each.isHeavy ? '' : 'faint'} ${hueOf(each.line, each.letter)}`}
           x={x(now) + 5}
           y={places[index]}
         >
-          {each.label === 'letter' ? each.letter : nameOf(each)}
+          {each.label === 'run' ? runOf(each).run : nameOf(each)}
         </text>
       ))}
     </svg>

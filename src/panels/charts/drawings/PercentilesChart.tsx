@@ -2,8 +2,8 @@ import { curveMonotoneX, line as path } from 'd3-shape';
 import type { ReactNode } from 'react';
 import { formatDuration } from '../../../base/i18n/format.ts';
 import { formatAmount } from '../amounts.ts';
-import { ofKind, withLetter, type ChartGroup, type Letter } from '../groups.ts';
-import { LABEL_HEIGHT, type ChartSize } from '../dimensions.ts';
+import { hueOfRun, ofKind, withRun, type ChartGroup, type Letter } from '../groups.ts';
+import { LABEL_HEIGHT, labelWidth, type ChartSize } from '../dimensions.ts';
 import { apart, decades, logScale, percentScale } from '../scales.ts';
 
 /** The percentiles that are named on the axis, and marked. */
@@ -25,7 +25,7 @@ export function PercentilesChart({ group, size }: { readonly group: ChartGroup; 
   const unit = runs[0]?.chart.unit ?? 'time';
   const values = runs.flatMap(({ chart }) => chart.points.map(({ value }) => value)).filter((value) => value > 0);
   const always = unit === 'time' ? USUAL : values.length === 0 ? [1] : [];
-  const [left, right] = [54, size.width - 66];
+  const [left, right] = [54, size.width - 66 - Math.max(0, ...runs.map(({ run }) => labelWidth(run ?? '')))];
   const y = logScale(Math.min(...values, ...always), Math.max(...values, ...always), [size.height - 27, 15]);
   const x = percentScale([left, right]);
   // Nothing is at the foot, where a logarithm has no place for it.
@@ -35,9 +35,9 @@ export function PercentilesChart({ group, size }: { readonly group: ChartGroup; 
     .digits(1)
     .x(({ percent }) => x(percent))
     .y(({ value }) => heightOf(value));
-  const ends = runs.flatMap(({ letter, chart }) => {
+  const ends = runs.flatMap(({ letter, run, chart }) => {
     const last = chart.points.at(-1);
-    return last ? [{ letter, value: last.value }] : [];
+    return last ? [{ letter, run, value: last.value }] : [];
   });
   const places = apart(
     ends.map(({ value }) => heightOf(value) + 4),
@@ -68,7 +68,7 @@ export function PercentilesChart({ group, size }: { readonly group: ChartGroup; 
           </text>
         ))}
       {runs.map(({ letter, chart }) => (
-        <g key={letter}>
+        <g key={letter} className={hueOfRun(letter)}>
           <path className={`${letter === 'A' ? 'ca' : 'cb'} main`} d={draw(chart.points) ?? undefined} />
           {chart.points
             .filter(({ percent }) => named.includes(percent))
@@ -77,9 +77,9 @@ export function PercentilesChart({ group, size }: { readonly group: ChartGroup; 
             ))}
         </g>
       ))}
-      {ends.map(({ letter, value }, index) => (
-        <text key={letter} className="endname" x={right + 8} y={places[index]}>
-          {withLetter(letter, formatAmount(value, unit))}
+      {ends.map(({ letter, run, value }, index) => (
+        <text key={letter} className={`endname ${hueOfRun(letter)}`} x={right + 8} y={places[index]}>
+          {withRun(run, formatAmount(value, unit))}
         </text>
       ))}
     </svg>

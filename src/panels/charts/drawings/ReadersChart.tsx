@@ -2,7 +2,7 @@ import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { formatCount } from '../../../base/i18n/format.ts';
 import { useText } from '../../../base/i18n/text.ts';
-import { ofKind, withLetter, type ChartOf, type ChartGroup, type Letter } from '../groups.ts';
+import { hueOfRun, ofKind, withRun, type ChartOf, type ChartGroup, type Letter } from '../groups.ts';
 import { labelWidth, type ChartSize } from '../dimensions.ts';
 
 /** A log with the names of its readers below it, and one that is so low that only their marks have room (px). */
@@ -10,9 +10,12 @@ const ROW_MAX = 46;
 const ROW_MIN = 16;
 const BAR = 10;
 const LINE = 14;
+/** The names of the rows are so much wider than other labels. */
+const BOLD = 1.12;
 
 type Row = {
   readonly letter: Letter;
+  readonly run: string | null;
   readonly chart: ChartOf<'readers'>;
   readonly log: ChartOf<'readers'>['logs'][number];
 };
@@ -20,20 +23,24 @@ type Row = {
 /** Each log as a bar, what the last reader has still to read outlined, and a mark where each reader goes on. */
 export function ReadersChart({ group, size }: { readonly group: ChartGroup; readonly size: ChartSize }): ReactNode {
   const text = useText();
-  const rows = ofKind(group, 'readers').flatMap(({ letter, chart }) =>
-    chart.logs.map((log): Row => ({ letter, chart, log })),
-  );
+  // The rows of one log stand together, so that a low chart shows both runs.
+  const rows = ofKind(group, 'readers')
+    .flatMap(({ letter, run, chart }) => chart.logs.map((log): Row => ({ letter, run, chart, log })))
+    .toSorted((a, b) => a.chart.logs.indexOf(a.log) - b.chart.logs.indexOf(b.log));
   // What has no room is in the table alone.
   const most = Math.floor(size.height / ROW_MIN);
   const shown = rows.length > most ? rows.slice(0, most - 1) : rows;
   const hidden = rows.length - shown.length;
   const pitch = Math.min(ROW_MAX, size.height / Math.max(1, shown.length + Math.sign(hidden)));
-  const nameOf = ({ letter, log }: Row): string => withLetter(letter, log.name);
+  const nameOf = ({ run, log }: Row): string => withRun(run, log.name);
   const first = Math.min(...shown.map(({ log }) => log.start));
   const last = Math.max(first + 1, ...shown.map(({ log }) => log.end));
   const x = scaleLinear(
     [first, last],
-    [Math.max(0, ...shown.map((row) => labelWidth(nameOf(row)))) + 18, size.width - labelWidth(formatCount(last)) - 10],
+    [
+      Math.max(0, ...shown.map((row) => BOLD * labelWidth(nameOf(row)))) + 18,
+      size.width - labelWidth(formatCount(last)) - 10,
+    ],
   );
   return (
     <svg
@@ -44,8 +51,12 @@ export function ReadersChart({ group, size }: { readonly group: ChartGroup; read
       aria-hidden="true"
     >
       {shown.map((row, at) => (
-        <g key={nameOf(row)} transform={`translate(0 ${at * pitch})`}>
-          <text className="rowname" x={4} y={BAR + 2}>
+        <g
+          key={`${row.letter ?? ''} ${row.log.name}`}
+          className={hueOfRun(row.letter)}
+          transform={`translate(0 ${at * pitch})`}
+        >
+          <text className={`rowname ${hueOfRun(row.letter)}`} x={4} y={BAR + 2}>
             {nameOf(row)}
           </text>
           <Log row={row} x={x} lines={Math.floor((pitch - BAR - 8) / LINE)} />

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../../base/i18n/text.ts';
 import { formatAmount } from '../amounts.ts';
-import { ofKind, withLetter, type ChartGroup, type RunChart } from '../groups.ts';
+import { hueOfRun, ofKind, type ChartGroup, type RunChart } from '../groups.ts';
 import { labelWidth, type ChartSize } from '../dimensions.ts';
 import { valueScale, type Scale } from '../scales.ts';
 
@@ -9,7 +9,7 @@ import { valueScale, type Scale } from '../scales.ts';
 const LINE = 12;
 const TWO_LINES = 22;
 /** In one line they stand so far apart (px). */
-const ASIDE = 48;
+const ASIDE = 38;
 
 /**
  * Which part each node got, beside what it could carry: A's bars are outlines, B's, or those of the only run, are
@@ -29,7 +29,7 @@ export function SharesChart({ group, size }: { readonly group: ChartGroup; reado
   const left = Math.max(26, ...nodes.map((node) => labelWidth(nameOf(runs, node)) + 8)) + 4;
   const x = valueScale(Math.max(0, ...bars.flatMap(({ part, capacity = 0 }) => [part, capacity])), 'part', [
     left,
-    size.width - (isTight ? 116 : 62),
+    size.width - (isTight ? 92 : 52),
   ]);
   return (
     <svg
@@ -93,7 +93,7 @@ function Row({ runs, node, top, height, isTight, x, end }: RowProps): ReactNode 
         const center = first + pitch * (index + 0.5);
         const width = Math.max(0, x(part) - x(0));
         return (
-          <g key={letter}>
+          <g key={letter} className={hueOfRun(letter)}>
             {letter === 'A' ? (
               <rect
                 className="ba"
@@ -107,11 +107,11 @@ function Row({ runs, node, top, height, isTight, x, end }: RowProps): ReactNode 
               <rect className="bb" x={x(0)} y={center - thick / 2} width={width} height={thick} rx={2} />
             )}
             <text
-              className="tick end"
+              className={`tick end ${hueOfRun(letter)}`}
               x={isTight ? end - (runs.length - 1 - index) * ASIDE : end}
               y={(isTight ? middle : center) + 4}
             >
-              {withLetter(letter, formatAmount(part, 'part'))}
+              {formatAmount(part, 'part')}
             </text>
             {capacity !== undefined && capacities.size > 1 ? (
               <path className="capacity" d={`M${x(capacity)} ${center - pitch / 2}v${pitch}`} />

@@ -11,6 +11,7 @@ function line(name: string, ...values: readonly number[]): ChartLine {
 function run(letter: Letter, ...lines: readonly ChartLine[]): RunChart<'lines'> {
   return {
     letter,
+    run: letter,
     names: plainNames,
     chart: { kind: 'lines', id: 'waiting', title: { key: 'title' }, unit: 'count', lines },
   };
@@ -26,8 +27,8 @@ function told(runs: readonly RunChart<'lines'>[], looked: string | null = null):
 }
 
 describe('of many lines', () => {
-  test('the one that reached the highest is heavy and named, the other run has its letter at its own highest: the mock’s A s4 and B', () => {
-    expect(told([run('A', ...four(40)), run('B', ...four(4))])).toEqual(['B s4 thin letter', 'A s4 heavy name']);
+  test('the one that reached the highest is heavy and named, the other run is named at its own highest', () => {
+    expect(told([run('A', ...four(40)), run('B', ...four(4))])).toEqual(['B s4 thin run', 'A s4 heavy name']);
   });
 
   test('those of the node that is looked at are heavy in both runs, and nothing else is named', () => {

@@ -7,8 +7,8 @@ export type DrawnLine = {
   readonly letter: Letter;
   readonly line: ChartLine;
   readonly isHeavy: boolean;
-  /** What stands at its end: its name, the letter of its run alone, or nothing. */
-  readonly label: 'name' | 'letter' | null;
+  /** What stands at its end: its name, the name of its run alone, or nothing. */
+  readonly label: 'name' | 'run' | null;
 };
 
 /** So few lines can all be told apart by their names. */
@@ -28,7 +28,7 @@ export function topLine(lines: readonly ChartLine[]): ChartLine | null {
 
 /**
  * All lines of all runs, the heavy ones last: those of the node that somebody looks at, else the one that reached the
- * highest. Of many lines only they are named; each other run has its letter at its own highest.
+ * highest. Of many lines only they are named; each other run has its own name at its own highest.
  * @param looked the node that is looked at, if any
  */
 export function drawnLines(runs: readonly RunChart<'lines'>[], looked: NodeId | null = null): readonly DrawnLine[] {
@@ -39,7 +39,7 @@ export function drawnLines(runs: readonly RunChart<'lines'>[], looked: NodeId | 
   const drawn = all.map(({ letter, line }): DrawnLine => {
     const isHeavy = heavy.includes(line);
     const isItsRuns = letter !== null && lookedAt.length === 0 && tops.includes(line);
-    return { letter, line, isHeavy, label: isHeavy || all.length <= FEW ? 'name' : isItsRuns ? 'letter' : null };
+    return { letter, line, isHeavy, label: isHeavy || all.length <= FEW ? 'name' : isItsRuns ? 'run' : null };
   });
   return drawn.toSorted((a, b) => Number(a.isHeavy) - Number(b.isHeavy));
 }

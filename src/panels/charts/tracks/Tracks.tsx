@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { Track } from '../../../../workers/core/model/presentation/chart.ts';
 import { windowEndMeasures } from '../window-end-measures.ts';
 import { useMeasures } from '../../../run/state/measures.ts';
-import { Past } from '../drawings/Past.tsx';
+import { TimeRows, type TimeRow } from '../drawings/TimeRows.tsx';
 import type { Scale } from '../scales.ts';
 import { useTimeWindow, type TimeWindow } from '../time-window.ts';
 import { TimeAxis } from '../drawings/TimeAxis.tsx';
@@ -116,9 +116,6 @@ function RunTracks({
   );
 }
 
-/** Words beside a drawing may be so much higher than it (px). */
-const WORDS = 100;
-
 type FigureProps = {
   readonly track: Track;
   readonly drawn: Track;
@@ -135,10 +132,13 @@ function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNod
   const text = useText();
   const [asTable, setAsTable] = useState(false);
   const finding = text(runtimeKey(track.finding.key), track.finding.args, sessionNames(session));
-  const heights = drawn.lanes.map(heightOf);
-  const height = heights.reduce((sum, each) => sum + each, 0) + 6;
-  const paper = height + WORDS;
-  const place = (at: number): string => `translate(0 ${heights.slice(0, at).reduce((sum, each) => sum + each, 3)})`;
+  const rows = drawn.lanes.map((lane): TimeRow => ({
+    key: lane.name.key,
+    height: heightOf(lane),
+    label: <span aria-hidden="true">{text(runtimeKey(lane.name.key), lane.name.args)}</span>,
+    grid: <LaneAxis lane={lane} x={x} />,
+    marks: <LaneMarks lane={lane} x={x} />,
+  }));
   return (
     <figure className="trackfigure">
       <figcaption>
@@ -159,42 +159,16 @@ function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNod
       {asTable ? (
         <FigureTable figures={track.figures} caption={finding} />
       ) : (
-        <div className="trackpaper" style={{ minHeight: height }}>
-          <svg className="chart laneaxes" width={x.range()[1]! + RIGHT} height={paper} aria-hidden="true">
-            {drawn.lanes.map((lane, at) => (
-              <g key={lane.name.key} transform={place(at)}>
-                <LaneAxis lane={lane} x={x} />
-              </g>
-            ))}
-          </svg>
-          <Past session={session} x={x} width={x.range()[1]! + RIGHT} height={paper} summary={finding}>
-            {bands.map(({ from, until, isByHand }) => {
-              const start = Math.max(x.range()[0]!, x(from));
-              return (
-                <rect
-                  key={from}
-                  className={isByHand ? 'outage hand' : 'outage'}
-                  x={start}
-                  width={Math.max(0, x(until ?? x.domain()[1]!) - start)}
-                  height={paper}
-                />
-              );
-            })}
-            {drawn.lanes.map((lane, at) => (
-              <g key={lane.name.key} transform={place(at)}>
-                <LaneMarks lane={lane} x={x} />
-              </g>
-            ))}
-          </Past>
-          <ul className="lanenames" aria-hidden="true">
-            {drawn.lanes.map((lane, at) => (
-              <li key={lane.name.key} style={{ height: heights[at] }}>
-                {text(runtimeKey(lane.name.key), lane.name.args)}
-              </li>
-            ))}
-          </ul>
-        </div>
+        <TimeRows session={session} x={x} rows={rows} summary={finding} behind={<Outages bands={bands} x={x} />} />
       )}
     </figure>
   );
+}
+
+function Outages({ bands, x }: Pick<FigureProps, 'bands' | 'x'>): ReactNode {
+  return bands.map(({ from, until, isByHand }) => {
+    const start = Math.max(x.range()[0]!, x(from));
+    const width = Math.max(0, x(until ?? x.domain()[1]!) - start);
+    return <rect key={from} className={isByHand ? 'outage hand' : 'outage'} x={start} width={width} height="100%" />;
+  });
 }

@@ -280,6 +280,8 @@ export type ChartReading = {
   readonly charts: readonly Chart[];
   /** Current warnings, such as an overloaded server, the most severe first. */
   readonly warnings: readonly TextRef[];
+  /** The protocol of each chart, in the order of `charts`. The kernel fills it in. */
+  readonly chartLayers?: readonly string[];
   /** All logs of a cluster, a row a server. */
   readonly logs?: readonly LogRow[];
   /** The rows of the activity timeline. */
