@@ -83,16 +83,23 @@ function reliability({ unit }: HeadlineSubject, text: Translate): Figure {
     about: text(unit === 'requests' ? 'headline.answered' : 'headline.delivered'),
     series: [{ name: '', value: (reading) => reading.reliability }],
     format: (value) => `${percentOf(value)}%`,
-    shown: ({ reliability: part, delivered, lost }) => {
-      const counts = text('headline.of', { delivered: formatCount(delivered), all: formatCount(delivered + lost) });
-      return part === null ? [] : [{ number: `${percentOf(part)}%`, unit: counts }];
+    shown: ({ reliability: part, delivered, lost, underWay }) => {
+      // A system that has stalled loses nothing, so its reliability alone would look fine.
+      const counts =
+        underWay === null
+          ? text('headline.of', { delivered: formatCount(delivered), all: formatCount(delivered + lost) })
+          : text('headline.open-and-lost', { open: formatCount(underWay), lost: formatCount(lost) });
+      if (part === null) return underWay ? [{ number: '–', unit: counts }] : [];
+      return [{ number: `${percentOf(part)}%`, unit: counts }];
     },
-    formula: ({ delivered, lost, reliability: part }) =>
-      text(unit === 'requests' ? 'headline.reliability.answers' : 'headline.reliability.formula', {
-        delivered: formatCount(delivered),
-        lost: formatCount(lost),
-        percent: percentOf(part ?? 0),
-      }),
+    formula: ({ delivered, lost, reliability: part, underWay }) =>
+      part === null
+        ? text('headline.none')
+        : text(unit === 'requests' ? 'headline.reliability.answers' : 'headline.reliability.formula', {
+            delivered: formatCount(delivered),
+            lost: formatCount(lost),
+            percent: percentOf(part),
+          }),
   };
 }
 

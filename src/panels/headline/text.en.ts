@@ -27,6 +27,7 @@ export const texts = {
   'headline.pieces.rate': 'pieces/s',
   'headline.batches.delay': 'sent to stored',
   'headline.batches.rate': 'batches/s',
+  'headline.open-and-lost': '{open} under way, {lost} lost',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

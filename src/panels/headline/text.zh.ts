@@ -26,4 +26,5 @@ export const texts = {
   'headline.pieces.rate': '块/秒',
   'headline.batches.delay': '发出到入库',
   'headline.batches.rate': '批/秒',
+  'headline.open-and-lost': '在途 {open}，丢失 {lost}',
 } as const;

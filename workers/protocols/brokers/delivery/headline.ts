@@ -6,5 +6,9 @@ import type { Ledger } from './ledger.ts';
 export const deliveryHeadline: Headline<Ledger> = {
   unit: 'messages',
   ...fold,
-  read: ({ delays }, metric) => ({ delays, lost: (metric('messagesLost') ?? 0) + (metric('messagesRefused') ?? 0) }),
+  read: ({ delays }, metric) => ({
+    delays,
+    lost: (metric('messagesLost') ?? 0) + (metric('messagesRefused') ?? 0),
+    underWay: (metric('messagesUnderWay') ?? 0) + (metric('messagesStored') ?? 0),
+  }),
 };

@@ -31,18 +31,26 @@ type Pending = {
   readonly had: readonly NodeId[];
 };
 
-type Timings = { readonly pending: Table<Pending>; readonly delays: DelaySamples; readonly lost: number };
+/** `begun` counts a message once for each receiver. */
+type Timings = {
+  readonly pending: Table<Pending>;
+  readonly delays: DelaySamples;
+  readonly begun: number;
+  readonly lost: number;
+};
 
 /** The timings while one event changes them. */
 class Stopwatch {
   pending: Table<Pending>;
   delays: DelaySamples;
+  begun: number;
   lost: number;
   readonly #event: TapeEvent;
 
-  constructor({ pending, delays, lost }: Timings, event: TapeEvent) {
+  constructor({ pending, delays, begun, lost }: Timings, event: TapeEvent) {
     this.pending = pending;
     this.delays = delays;
+    this.begun = begun;
     this.lost = lost;
     this.#event = event;
   }
@@ -60,6 +68,7 @@ class Stopwatch {
   #begin(key: string, client: NodeId | null, receivers: number): void {
     if (tableGet(this.pending, key)) return;
     this.pending = tableSet(this.pending, key, { since: this.#event.time, client, receivers, had: [] });
+    this.begun += receivers;
   }
 
   /** Counts once for each receiver, however often it is delivered. */
@@ -110,7 +119,7 @@ export function timedByNotes({ notes, observe, lost: moreLost, ...subject }: Tim
   return {
     ...subject,
     on: [...Object.keys(notes).sort(), 'intervention', ...(observe ? processInputs : [])],
-    initial: { pending: emptyTable(), delays: noDelays, lost: 0 },
+    initial: { pending: emptyTable(), delays: noDelays, begun: 0, lost: 0 },
     step(timings, event) {
       const watch = new Stopwatch(timings, event);
       for (const effect of event.effects) {
@@ -118,9 +127,12 @@ export function timedByNotes({ notes, observe, lost: moreLost, ...subject }: Tim
         else if (effect.kind === 'node' && !effect.up) watch.failAllOf(effect.node);
       }
       observe?.(watch, event);
-      return { pending: watch.pending, delays: watch.delays, lost: watch.lost };
+      return { pending: watch.pending, delays: watch.delays, begun: watch.begun, lost: watch.lost };
     },
-    read: ({ delays, lost }, metric) => ({ delays, lost: lost + (moreLost?.(metric) ?? 0) }),
+    read({ delays, begun, lost: failed }, metric) {
+      const lost = failed + (moreLost?.(metric) ?? 0);
+      return { delays, lost, underWay: begun - delays.histogram.count - lost };
+    },
   };
 }
 

@@ -9,5 +9,8 @@ export const balanceHeadline: Headline<DelaySamples> = {
   initial: noDelays,
   step: (delays, event) =>
     notesOf(event, 'balance.done').reduce((before, args) => withDelay(before, timeOf(args, 'took')), delays),
-  read: (delays, metric, worldView) => ({ delays, lost: metric('requestsDropped')! + lostForGood(worldView, 0) }),
+  read(delays, metric, worldView) {
+    const stranded = lostForGood(worldView, 0);
+    return { delays, lost: metric('requestsDropped')! + stranded, underWay: metric('requestsInSystem')! - stranded };
+  },
 };
