@@ -76,7 +76,19 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
       </GalleryBar>
       <main data-idle={isLoaded && kept.runs !== null}>
         {found ? (
-          <Results found={found} query={query} posters={posters} recent={recent} />
+          <>
+            <Results found={found} query={query} posters={posters} recent={recent} />
+            {found.scenarios.length > 0 ? null : (
+              <Topics
+                families={families}
+                chosen={null}
+                choose={(topic) => {
+                  setQuery('');
+                  setChosen(topic);
+                }}
+              />
+            )}
+          </>
         ) : (
           <>
             <KeptNotice kept={kept} />

@@ -63,7 +63,7 @@ export function LaneThumbnail({
           <path
             className="net"
             d={scene.links
-              .filter(({ spec }) => laneRole(choices, spec.ends) === role)
+              .filter(({ spec, curve }) => !curve.around && laneRole(choices, spec.ends) === role)
               .map(({ curve, line }) => pathOf(line ? piece(curve, 0, line.until) : curve))
               .join('')}
           />

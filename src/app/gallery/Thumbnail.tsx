@@ -9,6 +9,7 @@ import { drawLand } from '../../stage/paint/land.ts';
 import { layOut, type Layout } from '../../stage/layout/layout.ts';
 import { lanesOfScenario, LaneThumbnail } from './LaneThumbnail.tsx';
 import type { Poster } from './posters.ts';
+import { resultThumbnail } from './ResultThumbnail.tsx';
 import { SequenceThumbnail } from './SequenceThumbnail.tsx';
 
 /** The box that a thumbnail is drawn in; networks keep this far from its edges. */
@@ -32,6 +33,8 @@ export function Thumbnail({ scenario, poster }: Props): ReactNode {
     () => lanesOfScenario({ topology, processes }, { width: WIDTH, height: HEIGHT }),
     [topology, processes],
   );
+  const result = poster?.result && resultThumbnail(poster.result, { width: WIDTH, height: HEIGHT });
+  if (result) return result;
   // A chain has no shape to show.
   const isChain = topology.links.length < topology.nodes.length && (!scene || topology.nodes.length === 2);
   if (poster?.packets?.length && isChain) {

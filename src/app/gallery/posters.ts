@@ -1,11 +1,12 @@
 /**
  * The pictures of the gallery: a scenario's own run, a moment after the one at which it opens; of a recent run, where
- * it was left.
+ * it was left. Where all scenarios of a protocol would look alike, the picture is a result of the run.
  */
 import { useEffect, useState } from 'react';
 import type {
   Answer,
   BranchId,
+  Measures,
   Opening,
   PacketInFlight,
   RunInfo,
@@ -15,6 +16,7 @@ import { BRANCHES_MAX, HORIZONS_MAX } from '../../../workers/core/model/recordin
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
+import { appearanceOf, kindsIn } from '../../base/protocols/appearance.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 
 /**
@@ -35,7 +37,7 @@ const EVENTS_MAX = 100_000;
 const KEPT = 40;
 
 /** A moment of a run; of a network with few nodes also the packets of its story. */
-export type Poster = Opening & { readonly packets?: readonly PacketInFlight[] };
+export type Poster = Opening & { readonly packets?: readonly PacketInFlight[]; readonly result?: Measures | null };
 export type Posters = ReadonlyMap<string, Poster | null>;
 
 /** A network of at most so many nodes is pictured by the packets of so many events. */
@@ -50,18 +52,20 @@ const taken = new Map<string, Poster | null>();
 async function pictureOf(
   simulator: Simulator,
   opened: Answer<RunInfo>,
-  where: (run: RunInfo) => Promise<{ readonly branch: BranchId; readonly event: number }>,
+  where: (
+    run: RunInfo,
+  ) => Promise<{ readonly branch: BranchId; readonly event: number; readonly result?: Measures | null }>,
 ): Promise<Poster | null> {
   if (!opened.ok) return null;
   const { run } = opened.value;
-  const { branch, event } = await where(opened.value);
+  const { branch, event, result = null } = await where(opened.value);
   const chunk = await simulator.chunk({ run, branch, first: event + 1, length: 1, watch: null }, 'ahead');
   const isFew = opened.value.scenario.topology.nodes.length <= FEW_NODES;
   const story = isFew
     ? await simulator.chunk({ run, branch, first: 0, length: SEQUENCE_EVENTS, watch: null }, 'ahead')
     : null;
   await simulator.close(run);
-  return chunk && { ...chunk.opening, packets: story?.events.flatMap(packetsOf) ?? [] };
+  return chunk && { ...chunk.opening, result, packets: story?.events.flatMap(packetsOf) ?? [] };
 }
 
 function packetsOf({ effects, process, event }: TapeEvent): readonly PacketInFlight[] {
@@ -72,6 +76,30 @@ function packetsOf({ effects, process, event }: TapeEvent): readonly PacketInFli
   );
 }
 
+/** A result is taken so many times later than the last scripted event or the opening, and not before this time. */
+const RESULT_AFTER = 1.6;
+const RESULT_TIME_MIN = 2 * SECOND;
+
+/** Frames are drawn empty, and a chain or a full mesh has no shape of its own. */
+function looksAlike({ topology, processes }: Scenario): boolean {
+  const { nodes, links } = topology;
+  const hasShape = links.length >= nodes.length && 2 * links.length < nodes.length * (nodes.length - 1);
+  const kinds = [...kindsIn({ topology, processes }).values()];
+  return (
+    kinds.some(({ outline }) => outline === 'frame') || (!hasShape && kinds.every(({ column }) => column === undefined))
+  );
+}
+
+async function resultOf(simulator: Simulator, { run, scenario, charts, activity }: RunInfo): Promise<Measures | null> {
+  if (!(charts || activity) || !looksAlike(scenario)) return null;
+  const { opening, interventions, horizon } = scenario;
+  const last = Math.max(opening.time, ...interventions.map(({ at }) => at.time));
+  const time = Math.min(horizon, Math.max(RESULT_TIME_MIN, Math.round(last * RESULT_AFTER)));
+  const result = await simulator.measure(run, 0, await simulator.locate(run, 0, time));
+  const prefersCharts = scenario.processes.some(({ protocol }) => appearanceOf(protocol)?.opensAtCharts);
+  return result && prefersCharts ? { ...result, activity: [] } : result;
+}
+
 function posterOfScenario({ id, opening, horizon }: Scenario): Shot {
   const isEven = opening.speed === 'even';
   const time = opening.time + (opening.speed === 'even' ? 0 : Math.round(WATCHED * opening.speed * SECOND));
@@ -79,9 +107,10 @@ function posterOfScenario({ id, opening, horizon }: Scenario): Shot {
     name: id,
     async take(simulator) {
       const opened = await simulator.open({ scenario: id, keyframeBudget: KEYFRAME_BUDGET });
-      const picture = await pictureOf(simulator, opened, async ({ run }) => ({
+      const picture = await pictureOf(simulator, opened, async (info) => ({
         branch: 0,
-        event: (await simulator.locate(run, 0, Math.min(horizon, time))) + (isEven ? STEPS : 0),
+        result: await resultOf(simulator, info),
+        event: (await simulator.locate(info.run, 0, Math.min(horizon, time))) + (isEven ? STEPS : 0),
       }));
       return picture && { ...picture, time: isEven ? picture.time : Math.max(picture.time, time) };
     },
