@@ -42,6 +42,10 @@ test('steps through Kafka follow a key from its hash to its consumer, and with a
   await expect(button(page, 'Break it')).toBeVisible();
   const first = await step(page);
   expect([await step(page), await step(page)]).toEqual([first + 1, first + 2]);
+
+  // What is kept for a reload is a recording, as a link is.
+  await page.reload();
+  await expect(stepBy.getByRole('button', { pressed: true })).toHaveText(['Kafka', 'Raft', 'TCP']);
 });
 
 test('a legend has at most six entries until the others are asked for', async ({ page }) => {

@@ -212,6 +212,7 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
       now.branches !== before.branches ||
       now.branch !== before.branch ||
       now.selection !== before.selection ||
+      now.hidden !== before.hidden ||
       (before.playing && !now.playing);
     const doing = now.positions !== before.positions || now.comment !== before.comment;
     if (done || doing) touchedSessions.add(first);

@@ -30,7 +30,7 @@ import type { ScreenOptions } from '../playback/screen.ts';
 import { openRun, type Source } from '../state/source.ts';
 import type { Stop } from '../playback/shared-clock.ts';
 import type { Selection, Session, SessionState } from '../state/types.ts';
-import { haveSameLayers } from '../state/layers.ts';
+import { haveSameLayers, hiddenAmong, hiddenAtFirst } from '../state/layers.ts';
 
 export type SessionOptions = {
   readonly clock?: AnimationClock;
@@ -156,8 +156,7 @@ export class OpenSession implements Session {
       positions: recorded?.positions ?? {},
       comment: recorded?.comment ?? '',
       story,
-      // A story is told in whatever layer it needs.
-      hidden: story ? [] : (facts.belowSubject ?? []),
+      hidden: recorded?.hidden ? hiddenAmong(facts, recorded.hidden) : hiddenAtFirst(facts, story),
       hover: null,
       tool: 'select',
       drawer,

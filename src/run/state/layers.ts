@@ -4,3 +4,21 @@ import type { SessionState } from './types.ts';
 export function haveSameLayers(one: SessionState, other: SessionState): boolean {
   return layersOf(one.info.scenario).join() === layersOf(other.info.scenario).join();
 }
+
+/** A story is told in whatever layer it needs. */
+export function hiddenAtFirst(
+  { belowSubject = [] }: Pick<SessionState['info'], 'belowSubject'>,
+  story: SessionState['story'],
+): readonly string[] {
+  return story ? [] : belowSubject;
+}
+
+/** The hidden layers of a link or a file, which may name any. At least one layer stays. */
+export function hiddenAmong(
+  { scenario }: Pick<SessionState['info'], 'scenario'>,
+  named: readonly string[],
+): readonly string[] {
+  const all = layersOf(scenario);
+  const hidden = all.filter((layer) => named.includes(layer));
+  return hidden.length < all.length ? hidden : [];
+}

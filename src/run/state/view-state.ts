@@ -1,10 +1,11 @@
 import type { RecordingExtras, ViewState } from '../../../workers/service/contract.ts';
 import { EVENTS_MAX } from '../../../workers/core/model/recording-limits.ts';
+import { hiddenAtFirst } from './layers.ts';
 import type { Session } from './types.ts';
 
 /** How a run is before somebody's eyes, as far as that is not how its scenario opens. */
 export function viewStateOf({ store, player }: Session): ViewState {
-  const { info, selection, speed, positions, undone = [], story } = store.getState();
+  const { info, selection, speed, positions, undone = [], hidden = [], story } = store.getState();
   const { opening } = info.scenario;
   const { time } = player.playhead;
   const asOpened =
@@ -15,6 +16,7 @@ export function viewStateOf({ store, player }: Session): ViewState {
     ...(speed === opening.speed ? {} : { speed }),
     ...(Object.keys(positions).length === 0 ? {} : { positions }),
     ...(undone.length === 0 ? {} : { undone }),
+    ...(hidden.join() === hiddenAtFirst(info, story).join() ? {} : { hidden }),
     ...(story && { story }),
   };
 }

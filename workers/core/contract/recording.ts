@@ -27,6 +27,8 @@ export type ViewState = {
   readonly positions?: { readonly [node: NodeId]: readonly [x: number, y: number] };
   /** Branches that were undone, the latest last. */
   readonly undone?: readonly BranchId[];
+  /** The layers that are not shown. */
+  readonly hidden?: readonly string[];
   /** The story in progress. */
   readonly story?: StoryAt;
 };

@@ -44,6 +44,7 @@ const viewState = {
   speed: v.exactOptional(speedSchema),
   positions: v.exactOptional(tableOf(v.strictTuple([coordinate, coordinate]))),
   undone: v.exactOptional(v.array(whole)),
+  hidden: v.exactOptional(list(name, 100)),
   story: v.exactOptional(
     object({ id: name, step: numberOfEvent, told: list(object({ branch: whole, event: numberOfEvent, time }), 100) }),
   ),
