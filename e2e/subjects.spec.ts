@@ -5,6 +5,11 @@ import { expect, testInOpenPage as test } from './support/test.ts';
 test('weighted servers show their weights', async ({ page }) => {
   await openScenario(page, 'balance-weighted');
   await expect(network(page).first().locator('[data-weight]')).toHaveText(['6', '1', '1', '1', '1', '1', '1']);
+  await expect(
+    network(page)
+      .first()
+      .getByRole('button', { name: /^S1, .*weight 6/ }),
+  ).toBeVisible();
 });
 
 test('the links of BGP say who is whose customer', async ({ page }) => {
@@ -12,6 +17,12 @@ test('the links of BGP say who is whose customer', async ({ page }) => {
   const stage = network(page).first();
   await expect(stage.getByText(/^customer of .?West/)).toHaveCount(2);
   await expect(stage.getByText('peers')).toHaveCount(1);
+  await expect(stage.getByRole('button', { name: /^Link .*customer of .?West/ })).toHaveCount(2);
+});
+
+test('Kafka marks the committed offset and the lag in each partition that has records', async ({ page }) => {
+  await openStoppedAt(page, 'broker-partitions', '7 s');
+  await expect(network(page).locator('.lag text')).toHaveText(['committed 20', 'lag 8', 'committed 30', 'lag 12']);
 });
 
 test('a broadcast shows who has the latest message, and the tree by which it came', async ({ page }) => {

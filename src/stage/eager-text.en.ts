@@ -54,6 +54,8 @@ export const texts = {
   'stage.island.none': '{has} of {of}, no majority',
   'stage.island.short': '{has}/{of}',
   'stage.island.short-majority': '{has}/{of}, a majority',
+  'stage.log.committed': 'committed {offset}',
+  'stage.log.lag': 'lag {lag}',
 };
 
 declare module '../base/i18n/keys.ts' {

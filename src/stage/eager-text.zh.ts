@@ -54,4 +54,6 @@ export const texts = {
   'stage.island.none': '{of} 台中的 {has} 台，不到多数',
   'stage.island.short': '{has}/{of}',
   'stage.island.short-majority': '{has}/{of}，多数派',
+  'stage.log.committed': '已提交 {offset}',
+  'stage.log.lag': '积压 {lag}',
 };

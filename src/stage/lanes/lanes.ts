@@ -101,7 +101,7 @@ function wayAround(a: NodeMark, b: NodeMark): Curve | null {
   };
   const [from, to] = [endOf(a), endOf(b)];
   const height = edge + side * (CLEAR + 0.7 * Math.abs(endOf(other).y - edge));
-  return { from, first: { x: from.x, y: height }, second: { x: to.x, y: height }, to, straight: false };
+  return { from, first: { x: from.x, y: height }, second: { x: to.x, y: height }, to, straight: false, around: true };
 }
 
 /** Between frames of one column that are no neighbours: a bow at their left, past those between them. */

@@ -4,6 +4,7 @@ import type { Queue } from '../../../workers/core/model/presentation/view.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { huesOf } from '../../base/ui/hues.ts';
+import type { NodeAt } from '../../run/state/types.ts';
 import { textWidth } from '../layout/geometry.ts';
 import type { NodeMark } from '../scene/scene.ts';
 import './logs.css';
@@ -20,13 +21,27 @@ const GAP = 3;
 const LETTERS = 11;
 const CHIP = 16;
 const CELL_MAX = 26;
-/** A row that is so high has the offsets above its cells. */
-const WITH_OFFSETS = 40;
+/** Rows that are so high have the offsets above their cells, and the committed offset and the lag below them. */
+const WITH_OFFSETS = 36;
+const WITH_LAG = 48;
+const LINE = 12;
+
+/** For each log, the committed offset of the reader that is farthest behind. */
+export function committedIn(nodes: readonly NodeAt[]): ReadonlyMap<string, number> {
+  const lowest = new Map<string, number>();
+  for (const { up, processes } of nodes) {
+    for (const { log, offset } of up ? processes.flatMap(({ view }) => view.committed ?? []) : []) {
+      lowest.set(log, Math.min(offset, lowest.get(log) ?? offset));
+    }
+  }
+  return lowest;
+}
 
 export function drawLogs(
   group: Group,
   logs: readonly Queue[],
   { box: { halfWidth, halfHeight }, spec }: NodeMark,
+  committed: ReadonlyMap<string, number>,
 ): void {
   const hues = huesOf(logs.map(({ name }) => name));
   const groupOf = ({ name, look }: Queue): Group =>
@@ -53,7 +68,7 @@ export function drawLogs(
   if (pitch < GAP + 1) return;
   led.forEach((log, at) => {
     const row = { left: isRoomy ? chips.right + PAD : left, right, middle: top + (at + 0.5) * pitch, height: pitch };
-    drawLed(groupOf(log), log, row, isRoomy);
+    drawLed(groupOf(log), log, row, isRoomy, committed.get(log.name));
   });
 }
 
@@ -88,11 +103,21 @@ function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first
   }
 }
 
-/** The log's name, and its newest records from left to right. Those with the key of the last one are outlined. */
-function drawLed(group: Group, { name, says, cells, length }: Queue, row: Row, isRoomy: boolean): void {
+/**
+ * The log's name, and its newest records from left to right.
+ * Those with the key of the last one are outlined, and those before the committed offset are grey.
+ */
+function drawLed(
+  group: Group,
+  { name, says, cells, length }: Queue,
+  row: Row,
+  isRoomy: boolean,
+  committed: number | undefined,
+): void {
   const hasOffsets = row.height >= WITH_OFFSETS;
-  const height = Math.min(CELL_MAX, row.height - GAP);
-  const middle = row.middle + (hasOffsets ? 6 : 0);
+  const [above, below] = [hasOffsets ? LINE : 0, row.height >= WITH_LAG ? LINE : 0];
+  const height = Math.min(CELL_MAX, row.height - GAP - above - below);
+  const middle = row.middle + (above - below) / 2;
   const title = isRoomy && says ? `${name} ${translate(runtimeKey(says.key), says.args ?? {})}` : name;
   const start = row.left + textWidth(title, LETTERS, true) + PAD;
   drawLabel(group.append('g').attr('class', 'tag'), title, { left: row.left, right: start, middle, height });
@@ -107,11 +132,19 @@ function drawLed(group: Group, { name, says, cells, length }: Queue, row: Row, i
       .attr('y', middle + 4)
       .text(translate('stage.log.empty'));
   }
+  const leftOf = (at: number): number => start + 2 * GAP + at * (width + GAP);
+  const isDone = (offset = Infinity): boolean => offset < (committed ?? 0);
+  if (committed !== undefined && below > 0 && shown.length > 0) {
+    const left = leftOf(shown.filter(({ offset }) => isDone(offset)).length) - GAP / 2;
+    const line = { left, right: leftOf(shown.length) - GAP, middle: middle + (height + LINE) / 2 + 1, height: LINE };
+    drawLag(group.append('g').attr('class', 'lag'), committed, length, line);
+  }
   shown.forEach(({ text, state, offset }, at) => {
-    const left = start + 2 * GAP + at * (width + GAP);
+    const left = leftOf(at);
     const cell = group
       .append('g')
       .attr('class', `record ${state}`)
+      .classed('done', isDone(offset))
       .classed('same', text === cells.at(-1)!.text);
     drawLabel(cell, text, { left, right: left + width, middle, height });
     if (!hasOffsets || offset === undefined) return;
@@ -122,4 +155,29 @@ function drawLed(group: Group, { name, says, cells, length }: Queue, row: Row, i
       .attr('y', middle - height / 2 - 4)
       .text(offset);
   });
+}
+
+/** A triangle at the committed offset, and a bracket from there to the end of the log. */
+function drawLag(group: Group, committed: number, end: number, { left, right, middle }: Row): void {
+  const write = (text: string, x: number, anchor: string) =>
+    group
+      .append('text')
+      .attr('x', x)
+      .attr('y', middle + 4)
+      .attr('text-anchor', anchor)
+      .text(text);
+  group
+    .append('path')
+    .attr('class', 'committed')
+    .attr('d', `M${left} ${middle - 6}l4.5 7h-9z`);
+  write(translate('stage.log.committed', { offset: committed }), left - 8, 'end');
+  if (committed >= end) return;
+  const lag = translate('stage.log.lag', { lag: end - committed });
+  const [centre, half] = [(left + 8 + right) / 2, textWidth(lag, LETTERS, true) / 2 + GAP];
+  write(lag, Math.max(centre, left + 8 + half), 'middle').attr('class', 'count');
+  if (centre + half >= right) return;
+  group
+    .append('path')
+    .attr('class', 'bracket')
+    .attr('d', `M${left + 8} ${middle}H${centre - half}M${centre + half} ${middle}H${right}v-5`);
 }

@@ -1,6 +1,8 @@
 /** The entry of the lanes' chunk, which is loaded with the first node whose kind has a column. */
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
+import { formatNumber } from '../../base/i18n/format.ts';
+import { translate } from '../../base/i18n/text.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, NodeAt } from '../../run/state/types.ts';
 import type { RequestQueue } from '../../../workers/core/model/presentation/view.ts';
@@ -87,7 +89,11 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
     get hasCandidates() {
       return [...choices.roles.values()].some((lanes) => [...lanes.values()].includes('cand'));
     },
-    outText: (node) => outText(choices, node),
+    description(node) {
+      const weight = choices.weights.get(node);
+      const weighed = weight === undefined ? '' : `${translate('stage.lane.weight')} ${formatNumber(weight, 2)}`;
+      return [outText(choices, node), weighed].filter(Boolean).join(translate('stage.separator'));
+    },
   };
 }
 

@@ -6,7 +6,7 @@ import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { textWidth, type Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { HEAD } from './frames.ts';
-import { drawLogs } from './logs.ts';
+import { committedIn, drawLogs } from './logs.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import './sources.css';
 
@@ -15,12 +15,8 @@ export type QueueLayer = {
   /** @param width of the stage (px) */ draw(scene: Scene, frame: Frame, width: number): void;
 };
 
-type Drawn = {
-  readonly queues: readonly Queue[];
-  readonly box: Box;
-  readonly width: number;
-  readonly language: string;
-};
+/** Most events give a node new queues that look the same, so their `content` is compared. */
+type Drawn = { readonly queues: readonly Queue[]; readonly content: string; readonly box: Box; readonly rest: string };
 type Group = ReturnType<typeof select<SVGGElement, unknown>>;
 
 export function mountQueues(svg: SVGSVGElement): QueueLayer {
@@ -29,6 +25,7 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
   return {
     draw(scene, { nodes }, width) {
       const states = new Map(nodes.map((node) => [node.spec.id, node]));
+      const committed = committedIn(nodes);
       layer
         .selectAll<SVGGElement, NodeMark>('g.of')
         .data(
@@ -37,26 +34,22 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
         )
         .join((enter) => enter.append('g').attr('class', 'of'))
         .each(function drawNode(mark) {
-          const next = { queues: queuesOf(states, mark.spec.id), box: mark.box, width, language: currentLanguage() };
+          const queues = queuesOf(states, mark.spec.id);
+          const offsets = queues.map(({ name, isLog }) => (isLog ? committed.get(name) : undefined));
+          const rest = `${width} ${currentLanguage()} ${offsets.join()}`;
           const last = drawn.get(this);
-          if (
-            last?.queues === next.queues &&
-            last.box === next.box &&
-            last.width === width &&
-            last.language === next.language
-          ) {
-            return;
-          }
-          drawn.set(this, next);
+          const content = last?.queues === queues ? last.content : JSON.stringify(queues);
+          drawn.set(this, { queues, content, box: mark.box, rest });
+          if (last?.box === mark.box && last.content === content && last.rest === rest) return;
           const group = select<SVGGElement, unknown>(this);
           group
             .attr('transform', `translate(${mark.box.x.toFixed(1)} ${mark.box.y.toFixed(1)})`)
             .selectChildren()
             .remove();
-          if (mark.outline === 'frame' && next.queues.some(({ isLog }) => isLog)) drawLogs(group, next.queues, mark);
+          if (mark.outline === 'frame' && queues.some(({ isLog }) => isLog)) drawLogs(group, queues, mark, committed);
           else if (mark.outline === 'frame') {
-            drawFrame(group, scene.lanes?.band ? unnamed(next.queues) : next.queues, mark, labelsAt(mark, scene.nodes));
-          } else drawBeside(group, next.queues, mark, roomAt(mark, scene.nodes, width));
+            drawFrame(group, scene.lanes?.band ? unnamed(queues) : queues, mark, labelsAt(mark, scene.nodes));
+          } else drawBeside(group, queues, mark, roomAt(mark, scene.nodes, width));
         });
     },
   };

@@ -25,6 +25,8 @@ export type Curve = {
    * before it.
    */
   readonly bend?: Bend;
+  /** It leads around nodes that stand between its ends. */
+  readonly around?: true;
 };
 
 type Bend = { readonly at: Point; readonly share: number };

@@ -151,7 +151,8 @@ function drawBody(
   crack: 'opening' | 'open' | null,
 ): void {
   if (appearance.cut === null && !appearance.selected && !appearance.focused) {
-    drawWhole(element, curve, until);
+    if (appearance.folded) drawFolded(element, curve);
+    else drawWhole(element, curve, until);
     return;
   }
   const whole = pathOf(curve);
@@ -205,6 +206,22 @@ function drawWhole(element: SVGGElement, curve: Curve, until: number): void {
   group.selectChildren().remove();
   group.append(whole.tag).attr('class', 'hit').attr(whole.attribute, whole.value);
   group.append(seen.tag).attr('class', 'net').attr(seen.attribute, seen.value);
+}
+
+/** A folded link keeps a stub of this length at each end (px). */
+const STUB = 26;
+
+/** Two stubs, and between them a trace that the style brings out when somebody points at the link or cuts links. */
+function drawFolded(element: SVGGElement, curve: Curve): void {
+  const share = Math.min(0.5, STUB / (lengthOf(curve) || 1));
+  const group = select(element);
+  group.selectChildren().remove();
+  group.append('path').attr('class', 'hit').attr('d', pathOf(curve));
+  group.append('path').attr('class', 'net folded').attr('d', pathOf(curve));
+  group
+    .append('path')
+    .attr('class', 'net')
+    .attr('d', pathOf(piece(curve, 0, share)) + pathOf(piece(curve, 1 - share, 1)));
 }
 
 type Gap = { readonly start: number; readonly end: number };

@@ -189,9 +189,13 @@ export class Appearance {
 
   /** What the ends of a link are to each other, in words; empty where neither end says. */
   relationOn({ id, ends }: LinkSpec): string {
-    const views = ends.flatMap((end) => this.nodeAt(end)?.processes ?? []);
-    const says = views.flatMap(({ view }) => view.relations ?? []).find(({ link }) => link === id)?.says;
-    return says ? translate(runtimeKey(says.key), says.args, this.names) : '';
+    for (const end of ends) {
+      for (const { view } of this.nodeAt(end)?.processes ?? []) {
+        const says = view.relations?.find(({ link }) => link === id)?.says;
+        if (says) return translate(runtimeKey(says.key), says.args, this.names);
+      }
+    }
+    return '';
   }
 
   badgeOf(id: NodeId): string | undefined {

@@ -31,6 +31,6 @@ export type LaneView = {
   readonly watches: boolean;
   /** Nodes stand in rows below a line of tickets. */
   readonly hasBand: boolean;
-  /** Why a server gets nothing; empty for one that does. */
-  outText(node: NodeId): string;
+  /** A server's weight, and why it gets nothing; empty where neither is said. */
+  description(node: NodeId): string;
 };

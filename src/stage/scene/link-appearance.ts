@@ -19,6 +19,8 @@ export type LinkAppearance = {
   readonly oneWay: 0 | 1 | null;
   readonly selected: boolean;
   readonly focused: boolean;
+  /** Only its ends stand out: it leads around other nodes, and would cross their links. */
+  readonly folded: boolean;
   /** The crack opens before one's eyes, because one's hand has just made it. */
   readonly opening: boolean;
 };
@@ -33,7 +35,10 @@ type LinkFacts = {
   readonly tree: boolean;
   /** It leads to a client. */
   readonly faint: boolean;
+  readonly folded: boolean;
   readonly lane: LaneRole | null;
+  /** What its ends are to each other, in words. */
+  readonly relation: string;
   readonly search: string;
   readonly language: string;
 };
@@ -78,13 +83,14 @@ export class LinkAppearances {
               cut: cut !== null,
               sel: facts.selected,
             }),
-            name: [nameOfLink(link, cut, costs), ...(lane ? [translate(`stage.lane.${lane}`)] : [])].join(
-              translate('stage.separator'),
-            ),
+            name: [nameOfLink(link, cut, costs), facts.relation, lane ? translate(`stage.lane.${lane}`) : '']
+              .filter(Boolean)
+              .join(translate('stage.separator')),
             cut: cut?.at ?? null,
             oneWay: cut?.oneWay ?? null,
             selected: facts.selected,
             focused: facts.focused,
+            folded: facts.folded,
             opening: cut !== null && opening(id),
           };
     this.known.set(id, { key, appearance, link, facts });
@@ -107,6 +113,8 @@ export class LinkAppearances {
       faint:
         ends.some(({ kind }) => kind.end) &&
         (appearance.attention.lanes?.hasBand || ends.some(({ outline }) => outline === 'disc')),
+      folded: link.curve.around === true,
+      relation: appearance.relationOn(link.spec),
       lane: appearance.attention.lanes?.roleOf(link) ?? null,
       language: currentLanguage(),
     };

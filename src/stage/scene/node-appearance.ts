@@ -144,7 +144,7 @@ export class NodeAppearances {
   private inputsOf(node: NodeMark, words: NodeWords | null, place: LabelOffset | undefined): NodeInputs {
     const { id } = node.spec;
     const at = this.appearance.nodeAt(id);
-    const out = this.appearance.attention.lanes?.outText(id) ?? '';
+    const out = this.appearance.attention.lanes?.description(id) ?? '';
     return {
       at,
       node,

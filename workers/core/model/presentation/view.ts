@@ -30,6 +30,8 @@ export type View = {
    * the node.
    */
   readonly queues?: readonly Queue[];
+  /** The offsets that readers have committed at this node. The stage marks each at the leader of the log of that name. */
+  readonly committed?: readonly { readonly log: string; readonly offset: number }[];
   /** A load balancer's last choice, drawn on the lanes to the servers. */
   readonly choice?: LaneChoice;
   /** A short status below the role, such as the number of votes still needed. */

@@ -3,6 +3,7 @@ import { tableForEach, tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
+import { offsetKey } from './broker/offsets.ts';
 import { registrationOf } from './metadata.ts';
 import { isInternal, topicOf } from './topics.ts';
 import type { Message } from './messages.ts';
@@ -79,6 +80,18 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
   return hasSeveralTopics(tableKeys(state.metadata.partitions))
     ? rows
     : rows.map((row) => ({ ...row, name: shortName(row.name) }));
+}
+
+/** What the groups that this broker coordinates have committed. */
+function committedAt({ groups, offsets, metadata }: BrokerState): NonNullable<View['committed']> {
+  const partitions = tableKeys(metadata.partitions);
+  const isWhole = hasSeveralTopics(partitions);
+  return tableKeys(groups).flatMap((group) =>
+    partitions.flatMap((partition) => {
+      const offset = tableGet(offsets, offsetKey(group, partition))?.offset;
+      return offset === undefined ? [] : [{ log: isWhole ? partition : shortName(partition), offset }];
+    }),
+  );
 }
 
 /** Who has each partition, and how far this broker's copy goes: two tables, as one would be too wide. */
@@ -245,7 +258,9 @@ function projectClient(state: ClientState): View {
 function projectServer(state: BrokerState): View {
   const isActive = state.sessions.length > 0;
   const numbers = { controller: isActive ? 1 : 0 };
-  if (registrationOf(state.metadata, state.id)) return { glyph: 'broker', queues: partitionsOf(state), numbers };
+  if (registrationOf(state.metadata, state.id)) {
+    return { glyph: 'broker', queues: partitionsOf(state), committed: committedAt(state), numbers };
+  }
   return { glyph: 'controller', numbers, says: { key: isActive ? 'kafka.says.active' : 'kafka.says.standby' } };
 }
 
