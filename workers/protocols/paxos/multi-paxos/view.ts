@@ -11,6 +11,7 @@ function isPropose(request: Json): request is Extract<Request, { kind: 'propose'
 /** How Multi-Paxos looks and how heavy its notes are: in the colours of single-decree Paxos. */
 export const multiPaxosAppearance: ProtocolAppearance<Message> = {
   spelling: 'Multi-Paxos',
+  pseudocode: true,
   nodes: { disc: { name: 'multi-paxos.node.server', outline: 'disc' } },
   glyphs: {
     Prepare: { shape: 'triangle', hue: 'orange', line: 'dashed' },
