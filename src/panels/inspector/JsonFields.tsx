@@ -1,9 +1,15 @@
-import type { ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import type { Json } from '../../../workers/core/util/json.ts';
+import { NamesContext, plainNames, type DisplayNames } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
 
 /** Items of a list that are shown at once. */
 const ITEMS = 50;
+
+/** Fields with what a user or a program has written, which may equal a node's id by chance. */
+const PAYLOADS: ReadonlySet<string> = new Set(['body', 'command', 'data', 'key', 'payload', 'text', 'value']);
+
+const namesIn = (field: string, names: DisplayNames): DisplayNames => (PAYLOADS.has(field) ? plainNames : names);
 
 type Props = {
   readonly value: Json;
@@ -17,8 +23,9 @@ type Props = {
  */
 export function JsonFields({ value, without, note }: Props): ReactNode {
   const text = useText();
+  const names = use(NamesContext);
   const entries = entriesOf(value)?.filter(([name]) => name !== without);
-  if (!entries) return <p className="mono">{shown(value)}</p>;
+  if (!entries) return <p className="mono">{shown(value, plainNames)}</p>;
   return (
     <dl className="pairs">
       {entries.slice(0, ITEMS).map(([name, inner]) =>
@@ -26,7 +33,7 @@ export function JsonFields({ value, without, note }: Props): ReactNode {
           <div key={name}>
             <dt>{name}</dt>
             {note ? <dd className="note">{note(name)}</dd> : null}
-            <dd className="value">{shown(inner)}</dd>
+            <dd className="value">{shown(inner, namesIn(name, names))}</dd>
           </div>
         ) : (
           <div key={name} className="inner">
@@ -38,7 +45,9 @@ export function JsonFields({ value, without, note }: Props): ReactNode {
                     count: entriesOf(inner)!.length,
                   })}
                 </summary>
-                <JsonFields value={inner} />
+                <NamesContext value={namesIn(name, names)}>
+                  <JsonFields value={inner} />
+                </NamesContext>
               </details>
             </dd>
           </div>
@@ -69,11 +78,13 @@ function isPlain(value: Json): boolean {
   );
 }
 
-function shown(value: Json): string {
+/** A node's id is shown as the node's label. */
+function shown(value: Json, names: DisplayNames): string {
   if (value === null) return '–';
+  if (typeof value === 'string') return names.node(value);
   if (typeof value !== 'object') return String(value);
   const entries = entriesOf(value)!;
   return Array.isArray(value)
-    ? entries.map(([, inner]) => shown(inner)).join(', ') || '[]'
-    : entries.map(([name, inner]) => `${name} ${shown(inner)}`).join(', ') || '{}';
+    ? entries.map(([, inner]) => shown(inner, names)).join(', ') || '[]'
+    : entries.map(([name, inner]) => `${name} ${shown(inner, namesIn(name, names))}`).join(', ') || '{}';
 }

@@ -120,7 +120,8 @@ const CellView = memo(DrawnCell, (before, after) => {
 function DrawnCell({ session, cell, end }: CellProps): ReactNode {
   const names = sessionNames(session);
   const { node, nodes, style } = cell;
-  const value = cell.value ?? '';
+  const label = useLabel();
+  const value = cell.isText ? label(String(cell.value)) : (cell.value ?? '');
   const named = node === undefined ? value : style === 'code' ? names.node(node) : names.long(node);
   const shown = nodes ? listText(nodes, names, String(value)) : named;
   const light = (id: NodeId | null): void => names.light?.(id);

@@ -7,6 +7,8 @@ export type NodeList = readonly { readonly node: NodeId; readonly value?: number
 /** One cell of a table. With `node`, pointing at the cell highlights that node on the stage. */
 export type Cell = {
   readonly value: string | number | null;
+  /** The value is the key of a text. */
+  readonly isText?: true;
   /** Nodes that are listed before the value. */
   readonly nodes?: NodeList;
   readonly node?: NodeId;

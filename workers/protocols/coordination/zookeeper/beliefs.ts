@@ -44,6 +44,10 @@ function rowsOf(
   ];
 }
 
+function cellOf(value: Cell['value']): Cell {
+  return String(value).startsWith('zookeeper.belief.') ? { value, isText: true } : { value };
+}
+
 function tableOf(rows: readonly Row[]): Panel {
   return {
     kind: 'table',
@@ -57,9 +61,9 @@ function tableOf(rows: readonly Row[]): Panel {
     rows: rows.map(([about, believed, truth]) => ({
       highlight: believed !== truth,
       cells: [
-        { value: about },
-        { value: believed },
-        { value: truth, ...(believed !== truth && { style: 'strong' as const }) },
+        cellOf(about),
+        cellOf(believed),
+        { ...cellOf(truth), ...(believed !== truth && { style: 'strong' as const }) },
       ],
     })),
   };
