@@ -10,6 +10,7 @@ export const mqttAppearance: ProtocolAppearance<Message, Request> = {
   spelling: 'MQTT',
   title: { en: 'MQTT', zh: 'MQTT 协议' },
   models: 'mosquitto 2.0.20',
+  stepsAtNotes: true,
   nodes: {
     producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
     broker: { name: 'broker.node.broker', outline: 'frame', column: 1, setting: 'broker' },

@@ -10,6 +10,7 @@ export const rabbitmqAppearance: ProtocolAppearance<Message> = {
   spelling: 'RabbitMQ',
   title: { en: 'RabbitMQ', zh: 'RabbitMQ 消息队列' },
   models: ({ version }) => `RabbitMQ ${typeof version === 'string' ? version : '4.2'}`,
+  stepsAtNotes: true,
   nodes: {
     producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
     broker: { name: 'broker.node.broker', outline: 'frame', column: 1, abreast: true, setting: 'brokers' },

@@ -10,6 +10,7 @@ export const zeromqAppearance: ProtocolAppearance<Message> = {
   spelling: 'ZeroMQ',
   title: { en: 'ZeroMQ', zh: 'ZeroMQ 套接字' },
   models: 'libzmq 4.3.5',
+  stepsAtNotes: true,
   nodes: {
     producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
     worker: { name: 'zeromq.node.worker', outline: 'tag', column: 1, setting: 'workers' },

@@ -30,6 +30,7 @@ function called(message: Message): string {
 /** How the registry looks and how heavy its notes are. */
 export const consulAppearance: ProtocolAppearance<Message, Request> = {
   models: 'Consul 1.7',
+  stepsAtNotes: true,
   title: { en: 'Consul', zh: 'Consul 注册中心' },
   nodes: {
     reader: { name: 'consul.node.reader', outline: 'frame', column: 0, setting: 'readers' },

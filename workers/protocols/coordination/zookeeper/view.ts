@@ -30,6 +30,7 @@ const isClient = (glyph: string): boolean => glyph === 'client';
 export const zookeeperAppearance: ProtocolAppearance<Message, Request> = {
   spelling: 'ZooKeeper',
   models: 'ZooKeeper 3.8',
+  stepsAtNotes: true,
   title: { en: 'ZooKeeper', zh: 'ZooKeeper' },
   nodes: {
     storage: { name: 'zookeeper.node.storage', outline: 'frame', column: 0, setting: 'storage' },
