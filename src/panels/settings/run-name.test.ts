@@ -17,6 +17,8 @@ test.each([
   ['balance-weighted', ['Plain WRR', 'Smooth WRR']],
   ['paxos-beside-raft', ['Raft', 'Multi-Paxos']],
   ['broker-dead-leader', ['acks=1', 'acks=all']],
+  ['message-deadline', ['handlers stop', 'handlers go on']],
+  ['routing-leak', ['no leak', 'Shop leaks']],
   ['message-over-udp', ['TCP', 'QUIC']],
   ['broker-unclean-election', ['unclean leader election off', 'unclean leader election on']],
 ])('the runs of %s are called %j', (id, names) => {

@@ -44,9 +44,11 @@ function namesOf(scenario: Scenario, parameter: Parameter, value: Json, text: Tr
   const assignment = `${parameter.name}=${typed}`;
   const abbreviated = `${parameter.name.slice(0, Math.max(STEM, LONGEST - 2 - typed.length))}…=${typed}`;
   const last = abbreviated.length < assignment.length ? abbreviated : assignment;
-  const shortKey = `setting.${parameter.sets[0]?.config}.${typed}.short`;
-  const worded = hasText(shortKey) ? text(shortKey) : shortly(valueName(shown, value, text)) || '–';
+  const setting = `setting.${parameter.sets[0]?.config}`;
+  const shortKey = [`${setting}.${typed}.short`, `${setting}.short`].find(hasText);
+  const worded = shortly(valueName(shown, value, text)) || '–';
   const inWords = `${shortly(nameOf(shown, text))} ${worded}`;
+  if (shortKey !== undefined) return [text(shortKey, { value: typed }), assignment, last];
   if (parameter.sets.some(({ protocol }) => knownByIdentifiers.has(protocol))) {
     return [assignment, parameter.choices ? typed : inWords, last];
   }

@@ -48,6 +48,11 @@ export const topics: readonly Topic[] = [
     scenarios: ['balance-black-hole'],
   },
   {
+    name: { en: 'Rate limiting', zh: '限流' },
+    aliases: 'rate limit, throttling, load shedding, 限速',
+    scenarios: ['balance', 'balance-retry-storm'],
+  },
+  {
     name: { en: 'Tail latency', zh: '尾延迟' },
     aliases: 'p99, percentile, queueing, queuing theory, coordinated omission, 长尾延迟, 排队, 排队论',
     scenarios: ['balance-unequal', 'balance-two-choices', 'balance-closed-loop'],

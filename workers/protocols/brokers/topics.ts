@@ -58,7 +58,7 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Exactly once', zh: '精确一次' },
-    aliases: 'EOS, Kafka transactions, duplicate messages, idempotent producer, 恰好一次, 重复消费, 事务消息',
+    aliases: 'EOS, Kafka transactions, duplicate messages, idempotent producer, 恰好一次, 幂等, 重复消费, 事务消息',
     scenarios: ['broker-exactly-once', 'broker-dead-consumer'],
   },
   {

@@ -4,7 +4,7 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Raft', zh: 'Raft' },
     aliases:
-      'consensus, etcd, replicated log, log replication, state machine replication, quorum, majority, 共识, 一致性算法, 日志复制, 多数派',
+      'consensus, etcd, replicated log, log replication, state machine replication, quorum, majority, 共识, 一致性算法, 日志复制, 多数派, 法定人数',
     scenarios: ['raft-election', 'raft-wrong-side', 'raft-leader-crash'],
     protocol: 'raft',
     listed: true,

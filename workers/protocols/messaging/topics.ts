@@ -63,6 +63,11 @@ export const topics: readonly Topic[] = [
     scenarios: ['message-slow-start', 'message-socket'],
   },
   {
+    name: { en: 'Queueing delay', zh: '排队时延' },
+    aliases: 'bufferbloat, full buffer, 缓冲膨胀',
+    scenarios: ['message-end-to-end', 'message-window'],
+  },
+  {
     name: { en: 'Packet loss', zh: '丢包' },
     aliases: 'retransmission, fast retransmit, SACK, RTO, 重传, 快速重传',
     scenarios: ['message-socket', 'message-delivery', 'message-raft-over-tcp', 'message-page-load'],

@@ -3,7 +3,8 @@ import type { Topic } from '../../core/model/presentation/topic.ts';
 export const topics: readonly Topic[] = [
   {
     name: { en: 'Paxos', zh: 'Paxos' },
-    aliases: 'single-decree Paxos, basic Paxos, Synod, proposer, acceptor, ballot, consensus, 共识, 提议者, 接受者',
+    aliases:
+      'single-decree Paxos, basic Paxos, Synod, proposer, acceptor, ballot, consensus, 共识, 提议者, 接受者, 帕克索斯',
     scenarios: ['paxos-round', 'paxos-multi'],
     protocol: 'paxos',
     listed: true,

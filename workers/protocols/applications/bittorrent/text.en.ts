@@ -68,4 +68,6 @@ export const texts = {
   'setting.bittorrent.uploadSlots': 'upload slots of each peer',
   'setting.bittorrent.unchokeInterval': 'unchoke interval',
   'setting.bittorrent.pieces': 'pieces of the file',
+  'setting.sharing.true.short': 'peers share',
+  'setting.sharing.false.short': 'no sharing',
 } as const;

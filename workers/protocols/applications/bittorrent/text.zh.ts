@@ -63,4 +63,6 @@ export const texts = {
   'setting.bittorrent.uploadSlots': '每个节点的上传名额',
   'setting.bittorrent.unchokeInterval': '重新分配上传名额的间隔',
   'setting.bittorrent.pieces': '文件的分片数',
+  'setting.sharing.true.short': '节点互传',
+  'setting.sharing.false.short': '不互传',
 } as const;

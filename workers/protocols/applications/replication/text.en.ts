@@ -135,4 +135,6 @@ export const texts = {
   'setting.replication.readFrom.primary': 'the primary',
   'setting.replication.readFrom.replica': 'a replica',
   'setting.replication.ownWrites': 'a replica waits for the client’s own writes',
+  'setting.ownWrites.true.short': 'replica waits',
+  'setting.ownWrites.false.short': 'no waiting',
 } as const;

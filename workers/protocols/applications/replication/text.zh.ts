@@ -120,4 +120,6 @@ export const texts = {
   'setting.replication.readFrom.primary': '主库',
   'setting.replication.readFrom.replica': '副本',
   'setting.replication.ownWrites': '副本等客户端自己的写入',
+  'setting.ownWrites.true.short': '副本等待',
+  'setting.ownWrites.false.short': '不等待',
 } as const;

@@ -292,4 +292,12 @@ export const texts = {
   'ask.send': 'Send a message',
   'ask.tombstone': 'Delete a key',
   'ask.leave': 'Leave the group',
+  'setting.transactional.id."".short': 'no transactions',
+  'setting.transactional.id.short': 'transactions',
+  'setting.group.instance.id."".short': 'dynamic members',
+  'setting.group.instance.id.short': 'static members',
+  'setting.controlled.shutdown.enable.true.short': 'controlled stop',
+  'setting.controlled.shutdown.enable.false.short': 'abrupt stop',
+  'setting.enable.auto.commit.true.short': 'auto-commit',
+  'setting.enable.auto.commit.false.short': 'manual commit',
 } as const;

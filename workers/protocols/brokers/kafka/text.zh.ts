@@ -265,4 +265,12 @@ export const texts = {
   'ask.send': '发送一条消息',
   'ask.tombstone': '删除一个键',
   'ask.leave': '离开消费者组',
+  'setting.transactional.id."".short': '不用事务',
+  'setting.transactional.id.short': '使用事务',
+  'setting.group.instance.id."".short': '动态成员',
+  'setting.group.instance.id.short': '静态成员',
+  'setting.controlled.shutdown.enable.true.short': '受控关闭',
+  'setting.controlled.shutdown.enable.false.short': '直接关闭',
+  'setting.enable.auto.commit.true.short': '自动提交',
+  'setting.enable.auto.commit.false.short': '手动提交',
 } as const;

@@ -142,4 +142,5 @@ export const texts = {
   'rule.commit-without-all': 'Only a yes from everybody commits',
   'rule.prepared-forgotten': 'A yes is stored before it is sent',
   'count.commit.managers': 'number of managers',
+  'setting.phases.short': '{value}PC',
 } as const;

@@ -119,4 +119,5 @@ export const texts = {
   'rule.commit-without-all': '全体赞成才提交',
   'rule.prepared-forgotten': '赞成票在发出前写入磁盘',
   'count.commit.managers': '资源管理器数量',
+  'setting.phases.short': '{value} 阶段',
 } as const;

@@ -417,4 +417,6 @@ export const texts = {
   'rule.change-before-own-commit': 'A leader changes members only after an entry of its own term is committed',
   'rule.promise-ends-with-term': 'A server that has just heard from a leader does not vote, even in a newer term',
   'rule.lease-ignores-drift': 'A lease is shortened by the drift of the clocks',
+  'setting.preVote.true.short': 'PreVote on',
+  'setting.preVote.false.short': 'PreVote off',
 } as const;

@@ -337,4 +337,6 @@ export const texts = {
   'rule.change-before-own-commit': '领导者提交本任期的一条条目之后，才能变更成员',
   'rule.promise-ends-with-term': '刚收到过领导者消息的服务器不投票，即使任期更新',
   'rule.lease-ignores-drift': '租约按时钟漂移的上限缩短',
+  'setting.preVote.true.short': '开启预投票',
+  'setting.preVote.false.short': '关闭预投票',
 } as const;

@@ -74,4 +74,6 @@ export const texts = {
   'setting.calls.heeds': 'handlers stop when cancelled',
   'setting.calls.shutDownAt': 'the first service shuts down at (0: never)',
   'setting.calls.handling': 'processing time of each service',
+  'setting.heeds.true.short': 'handlers stop',
+  'setting.heeds.false.short': 'handlers go on',
 } as const;

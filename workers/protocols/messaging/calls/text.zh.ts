@@ -68,4 +68,6 @@ export const texts = {
   'setting.calls.heeds': '取消后处理程序停止',
   'setting.calls.shutDownAt': '第一个服务关闭的时刻（0：不关闭）',
   'setting.calls.handling': '每个服务的处理时间',
+  'setting.heeds.true.short': '取消即停',
+  'setting.heeds.false.short': '取消后继续',
 } as const;

@@ -165,4 +165,10 @@ export const texts = {
   'setting.http.readAfter': 'the program reads each file after',
   'setting.http.goAwayAt': 'the server shuts down at (0: never)',
   'setting.http.goAwayNotice': 'notice before shutdown (0: none)',
+  'setting.posts.{"sku":"tea","qty":2}.short': 'valid JSON',
+  'setting.posts.{"sku":"tea,"qty":2}.short': 'broken JSON',
+  'setting.connectionWindow.short': 'window {value}',
+  'setting.version.short': 'HTTP/{value}',
+  'setting.goAwayNotice.0.short': 'no notice',
+  'setting.goAwayNotice.short': '{value} notice',
 } as const;

@@ -137,4 +137,10 @@ export const texts = {
   'setting.http.readAfter': '程序在多久后读取各文件',
   'setting.http.goAwayAt': '服务器关闭的时刻（0：不关闭）',
   'setting.http.goAwayNotice': '关闭前提前多久预告（0：不预告）',
+  'setting.posts.{"sku":"tea","qty":2}.short': 'JSON 正确',
+  'setting.posts.{"sku":"tea,"qty":2}.short': 'JSON 有误',
+  'setting.connectionWindow.short': '窗口 {value}',
+  'setting.version.short': 'HTTP/{value} 协议',
+  'setting.goAwayNotice.0.short': '不预告',
+  'setting.goAwayNotice.short': '提前 {value} 预告',
 } as const;

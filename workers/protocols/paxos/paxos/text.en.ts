@@ -143,4 +143,6 @@ export const texts = {
   'rule.no-promise': 'An answer to a prepare request is a promise',
   'count.paxos.servers': 'number of servers',
   'count.paxos.clients': 'number of clients',
+  'setting.backoff.0.short': 'no back-off',
+  'setting.backoff.short': 'back-off {value}',
 } as const;

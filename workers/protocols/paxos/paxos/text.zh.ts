@@ -130,4 +130,6 @@ export const texts = {
   'rule.no-promise': '答复准备请求即作出承诺',
   'count.paxos.servers': '服务器数量',
   'count.paxos.clients': '客户端数量',
+  'setting.backoff.0.short': '不退避',
+  'setting.backoff.short': '退避 {value}',
 } as const;

@@ -65,4 +65,6 @@ export const texts = {
   'setting.path-vector.leaks': 'networks that leak routes',
   'setting.path-vector.advertisementInterval': 'time between two updates',
   'setting.path-vector.destination': 'destination shown',
+  'setting.leaks."".short': 'no leak',
+  'setting.leaks.short': '{value} leaks',
 } as const;

@@ -58,4 +58,6 @@ export const texts = {
   'setting.path-vector.leaks': '泄漏路由的网络',
   'setting.path-vector.advertisementInterval': '两次更新的间隔',
   'setting.path-vector.destination': '显示的目的网络',
+  'setting.leaks."".short': '无泄漏',
+  'setting.leaks.short': '{value} 泄漏',
 } as const;
