@@ -92,7 +92,7 @@ function reliability({ unit }: HeadlineSubject, text: Translate): Figure {
       if (part === null) return underWay ? [{ number: '–', unit: counts }] : [];
       return [{ number: `${percentOf(part)}%`, unit: counts }];
     },
-    formula: ({ delivered, lost, reliability: part, underWay }) =>
+    formula: ({ delivered, lost, reliability: part }) =>
       part === null
         ? text('headline.none')
         : text(unit === 'requests' ? 'headline.reliability.answers' : 'headline.reliability.formula', {
