@@ -138,7 +138,7 @@ test('charts and tables can be read by everybody', async ({ page }) => {
   await isAccessible(page, '.drawer');
   // What a drawing shows is also said.
   await expect(charts.locator('figure').first().locator('.unseen')).toHaveText(
-    /A: The highest line is S4: \d+ now, \d+ at its peak\. B: /,
+    /Round-robin: The highest line is S4: \d+ now, \d+ at its peak\. Power of two…: /,
   );
 });
 

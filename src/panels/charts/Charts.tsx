@@ -122,7 +122,13 @@ function Figure({ group, height, looked, heading }: FigureProps): ReactNode {
           onClick={() => setAsTable(!asTable)}
         />
       </figcaption>
-      <div ref={box} className="paper" style={{ minHeight: height }}>
+      <div
+        ref={box}
+        className="paper"
+        style={{ minHeight: height }}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a wide table scrolls, also by keyboard
+        tabIndex={asTable ? 0 : undefined}
+      >
         {!inView ? null : asTable ? (
           <FigureTable group={group} summary={summary} />
         ) : (
