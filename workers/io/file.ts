@@ -18,6 +18,7 @@ import { readScenario } from './scenarios/scenario.ts';
 import { parseXml } from './text/xml.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import { registryFor } from './scenarios/needs.ts';
+import { isCompose, isDefinitions, textFormatOf, type ConfigFormat } from './configs/detect.ts';
 import { isShortDocument, isShortText } from './scenarios/short/detect.ts';
 
 /**
@@ -39,7 +40,8 @@ type Parsed =
   | Extract<Opened, { readonly kind: 'graph' | 'capture' }>
   | { readonly kind: 'scenario' | 'recording'; readonly document: Json }
   /** A scenario in the short form, as YAML or JSON. */
-  | { readonly kind: 'short'; readonly text: string };
+  | { readonly kind: 'short'; readonly text: string }
+  | { readonly kind: 'config'; readonly format: ConfigFormat; readonly text: string };
 
 /** The file's name without folders and ending, for what has no name of its own. */
 function baseName(name: string): string {
@@ -57,6 +59,7 @@ function parseJsonFile(written: string, name: string): Parsed {
   if (typeof document === 'object' && document !== null && !Array.isArray(document)) {
     if (isHar(document)) return { kind: 'capture', scenario: readHar(document, `${name}.har`) };
     if ('netsplit' in document) return { kind: 'recording', document };
+    if (isDefinitions(document)) return { kind: 'config', format: 'rabbitmq', text };
     if (isShortDocument(document)) return { kind: 'short', text };
     // NetJSON and GNS3 have a version too.
     if (!isNodeLink(document) && ('version' in document || 'topology' in document)) {
@@ -95,6 +98,7 @@ function parseFile(fileName: string, bytes: Uint8Array): Parsed {
   const text = decodeText(bytes, saved ? SAVED_BYTES_MAX : BYTES_MAX);
   const start = text.slice(0, 10_000).trimStart();
   if (start.startsWith('<')) return { kind: 'graph', graph: readXml(composed(text), baseName(fileName)) };
+  if (isCompose(text)) return { kind: 'config', format: 'compose', text };
   if (isShortText(fileName, start)) return { kind: 'short', text };
   if (start.startsWith('{') || start.startsWith('[')) return parseJsonFile(text, baseName(fileName));
   if (/^(strict\s+)?(di)?graph\b[^[{]*\{/i.test(start)) throw new InputError('file.graphviz');
@@ -102,13 +106,15 @@ function parseFile(fileName: string, bytes: Uint8Array): Parsed {
     return { kind: 'graph', graph: readGml(composed(text), baseName(fileName)) };
   }
   if (isShiViz(text)) return { kind: 'capture', scenario: readShiViz(text, fileName.replace(/^.*[/\\]/, '')) };
+  const format = textFormatOf(fileName, text);
+  if (format) return { kind: 'config', format, text };
   // What stands before the JSON is named with its place.
   if (/\.json$/i.test(fileName)) parseJson(text);
   throw new InputError('file.unknown-format');
 }
 
 function validatedFile(parsed: Parsed, registry: Registry): Opened {
-  if (parsed.kind === 'short') throw new InputError('file.unknown-format');
+  if (parsed.kind === 'short' || parsed.kind === 'config') throw new InputError('file.unknown-format');
   if (!('document' in parsed)) return parsed;
   if (parsed.kind === 'scenario') return { kind: 'scenario', scenario: readScenario(parsed.document, registry) };
   return { kind: 'recording', recording: readRecording(parsed.document, registry) };
@@ -123,12 +129,16 @@ export function openFile(fileName: string, bytes: Uint8Array, registry: Registry
   return validatedFile(parseFile(fileName, bytes), registry);
 }
 
-/** `openFile`, which loads the protocols that the file names, and reads the short form too. */
+/** `openFile`, which loads the protocols that the file names, and reads the short form and configuration files too. */
 export async function loadFile(fileName: string, bytes: Uint8Array, catalog: Catalog): Promise<Opened> {
   const parsed = parseFile(fileName, bytes);
   if (parsed.kind === 'short') {
     const [{ readShort }, registry] = await Promise.all([import('./scenarios/short/yaml.ts'), catalog.registry()]);
     return { kind: 'scenario', scenario: readShort(parsed.text, registry).scenario };
+  }
+  if (parsed.kind === 'config') {
+    const [{ readConfig }, registry] = await Promise.all([import('./configs/read.ts'), catalog.registry()]);
+    return { kind: 'scenario', scenario: readConfig(parsed.format, parsed.text, fileName, registry) };
   }
   return validatedFile(parsed, 'document' in parsed ? await registryFor(parsed.document, catalog) : []);
 }

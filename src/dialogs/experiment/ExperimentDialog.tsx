@@ -57,10 +57,11 @@ export function ExperimentDialog({ session, open, close }: Props): ReactNode {
   );
 }
 
-/** The load where there is one, and otherwise the latency of the links: these have an effect in every scenario. */
+/** The load, or else a rate, or else the latency of the links, which has an effect in every scenario. */
 function firstAsked(variables: readonly Variable[]): Asked {
   const named = (name: string) => variables.find(({ parameter }) => parameter.name === name);
-  const { parameter, suggested } = named('load') ?? named('links.latency') ?? variables[0]!;
+  const rate = variables.find(({ parameter }) => parameter.unit === 'rate');
+  const { parameter, suggested } = named('load') ?? rate ?? named('links.latency') ?? variables[0]!;
   return { vary: [{ name: parameter.name, values: suggested }], seeds: 5, until: '', warmUp: '10%' };
 }
 

@@ -3,7 +3,7 @@ export const texts = {
   'open.drop': 'Drop the file to open it',
   'open.reading': 'Reading the file',
   'open.limits':
-    'You can open GraphML, GEXF, GML, graphs as JSON and HAR up to {megabytes} MB, saved scenarios and recordings up to {saved} MB, and captures (pcap, pcapng) up to {captured} MB and {mostPackets} packets. A network has at most {most} nodes and {mostLinks} links. The file stays on this machine.',
+    'You can open GraphML, GEXF, GML, graphs as JSON, HAR, and configurations of RabbitMQ, Kafka, nginx, HAProxy and Compose up to {megabytes} MB, saved scenarios and recordings up to {saved} MB, and captures (pcap, pcapng) up to {captured} MB and {mostPackets} packets. A network has at most {most} nodes and {mostLinks} links. The file stays on this machine.',
   'open.graph': 'A graph of {nodes} and {links}.',
   'open.graph.nodes_one': '{amount} node',
   'open.graph.nodes_other': '{amount} nodes',

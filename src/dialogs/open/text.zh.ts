@@ -3,7 +3,7 @@ export const texts = {
   'open.drop': '松开鼠标，打开这个文件',
   'open.reading': '正在读取文件',
   'open.limits':
-    '可以打开 GraphML、GEXF、GML、JSON 格式的图，以及 HAR 文件，最大 {megabytes} MB；保存下来的场景和录像最大 {saved} MB；也可以打开抓包文件（pcap、pcapng），最大 {captured} MB、{mostPackets} 个数据包。一个网络最多有 {most} 个节点和 {mostLinks} 条链路。文件不会离开这台机器。',
+    '可以打开 GraphML、GEXF、GML、JSON 格式的图，HAR 文件，以及 RabbitMQ、Kafka、nginx、HAProxy 和 Compose 的配置文件，最大 {megabytes} MB；保存下来的场景和录像最大 {saved} MB；也可以打开抓包文件（pcap、pcapng），最大 {captured} MB、{mostPackets} 个数据包。一个网络最多有 {most} 个节点和 {mostLinks} 条链路。文件不会离开这台机器。',
   'open.graph': '这张图有 {nodes}和 {links}。',
   'open.graph.nodes_other': '{amount} 个节点',
   'open.graph.links_other': '{amount} 条链路',

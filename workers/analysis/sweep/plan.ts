@@ -4,12 +4,12 @@ import type { Registry } from '../../core/model/protocol.ts';
 import type { Parameter, Scenario } from '../../core/model/scenario.ts';
 import { parseDuration, type Nanoseconds } from '../../core/model/time.ts';
 import type { Json } from '../../core/util/json.ts';
-import { loadParameter, settableIn } from '../../io/scenarios/general-settings.ts';
+import { generalParameters, knowsCapacity, loadParameter } from '../../io/scenarios/general-settings.ts';
 import { commonUnit, tidy } from '../../io/scenarios/setting-units.ts';
 import { applySettings, checkParameterNames, parameterOf, readSetting } from '../../io/scenarios/settings.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { pointsOf } from './report/points.ts';
-import { declaring } from '../../io/scenarios/short/source.ts';
+import { declaring, ratesAtLoad, undeclaredParameters } from '../../io/scenarios/short/source.ts';
 
 export const VALUES_MAX = 100;
 export const RUNS_MAX = 100_000;
@@ -145,8 +145,15 @@ function suggestedFor(parameter: Parameter): string {
 
 /** What a sweep can vary in a scenario, the load first. */
 export function variablesOf(scenario: Scenario, registry: Registry): readonly Variable[] {
-  return settableIn(scenario, registry)
+  const hasLoad = knowsCapacity(scenario, registry) || ratesAtLoad(scenario, 1, registry) !== null;
+  const general = generalParameters.filter(({ name }) => !scenario.parameters.some((own) => own.name === name));
+  const links = general.filter((parameter) => parameter !== loadParameter);
+  return [
+    ...(hasLoad ? [loadParameter] : []),
+    ...scenario.parameters,
+    ...links,
+    ...undeclaredParameters(scenario, registry),
+  ]
     .filter(({ type }) => type !== 'trace')
-    .toSorted((a, b) => Number(b === loadParameter) - Number(a === loadParameter))
     .map((parameter) => ({ parameter, suggested: suggestedFor(parameter) }));
 }

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
+import { expandShort } from '../../io/scenarios/short/expand.ts';
 import { catalog, registry } from '../../protocols/registry.ts';
 import { measure } from './measure.ts';
 import { readAxes, readWarmUp, variablesOf } from './plan.ts';
@@ -68,6 +69,31 @@ describe('the settings of every scenario', () => {
     [{ load: 0.5, rate: 10 }, 'load sets rate too'],
     [{ load: 0.5, loop: 'closed' }, '"load" needs'],
   ])('%j is refused', (set, said) => expect(() => applySettings(balance, { set }, registry)).toThrow(said));
+});
+
+describe('a system of parts', () => {
+  const parts = {
+    users: { is: 'clients', rate: '10/s', calls: 'lb' },
+    lb: { is: 'balancer', calls: 'api' },
+    api: { is: 'service', count: 2, workers: 4, work: '10ms', calls: 'db' },
+    db: { is: 'database', connections: 2, work: '20ms' },
+  };
+  const system = expandShort({ parts }, registry).scenario;
+
+  test.each([
+    [{}, '50/s'],
+    [{ 'db.connections': 100 }, '400/s'],
+  ])('with %j is half loaded at %s', (more, rate) => {
+    const { source } = applySettings(system, { set: { load: 0.5, ...more } }, registry);
+    expect(source?.document).toMatchObject({ parts: { users: { rate } } });
+  });
+
+  test('offers the load and all settings of its parts, but no load behind a cache', () => {
+    const namesOf = (scenario: typeof system) => variablesOf(scenario, registry).map(({ parameter }) => parameter.name);
+    expect(namesOf(system)).toEqual(expect.arrayContaining(['load', 'users.rate', 'api.retries']));
+    const cached = { ...parts, api: { ...parts.api, calls: 'cache' }, cache: { is: 'cache', calls: 'db' } };
+    expect(namesOf(expandShort({ parts: cached }, registry).scenario)).not.toContain('load');
+  });
 });
 
 describe('one server with Poisson arrivals and exponential work of 20 ms', () => {

@@ -31,13 +31,9 @@ function settingsAtLoad({ protocol, config }: ProcessSpec, load: number, registr
   return entry?.atLoad?.({ ...defaultsOf(entry.settings), ...config }, load) ?? null;
 }
 
-/** Everything that `--set` takes for this scenario. */
-export function settableIn({ parameters, processes }: Scenario, registry: Registry): readonly Parameter[] {
-  const hasLoad = processes.some((spec) => settingsAtLoad(spec, 1, registry) !== null);
-  const general = (hasLoad ? generalParameters : linkParameters).filter(
-    ({ name }) => !parameters.some((own) => own.name === name),
-  );
-  return [...parameters, ...general];
+/** Whether a protocol of the scenario knows its capacity. */
+export function knowsCapacity({ processes }: Scenario, registry: Registry): boolean {
+  return processes.some((spec) => settingsAtLoad(spec, 1, registry) !== null);
 }
 
 /** The parameters, showing the values that a general setting has given to a protocol or to the links. */

@@ -14,7 +14,7 @@ import { nearest } from '../text/nearest.ts';
 import { checkParameterValue } from './parameter.ts';
 import { bugsOf } from './scenario.ts';
 import { readTrace } from './trace.ts';
-import { withSourceSettings } from './short/source.ts';
+import { expansionOf, ratesAtLoad, withSourceSettings } from './short/source.ts';
 
 /** What a person may lay over a scenario before it runs. */
 export type Overrides = {
@@ -176,14 +176,21 @@ export function applySettings(scenario: Scenario, settings: Overrides, registry:
   if (!Number.isSafeInteger(seed) || seed < 0) throw new InputError('settings.seed', { found: shown(seed) });
   const seeded: Scenario = { ...scenario, seed };
   checkParameterNames(scenario, Object.keys(set), registry);
-  const { load, ...others } = set;
-  const expanded = Object.keys(others).length > 0 ? withSourceSettings(seeded, others, registry) : null;
-  const rate = Object.keys(others).find((name) => /(^|\.)rate$/.test(name));
-  if (expanded && load !== undefined && rate) throw new InputError('settings.overridden', { name: rate, by: 'load' });
-  const parametrized = expanded
-    ? withParameters(expanded, load === undefined ? {} : { load }, registry)
-    : withParameters(seeded, set, registry);
+  const isOfSource = Object.keys(set).length > 0 && expansionOf(seeded, registry) !== null;
+  const parametrized = isOfSource ? withSettingsOfSource(seeded, set, registry) : withParameters(seeded, set, registry);
   return bugs.reduce((before, name) => withBug(before, name, registry), parametrized);
+}
+
+/** The load comes last: the capacity depends on the other settings. */
+function withSettingsOfSource(scenario: Scenario, set: NonNullable<Overrides['set']>, registry: Registry): Scenario {
+  const { load, ...others } = set;
+  const expanded = withSourceSettings(scenario, others, registry) ?? scenario;
+  if (load === undefined) return expanded;
+  const rate = Object.keys(others).find((name) => /(^|\.)rate$/.test(name));
+  if (rate) throw new InputError('settings.overridden', { name: rate, by: 'load' });
+  checkParameterValue(loadParameter, load, null, 'load');
+  const rates = ratesAtLoad(expanded, Number(load), registry);
+  return (rates && withSourceSettings(expanded, rates, registry)) ?? withLoad(expanded, Number(load), registry);
 }
 
 function withParameters(scenario: Scenario, set: NonNullable<Overrides['set']>, registry: Registry): Scenario {

@@ -58,7 +58,17 @@ const plain = {
   'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
   'file.graphviz': 'This is a Graphviz file, which is not read; Graphviz writes it as GML with: gv2gml FILE.',
   'file.unknown-format':
-    'This file format is not supported. Graphs can be GraphML (.graphml), GEXF (.gexf), GML (.gml) or node-link JSON (.json); scenarios are YAML or JSON, and recordings JSON.',
+    'This file format is not supported. Graphs can be GraphML (.graphml), GEXF (.gexf), GML (.gml) or node-link JSON (.json); scenarios are YAML or JSON, and recordings JSON. Configurations of RabbitMQ, Kafka, nginx, HAProxy and Compose are read too.',
+  'config.no-servers': 'The file has no {block} with 1 to {maximum} servers that take requests.',
+  'config.nginx-syntax':
+    'Line {line}, column {column}: the braces of this nginx configuration do not match, or a semicolon is missing.',
+  'config.nginx-semicolon': 'A server of the upstream {name} lacks its semicolon.',
+  'config.no-kafka': 'These properties hold no setting of a Kafka broker, producer or consumer.',
+  'config.no-queues': 'These RabbitMQ definitions have no queue, so no message could go anywhere.',
+  'config.no-services': 'This Compose file has no service that serves requests or messages.',
+  'warning.imported':
+    'The {from} file says nothing about traffic: the clients, their rate, the time of work and the links are assumed.',
+  'warning.left-out': 'Left out of the {from} file: {names}.',
   'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
   'file.no-graph': 'This is a {kind}, but a graph is expected: GraphML, GML or node-link JSON.',
   'file.no-scenario': 'This is a {kind}, but a scenario is expected.',
@@ -461,7 +471,7 @@ const plain = {
   'settings.unknown': 'The scenario has no parameter {name}; it has: {known}.',
   'settings.unknown-nearest': 'The scenario has no parameter {name} (did you mean {nearest}?).',
   'settings.no-load':
-    '"load" needs servers of a known capacity and clients with a rate, which this scenario does not have. Set its rate instead.',
+    '"load" needs clients with a rate, and a capacity that is known before the run. Set a rate instead, such as rate=200/s or users.rate=200/s.',
   'settings.overridden': '{by} sets {name} too; only one of the two is expected.',
   'sweep.settings': 'One setting to vary is expected, or two different ones.',
   'sweep.range':

@@ -6,6 +6,7 @@ import { SCENARIO_VERSION, type Scenario } from '../../../core/model/scenario.ts
 import type { Settings } from '../../../core/model/setting.ts';
 import { SECOND, writeDuration } from '../../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import type { Part } from '../../../protocols/systems/parts/part.ts';
 import { InputError } from '../../text/input-error.ts';
 import { json } from '../../text/validate.ts';
 import { bugsOf, checkIntervention, namesOf, readScenario } from '../scenario.ts';
@@ -29,6 +30,12 @@ export const plainKeys = {
   id: { type: 'text', default: '' },
   family: { type: 'text', default: '' },
   $schema: { type: 'text', default: '' },
+  /** The system from whose configuration file the scenario was made, and what the scenario lacks of that file. */
+  imported: {
+    type: 'object',
+    fields: { from: { type: 'text' }, leftOut: { type: 'text', list: true, optional: true } },
+    default: null,
+  },
 } as const satisfies Settings;
 
 export const openingKeys = {
@@ -50,6 +57,7 @@ const AFTER_LAST_EVENT = 5 * SECOND;
 
 export type Expanded = {
   readonly scenario: Scenario;
+  readonly parts: readonly Part[];
   readonly warnings: readonly ProtocolWarning[];
   readonly instances: ShortForm['instances'];
 };
@@ -154,11 +162,20 @@ function readProcesses(
   };
 }
 
+function importWarnings({ imported }: JsonObject): ProtocolWarning[] {
+  if (!isObject(imported) || typeof imported['from'] !== 'string') return [];
+  const { from } = imported;
+  const names = itemsOf(imported['leftOut'], []).flatMap(([name]) => (typeof name === 'string' ? name : []));
+  const assumed = { key: 'warning.imported', args: { from } } as const;
+  return names.length > 0 ? [assumed, { key: 'warning.left-out', args: { from, names } }] : [assumed];
+}
+
 function warningsOf(document: JsonObject, names: Names, { interventions, horizon }: Scenario): ProtocolWarning[] {
   const { links } = document;
   const hasOneRegion = new Set(names.nodes.map(({ id }) => names.regions.get(id))).size < 2;
   const late = interventions.filter(({ at }) => at.time > horizon).length;
   return [
+    ...importWarnings(document),
     ...(isObject(links) && 'between' in links && hasOneRegion
       ? [{ key: 'warning.one-region', args: {} } as const]
       : []),
@@ -174,6 +191,15 @@ const usualRun = (registry: Registry): Json =>
 function horizonAfter(times: readonly number[], usual: number = plainKeys.until.default): number {
   const last = times.reduce((latest, time) => Math.max(latest, time), 0);
   return last < usual ? usual : last + AFTER_LAST_EVENT;
+}
+
+function aboutParts(system: System | undefined, names: Names): Omit<Expanded, 'scenario'> {
+  const { parts = [], nodes = [], warnings = [] } = system ?? {};
+  return {
+    parts,
+    instances: nodes.map(({ id, part }) => ({ id, part, region: names.regions.get(id) ?? null })),
+    warnings: warnings.map(({ key, args }) => ({ key, args })),
+  };
 }
 
 function readDocument(reader: Reader, document: JsonObject, registry: Registry): Expanded {
@@ -216,9 +242,9 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   );
   const known = namesOf(draft, draft.interventions, registry);
   for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
-  const ofParts = (system?.warnings ?? []).map(({ key, args }) => ({ key, args }));
-  const instances = (system?.nodes ?? []).map(({ id, part }) => ({ id, part, region: names.regions.get(id) ?? null }));
-  return { scenario: { ...draft, bugs }, warnings: [...ofParts, ...warningsOf(document, names, draft)], instances };
+  const { parts, instances, warnings } = aboutParts(system, names);
+  const all = [...warnings, ...warningsOf(document, names, draft)];
+  return { scenario: { ...draft, bugs }, parts, instances, warnings: all };
 }
 
 /**

@@ -13,6 +13,8 @@ import { entriesOfRun, isExact, runnablesOf } from './run.ts';
 import { writtenValue } from './values.ts';
 import { rangeOf } from '../../../core/model/parameter.ts';
 import { generalParameters } from '../general-settings.ts';
+import { bottleneckLoad } from '../../../protocols/systems/parts/capacity.ts';
+import { numberOf } from '../../../protocols/systems/parts/part.ts';
 import { kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 
 /** A value of the source that can be set by name. */
@@ -212,4 +214,26 @@ export function withSourceSettings(scenario: Scenario, set: JsonObject, registry
   }, before.source.document);
   const after = expandShort(document, registry, before.source.text).scenario;
   return { ...after, ...differences(scenario, before), parameters: after.parameters };
+}
+
+/** A parameter for every setting of the source that the scenario does not declare, each under its full name. */
+export function undeclaredParameters(scenario: Scenario, registry: Registry): readonly Parameter[] {
+  const document = expansionOf(scenario, registry)?.scenario.source?.document;
+  if (!document) return [];
+  const targets = targetsOf(scenario, document, registry);
+  const prefixes = entriesOfRun(document['run']).map(([name]) => `${name}.`);
+  const isOffered = ([name, { shape }]: readonly [string, Target]): boolean =>
+    rangeOf({ shape }, 'shape') !== undefined && !prefixes.some((prefix) => targets.has(prefix + name));
+  const names = [...targets].filter(isOffered).map(([name]) => name);
+  return declaring(scenario, names, registry).parameters.slice(scenario.parameters.length);
+}
+
+/** The rates of a system's clients, scaled so that its busiest part has this load. Null where that is not known. */
+export function ratesAtLoad(scenario: Scenario, load: number, registry: Registry): JsonObject | null {
+  const parts = expansionOf(scenario, registry)?.parts ?? [];
+  const now = bottleneckLoad(parts);
+  if (now === null) return null;
+  const clients = parts.filter(({ is }) => is === 'clients');
+  const scaled = (rate: number): number => Number(((rate * load) / now).toPrecision(12));
+  return Object.fromEntries(clients.map((part) => [`${part.name}.rate`, scaled(numberOf(part, 'rate'))]));
 }

@@ -1,0 +1,12 @@
+// The configuration file of a real system, opened on the page.
+import { expect, test } from './support/test.ts';
+
+test('an nginx upstream opens as a running system, which names what was left out', async ({ page }) => {
+  const buffer = Buffer.from('upstream api { server a:80 weight=2; server b:80; keepalive 8; }');
+  await page.goto('#/');
+  await expect(page.locator('main')).toHaveAttribute('data-idle', 'true');
+  await page.locator('input[type=file]').first().setInputFiles({ name: 'nginx.conf', mimeType: 'text/plain', buffer });
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await expect(page.getByRole('alert').filter({ hasText: 'Left out of the nginx file' })).toContainText('keepalive');
+  await expect(page.getByRole('button', { name: /^api-2, / })).toBeVisible();
+});

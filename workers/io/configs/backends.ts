@@ -1,0 +1,81 @@
+/** The groups of servers of a proxy, each as clients, a balancer and a service. */
+import { misfitOfSetting } from '../../core/model/setting.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import { writeDuration } from '../../core/model/time.ts';
+import type { Json, JsonObject } from '../../core/util/json.ts';
+import { partKinds } from '../../protocols/systems/parts/kinds.ts';
+import { InputError } from '../text/input-error.ts';
+import { freeName, type Imported } from './imported.ts';
+
+/** A setting of the balancer part, with the name that the file has for it. Null: the value could not be read. */
+export type Mapped = readonly [setting: string, value: Json, written: string];
+
+export type Backend = {
+  readonly name: string;
+  /** One for each server that takes requests. */
+  readonly weights: readonly number[];
+  readonly settings: readonly Mapped[];
+};
+
+const BACKENDS_MAX = 12;
+const SERVERS_MAX = 100;
+/** Requests a second at which the server with the highest weight is half busy: 4 workers, 50 ms a request. */
+const RATE_OF_SERVER = 40;
+/** Keeps the run of a large group short. */
+const RATE_MAX = 1000;
+
+const unitSizes: { readonly [unit: string]: Nanoseconds } = {
+  us: 1e3,
+  ms: 1e6,
+  s: 1e9,
+  m: 6e10,
+  h: 3.6e12,
+  d: 8.64e13,
+};
+
+/** A time as both proxies write it: `500ms`, `1m30s`. Null for any other text. */
+export function proxyTime(text: string | undefined, usualUnit: 's' | 'ms'): Nanoseconds | null {
+  if (text === undefined || !/^(\d{1,10}(us|ms|s|m|h|d)){0,4}\d{0,10}$/.test(text) || text === '') return null;
+  const parts = [...text.matchAll(/(\d+)([a-z]*)/g)];
+  return parts.reduce((sum, [, digits, unit]) => sum + Number(digits) * unitSizes[unit || usualUnit]!, 0);
+}
+
+/** The value that all servers agree on; null where they differ, because a balancer has one for all. */
+export function common(values: readonly (number | null)[]): number | null {
+  return values.every((value) => value === values[0]) ? (values[0] ?? null) : null;
+}
+
+function balancerSettings({ name, settings }: Backend, leftOut: string[]): JsonObject {
+  const entries = settings.flatMap(([key, value, written]) => {
+    const setting = partKinds.balancer.settings[key]!;
+    if (value === null || misfitOfSetting(setting, value, key, null)) {
+      leftOut.push(`${name}: ${written}`);
+      return [];
+    }
+    return [[key, setting.type === 'duration' ? writeDuration(Number(value)) : value] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** @param block what the proxy calls a group of servers */
+export function importBackends(all: readonly Backend[], block: string, others: readonly string[]): Imported {
+  const fits = ({ weights }: Backend): boolean => weights.length > 0 && weights.length <= SERVERS_MAX;
+  const backends = all.filter(fits).slice(0, BACKENDS_MAX);
+  if (backends.length === 0) throw new InputError('config.no-servers', { block, maximum: SERVERS_MAX });
+  const leftOut = all.filter((backend) => !backends.includes(backend)).map(({ name }) => `${block} ${name}`);
+  const taken = new Set<string>();
+  const parts = backends.flatMap((backend) => {
+    const { name, weights } = backend;
+    const prefix = backends.length > 1 ? `${name}-` : '';
+    const [service, users, balancer] = [name, `${prefix}users`, `${prefix}lb`].map((each) => freeName(each, taken));
+    const servers = weights.reduce((sum, weight) => sum + weight) / Math.max(...weights);
+    const rate = Math.min(RATE_MAX, Math.round(RATE_OF_SERVER * servers));
+    const weighted = weights.some((weight) => weight !== weights[0]) && { weights };
+    return [
+      [users, { is: 'clients', rate: `${rate}/s`, calls: balancer }],
+      [balancer, { is: 'balancer', ...balancerSettings(backend, leftOut), ...weighted, calls: service }],
+      [service, { is: 'service', count: weights.length, workers: 4, work: '50ms' }],
+    ];
+  });
+  return { document: { parts: Object.fromEntries(parts), until: '20s' }, leftOut: [...leftOut, ...others] };
+}

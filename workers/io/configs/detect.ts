@@ -1,0 +1,23 @@
+/** Tells the configuration files of real systems by what they hold. Their readers are loaded only when one is opened. */
+
+export type ConfigFormat = 'rabbitmq' | 'kafka' | 'nginx' | 'haproxy' | 'compose';
+
+/** What `rabbitmqctl export_definitions` and the management plugin write, of all vhosts or of one. */
+export function isDefinitions(document: object): boolean {
+  const has = (...keys: readonly string[]): boolean => keys.some((key) => key in document);
+  return has('rabbit_version', 'rabbitmq_version', 'queues', 'exchanges', 'vhosts') && !has('topology', 'parts', 'run');
+}
+
+export function isCompose(text: string): boolean {
+  return /^["']?services["']?[ \t]*:/m.test(text) && !/^(parts|run)[ \t]*:/m.test(text);
+}
+
+const KAFKA_KEY =
+  /^[ \t]*(spring\.kafka\.|(bootstrap\.servers|acks|linger\.ms|group\.id|log\.dirs?|num\.partitions|process\.roles|broker\.id)[ \t]*[=:])/m;
+
+/** The formats that are neither JSON nor YAML. */
+export function textFormatOf(fileName: string, text: string): ConfigFormat | null {
+  if (/^[ \t]*(upstream[ \t]+[^\s{]+|http|stream|server)\s*\{/m.test(text)) return 'nginx';
+  if (/^[ \t]*(backend|frontend|listen)[ \t]+[\w.:-]+/m.test(text)) return 'haproxy';
+  return /\.properties$/i.test(fileName) || KAFKA_KEY.test(text) ? 'kafka' : null;
+}

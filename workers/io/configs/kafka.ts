@@ -1,0 +1,122 @@
+/** The `.properties` of a Kafka broker, producer or consumer, also as Spring Boot names them. */
+import { parseLines } from 'dot-properties';
+import { misfitOfSetting, type Setting } from '../../core/model/setting.ts';
+import type { Json } from '../../core/util/json.ts';
+import { kafkaSettings } from '../../protocols/brokers/public.ts';
+import { partKinds } from '../../protocols/systems/parts/kinds.ts';
+import { InputError } from '../text/input-error.ts';
+import { wholeNumberOf, type Imported } from './imported.ts';
+
+type Properties = Map<string, string>;
+
+/** Anything else is not named: a line of a secret that lacks its backslash is read as a key. */
+const KEY = /^[a-z][a-z\d_-]*(\.[\w-]+)+$|^(acks|retries|listeners)$/;
+
+const BROKERS_USUAL = 3;
+const BROKERS_MAX = 9;
+
+/** `spring.kafka.consumer.group-id` is `group.id`. */
+function kafkaName(key: string): string {
+  const [, own] = /^spring\.kafka\.(?:(?:producer|consumer)\.)?(?:properties\.)?(.*)$/.exec(key) ?? [];
+  return own?.replaceAll('-', '.') ?? key;
+}
+
+/** Rewrites what Kafka takes in several spellings into the one that the simulation has. */
+function normalise(properties: Properties): void {
+  const rewrite = (key: string, change: (text: string) => string): void => {
+    if (properties.has(key)) properties.set(key, change(properties.get(key)!));
+  };
+  rewrite('acks', (text) => (text === '-1' ? 'all' : text));
+  rewrite('log.cleanup.policy', (text) =>
+    text
+      .split(/\s*,\s*/)
+      .sort()
+      .join(','),
+  );
+  rewrite('partition.assignment.strategy', (text) =>
+    text.replace(/^[\w.]*\.(\w+)Assignor\b.*/s, '$1').replace('CooperativeSticky', 'cooperative-sticky'),
+  );
+  for (const [unit, size] of [
+    ['minutes', 60_000],
+    ['hours', 3_600_000],
+  ] as const) {
+    const text = properties.get(`log.retention.${unit}`);
+    const count = text === '-1' ? -1 / size : wholeNumberOf(text);
+    if (count === null) continue;
+    if (!properties.has('log.retention.ms')) properties.set('log.retention.ms', String(Math.round(count * size)));
+    properties.delete(`log.retention.${unit}`);
+  }
+}
+
+/** Null where the setting does not take this value. */
+function valueOf(setting: Setting, text: string): Json {
+  const word = text.toLowerCase();
+  const truth = word === 'true' ? true : word === 'false' ? false : null;
+  const number = /^-?\d+(\.\d+)?$/.test(text) ? Number(text) : null;
+  const value = setting.type === 'boolean' ? truth : setting.type === 'text' ? word : number;
+  return misfitOfSetting(setting, value, '', null) ? null : value;
+}
+
+function brokersOf(properties: Properties, settings: ReadonlyMap<string, Json>, isBroker: boolean): number {
+  const listed = (key: string): number => properties.get(key)?.split(',').length ?? 0;
+  const copies = [...settings].filter(([key]) => /replication\.factor$|^min\.insync/.test(key));
+  const needed = [
+    listed('controller.quorum.voters'),
+    listed('bootstrap.servers'),
+    ...copies.map(([, value]) => Number(value)),
+  ];
+  const isSingle = isBroker && settings.get('offsets.topic.replication.factor') === 1;
+  return Math.min(BROKERS_MAX, Math.max(isSingle ? 1 : BROKERS_USUAL, ...needed));
+}
+
+/** Where the part's defaults are not Kafka's, the side that the file configures gets Kafka's. */
+function addKafkaDefaults(settings: Map<string, Json>, isBroker: boolean, isConsumer: boolean): void {
+  const keys = [
+    ...(isBroker
+      ? (['default.replication.factor', 'min.insync.replicas', 'group.initial.rebalance.delay.ms'] as const)
+      : []),
+    ...(isConsumer ? (['auto.offset.reset'] as const) : []),
+  ];
+  for (const key of keys) if (!settings.has(key)) settings.set(key, kafkaSettings[key].default);
+  if (isBroker && !settings.has('partitions')) settings.set('partitions', kafkaSettings['num.partitions'].default);
+  // A producer turns idempotence off by itself, unless the file asks for it.
+  const forbids = (settings.get('acks') ?? 'all') !== 'all' || settings.get('retries') === 0;
+  if (forbids && !settings.has('enable.idempotence')) settings.set('enable.idempotence', false);
+}
+
+export function importKafka(text: string): Imported {
+  const pairs = parseLines(text).filter((line) => typeof line !== 'string');
+  const properties: Properties = new Map(pairs.map(([key = '', value = '']) => [kafkaName(key), value.trim()]));
+  normalise(properties);
+  const settings = new Map<string, Json>();
+  const leftOut: string[] = [];
+  const group = /^[\w.-]{1,100}$/.exec(properties.get('group.id') ?? '')?.[0];
+  for (const [key, written] of properties) {
+    const name = key === 'num.partitions' ? 'partitions' : key;
+    const setting = Object.hasOwn(kafkaSettings, key) ? partKinds.kafka.settings[name] : undefined;
+    const value = setting ? valueOf(setting, written) : null;
+    if (value !== null) settings.set(name, value);
+    else if (key !== 'group.id' || !group) leftOut.push(KEY.test(key) ? key : '…');
+  }
+  const has = (...keys: readonly string[]): boolean => keys.some((key) => properties.has(key));
+  const isBroker = has('log.dirs', 'log.dir', 'process.roles', 'broker.id', 'node.id', 'listeners', 'num.partitions');
+  const isKafka = settings.size > 0 || isBroker || has('bootstrap.servers', 'group.id');
+  if (!isKafka) throw new InputError('config.no-kafka');
+  const brokers = brokersOf(properties, settings, isBroker);
+  addKafkaDefaults(settings, isBroker, has('group.id'));
+  // A consumer that begins at the end of the log would miss what is published before its group has formed.
+  const joined = Number(settings.get('group.initial.rebalance.delay.ms') ?? 0) + 1000;
+  const start = settings.get('auto.offset.reset') === 'latest' && { start: `${Math.min(joined, 10_000)}ms` };
+  const parts = {
+    producer: { is: 'clients', rate: '50/s', ...start, publishes: 'kafka' },
+    kafka: { is: 'kafka', brokers, ...Object.fromEntries(settings) },
+    consumer: {
+      is: 'service',
+      count: settings.get('partitions') === 1 ? 1 : 2,
+      work: '5ms',
+      consumes: 'kafka',
+      ...(group && { group }),
+    },
+  };
+  return { document: { parts, until: '15s' }, leftOut };
+}
