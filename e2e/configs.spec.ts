@@ -8,5 +8,5 @@ test('an nginx upstream opens as a running system, which names what was left out
   await page.locator('input[type=file]').first().setInputFiles({ name: 'nginx.conf', mimeType: 'text/plain', buffer });
   await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page.getByRole('alert').filter({ hasText: 'Left out of the nginx file' })).toContainText('keepalive');
-  await expect(page.getByRole('button', { name: /^api-2, / })).toBeVisible();
+  await expect(page.getByText('4 workers, 50ms')).toBeVisible();
 });
