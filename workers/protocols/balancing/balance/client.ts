@@ -9,13 +9,14 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { timeOf } from '../../../core/model/trace.ts';
 import { clientWith } from './copies.ts';
 import type { BalancerConfig, ClientState, Config, Disk, Message, State, Timer } from './state.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
 import { variate } from '../../shared/variates.ts';
 
 type Process = Self<Config, Message, Timer>;
 
 /** Numbers as keys of a table: in their order. */
 export function keyOf(number: number): string {
-  return String(number).padStart(12, '0');
+  return numberKey(number);
 }
 
 /** All nodes that are neither balancer nor server, in their order. */

@@ -2,6 +2,7 @@
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { noDelays, withDelay, type DelaySamples } from '../../../core/model/headline.ts';
 import { extended } from '../../../core/util/json.ts';
+import { appended } from '../../../core/util/list.ts';
 import { escapedName } from '../../../core/util/names.ts';
 import {
   emptyTable,
@@ -19,6 +20,7 @@ import { hasSeen, withSeen, type SeenNumbers } from '../../shared/streams/duplic
 import { numberKey } from '../../shared/streams/message-id.ts';
 import { diskLostBy } from '../../shared/folds/access.ts';
 import { sharedStep } from '../../shared/folds/shared-step.ts';
+import { attemptWith, copyWith, ledgerWith } from './changes.ts';
 import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flying } from './in-flight.ts';
 import { deliveryNotes } from './notes.ts';
 import {
@@ -134,13 +136,17 @@ export const record = sharedStep((before: Ledger, event): Ledger => {
   const { input } = event;
   let after = input.kind === 'drop' ? vanished(before, ({ packet }) => packet === input.packet, event.time) : before;
   after = deadLettered(after, event);
-  if (diskLostBy(event) !== null) after = { ...after, hasLostDisk: true };
+  if (diskLostBy(event) !== null) after = ledgerWith(after, { hasLostDisk: true });
   for (const effect of event.effects) {
     if (effect.kind === 'node' && !effect.up) after = crashed(after, effect.node, event.time);
     else if (effect.kind === 'note' && effect.key in deliveryNotes) after = told(after, effect.key, effect.args, event);
   }
   return after;
 });
+
+function withoutGroup({ origin, number }: CopyName): CopyName {
+  return { origin, number, group: '' };
+}
 
 function nameIn(args: NoteArgs): CopyName {
   return { origin: String(args['origin']), number: Number(args['number']), group: String(args['group']) };
@@ -154,7 +160,7 @@ function deadLettered(ledger: Ledger, { effects }: TapeEvent): Ledger {
       unhandled = withDeadLetter(unhandled, nameIn(effect.args));
     }
   }
-  return unhandled === ledger.unhandled ? ledger : { ...ledger, unhandled };
+  return unhandled === ledger.unhandled ? ledger : ledgerWith(ledger, { unhandled });
 }
 
 /** `had` forgets gaps that are very old, and `unhandled` does not. */
@@ -165,7 +171,7 @@ function isHandled({ had, unhandled }: Ledger, name: CopyName): boolean {
 /** A group has a copy that it has yet to handle. */
 function awaited(ledger: Ledger, name: CopyName): Ledger {
   const unhandled = isHandled(ledger, name) ? ledger.unhandled : withCopy(ledger.unhandled, name, null);
-  return unhandled === ledger.unhandled ? ledger : { ...ledger, unhandled };
+  return unhandled === ledger.unhandled ? ledger : ledgerWith(ledger, { unhandled });
 }
 
 function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Ledger {
@@ -176,16 +182,15 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
   if (key === 'broker.send') {
     return flown(ledger, { origin: node, number, group: '' }, packetBefore(event, args), event);
   }
-  if (key === 'broker.skip') return { ...ledger, lost: ledger.lost + Number(args['messages']) };
+  if (key === 'broker.skip') return ledgerWith(ledger, { lost: ledger.lost + Number(args['messages']) });
   if (key === 'broker.confirm') {
-    return {
-      ...ledger,
+    return ledgerWith(ledger, {
       confirms: ledger.confirms + 1,
       confirmed: withSeen(ledger.confirmed, { origin: node, topic: '', number }),
-    };
+    });
   }
   if (key === 'broker.repeat') {
-    return { ...ledger, repeated: withSeen(ledger.repeated, { origin: node, topic: '', number }) };
+    return ledgerWith(ledger, { repeated: withSeen(ledger.repeated, { origin: node, topic: '', number }) });
   }
   const name = nameIn(args);
   const place = copyKey(name);
@@ -196,21 +201,23 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
   switch (key) {
     case 'broker.store':
       // A log keeps no copy for a group: one is known when somebody reads it.
-      if (args['form'] === 'log') return landed(ledger, { ...name, group: '' });
-      return kept(landed(awaited(ledger, name), { ...name, group: '' }), {
-        ...copy,
-        keeper: node,
-        home: node,
-        lasting: args['lasting'] === true,
-        stored: copy.stored + 1,
-        deadAt: null,
-        lost: null,
-      });
+      if (args['form'] === 'log') return landed(ledger, withoutGroup(name));
+      return kept(
+        landed(awaited(ledger, name), withoutGroup(name)),
+        copyWith(copy, {
+          keeper: node,
+          home: node,
+          lasting: args['lasting'] === true,
+          stored: copy.stored + 1,
+          deadAt: null,
+          lost: null,
+        }),
+      );
     case 'broker.deliver':
       return kept(
         landed(awaited(ledger, name), name),
         withTry(
-          args['keeper'] === undefined ? copy : { ...copy, keeper: String(args['keeper']), lasting: true },
+          args['keeper'] === undefined ? copy : copyWith(copy, { keeper: String(args['keeper']), lasting: true }),
           node,
           time,
         ),
@@ -224,12 +231,12 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
       return kept(ledger, withAttempt(copy, node, { until: time, end: 'returned' }));
     case 'broker.settle':
       return args['dead'] === true
-        ? kept(ledger, { ...copy, keeper: null, deadAt: time })
+        ? kept(ledger, copyWith(copy, { keeper: null, deadAt: time }))
         : settled(ledger, copy, event);
     case 'broker.return':
-      return kept(ledger, { ...copy, keeper: node, returned: copy.returned + 1 });
+      return kept(ledger, copyWith(copy, { keeper: node, returned: copy.returned + 1 }));
     default:
-      return dropped(landed(landed(ledger, name), { ...name, group: '' }), copy, node, time, String(args['form']));
+      return dropped(landed(landed(ledger, name), withoutGroup(name)), copy, node, time, String(args['form']));
   }
 }
 
@@ -238,28 +245,30 @@ function settled(ledger: Ledger, copy: Copy, event: TapeEvent): Ledger {
   const { origin, number, group, attempts } = copy;
   const last = attempts.at(-1);
   if (!last) {
-    return kept(flown(ledger, { origin, number, group }, packetWith(event, copy), event), { ...copy, keeper: null });
+    return kept(
+      flown(ledger, { origin, number, group }, packetWith(event, copy), event),
+      copyWith(copy, { keeper: null }),
+    );
   }
   return last.end === 'crashed' && packetWith(event, copy) === undefined
     ? dropped(ledger, copy, last.node, event.time, 'crash')
-    : kept(ledger, { ...copy, keeper: null });
+    : kept(ledger, copyWith(copy, { keeper: null }));
 }
 
 /** What was handled is not missed, and what several replicas drop is lost once. */
 function dropped(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason: string): Ledger {
   if (copy.lost !== null) return isHandled(ledger, copy) ? ledger : ended(ledger, copy, copy.lost.reason);
   if (!isHandled(ledger, copy)) return lost(ledger, copy, node, at, reason);
-  return copy.attempts.length > 0 ? kept(ledger, { ...copy, keeper: null }) : ledger;
+  return copy.attempts.length > 0 ? kept(ledger, copyWith(copy, { keeper: null })) : ledger;
 }
 
 function published(ledger: Ledger, args: NoteArgs, event: TapeEvent): Ledger {
   const { node, number, sure } = args;
   const name = { origin: String(node), number: Number(number), group: '' };
-  const after = {
-    ...ledger,
+  const after = ledgerWith(ledger, {
     published: ledger.published + 1,
     unhandled: withPublished(ledger.unhandled, name, args, event.time),
-  };
+  });
   return sure === false ? flown(after, name, packetWith(event, name), event) : after;
 }
 
@@ -267,11 +276,11 @@ function published(ledger: Ledger, args: NoteArgs, event: TapeEvent): Ledger {
 function flown(ledger: Ledger, name: CopyName, packet: PacketId | undefined, { node }: TapeEvent): Ledger {
   return packet === undefined
     ? ledger
-    : { ...ledger, flying: tableSet(ledger.flying, copyKey(name), extended(name, { packet, sender: node! })) };
+    : ledgerWith(ledger, { flying: tableSet(ledger.flying, copyKey(name), extended(name, { packet, sender: node! })) });
 }
 
 function landed(ledger: Ledger, name: CopyName): Ledger {
-  return ledger.flying.size === 0 ? ledger : { ...ledger, flying: tableRemove(ledger.flying, copyKey(name)) };
+  return ledger.flying.size === 0 ? ledger : ledgerWith(ledger, { flying: tableRemove(ledger.flying, copyKey(name)) });
 }
 
 /** Packets are gone, and what was in them for good. */
@@ -283,7 +292,7 @@ function vanished(ledger: Ledger, isGone: (flown: Flown) => boolean, at: Nanosec
 }
 
 function withTry(copy: Copy, node: NodeId, at: Nanoseconds): Copy {
-  return { ...copy, attempts: [...copy.attempts, { node, at, workedFrom: null, until: null, end: null }] };
+  return copyWith(copy, { attempts: appended(copy.attempts, { node, at, workedFrom: null, until: null, end: null }) });
 }
 
 /** Who works on a message that it is done with already tries it again. */
@@ -296,7 +305,7 @@ function tried(copy: Copy, node: NodeId, at: Nanoseconds): Copy {
 /** Changes the last try of a consumer, unless that has ended. */
 function withAttempt(copy: Copy, node: NodeId, change: Partial<Attempt>): Copy {
   const at = copy.attempts.findLastIndex((attempt) => attempt.node === node && attempt.end === null);
-  return at < 0 ? copy : { ...copy, attempts: copy.attempts.with(at, { ...copy.attempts[at]!, ...change }) };
+  return at < 0 ? copy : copyWith(copy, { attempts: copy.attempts.with(at, attemptWith(copy.attempts[at]!, change)) });
 }
 
 /** Whether nothing more can happen to it. */
@@ -310,29 +319,32 @@ function isOver({ keeper, attempts, deadAt, lost: isLost }: Copy): boolean {
 
 function kept(ledger: Ledger, copy: Copy): Ledger {
   const key = copyKey(copy);
-  if (!isOver(copy)) return { ...ledger, open: tableSet(ledger.open, key, copy), done: tableRemove(ledger.done, key) };
+  if (!isOver(copy))
+    return ledgerWith(ledger, { open: tableSet(ledger.open, key, copy), done: tableRemove(ledger.done, key) });
   const done = tableSet(ledger.done, key, copy);
-  return {
-    ...ledger,
+  return ledgerWith(ledger, {
     open: tableRemove(ledger.open, key),
     done: done.size > DONE_MAX ? tableRemove(done, tableFirst(done)!.key) : done,
-  };
+  });
 }
 
 function handled(ledger: Ledger, copy: Copy, time: Nanoseconds): Ledger {
   const name = { origin: copy.origin, topic: copy.group, number: copy.number };
   const again = isHandled(ledger, copy);
   // A broker may have lost a message while its consumer was still at work.
-  const after = copy.lost ? kept({ ...ledger, lost: ledger.lost - 1 }, { ...copy, lost: null }) : kept(ledger, copy);
-  if (again) return { ...after, again: after.again + 1, repeaters: [...new Set([...after.repeaters, copy.group])] };
+  const after = copy.lost
+    ? kept(ledgerWith(ledger, { lost: ledger.lost - 1 }), copyWith(copy, { lost: null }))
+    : kept(ledger, copy);
+  if (again)
+    return ledgerWith(after, { again: after.again + 1, repeaters: [...new Set([...after.repeaters, copy.group])] });
   const had = hasSeen(after.had, name) ? after.had : withSeen(after.had, name);
   const delays = withDelay(after.delays, time - (publishedAtOf(after.unhandled, copy) ?? copy.storedAt));
-  return { ...after, handled: after.handled + 1, had, delays, unhandled: withoutCopy(after.unhandled, copy) };
+  return ledgerWith(after, { handled: after.handled + 1, had, delays, unhandled: withoutCopy(after.unhandled, copy) });
 }
 
 function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason: string): Ledger {
-  const after = kept(ledger, { ...copy, keeper: null, lost: { node, at, reason } });
-  return ended({ ...after, lost: after.lost + 1 }, copy, reason);
+  const after = kept(ledger, copyWith(copy, { keeper: null, lost: { node, at, reason } }));
+  return ended(ledgerWith(after, { lost: after.lost + 1 }), copy, reason);
 }
 
 /** The producer knows of these ends: the broker has refused the message, or the producer has given it up. */
@@ -345,8 +357,8 @@ export const refusals: ReadonlyMap<string, 'refused' | 'abandoned' | 'aborted'> 
 
 function ended(ledger: Ledger, name: CopyName, reason: string): Ledger {
   const end = refusals.has(reason) ? 'refused' : 'lost';
-  if (name.group === '') return { ...ledger, unhandled: withAllEnded(ledger.unhandled, name, end) };
-  return isHandled(ledger, name) ? ledger : { ...ledger, unhandled: withCopy(ledger.unhandled, name, end) };
+  if (name.group === '') return ledgerWith(ledger, { unhandled: withAllEnded(ledger.unhandled, name, end) });
+  return isHandled(ledger, name) ? ledger : ledgerWith(ledger, { unhandled: withCopy(ledger.unhandled, name, end) });
 }
 
 /**
@@ -355,7 +367,7 @@ function ended(ledger: Ledger, name: CopyName, reason: string): Ledger {
  */
 function crashed(before: Ledger, node: NodeId, at: Nanoseconds): Ledger {
   const back = (copy: Copy): Copy =>
-    copy.home === node && copy.lasting ? { ...copy, returned: copy.returned + 1 } : copy;
+    copy.home === node && copy.lasting ? copyWith(copy, { returned: copy.returned + 1 }) : copy;
   const ledger = vanished(
     { ...before, open: mapped(before.open, back), done: mapped(before.done, back) },
     ({ sender }) => sender === node,

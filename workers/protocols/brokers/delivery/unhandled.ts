@@ -24,8 +24,13 @@ export type UnhandledMessage = {
 };
 export type Unhandled = Table<UnhandledMessage>;
 
+/** The key made last. Only saves time: each note looks its message up several times. */
+let last = { origin: '', number: NaN, key: '' };
+
 export function messageKey({ origin, number }: Omit<CopyName, 'group'>): string {
-  return `${numberKey(number)} ${origin}`;
+  if (last.number !== number || last.origin !== origin)
+    last = { origin, number, key: `${numberKey(number)} ${origin}` };
+  return last.key;
 }
 
 function withCopies(

@@ -1,8 +1,14 @@
 import type { NodeId } from '../../../core/model/topology.ts';
 
+/** The key made last. Only saves time: the handler and each check ask for the same one. */
+let last = { peer: '', port: NaN, peerPort: NaN, key: '' };
+
 /** The name of a connection at one of its ends. */
 export function connectionKey(peer: NodeId, port: number, peerPort: number): string {
-  return `${port} ${peer}:${peerPort}`;
+  if (last.port !== port || last.peerPort !== peerPort || last.peer !== peer) {
+    last = { peer, port, peerPort, key: `${port} ${peer}:${peerPort}` };
+  }
+  return last.key;
 }
 
 /** The port on which every node listens. */

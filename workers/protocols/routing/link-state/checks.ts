@@ -84,7 +84,9 @@ function differenceOf(a: State, b: State): NodeId | null {
 
 /** What a router's database holds, ascending by origin. */
 function lsasIn({ database }: State): Lsa[] {
-  return database.chunks.flatMap(({ copies }) => copies.map(({ lsa }) => lsa));
+  const lsas: Lsa[] = [];
+  for (const { copies } of database.chunks) for (const { lsa } of copies) lsas.push(lsa);
+  return lsas;
 }
 
 /**

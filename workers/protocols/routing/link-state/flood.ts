@@ -173,7 +173,7 @@ export function acknowledgeLater(self: Process, neighbour: Neighbour, copies: re
 }
 
 export function ackExpired(self: Process, state: State, neighbour: Neighbour): State {
-  const headers = neighbour.acks.flatMap((copies) => copies.map(headerOf));
+  const headers = new Array<Copy>().concat(...neighbour.acks).map(headerOf);
   const segment = segmentOf(state, neighbour.shared?.over);
   if (segment) tellShared(self, segment, { kind: 'LinkStateAck', headers });
   else tell(self, neighbour, { kind: 'LinkStateAck', headers });

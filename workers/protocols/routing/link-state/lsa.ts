@@ -1,3 +1,4 @@
+import { extended } from '../../../core/util/json.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { MAX_AGE, MAX_AGE_DIFF } from './constants.ts';
@@ -43,11 +44,11 @@ export function copyOf(lsa: Lsa, age: number): Copy {
 
 /** What names the instance in lists and acknowledgements. */
 export function headerOf({ lsa, age }: Copy): Header {
-  const make = (): Header => {
-    const { origin, sequence, checksum, other } = lsa;
-    return other ? { origin, sequence, checksum, age, other } : { origin, sequence, checksum, age };
-  };
-  return age < 0 || age > SHARED_AGE_MAX ? make() : (madeOf(lsa).headers[age] ??= make());
+  return age < 0 || age > SHARED_AGE_MAX ? newHeader(lsa, age) : (madeOf(lsa).headers[age] ??= newHeader(lsa, age));
+}
+
+function newHeader({ origin, sequence, checksum, other }: Lsa, age: number): Header {
+  return other ? { origin, sequence, checksum, age, other } : { origin, sequence, checksum, age };
 }
 
 /** The copy after so many seconds. */
@@ -101,7 +102,8 @@ export function createLsa(
   sum: Sum = sumOfText,
 ): Lsa {
   const bare: Lsa = { origin, sequence, links, checksum: 0, ...(area > 0 && { area }), ...(other && { other }) };
-  const lsa: Lsa = { ...bare, checksum: sum(bare) };
+  // Not a spread, so that all LSAs of a kind have one hidden class: every search of a database reads them.
+  const lsa: Lsa = extended(bare, { checksum: sum(bare) });
   sound.add(lsa);
   return lsa;
 }

@@ -99,6 +99,7 @@ function merge(
   from: number,
   to: number,
 ): DatabaseChunk {
+  if (to === from + 1) return withOne(chunk, given[from]!, time);
   const copies: Copy[] = [];
   const learnt: Nanoseconds[] = [];
   let at = 0;
@@ -117,6 +118,13 @@ function merge(
   }
   keep(chunk.copies.length);
   return part({ copies, learnt }, 0, copies.length);
+}
+
+/** The usual case, in which the engine copies the lists at once. */
+function withOne({ copies, learnt }: DatabaseChunk, copy: Copy, time: Nanoseconds): DatabaseChunk {
+  const at = lowerBound(copies, copy.lsa.origin);
+  const replaced = copies[at]?.lsa.origin === copy.lsa.origin ? 1 : 0;
+  return { copies: copies.toSpliced(at, replaced, copy), learnt: learnt.toSpliced(at, replaced, time) };
 }
 
 /** A list that has grown keeps room for more; its copy does not, and there are hundreds of thousands of them. */

@@ -39,6 +39,7 @@ export function withoutListed(
   neighbour: Neighbour,
   isDone: (copy: Copy, list: 'waiting' | 'sent') => boolean,
 ): Neighbour {
+  if (neighbour.waiting.length === 0 && neighbour.sent.lists.length === 0) return neighbour;
   const isSent = (copy: Copy): boolean => isDone(copy, 'sent');
   const isHere = (copy: Copy): boolean => isDone(copy, 'waiting');
   const waiting = neighbour.waiting.map((batch): Batch => {

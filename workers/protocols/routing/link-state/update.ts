@@ -71,7 +71,10 @@ function judge(self: Process, state: State, copy: Copy): Verdict {
     if (age === MAX_AGE && !state.neighbours.some(isSynchronizing)) return 'unknown-flushed';
     return advertiserOf(lsa) === self.id ? 'own' : 'newer';
   }
-  const held = olderBy(record.copy, wholeSeconds(self.monotonic - record.learnt));
+  const held = {
+    lsa: record.copy.lsa,
+    age: Math.min(MAX_AGE, record.copy.age + wholeSeconds(self.monotonic - record.learnt)),
+  };
   const order = compareCopies(copy, held);
   if (order === 0) return 'same';
   if (order > 0) {

@@ -17,24 +17,38 @@ export function neighbourWith(neighbour: Neighbour, changes: Partial<Neighbour>)
   );
 }
 
+/** The way that a neighbour offers, if the policy allows it. */
+function candidateOf(config: Config, id: NodeId, neighbour: Neighbour, to: NodeId): Candidate | null {
+  const offer = neighbour.up ? tableGet(neighbour.offers, to) : undefined;
+  // A way that leads through ourselves would be a loop (9.1.2).
+  if (!offer || offer.path.includes(id)) return null;
+  const path = offer.path.toSpliced(0, 0, id);
+  const preference = preferenceOf(config, id, neighbour.node, path);
+  if (preference === null) return null;
+  const choice = { path, cost: costVia(offer, neighbour.cost), link: neighbour.link };
+  return { choice, neighbour: neighbour.node, preference };
+}
+
+/** Whether a neighbour's way neither is in use nor can rival those that are. Then nobody else's need be looked at. */
+function isOutranked(config: Config, state: State, neighbour: Neighbour, to: NodeId): boolean {
+  const { id, choices, routes, isReconfigured } = state;
+  const next = tableGet(routes, to)?.next;
+  if (isReconfigured || !next || next.some(({ link }) => link === neighbour.link)) return false;
+  const rival = candidateOf(config, id, neighbour, to);
+  if (!rival) return true;
+  const chosen = tableGet(choices, to)!;
+  const preference = preferenceOf(config, id, next[0]!.node, chosen.path)!;
+  return rival.preference < preference || (rival.preference === preference && rival.choice.cost > chosen.cost);
+}
+
 /**
  * All ways that the neighbours offer and the policy allows, the best first; of equals, that of the lowest neighbour.
  */
 function candidatesFor(config: Config, { id, neighbours }: State, to: NodeId): Candidate[] {
   const candidates: Candidate[] = [];
   for (const neighbour of neighbours) {
-    const offer = neighbour.up ? tableGet(neighbour.offers, to) : undefined;
-    // A way that leads through ourselves would be a loop (9.1.2).
-    if (!offer || offer.path.includes(id)) continue;
-    const path = offer.path.toSpliced(0, 0, id);
-    const preference = preferenceOf(config, id, neighbour.node, path);
-    if (preference !== null) {
-      candidates.push({
-        choice: { path, cost: costVia(offer, neighbour.cost), link: neighbour.link },
-        neighbour: neighbour.node,
-        preference,
-      });
-    }
+    const candidate = candidateOf(config, id, neighbour, to);
+    if (candidate) candidates.push(candidate);
   }
   return candidates.length < 2 ? candidates : candidates.sort(compareCandidates);
 }
@@ -85,13 +99,16 @@ function noteChoice(self: Process, to: NodeId, was: Choice | undefined, [best, s
   });
 }
 
-/** Chooses again for these destinations, and remembers whom to tell. */
-export function decide(self: Process, state: State, destinations: readonly NodeId[]): State {
+/**
+ * Chooses again for these destinations, and remembers whom to tell.
+ * @param sender the only neighbour whose offers have changed, if that is known
+ */
+export function decide(self: Process, state: State, destinations: readonly NodeId[], sender?: Neighbour): State {
   const { config } = self;
   let { choices, routes } = state;
   const changed: NodeId[] = [];
   for (const to of destinations) {
-    if (to === self.id) continue;
+    if (to === self.id || (sender && isOutranked(config, state, sender, to))) continue;
     const candidates = candidatesFor(config, state, to);
     const best = candidates[0];
     const was = tableGet(choices, to);

@@ -33,12 +33,10 @@ function receiveUpdate(
     (table, [to, offer]) => (offer ? tableSet(table, to, offer) : tableRemove(table, to)),
     neighbour.offers,
   );
-  const after = withNeighbour(state, neighbourWith(neighbour, { received: number, offers: known }));
-  const changed = decide(
-    self,
-    after,
-    offers.map(([to]) => to),
-  );
+  const sender = neighbourWith(neighbour, { received: number, offers: known });
+  const after = withNeighbour(state, sender);
+  const destinations = offers.map((offer) => offer[0]);
+  const changed = decide(self, after, destinations, sender);
   if (changed === after) self.note('path-vector.kept', { node: self.id, from: neighbour.node, offers: offers.length });
   return advertiseAll(self, changed);
 }
@@ -110,6 +108,7 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
       routes: emptyTable(),
       destination,
       providers,
+      isReconfigured: false,
     };
     self.installRoutes(state.routes);
     for (const { up, node, link } of state.neighbours) if (up) self.send(node, { kind: 'Open', heard: false }, link);
@@ -140,7 +139,7 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
       ...neighbour,
       waiting: [...new Set([...neighbour.waiting, ...every])],
     }));
-    return advertiseAll(self, { ...state, neighbours, destination: self.config.destination });
+    return advertiseAll(self, { ...state, neighbours, destination: self.config.destination, isReconfigured: true });
   },
   linkChanged: (self, state) => linksChanged(self, state),
 };

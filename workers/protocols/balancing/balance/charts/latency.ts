@@ -1,6 +1,7 @@
 /** Charts of how long requests took: their percentiles in all and lately, and how they went over time. */
 import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
+import { noDelays, withDelay, type DelaySamples } from '../../../../core/model/headline.ts';
 import type { Metric, Fold } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import {
@@ -12,7 +13,7 @@ import {
 } from '../../../../core/model/histogram.ts';
 import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
 
-type Latencies = { readonly all: Histogram; readonly slices: Slices<Histogram> };
+export type Latencies = { readonly all: DelaySamples; readonly slices: Slices<Histogram> };
 
 const SLICES = 64;
 /** How far "lately" reaches back: enough for a meaningful 99th percentile, yet a changed setting soon shows. */
@@ -22,7 +23,7 @@ export const FAILED_LATELY = 'failedLatelyPercent';
 /** Answers that a point over time is made of, at least. */
 const GROUP_MIN = 30;
 const percents = [50, 55, 60, 65, 70, 75, 80, 85, 90, 92.5, 95, 97.5, 99, 99.5, 99.9];
-const nothing: Latencies = { all: emptyHistogram, slices: slicesOf(emptyHistogram) };
+const nothing: Latencies = { all: noDelays, slices: slicesOf(emptyHistogram) };
 const slicing: Slicing<Histogram> = { fresh: () => emptyHistogram, merged: mergedHistograms };
 
 function see(value: Latencies, event: TapeEvent): Latencies {
@@ -31,13 +32,14 @@ function see(value: Latencies, event: TapeEvent): Latencies {
     if (effect.kind !== 'note' || effect.key !== 'balance.done') continue;
     const took = Math.round(Number(effect.args['took']) * MILLISECOND);
     const { step, past, current } = slicesAt(slices, event.time, SLICES, slicing);
-    all = withSample(all, took);
+    all = withDelay(all, took);
     slices = { step, past, current: withSample(current, took) };
   }
   return { all, slices };
 }
 
-const record: Fold<Latencies> = {
+/** The one fold behind the latency metrics, their charts and the headline. */
+export const latencyRecord: Fold<Latencies> = {
   on: ['balance.done'],
   initial: nothing,
   step: see,
@@ -95,9 +97,9 @@ function overTime(slices: Slices<Histogram>): Chart {
 export const latencyChart: ChartFold<Latencies> = {
   name: 'balance.latency',
   tab: { chart: 'latency', name: 'balance.tab.latency', place: 1 },
-  ...record,
+  ...latencyRecord,
   read: (value) => ({
-    charts: [percentilesOf('latency', { key: 'balance.chart.latency' }, value.all)],
+    charts: [percentilesOf('latency', { key: 'balance.chart.latency' }, value.all.histogram)],
     warnings: [],
   }),
 };
@@ -105,7 +107,7 @@ export const latencyChart: ChartFold<Latencies> = {
 export const recentLatencyChart: ChartFold<Latencies> = {
   name: 'balance.latency-lately',
   lately: true,
-  ...record,
+  ...latencyRecord,
   read(value, time) {
     const seconds = LATELY / SECOND;
     const chart = percentilesOf(
@@ -119,7 +121,7 @@ export const recentLatencyChart: ChartFold<Latencies> = {
 
 export const latencyOverTimeChart: ChartFold<Latencies> = {
   name: 'balance.latency-over-time',
-  ...record,
+  ...latencyRecord,
   read: (value) => ({ charts: [overTime(value.slices)], warnings: [] }),
 };
 
@@ -134,14 +136,14 @@ function inMilliseconds(histogram: Histogram, percent: number): number | null {
 
 /** @returns the metric of this percentile (ms) of all requests that were answered */
 export function latencyMetric(name: string, percent: number): Metric<Latencies> {
-  return { name, ...record, read: (value) => inMilliseconds(value.all, percent) };
+  return { name, ...latencyRecord, read: (value) => inMilliseconds(value.all.histogram, percent) };
 }
 
 /** @returns the metric of this percentile (ms) of the requests that were answered lately */
 export function recentLatencyMetric(name: string, percent: number): Metric<Latencies> {
   return {
     name,
-    ...record,
+    ...latencyRecord,
     read: (value, { time }) => inMilliseconds(merged(latest(value.slices, time, LATELY).slices), percent),
   };
 }

@@ -2,6 +2,7 @@
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { clientWith, consumerWith } from './changes.ts';
 import { ask, leaderOf, reachableLeader, refresh, seekLeader } from './client.ts';
 import { endOf, type Entry } from '../log.ts';
 import type { ResponseBody, RequestBody, Fetched, FetchOf, OffsetOf } from '../messages.ts';
@@ -36,7 +37,7 @@ export function newReading(partition: string): Reading {
 const RESPONSE_MAX = 52_428_800;
 
 export function withConsumer(state: ClientState, change: Partial<ConsumerState>): ClientState {
-  return state.consumes ? { ...state, consumes: { ...state.consumes, ...change } } : state;
+  return state.consumes ? clientWith(state, { consumes: consumerWith(state.consumes, change) }) : state;
 }
 
 /** Asks every leader for more of those partitions of which nothing waits here. */

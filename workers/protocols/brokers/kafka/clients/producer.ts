@@ -1,10 +1,13 @@
 /** A producer: it gathers messages into a batch for each partition, and sends each batch until somebody has it. */
+import { extended } from '../../../../core/util/json.ts';
+import { appended } from '../../../../core/util/list.ts';
 import { emptyTable, tableGet, tableSet } from '../../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { keyed } from '../../delivery/notes.ts';
 import { gapAfter, keyAt } from '../../workload.ts';
 import type { Entry } from '../log.ts';
+import { clientWith, producerWith } from './changes.ts';
 import { anyBroker, ask, expanded, leaderOf, reachableLeader, refresh, seekLeader } from './client.ts';
 import { isOf, partitionName, topicOf, topicSetting } from '../topics.ts';
 import { hashOfKey, partitionOfKey } from './murmur2.ts';
@@ -64,7 +67,7 @@ function askForId(self: Process, state: ClientState): ClientState {
 }
 
 export function withProducer(state: ClientState, change: Partial<ProducerState>): ClientState {
-  return state.produces ? { ...state, produces: { ...state.produces, ...change } } : state;
+  return state.produces ? clientWith(state, { produces: producerWith(state.produces, change) }) : state;
 }
 
 /** The workload's next message. */
@@ -107,7 +110,7 @@ function send(
   // Message numbers must not repeat after a restart.
   self.persist(number);
   const counted = withProducer(state, { sent: number });
-  const record = { ...content, origin: self.id, number };
+  const record = extended(content, { origin: self.id, number });
   const size = estimatedBytes(key, bytes ?? 0);
   const limit = self.config['max.request.size'];
   const after = size > limit ? counted : enqueue(self, counted, topic, record, bytes);
@@ -177,11 +180,14 @@ function enqueue(
   const placed = entryIn(fits ? open : undefined);
   const entry = cause ? { ...placed, cause } : placed;
   const grown = fits
-    ? { ...open, entries: [...open.entries, entry], bytes: open.bytes + entry.bytes }
+    ? extended(open, { entries: appended(open.entries, entry), bytes: open.bytes + entry.bytes })
     : newBatch(partition, entry, self.monotonic);
   // The newest stands last, also among batches of other partitions: nobody looks at their order.
   return withProducer(state, {
-    queue: [...produces.queue.filter((batch) => batch !== open || !fits), grown],
+    queue: appended(
+      produces.queue.filter((batch) => batch !== open || !fits),
+      grown,
+    ),
     sticky: sticky && { ...sticky, bytes: sticky.bytes + entry.bytes },
   });
 }

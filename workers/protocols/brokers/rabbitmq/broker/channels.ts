@@ -2,6 +2,7 @@
 import { extended } from '../../../../core/util/json.ts';
 import { tableGet, tableRemove, tableSet, tableValues } from '../../../../core/util/table.ts';
 import type { BrokerState, Channel, Command, Frame, Process } from '../state.ts';
+import { brokerWith, channelWith } from './changes.ts';
 
 /** One event at a broker. `commands` are for queues, and `dispatch.ts` carries them out in this order. */
 export type Turn = { readonly self: Process; readonly commands: Command[] };
@@ -10,7 +11,8 @@ export type Turn = { readonly self: Process; readonly commands: Command[] };
 const NAMED_MAX = 6;
 
 export function withChannel(state: BrokerState, key: string, change: Partial<Channel>): BrokerState {
-  return { ...state, channels: tableSet(state.channels, key, { ...tableGet(state.channels, key)!, ...change }) };
+  const channel = channelWith(tableGet(state.channels, key)!, change);
+  return brokerWith(state, { channels: tableSet(state.channels, key, channel) });
 }
 
 export function say(self: Process, state: BrokerState, key: string, said: Frame): BrokerState {

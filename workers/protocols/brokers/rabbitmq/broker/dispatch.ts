@@ -1,8 +1,11 @@
 /** Brings commands to their queues, and replies to their channels: on this node, on another, or through the log. */
+import { extended } from '../../../../core/util/json.ts';
+import { appended } from '../../../../core/util/list.ts';
 import { tableGet, tableSet } from '../../../../core/util/table.ts';
 import type { QueueRules } from '../definitions/definitions.ts';
 import { unqualified } from '../definitions/names.ts';
 import type { BrokerState, ChannelId, Command, Entry, Process, Reply } from '../state.ts';
+import { brokerWith } from './changes.ts';
 import type { Turn } from './channels.ts';
 import { bury } from './dead-letters.ts';
 import { limitsOf } from './limits.ts';
@@ -96,15 +99,13 @@ export function run(
     command.kind === 'enqueue' &&
     (rules.quorum ? !isReplica : rules.durable && command.content.persistent) &&
     !self.bug('confirmed-unsynced');
-  let state: BrokerState = { ...known, queues: tableSet(known.queues, rules.name, queue) };
+  let state = brokerWith(known, { queues: tableSet(known.queues, rules.name, queue) });
   for (const outcome of outcomes) {
     if (outcome.kind !== 'reply') {
       if (!isReplica || state.leads) report(turn, state, rules, outcome);
     } else if (outcome.reply.kind === 'stored' && waitsForDisk) {
-      state = {
-        ...state,
-        unsynced: [...state.unsynced, { ...outcome.to, queue: rules.name, tag: outcome.reply.tags[0]! }],
-      };
+      const waiting = extended(outcome.to, { queue: rules.name, tag: outcome.reply.tags[0]! });
+      state = brokerWith(state, { unsynced: appended(state.unsynced, waiting) });
     } else if (!isReplica || outcome.to.node === self.id) state = sendReply(turn, state, outcome.to, outcome.reply);
   }
   return state;

@@ -31,14 +31,19 @@ export function sent(event: TapeEvent): readonly Passing[] {
   return segments;
 }
 
+/** The name made last. Only saves time: each check asks for the same one. */
+let last = { node: null as NodeId | null, key: '', initial: NaN, name: '' };
+
 /** Names the end at which a segment came, or which it left, and from where the other side counts. */
 export function endOf(node: NodeId | null, { peer, segment }: Passing, way: 'came' | 'left'): string {
   const { ports } = segment;
-  const initial = initialOf(segment);
-  const here = escapedName(node ?? '');
-  return way === 'came'
-    ? `${here} ${connectionKey(peer, ports[1], ports[0])} ${initial[0]}`
-    : `${here} ${connectionKey(peer, ports[0], ports[1])} ${initial[1]}`;
+  const other = way === 'came' ? 0 : 1;
+  const key = connectionKey(peer, ports[1 - other]!, ports[other]);
+  const initial = initialOf(segment)[other];
+  if (last.key !== key || last.node !== node || last.initial !== initial) {
+    last = { node, key, initial, name: `${escapedName(node ?? '')} ${key} ${initial}` };
+  }
+  return last.name;
 }
 
 /** Ranges of bytes by the end at which they came. */

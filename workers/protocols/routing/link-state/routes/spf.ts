@@ -55,7 +55,7 @@ function lsasOf(database: Database): readonly Lsa[] {
  */
 function makeGraph(lsas: readonly Lsa[]): LsaGraph {
   const networks = new Map(
-    lsas.flatMap((lsa) => (lsa.other ? [[nameOf(lsa.other.about, lsa.other.by), lsa] as const] : [])),
+    lsas.filter(({ other }) => other).map((lsa) => [nameOf(lsa.other!.about, lsa.other!.by), lsa]),
   );
   const routers = networks.size === 0 ? lsas : lsas.filter(({ other }) => !other);
   const indexOf = new Map(routers.map((lsa, index) => [lsa.origin, index]));
