@@ -1,6 +1,6 @@
 /**
- * Each protocol with a tenth of the nodes that its definition allows, and with all of them. Work that grows with the
- * network shows as a higher cost of an event; the last columns tell whether the handlers or the checks are the cause.
+ * Each protocol on some nodes, and on ten times as many. Work that grows with the network shows as a higher cost of an
+ * event, and the columns tell whether the handlers or the checks are the cause.
  */
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
@@ -14,8 +14,8 @@ const FACTOR = 10;
 /** The usual size, where ten times as much is within the protocol's limit. */
 const NODES_USUAL = 20;
 /** A longer run is cut off, and a shorter one repeated. */
-const EVENTS = 20_000;
-const REPEATS_MAX = 20;
+const EVENTS = 10_000;
+const REPEATS_MAX = 10;
 
 /** CPU time of an event (µs). */
 function costOf(scenario: Scenario, folds: NonNullable<Setup['folds']>): number {
@@ -33,10 +33,10 @@ function costOf(scenario: Scenario, folds: NonNullable<Setup['folds']>): number 
 }
 
 function row(name: string, small: Scenario, large: Scenario): Cell[] {
-  // Compiles the protocol's code.
+  // The first run compiles the protocol's code. The small size comes last, so that what is left of that hides no growth.
   costOf(small, 'all');
-  const [smallAlone, largeAlone] = [costOf(small, 'none'), costOf(large, 'none')];
-  const [smallWhole, largeWhole] = [costOf(small, 'all'), costOf(large, 'all')];
+  const [largeWhole, largeAlone] = [costOf(large, 'all'), costOf(large, 'none')];
+  const [smallWhole, smallAlone] = [costOf(small, 'all'), costOf(small, 'none')];
   const growth = largeWhole / smallWhole;
   return [
     name,

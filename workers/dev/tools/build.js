@@ -16,6 +16,12 @@ const bundles = {
 };
 
 /**
+ * What every command needs is one chunk: Node takes a millisecond for each file.
+ * @type {import('vite').Rolldown.CodeSplittingGroup}
+ */
+const START = { name: 'start', tags: ['$initial'], test: (id) => !id.endsWith('main.ts') };
+
+/**
  * The path of an up-to-date bundle.
  * @param {keyof typeof bundles} name
  */
@@ -41,7 +47,8 @@ export async function bundled(name) {
       rollupOptions: {
         output: {
           // Parsing all of the command line would take several times as long as starting Node.
-          codeSplitting: name === 'netsplit',
+          codeSplitting: name === 'netsplit' && { groups: [START] },
+          comments: false,
           entryFileNames: `${name}.js`,
           chunkFileNames: `${name}.[name].[hash].js`,
         },

@@ -111,10 +111,18 @@ export function bodyOf(message: Message): number {
   return message.kind === 'Request' || message.kind === 'Response' ? message.bytes : 0;
 }
 
+/** The length of a value as text. Digits are counted, because making the text is slow and this runs for every message. */
+function lengthOf(value: string | number): number {
+  if (typeof value === 'string' || value < 0 || !Number.isSafeInteger(value)) return String(value).length;
+  let digits = 1;
+  for (let power = 10; power <= value; power *= 10) digits++;
+  return digits;
+}
+
 /** Bytes before the body: two spaces, a colon and a space in each header, and the ends of the lines. */
 export function lengthOfHead({ start, headers }: Head): number {
-  let length = start[0].length + String(start[1]).length + start[2].length + 6;
-  for (const [name, value] of headers) length += name.length + String(value).length + 4;
+  let length = start[0].length + lengthOf(start[1]) + start[2].length + 6;
+  for (const header of headers) length += header[0].length + lengthOf(header[1]) + 4;
   return length;
 }
 

@@ -319,8 +319,9 @@ function isOver({ keeper, attempts, deadAt, lost: isLost }: Copy): boolean {
 
 function kept(ledger: Ledger, copy: Copy): Ledger {
   const key = copyKey(copy);
-  if (!isOver(copy))
+  if (!isOver(copy)) {
     return ledgerWith(ledger, { open: tableSet(ledger.open, key, copy), done: tableRemove(ledger.done, key) });
+  }
   const done = tableSet(ledger.done, key, copy);
   return ledgerWith(ledger, {
     open: tableRemove(ledger.open, key),
@@ -335,8 +336,9 @@ function handled(ledger: Ledger, copy: Copy, time: Nanoseconds): Ledger {
   const after = copy.lost
     ? kept(ledgerWith(ledger, { lost: ledger.lost - 1 }), copyWith(copy, { lost: null }))
     : kept(ledger, copy);
-  if (again)
+  if (again) {
     return ledgerWith(after, { again: after.again + 1, repeaters: [...new Set([...after.repeaters, copy.group])] });
+  }
   const had = hasSeen(after.had, name) ? after.had : withSeen(after.had, name);
   const delays = withDelay(after.delays, time - (publishedAtOf(after.unhandled, copy) ?? copy.storedAt));
   return ledgerWith(after, { handled: after.handled + 1, had, delays, unhandled: withoutCopy(after.unhandled, copy) });

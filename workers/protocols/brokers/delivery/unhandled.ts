@@ -28,8 +28,9 @@ export type Unhandled = Table<UnhandledMessage>;
 let last = { origin: '', number: NaN, key: '' };
 
 export function messageKey({ origin, number }: Omit<CopyName, 'group'>): string {
-  if (last.number !== number || last.origin !== origin)
+  if (last.number !== number || last.origin !== origin) {
     last = { origin, number, key: `${numberKey(number)} ${origin}` };
+  }
   return last.key;
 }
 

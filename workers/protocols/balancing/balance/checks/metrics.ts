@@ -52,7 +52,7 @@ function inSystem(requests: Requests): number {
   return requests.arrived - requests.done - dropped(requests);
 }
 
-const timeOf = (args: NoteArgs, slot: string): Nanoseconds => Math.round(Number(args[slot]) * MILLISECOND);
+export const timeOf = (args: NoteArgs, slot: string): Nanoseconds => Math.round(Number(args[slot]) * MILLISECOND);
 
 function followed(before: Requests, event: TapeEvent): Requests {
   let { arrived, done, drops, retries, latencySum } = before;
