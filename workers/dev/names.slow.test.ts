@@ -81,11 +81,13 @@ const logs = ['raft', 'multi-paxos', 'viewstamped', 'kafka'];
 const runs = ({ processes }: Scenario, protocols: readonly string[]): boolean =>
   processes.some(({ protocol }) => protocols.includes(protocol));
 
-/** On a hash ring, a server with another name stands elsewhere. */
+/** On a hash ring, a server with another name stands elsewhere; and a cache's key is drawn by the request's name. */
 function withoutHashing(scenario: Scenario): Scenario {
-  const processes = scenario.processes.map((one) =>
-    one.config['policy'] === 'ring-hash' ? { ...one, config: { ...one.config, policy: 'source-hash' } } : one,
-  );
+  const processes = scenario.processes.map((one) => {
+    const { policy, calls } = one.config;
+    const oneKey = Array.isArray(calls) && { calls: calls.map((call) => (call.keys ? { ...call, keys: 1 } : call)) };
+    return { ...one, config: { ...one.config, ...(policy === 'ring-hash' && { policy: 'source-hash' }), ...oneKey } };
+  });
   return { ...scenario, processes };
 }
 
@@ -254,18 +256,22 @@ describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, 
   test('does, judges and shows what it does with plain names', () => {
     const original = disturbed(withoutHashing(scenario), seed);
     // JSON in a log or a message takes more bytes for these characters, and so more time.
+    // HTTP escapes what brokers and stores do not, so beside these no plain name has the size of an escaped one.
+    const isMixed = runs(scenario, ['service']) && runs(scenario, ['kafka', 'rabbitmq', 'mqtt', 'kv']);
+    const usable = isMixed ? nameSets.flat().filter((name) => encodeURIComponent(name) === name) : nameSets[set]!;
     const names = awkwardNames(
       scenario,
-      nameSets[set]!.filter((name) => !runs(scenario, logs) || !/["\\\t\n]/.test(name)),
+      usable.filter((name) => !runs(scenario, logs) || !/["\\\t\n]/.test(name)),
       seed,
     );
     const plain = plainNames(
       names,
-      (name) => (runs(scenario, ['balance']) ? encodeURIComponent(name) : bytesOf(name)).length,
+      (name) => (runs(scenario, ['balance', 'service']) ? encodeURIComponent(name) : bytesOf(name)).length,
     );
     // The hash of a key decides its partition, and the names of topics decide the order of their partitions.
     const isHashed = (field = ''): boolean =>
-      runs(scenario, ['kafka']) && ['messageKeys', 'key', 'group.id', 'topic', 'output', 'name'].includes(field);
+      runs(scenario, ['kafka']) &&
+      ['messageKeys', 'key', 'group.id', 'topic', 'output', 'name', 'publishes', 'subscribe'].includes(field);
     const awkward = new Map([...plain].map(([name, other]) => [other, name]));
     const translate = (text: string): string => text.replace(/Q[A-Z]{2}q*/g, (name) => awkward.get(name) ?? name);
     const expected = observed(

@@ -117,7 +117,8 @@ describe('the page', () => {
   );
   /** Names of families, protocols and what these declare. */
   const names = [...families.map(({ id }) => id), ...registry.flatMap(namesOf)].filter(
-    (name) => !outlines.includes(name),
+    // `system` is a family, and also the choice of the operating system's theme.
+    (name) => !outlines.includes(name) && name !== 'system',
   );
   /** Whatever is asked for by such a name: compared with it, or looked up under it. */
   const asked = /(?:[!=]==? |case |includes\(|numbers\[|metrics\[|get\()(['"`])([\w-]+)\1/g;

@@ -18,7 +18,6 @@ export const familyLoaders: readonly FamilyLoader[] = [
     scenarios: () => import('./balancing/scenarios.ts'),
     protocols: {
       balance: async () => (await import('./balancing/balance/definition.ts')).balanceDefinition,
-      service: async () => (await import('./balancing/balance/service/definition.ts')).serviceDefinition,
     },
   },
   {
@@ -88,6 +87,14 @@ export const familyLoaders: readonly FamilyLoader[] = [
       'multi-primary': async () => (await import('./applications/multi-primary/definition.ts')).multiPrimaryDefinition,
       bittorrent: async () => (await import('./applications/bittorrent/definition.ts')).bittorrentDefinition,
       fleet: async () => (await import('./applications/fleet/definition.ts')).fleetDefinition,
+    },
+  },
+  {
+    id: 'system',
+    scenarios: () => import('./systems/scenarios.ts'),
+    protocols: {
+      // Services share the balancer's code, so their folder is in its family.
+      service: async () => (await import('./balancing/balance/service/definition.ts')).serviceDefinition,
     },
   },
 ];

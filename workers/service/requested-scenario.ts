@@ -19,7 +19,9 @@ export type LoadedScenario = { readonly scenario: Scenario; readonly registry: R
 export async function requestedScenario(request: OpenRequest, catalog: Catalog): Promise<LoadedScenario> {
   const { runs } = request;
   const named = await namedScenario(request, catalog);
-  const registry = runs ? await catalog.registry() : named.registry;
+  // A setting can give a system other parts, with other protocols.
+  const isRebuilt = named.scenario.source !== undefined && Object.keys(request.set ?? {}).length > 0;
+  const registry = runs || isRebuilt ? await catalog.registry() : named.registry;
   const placed = runs ? drawn(named.scenario, { kind: 'run', runs, changes: [] }, registry) : named.scenario;
   return { scenario: applySettings(placed, request, registry), registry };
 }

@@ -9,6 +9,7 @@ import { choicesOf, laneRole } from '../../stage/lanes/choices.ts';
 import { putLines } from '../../stage/lanes/mount-lanes.ts';
 import { lanesOf } from '../../stage/lanes/lanes.ts';
 import { lineOf } from '../../stage/lanes/lines.ts';
+import { planTiers } from '../../stage/lanes/tiers.ts';
 import { planLanes, type Ground } from '../../stage/lanes/plan.ts';
 import { shadeOf } from '../../stage/lanes/slots.ts';
 import { placeOfHop } from '../../stage/paint/packets.ts';
@@ -32,7 +33,9 @@ const ground: Ground = {
 /** A scenario's lanes; null where it has none. */
 export function lanesOfScenario(scenario: Pick<Scenario, 'topology' | 'processes'>, size: Size): Scene | null {
   const kinds = kindsIn(scenario);
-  const plan = planLanes(kinds, scenario.topology.links, size, ground);
+  const plan =
+    planTiers(scenario.topology.nodes, kinds, size, 'thumbnail') ??
+    planLanes(kinds, scenario.topology.links, size, ground);
   if (!plan) return null;
   const scene = new Scene(scenario.topology.nodes, scenario.topology.links, plan.positions);
   for (const mark of scene.nodes) mark.kind = kinds.get(mark.spec.id) ?? plainNode;

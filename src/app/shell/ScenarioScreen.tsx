@@ -157,7 +157,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   };
   const [first = session] = stages;
   const language = useLanguage();
-  const { family, text } = session.store.getState().info.scenario;
+  const { text } = session.store.getState().info.scenario;
   const { title } = text[language];
   useEffect(() => {
     document.title = `${title} · Netsplit`;
@@ -190,7 +190,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   useEffect(() => (main.current ? keepFocus(main.current, hadFocus) : undefined), [keepFocus]);
   return (
     <OpenMenuContext value={open}>
-      <div className={classes(`app ${family}`, { compares: pair !== null })}>
+      <div className={classes('app', { compares: pair !== null })}>
         <Bar actions={actions} opened={opened} open={open} />
         <RetryBoundary>
           <LiveMetrics session={session} />

@@ -28,6 +28,7 @@ import { useInView } from './useInView.ts';
 import { useHighlightedNode } from './useHighlightedNode.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
+import { Waterfall } from './Waterfall.tsx';
 import './charts.css';
 
 const all: ChartFilter = { kind: 'all' };
@@ -78,6 +79,11 @@ export function Charts({
           }
         />
       ))}
+      {shown.kind === 'one'
+        ? null
+        : runs.map(({ letter }, at) => (
+            <Waterfall key={letter} requests={measures[at]?.waterfalls ?? []} run={letter && names[at]!} />
+          ))}
       {shown.kind === 'one' ? null : <Tracks session={session} />}
     </section>
   );
@@ -149,7 +155,7 @@ function Findings({ group }: { readonly group: ChartGroup }): ReactNode {
       {runs.map(({ letter, run, names, chart }) => (
         <NamesContext key={letter} value={names}>
           {chart.findings?.map(({ key, args }, at) => (
-            <p key={key} className={at === 0 ? 'first' : undefined}>
+            <p key={JSON.stringify([key, args])} className={at === 0 ? 'first' : undefined}>
               {at === 0 && run ? `${run} · ` : null}
               <Text id={runtimeKey(key)} args={args ?? {}} />
             </p>

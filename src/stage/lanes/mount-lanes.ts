@@ -19,6 +19,7 @@ import { planLanes } from './plan.ts';
 import { mountWeights } from './weights.ts';
 import { mountQueues } from './queues.ts';
 import { planRows, rowsOf } from './rows.ts';
+import { planTiers } from './tiers.ts';
 import { slotsOf, type Slots } from './slots.ts';
 import type { LaneLayout, LaneView } from '../scene/lane-view.ts';
 
@@ -30,7 +31,7 @@ export { rowsIn } from './frames.ts';
  * @returns null where nodes have no places of their own
  */
 export function layOutLanes(
-  { processes }: Scenario,
+  { processes, topology }: Scenario,
   kinds: Kinds,
   links: readonly LinkSpec[],
   size: Size,
@@ -40,7 +41,7 @@ export function layOutLanes(
     ? planRows(kinds, size)
     : null;
   if (rows) return { ...rows, lanes: rowsOf(rows) };
-  const columns = planLanes(kinds, links, size, null, queues);
+  const columns = planTiers(topology.nodes, kinds, size, queues) ?? planLanes(kinds, links, size, null, queues);
   return columns && { ...columns, lanes: lanesOf(columns) };
 }
 

@@ -22,6 +22,8 @@ export type NodeSpec = {
   readonly position?: GeographicPosition;
   /** The node's position in the drawing, for a node without a geographic position. */
   readonly drawn?: DrawingPosition;
+  /** The node's column on the stage, from the left, in the place of the column that its kind has. */
+  readonly column?: number;
   /** The initial error of the node's clock. By default the clock shows virtual time. */
   readonly clock?: ClockError;
 };

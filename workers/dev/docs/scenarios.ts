@@ -154,7 +154,9 @@ export function familyPage(
   return [
     `# Scenarios: ${title.en}\n\n${question.en} [Scenarios](../scenarios.md) says how to open and change them.\n`,
     ...scenarios.map(scenarioSection),
-    `## Settings\n\n${settingsTable(scenarios, meaningOf)}`,
+    scenarios.every(({ source }) => source)
+      ? '## Settings\n\n`PART.SETTING` sets any setting of a part: see [Systems of parts](../systems.md).\n'
+      : `## Settings\n\n${settingsTable(scenarios, meaningOf)}`,
     `## Bug switches\n\n${bugsTable(scenarios)}`,
   ].join('\n');
 }

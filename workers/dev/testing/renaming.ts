@@ -11,7 +11,7 @@ export type Rename = (name: string, named: Named, field?: string) => string;
 
 /** Settings, and fields of settings, requests and interventions, by what they name. */
 const fieldsOf: { readonly [Kind in Named]: readonly string[] } = {
-  node: ['node', 'from', 'to', 'server', 'voters'],
+  node: ['node', 'nodes', 'from', 'to', 'server', 'voters'],
   link: ['link', 'links'],
   word: [
     'keys',
@@ -25,6 +25,8 @@ const fieldsOf: { readonly [Kind in Named]: readonly string[] } = {
     'topics',
     'filters',
     'output',
+    'publishes',
+    'subscribe',
     'group.id',
     'messageKeys',
     'subscriptions',
@@ -80,7 +82,7 @@ export function renamed(scenario: Scenario, registry: Registry, rename: Rename):
     );
     return Object.fromEntries(naming.map(([name, setting]) => [name, setting.default]));
   };
-  const { topology, processes, workload, interventions, opening, runs: _runs, ...rest } = scenario;
+  const { topology, processes, workload, interventions, opening, runs: _runs, source: _source, ...rest } = scenario;
   return {
     ...rest,
     topology: {

@@ -21,7 +21,7 @@ export function registryFor(document: Json, catalog: Catalog): Promise<Registry>
 }
 
 /** A built-in scenario is valid, so no error has to list the other protocols of its families. */
-export function registryForBuiltin(scenario: Scenario, catalog: Catalog): Promise<Registry> {
+export function registryForBuiltin({ source: _expanded, ...scenario }: Scenario, catalog: Catalog): Promise<Registry> {
   const needs = needsOf(scenario);
   return needs ? catalog.protocols(needs.protocols) : catalog.registry();
 }

@@ -36,6 +36,7 @@ export const nodeSpec = object({
   name: v.exactOptional(v.pipe(v.string(), v.maxLength(500, 'value.id'))),
   position: v.exactOptional(object({ longitude: degrees(180), latitude: degrees(90) })),
   drawn: v.exactOptional(object({ x: coordinate, y: coordinate })),
+  column: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1000))),
   clock: v.exactOptional(object({ offset: clockOffset, drift: clockDrift })),
 });
 

@@ -1,7 +1,8 @@
 // Parts against the formulas of queueing theory, each within 2%.
 import { expect, test } from 'vitest';
 import { MILLISECOND } from '../../core/model/time.ts';
-import { runOf, systemOf, type Options, type Written } from './testing/system.ts';
+import { bottleneckLoad } from './parts/capacity.ts';
+import { partsOf, runOf, systemOf, type Options, type Written } from './testing/system.ts';
 
 const ms = MILLISECOND;
 const run = (parts: Written, options: Options = {}) =>
@@ -84,4 +85,16 @@ test('a key that is asked for λ times a second and kept for T hits λT ÷ (1 + 
     cache: { is: 'cache', keys: 50, ttl: 1000 * ms },
   });
   expect(errorOf(metrics['cacheHitRatio'], 2 / 3)).toBeLessThan(0.02);
+});
+
+test('the load that is computed from the settings is the utilisation that a run measures', () => {
+  const parts: Written = {
+    users: { is: 'clients', rate: 40, arrivals: 'constant', calls: ['api'] },
+    api: { is: 'service', count: 2, calls: ['db', 'db'] },
+    db: { is: 'database', work: 20 * ms, distribution: 'constant' },
+  };
+  const system = systemOf(parts, { seconds: 60, ideal: true, links: { latency: 15 * ms } });
+  expect(
+    errorOf(runOf(system).parts[0]!.utilisation, bottleneckLoad(partsOf(parts), system.topology.links)!),
+  ).toBeLessThan(0.02);
 });

@@ -17,6 +17,7 @@ type Example = { readonly id: string; readonly copied: NodeId; readonly routed?:
 
 /** Of the protocols that cannot be placed onto any network: a built-in scenario, and the node that is copied in it. */
 const examples: { readonly [protocol: string]: Example } = {
+  service: { id: 'system-cache-stampede', copied: 'users' },
   kv: { id: 'raft-snapshot', copied: 'C1' },
   tcp: { id: 'broker-sensors', copied: 's2' },
   udp: { id: 'message-socket', copied: 'C', transport: 'udp' },

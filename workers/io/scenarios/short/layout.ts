@@ -38,12 +38,23 @@ function inCircle({ nodes, regions }: Names): readonly (readonly [NodeId, Drawin
 
 /** The nodes with their places, and with their regions in their long names. A node's own values stay. */
 export function laidOut(names: Names, system: System | undefined): readonly NodeSpec[] {
-  const flows = system?.nodes.length === names.nodes.length && system.nodes.some(({ column }) => column > 0);
+  // Routers and the servers of a Raft cluster are meshes, which no column can show.
+  const flows =
+    system?.nodes.length === names.nodes.length &&
+    system.nodes.some(({ column }) => column > 0) &&
+    !system.parts.some(({ is }) => is === 'raft' || is === 'router');
+  const columns = new Map(flows ? system.nodes.map(({ id, column }) => [id, column]) : []);
   const isPlaced = names.nodes.some(({ position, drawn }) => position ?? drawn);
   const places = new Map(flows ? inColumns(system) : names.regions.size > 0 && !isPlaced ? inCircle(names) : []);
   return names.nodes.map((node) => {
     const [region, drawn] = [names.regions.get(node.id), places.get(node.id)];
     const isNamed = region === undefined || node.id.startsWith(region);
-    return { ...(!isNamed && { name: `${node.label} (${region})` }), ...(drawn && { drawn }), ...node };
+    const column = columns.get(node.id);
+    return {
+      ...(column !== undefined && { column }),
+      ...(!isNamed && { name: `${node.label} (${region})` }),
+      ...(drawn && { drawn }),
+      ...node,
+    };
   });
 }

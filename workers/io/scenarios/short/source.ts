@@ -231,7 +231,7 @@ export function undeclaredParameters(scenario: Scenario, registry: Registry): re
 /** The rates of a system's clients, scaled so that its busiest part has this load. Null where that is not known. */
 export function ratesAtLoad(scenario: Scenario, load: number, registry: Registry): JsonObject | null {
   const parts = expansionOf(scenario, registry)?.parts ?? [];
-  const now = bottleneckLoad(parts);
+  const now = bottleneckLoad(parts, scenario.topology.links);
   if (now === null) return null;
   const clients = parts.filter(({ is }) => is === 'clients');
   const scaled = (rate: number): number => Number(((rate * load) / now).toPrecision(12));

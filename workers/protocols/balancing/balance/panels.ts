@@ -111,8 +111,8 @@ function requestsPanel({ begun, pending, done, failed }: ClientState): Panel {
 }
 
 /** So many of those who wait, and so many workers, are drawn. */
-export const WAITING_MAX = 64;
-export const SERVING_MAX = 16;
+const WAITING_MAX = 64;
+const SERVING_MAX = 16;
 
 function lineOf({ waiting, serving, workers, rate }: ServerState): RequestQueue {
   const since: Nanoseconds[] = [];

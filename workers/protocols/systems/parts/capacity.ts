@@ -1,7 +1,8 @@
 /** How busy a system is, by the utilisation law: requests a second × time of work ÷ workers. Retries are not counted. */
 import { SECOND } from '../../../core/model/time.ts';
+import type { LinkSpec } from '../../../core/model/topology.ts';
 import { slotsOf } from './brokers.ts';
-import { endOf, endsOf, groupOf, instancesOf, numberOf, settingOf, type Part } from './part.ts';
+import { endOf, endsOf, groupOf, instancesOf, isReplicated, numberOf, settingOf, type Part } from './part.ts';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -14,6 +15,7 @@ function needsRun(parts: readonly Part[], part: Part): boolean {
   return (
     (calls.length > 0 && (is === 'cache' || settingOf(part, 'blocking') === true)) ||
     settingOf(part, 'readFrom') === 'replicas' ||
+    (isReplicated(part) && settingOf(part, 'replication') !== 'asynchronous') ||
     [...publishes, ...consumes].some((arrow) => endOf(arrow).topic !== null) ||
     (consumes.length > 0 && (publishes.length > 0 || sharesGroup))
   );
@@ -49,11 +51,30 @@ function workersOf(parts: readonly Part[], part: Part): number {
   return part.is === 'database' ? numberOf(part, 'connections') : instancesOf(part).length * slotsOf(parts, part);
 }
 
+/** The mean round trip between a caller and a database's primary; NaN where routers lie between them. */
+function roundTripOf(caller: Part, database: Part, links: readonly LinkSpec[]): number {
+  const [callers, primary] = [instancesOf(caller), instancesOf(database)[0]!];
+  const between = links.filter(({ ends }) => ends.includes(primary) && ends.some((end) => callers.includes(end)));
+  return (
+    sum(between.flatMap(({ directions }) => directions.map(({ latency, jitter }) => latency + jitter / 2))) /
+    between.length
+  );
+}
+
 /** The utilisation of the busiest part; null where it cannot be computed, or nobody works. */
-export function bottleneckLoad(parts: readonly Part[]): number | null {
+export function bottleneckLoad(parts: readonly Part[], links: readonly LinkSpec[]): number | null {
   const rates = parts.some((part) => needsRun(parts, part)) ? null : ratesOf(parts);
   if (!rates) return null;
   const working = parts.filter(({ is }) => is === 'service' || is === 'cache' || is === 'database');
-  const loads = working.map((part) => (rates.get(part)! * numberOf(part, 'work')) / SECOND / workersOf(parts, part));
+  // A connection is held for the round trip too.
+  const heldOf = (part: Part): number =>
+    sum(
+      parts
+        .filter((caller) => part.is === 'database' && endsOf(parts, caller, 'calls').includes(part))
+        .map((caller) => rates.get(caller)! * callsPerRequest(parts, caller, part) * roundTripOf(caller, part, links)),
+    );
+  const loads = working.map(
+    (part) => (rates.get(part)! * numberOf(part, 'work') + heldOf(part)) / SECOND / workersOf(parts, part),
+  );
   return Math.max(0, ...loads) || null;
 }

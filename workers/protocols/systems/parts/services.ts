@@ -59,7 +59,12 @@ function instanceConfig(parts: readonly Part[], part: Part): JsonObject {
     case 'clients': {
       // Routers need a moment to learn their routes.
       const isRouted = parts.some(({ is }) => is === 'router');
-      return { ...(isRouted && { start: SECOND }), ...common, clients: nodes, keys: numberOf(part, 'keys') };
+      return {
+        ...(isRouted && { start: SECOND }),
+        ...common,
+        clients: nodes,
+        keys: numberOf(part, 'keys'),
+      };
     }
     case 'cache':
       return { ...common, caches: nodes };

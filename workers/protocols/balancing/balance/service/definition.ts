@@ -5,6 +5,7 @@ import { loadCharts } from './load-charts.ts';
 import { serviceView } from './panels.ts';
 import { partLoads } from './parts.ts';
 import { service } from './protocol.ts';
+import { rateCharts } from './rate-charts.ts';
 import { serviceRequests, serviceSettings } from './settings.ts';
 import { waterfallChart } from './waterfall.ts';
 
@@ -15,11 +16,11 @@ export const serviceDefinition = defineProtocol({
   requests: serviceRequests,
   invariants: serviceInvariants,
   metrics: serviceMetrics,
-  charts: [loadCharts, waterfallChart],
+  charts: [loadCharts, rateCharts, waterfallChart],
   bytes: serviceBytes,
   headline: serviceHeadline,
   keyMetric: 'bottleneckPercent',
   parts: partLoads,
   bugs: serviceBugs,
-  limit: { nodes: 1_000 },
+  limit: { nodes: 500 },
 });

@@ -2,8 +2,10 @@
  * A request's way through an instance: rate limit, queue, work, calls, messages, answer. Clients have no work; a cache
  * calls only after a miss; a database keeps its worker, a connection, until the caller releases it.
  */
+import type { NoteArgs } from '../../../../core/model/event.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { extended } from '../../../../core/util/json.ts';
 import { tableFirst, tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
 import type { Handled, Publish, StoreOperation } from '../../../shared/layers/application.ts';
 import { numberKey } from '../../../shared/streams/message-id.ts';
@@ -186,12 +188,12 @@ function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, p
   if (isOk) instance.done++;
   else instance.failed++;
   const took = (self.monotonic - job.arrivedAt) / MILLISECOND;
-  const about = isOk
+  const about: NoteArgs = isOk
     ? { node: self.id, trace: scope.trace, took }
     : { node: self.id, trace: scope.trace, took, form: outcome };
   if (source.kind === 'user') {
     if (self.config.calls.length > 0 && (isOk || !self.bug('failure-unreported'))) {
-      self.note(isOk ? 'service.done' : 'service.fail', about);
+      self.note(isOk ? 'service.done' : 'service.fail', extended(about, { part: instance.part }));
     }
     return;
   }

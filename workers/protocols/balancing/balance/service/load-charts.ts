@@ -58,6 +58,7 @@ export const loadCharts: ChartFold<Table<Reports>> = {
     const parts = partLoads(worldView);
     const [busiest, ...others] = parts;
     if (!busiest) return { charts: [], warnings: [] };
+    const isBusy = busiest.utilisationMax >= BUSY;
     const all = tableValues(reports).map((part) => ({ name: part.name, curves: curvesOf(part) }));
     const linesOf = (index: number) =>
       all.map(({ name, curves }) => ({
@@ -66,7 +67,7 @@ export const loadCharts: ChartFold<Table<Reports>> = {
         points: curves[index]!.points,
       }));
     const findings = [
-      said('service.finding.bottleneck', busiest),
+      said(isBusy ? 'service.finding.bottleneck' : 'service.finding.busiest', busiest),
       ...others.slice(0, 4).map((part) => said('service.finding.part', part)),
     ];
     const charts: readonly Chart[] = [
@@ -83,7 +84,7 @@ export const loadCharts: ChartFold<Table<Reports>> = {
     return {
       charts,
       parts,
-      warnings: busiest.utilisationMax >= BUSY ? [said('service.warning.bottleneck', busiest)] : [],
+      warnings: isBusy ? [said('service.warning.bottleneck', busiest)] : [],
     };
   },
 };

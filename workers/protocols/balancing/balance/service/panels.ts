@@ -1,26 +1,36 @@
 /** What is shown of an instance. */
 import type { ProtocolView } from '../../../../core/model/presentation/appearance.ts';
 import type { Field, Panel } from '../../../../core/model/presentation/panel.ts';
-import type { RequestQueue, View } from '../../../../core/model/presentation/view.ts';
-import type { Table } from '../../../../core/util/table.ts';
-import { balancerPanels, balancerView, SERVING_MAX, WAITING_MAX } from '../panels.ts';
+import type { Queue, View } from '../../../../core/model/presentation/view.ts';
+import { balancerPanels, balancerView } from '../panels.ts';
 import { utilisationOf } from './load.ts';
 import type { Cache, InstanceState, Message, State } from './state.ts';
 import { serviceAppearance } from './view.ts';
 
-function firstOf<Value>({ chunks }: Table<Value>, count: number): readonly Value[] {
-  const first: Value[] = [];
-  for (const { values } of chunks) if (first.length < count) first.push(...values);
-  return first.slice(0, count);
-}
+const CELLS_MAX = 32;
 
-function lineOf({ waiting, busy, workers }: InstanceState): RequestQueue {
+/** The workers at the right, and those who wait for them at their left. */
+function queueOf(state: InstanceState): Queue {
+  const { role, waiting, busy, workers } = state;
+  const working = Math.min(CELLS_MAX, busy.size);
+  const count = Math.min(CELLS_MAX, working + waiting.size);
+  const args = {
+    percent: Math.round(100 * utilisationOf(state.load)),
+    hits: hitPercent(state.cache),
+    waiting: waiting.size,
+  };
   return {
-    waiting: firstOf(waiting, WAITING_MAX).map(({ arrivedAt }) => arrivedAt),
-    length: waiting.size,
-    serving: firstOf(busy, SERVING_MAX).map(({ from, until }) => ({ from, until })),
-    workers,
-    rate: null,
+    name: '',
+    cells: Array.from({ length: count }, (_cell, at) => ({
+      text: '',
+      state: at < count - working ? 'waits' : 'works',
+    })),
+    length: busy.size + waiting.size,
+    room: Math.min(CELLS_MAX, workers),
+    says: {
+      key: waiting.size > 0 ? 'service.says.waiting' : role === 'cache' ? 'service.says.hits' : 'service.says.busy',
+      args,
+    },
   };
 }
 
@@ -31,15 +41,9 @@ function hitPercent({ hits, misses }: Cache): number {
 function viewOf(state: InstanceState): View {
   const { role, waiting, busy, calling, done, failed } = state;
   if (role === 'clients') return { glyph: role, numbers: { begun: state.begun, pending: calling.size, done, failed } };
-  const percent = Math.round(100 * utilisationOf(state.load));
   return {
     glyph: role,
-    badge: String(waiting.size + busy.size),
-    line: lineOf(state),
-    says:
-      role === 'cache'
-        ? { key: 'service.says.hits', args: { percent: hitPercent(state.cache) } }
-        : { key: 'service.says.busy', args: { percent } },
+    queues: [queueOf(state)],
     numbers: { waiting: waiting.size, serving: busy.size, served: done, refused: failed },
   };
 }

@@ -1,0 +1,17 @@
+import { openScenario } from './support/person.ts';
+import { expect, testInOpenPage as test } from './support/test.ts';
+
+test('a system names its busiest part, and follows one request through all parts', async ({ page }) => {
+  await openScenario(page, 'system-checkout');
+  await expect(page.getByText(/The (bottleneck|busiest part) is db/)).toBeVisible();
+  await page.getByRole('button', { name: 'Slowest' }).click();
+  const spans = page.getByRole('table', { name: /through all parts/ }).getByRole('rowheader');
+  await expect(spans).toContainText([
+    'request of users',
+    'call to lb',
+    'call to cache',
+    'queue at db',
+    'work at db',
+    'message on orders',
+  ]);
+});

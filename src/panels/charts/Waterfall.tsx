@@ -1,0 +1,74 @@
+import { useState, type ReactNode } from 'react';
+import type { Waterfall as Request, WaterfallSpan } from '../../../workers/core/model/presentation/chart.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
+import { useText } from '../../base/i18n/text.ts';
+import './waterfall.css';
+
+/** From one level of calls to the next (px). */
+const INDENT = 10;
+
+/**
+ * One request on its way through all parts, a row for each call, wait and piece of work.
+ * @param run the run's name, where two stand side by side
+ */
+export function Waterfall({
+  requests,
+  run,
+}: {
+  readonly requests: readonly Request[];
+  readonly run: string | null;
+}): ReactNode {
+  const text = useText();
+  const [wanted, setWanted] = useState<Request['which']>('recent');
+  const shown = requests.find(({ which }) => which === wanted) ?? requests[0];
+  if (!shown) return null;
+  const { from } = shown.spans[0]!;
+  const until = Math.max(from + 1, ...shown.spans.map((span) => span.until ?? span.from));
+  const title = [run, text('charts.waterfall', { request: shown.name })].filter(Boolean).join(' · ');
+  return (
+    <figure className="waterfall">
+      <figcaption>
+        <span>{title}</span>
+        {requests.map(({ which }) => (
+          <button key={which} type="button" aria-pressed={which === shown.which} onClick={() => setWanted(which)}>
+            {text(`charts.waterfall.${which}`)}
+          </button>
+        ))}
+      </figcaption>
+      <table aria-label={title}>
+        <tbody>
+          {shown.spans.map((span, at) => (
+            // oxlint-disable-next-line react/no-array-index-key -- a span has no name of its own, and rows keep no state
+            <Row key={at} span={span} from={from} until={until} />
+          ))}
+        </tbody>
+      </table>
+      {shown.omitted > 0 ? <p>{text('charts.waterfall.omitted', { count: shown.omitted })}</p> : null}
+    </figure>
+  );
+}
+
+type RowProps = { readonly span: WaterfallSpan; readonly from: Nanoseconds; readonly until: Nanoseconds };
+
+function Row({ span, from, until }: RowProps): ReactNode {
+  const text = useText();
+  const percent = (time: Nanoseconds): string => `${(100 * time) / (until - from)}%`;
+  const length = (span.until ?? until) - span.from;
+  const took = span.until === null ? text('charts.waterfall.open') : formatDuration(length);
+  return (
+    <tr>
+      <th scope="row" style={{ paddingLeft: span.depth * INDENT }}>
+        {text(`charts.span.${span.kind}`, { name: span.name })}
+      </th>
+      <td className="lane" aria-hidden="true">
+        <i
+          data-kind={span.kind}
+          data-failed={span.failed}
+          style={{ marginLeft: percent(span.from - from), width: percent(length) }}
+        />
+      </td>
+      <td className="n">{span.failed ? text('charts.waterfall.failed-after', { took }) : took}</td>
+    </tr>
+  );
+}

@@ -1,0 +1,85 @@
+/** A system of parts: its tiers stand in the order in which requests pass them, across the stage or down a phone. */
+import type { NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
+import type { Point, Size } from '../layout/geometry.ts';
+import type { Kinds } from '../scene/kinds.ts';
+import type { FrameSize } from './frames.ts';
+import { NARROW, type LanePlan } from './plan.ts';
+
+/** Margins, the room of a tier without frames, the least gap between tiers, and the gap between frames (px). */
+const wide = { edge: 30, top: 58, bottom: 44, disc: 60, gap: 56, between: 12 };
+const narrow = { edge: 8, top: 52, bottom: 10, disc: 26, gap: 14, between: 6 };
+const thumbnail = { edge: 14, top: 16, bottom: 16, disc: 22, gap: 22, between: 5 };
+/** A frame's largest size, with one row, and what each further row adds (px). */
+const FRAME = { width: 210, height: 62, row: 40 };
+/** With less room for each node there are no frames (px). */
+const PITCH_MIN = 13;
+const DISC_PITCH = 84;
+
+type Tier = { readonly nodes: readonly NodeId[]; readonly hasFrames: boolean };
+
+/**
+ * @param rows how many queues each node has
+ * @returns null where the nodes have no columns of their own, or there are too many
+ */
+export function planTiers(
+  nodes: readonly NodeSpec[],
+  kinds: Kinds,
+  size: Size,
+  rows: ReadonlyMap<NodeId, number> | 'thumbnail',
+): LanePlan | null {
+  const isFrame = (id: NodeId): boolean => kinds.get(id)?.outline === 'frame';
+  const tiers = tiersOf(nodes, isFrame);
+  if (tiers.length < 2) return null;
+  const isDown = rows !== 'thumbnail' && size.width < NARROW;
+  const ground = rows === 'thumbnail' ? thumbnail : isDown ? narrow : wide;
+  const [width, height] = [size.width - 2 * ground.edge, size.height - ground.top - ground.bottom];
+  const [along, across] = isDown ? [height, width] : [width, height];
+  const closest = across / Math.max(...tiers.map((tier) => tier.nodes.length));
+  if (closest < PITCH_MIN) return null;
+  const framed = tiers.filter(({ hasFrames }) => hasFrames).length;
+  const others = (tiers.length - framed) * ground.disc;
+  const share = (along - others - (tiers.length - 1) * ground.gap) / Math.max(1, framed);
+  const depth = Math.min(isDown ? FRAME.height : FRAME.width, share);
+  if (depth < PITCH_MIN) return null;
+  const gap = Math.min(3 * ground.gap, (along - others - framed * depth) / (tiers.length - 1));
+  const positions = new Map<NodeId, Point>();
+  const frames = new Map<NodeId, FrameSize>();
+  let edge = (along - others - framed * depth - (tiers.length - 1) * gap) / 2;
+  for (const { nodes: own, hasFrames } of tiers) {
+    const middle = edge + (hasFrames ? depth : ground.disc) / 2;
+    const queues = rows === 'thumbnail' ? 1 : Math.max(1, ...own.map((id) => rows.get(id) ?? 1));
+    const most = isDown ? FRAME.width : FRAME.height + (queues - 1) * FRAME.row;
+    const pitch = Math.min(across / own.length, hasFrames ? most + 3 * ground.between : DISC_PITCH);
+    const breadth = Math.min(most, pitch - Math.min(ground.between, pitch / 5));
+    for (const [at, id] of own.entries()) {
+      const aside = across / 2 + (at - (own.length - 1) / 2) * pitch;
+      const [x, y, frameWidth, frameHeight] = isDown
+        ? [aside, middle, breadth, depth]
+        : [middle, aside, depth, breadth];
+      positions.set(id, { x: ground.edge + x, y: ground.top + y });
+      if (isFrame(id)) frames.set(id, { halfWidth: frameWidth / 2, halfHeight: frameHeight / 2 });
+    }
+    edge += (hasFrames ? depth : ground.disc) + gap;
+  }
+  const discs = across / Math.max(1, ...tiers.map((tier) => (tier.nodes.every(isFrame) ? 1 : tier.nodes.length)));
+  return {
+    positions,
+    frames,
+    // Without places links are straight: lanes lead from left to right.
+    places: new Map(isDown ? [] : tiers.flatMap((tier, place) => tier.nodes.map((id) => [id, place] as const))),
+    pitch: { circle: discs, diamond: discs, box: Infinity, frame: closest },
+    narrow: ground !== wide,
+    boxHalfWidth: ground.disc / 2,
+    reach: gap,
+    words: { left: ground.edge, top: ground.top, middle: ground.top + height / 2 },
+  };
+}
+
+function tiersOf(nodes: readonly NodeSpec[], isFrame: (id: NodeId) => boolean): readonly Tier[] {
+  const columns = [...new Set(nodes.map(({ column }) => column))];
+  if (columns.includes(undefined)) return [];
+  return columns
+    .toSorted((a, b) => a! - b!)
+    .map((column) => nodes.filter((node) => node.column === column).map(({ id }) => id))
+    .map((own) => ({ nodes: own, hasFrames: own.some(isFrame) }));
+}

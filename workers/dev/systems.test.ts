@@ -1,0 +1,28 @@
+// The scenarios of whole systems are written in the short form. The page loads them expanded, without a YAML reader:
+// `npx vitest run workers/dev/systems -u` writes that file.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { expandShort } from '../io/scenarios/short/expand.ts';
+import { registry } from '../protocols/registry.ts';
+
+const FOLDER = 'workers/protocols/systems/scenarios';
+const inGalleryOrder = [
+  'checkout',
+  'cache-stampede',
+  'metastable',
+  'retry-amplification',
+  'fan-out',
+  'chain-or-queue',
+  'connection-pool',
+  'raft-regions',
+];
+
+test('the built-in systems are what their short forms expand to, without a warning', async () => {
+  const all = inGalleryOrder.map((name) =>
+    expandShort(parse(readFileSync(`${FOLDER}/${name}.yaml`, 'utf8')), registry),
+  );
+  expect(all.flatMap(({ warnings }) => warnings)).toEqual([]);
+  const lines = all.map(({ scenario }) => JSON.stringify(scenario));
+  await expect(`[\n${lines.join(',\n')}\n]\n`).toMatchFileSnapshot(`../../${FOLDER}/expanded.json`);
+});

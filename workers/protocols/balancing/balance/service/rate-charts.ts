@@ -1,0 +1,93 @@
+/** Second by second: how the users' requests end, how long they take, and how many calls each part gets. */
+import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { Chart, ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
+import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
+import { withPoint, type Curve } from '../../../shared/charts/curves.ts';
+import { timeOf } from '../checks/metrics.ts';
+
+type Measure = 'done' | 'failed' | 'delay' | 'calls';
+
+/** The samples of one second, and the curve before that second. */
+type Series = {
+  readonly measure: Measure;
+  readonly part: string;
+  readonly second: number;
+  readonly count: number;
+  readonly sum: Nanoseconds;
+  readonly curves: readonly Curve[];
+};
+
+/** The curve up to a later second. A rate is 0 in seconds without samples; a delay has no value there. */
+function curvesUntil({ measure, second, count, sum, curves }: Series, later: number): readonly Curve[] {
+  if (later <= second) return curves;
+  if (measure === 'delay') return withPoint(curves, '', [second * SECOND, Math.round(sum / count)]);
+  const counted = withPoint(curves, '', [second * SECOND, count]);
+  return later > second + 1 ? withPoint(counted, '', [(second + 1) * SECOND, 0]) : counted;
+}
+
+function sampled(all: Table<Series>, measure: Measure, part: string, time: Nanoseconds, value = 0): Table<Series> {
+  const [key, second] = [`${measure} ${part}`, Math.floor(time / SECOND)];
+  const before = tableGet(all, key);
+  if (before?.second === second) {
+    return tableSet(all, key, { ...before, count: before.count + 1, sum: before.sum + value });
+  }
+  return tableSet(all, key, {
+    measure,
+    part,
+    second,
+    count: 1,
+    sum: value,
+    curves: before ? curvesUntil(before, second) : [],
+  });
+}
+
+function followed(before: Table<Series>, { effects, time }: TapeEvent): Table<Series> {
+  let all = before;
+  for (const effect of effects) {
+    if (effect.kind !== 'note') continue;
+    const part = String(effect.args['part']);
+    if (effect.key === 'service.call') all = sampled(all, 'calls', part, time);
+    else if (effect.key === 'service.fail') all = sampled(all, 'failed', '', time);
+    else if (effect.key === 'service.done') {
+      all = sampled(sampled(all, 'done', '', time), 'delay', part, time, timeOf(effect.args, 'took'));
+    }
+  }
+  return all;
+}
+
+const titles = {
+  done: 'service.line.done',
+  failed: 'service.line.failed',
+  delay: 'service.line.part',
+  calls: 'service.line.part',
+};
+
+export const rateCharts: ChartFold<Table<Series>> = {
+  name: 'service.rates',
+  on: ['service.call', 'service.done', 'service.fail'],
+  initial: emptyTable(),
+  step: followed,
+  read(all, time) {
+    const linesOf = (...measures: readonly Measure[]): readonly ChartLine[] =>
+      tableValues(all)
+        .filter(({ measure }) => measures.includes(measure))
+        .map((series) => ({
+          name: series.part || series.measure,
+          title: { key: titles[series.measure], args: { part: series.part } },
+          points: curvesUntil(series, Math.floor(time / SECOND))[0]?.points ?? [],
+        }));
+    const charts: readonly Chart[] = [
+      {
+        kind: 'lines',
+        id: 'outcomes',
+        title: { key: 'service.chart.outcomes' },
+        unit: 'rate',
+        lines: linesOf('done', 'failed'),
+      },
+      { kind: 'lines', id: 'delays', title: { key: 'service.chart.delays' }, unit: 'time', lines: linesOf('delay') },
+      { kind: 'lines', id: 'calls', title: { key: 'service.chart.calls' }, unit: 'rate', lines: linesOf('calls') },
+    ];
+    return { charts: all.size === 0 ? [] : charts, warnings: [] };
+  },
+};

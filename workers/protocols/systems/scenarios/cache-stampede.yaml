@@ -1,0 +1,21 @@
+id: system-cache-stampede
+family: system
+title:
+  en: 'Cache stampede: one key expires, and all requests hit the database'
+  zh: 缓存击穿：热点键一过期，请求全压到数据库
+watch:
+  en: >-
+    All requests want the same key. When it expires, every request misses until the first query is back, and each
+    miss sends a query of its own. The database is idle most of the time, and overloaded every few seconds.
+  zh: 所有请求都读同一个键。键一过期，在第一次查询返回之前，每个请求都未命中，各自去查数据库。数据库大部分时间闲着，却每隔几秒就被压垮一次。
+try:
+  en: >-
+    Turn on cache.coalescing. How many queries does one expiry cause now?
+  zh: 打开 cache.coalescing（请求合并）。现在一次过期会引起几次查询？
+parts:
+  users: { is: clients, rate: 100/s, requests: 1200, calls: cache }
+  cache: { is: cache, keys: 1, ttl: 2s, coalescing: false, calls: db }
+  db: { is: database, connections: 4, work: 250ms, distribution: constant }
+links: { latency: 5ms }
+until: 13s
+opening: { time: 3500ms, speed: 0.2 }

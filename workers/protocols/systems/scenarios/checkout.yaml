@@ -1,0 +1,26 @@
+id: system-checkout
+family: system
+title:
+  en: 'Microservices: a checkout from the balancer to Kafka'
+  zh: 微服务：一次下单，从负载均衡器到 Kafka
+watch:
+  en: >-
+    A request goes through the balancer to api, which asks the cache; a miss goes on to the database. Each order is
+    then published to Kafka, where billing consumes it. Every part shows how busy it is, and Metrics follows one
+    request through all of them.
+  zh: 请求经负载均衡器到达 api，api 查缓存，未命中再查数据库。随后订单发布到 Kafka，由 billing 消费。每个组件都显示自己的利用率，“指标”里还能看到一个请求走完全程的瀑布图。
+try:
+  en: >-
+    Double users.rate in the settings. Which part fills up first?
+  zh: 在设置里把 users.rate 加倍。哪个组件先撑不住？
+parts:
+  users: { is: clients, rate: 50/s, requests: 500, calls: lb }
+  lb: { is: balancer, policy: least-connections, calls: api }
+  api: { is: service, count: 3, workers: 2, work: 30ms, calls: cache, publishes: orders }
+  cache: { is: cache, keys: 100, ttl: 2s, calls: db }
+  db: { is: database, connections: 3, work: 70ms }
+  orders: { is: kafka, brokers: 1, partitions: 2 }
+  billing: { is: service, count: 2, work: 12ms, consumes: orders }
+links: { latency: 4ms }
+until: 12s
+opening: { time: 3s, speed: 0.05 }

@@ -1,0 +1,38 @@
+import type { Topic } from '../../core/model/presentation/topic.ts';
+
+export const topics: readonly Topic[] = [
+  {
+    name: { en: 'Microservices', zh: '微服务' },
+    aliases:
+      'system design, capacity planning, bottleneck, utilisation, waterfall, distributed tracing, 系统设计, 容量规划, 瓶颈, 链路追踪',
+    scenarios: ['system-checkout', 'system-chain-or-queue', 'system-fan-out', 'system-connection-pool'],
+    listed: true,
+  },
+  {
+    name: { en: 'Caching', zh: '缓存' },
+    aliases:
+      'cache stampede, dogpile, singleflight, request coalescing, TTL, LRU, Redis, memcached, hot key, 缓存击穿, 缓存雪崩, 热点',
+    scenarios: ['system-cache-stampede', 'system-checkout'],
+    listed: true,
+  },
+  {
+    name: { en: 'Cascading failure', zh: '级联故障' },
+    aliases: 'metastable failure, retry amplification, circuit breaker, load shedding, 亚稳态, 雪崩, 熔断, 重试放大',
+    scenarios: ['system-metastable', 'system-retry-amplification'],
+  },
+  {
+    name: { en: 'Connection pool', zh: '连接池' },
+    aliases: 'pool exhaustion, HikariCP, PgBouncer, max_connections, 连接耗尽',
+    scenarios: ['system-connection-pool'],
+  },
+  {
+    name: { en: 'Fan-out', zh: '扇出' },
+    aliases: 'scatter-gather, tail at scale, straggler, 长尾',
+    scenarios: ['system-fan-out'],
+  },
+  {
+    name: { en: 'Multi-region', zh: '跨地域' },
+    aliases: 'geo-replication, data center, availability zone, 异地多活, 多机房',
+    scenarios: ['system-raft-regions', 'system-connection-pool'],
+  },
+];
