@@ -207,7 +207,9 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a typed list is kept when it is closed, and a slow double click renames its node', async ({ page }) => {
+test('a typed list is kept when it is closed, selecting shifts nothing, and a slow double click renames its node', async ({
+  page,
+}) => {
   await page.goto('#/sheet-list');
   await page.getByRole('button', { name: 'Start from a shape' }).click();
   await page.getByLabel('Paste a list').fill('Home Lab 3');
@@ -217,8 +219,8 @@ test('a typed list is kept when it is closed, and a slow double click renames it
   await node(page, 'Home').hover();
   const { x } = await placeOfNode(node(page, 'Home'));
   await node(page, 'Home').click();
-  // The inspector has opened between the two clicks.
-  await expect.poll(async () => (await placeOfNode(node(page, 'Home'))).x).not.toBe(x);
+  await expect(page.getByRole('heading', { name: 'Home' })).toBeVisible();
+  expect((await placeOfNode(node(page, 'Home'))).x).toBe(x);
   await page.mouse.down({ clickCount: 2 });
   await page.mouse.up({ clickCount: 2 });
   await expect(page.locator('.sheetfield')).toHaveValue('Home');
@@ -254,4 +256,24 @@ test('the palette opens a sheet, a node that is dropped on another is linked to 
   await expect(page.locator('[data-link="n1-n2"]')).toBeFocused();
   await page.keyboard.press('l');
   await expect(page.locator('.stagetip')).toContainText('Lab');
+});
+
+test('each node gets its role, and all links one latency', async ({ page }) => {
+  await page.goto('#/sheet-roles');
+  await page.getByRole('button', { name: 'Start from a shape' }).click();
+  await page.getByLabel('Paste a list').fill('LB A\nLB B\nLB S');
+  await page.keyboard.press('Escape');
+  await expect(node(page, 'S')).toBeVisible();
+  await page.getByRole('button', { name: /^Runs/ }).click();
+  await page.getByRole('button', { name: /^Load balancing/ }).click();
+  await page.getByRole('combobox', { name: 'Role of B' }).selectOption('Client');
+  await expect(page.getByRole('combobox', { name: 'Role of B' })).toHaveValue('client');
+  const latency = page.getByRole('textbox', { name: /^Latency.*All links/ });
+  await latency.fill('80 ms');
+  await latency.press('Enter');
+  await expect(latency).toHaveValue(/^80\sms$/);
+  await page.getByRole('button', { name: 'Text', exact: true }).click();
+  await expect(page.getByRole('textbox', { name: 'The scenario as YAML' })).toContainText(
+    /latency: 80ms.*servers: \[\w+\]/s,
+  );
 });

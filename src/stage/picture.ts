@@ -163,6 +163,7 @@ export class StagePicture {
       lanes,
       search,
       outlineChanged: this.reducedMotion.matches,
+      showsLatency: !lanes && (state.info.scenario.runs ?? state.info.scenario.source) !== undefined,
     });
     if (this.appearance.apart && !this.cuts) {
       this.loadCuts();

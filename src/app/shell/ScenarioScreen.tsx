@@ -28,6 +28,7 @@ import { useDeferredUi } from './useDeferredUi.ts';
 import { useSession } from './useSession.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useShowsParts } from '../../stage/useIsSheet.ts';
+import { isSourceEdit, lineage } from '../../run/state/branches.ts';
 
 // Only some protocols have something to say about a run as such; of two, each has a letter.
 const Said = lazyComponent(
@@ -242,6 +243,7 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
   const text = useText();
   const focus = pair ? () => pair.focus(run) : undefined;
   const label = pair ? { role: 'group', 'aria-label': text('app.run', { run: run === pair.runs[0] ? 'A' : 'B' }) } : {};
+  const draft = useStore(run.store, ({ branches, branch }) => lineage(branches, branch).find(isSourceEdit)?.branch);
   const { figures = false } = run.store.getState().info;
   return (
     <div
@@ -251,7 +253,7 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
       onPointerDownCapture={focus}
       onFocusCapture={focus}
     >
-      <Stage session={run} deferredUi={deferredUi}>
+      <Stage key={draft} session={run} deferredUi={deferredUi}>
         {figures || pair ? <RunHead session={run} /> : null}
       </Stage>
     </div>

@@ -12,6 +12,7 @@ import { RunLabel } from '../settings/RunLabel.tsx';
 import { NodeInspector } from './NodeInspector.tsx';
 import './inspector.css';
 import { useShowsParts } from '../../stage/useIsSheet.ts';
+import { isSheet } from '../../stage/editor/sheet.ts';
 
 // A scenario may open with a node selected, never with a link or a packet.
 const LinkInspector = lazyComponent(
@@ -34,6 +35,11 @@ const SystemInspector = lazyComponent(
   (module) => module.SystemInspector,
 );
 
+const DrawingSections = lazyComponent(
+  () => import('./DrawingSections.tsx'),
+  (module) => module.DrawingSections,
+);
+
 const pseudocode = () => import('../pseudocode/Pseudocode.tsx');
 const PseudocodePanel = lazyComponent(pseudocode, (module) => module.PseudocodePanel);
 const CurrentLine = lazyComponent(pseudocode, (module) => module.CurrentLine);
@@ -48,11 +54,12 @@ export function Inspector({ session }: { readonly session: Session }): ReactNode
   const phone = useMedia(PHONE);
   const isPseudocodeOpen = useIsPseudocodeOpen(session);
   const showsParts = useShowsParts(session);
+  const isDrawing = useStore(session.store, ({ info }) => isSheet(info.scenario.id)) && !isPseudocodeOpen;
   if (phone) return null;
-  if (!selected && showsParts) {
+  if (!selected && (showsParts || isDrawing)) {
     return (
       <section className="inspector" aria-label={text('inspector.title')}>
-        <SystemInspector session={session} />
+        {showsParts ? <SystemInspector session={session} /> : <DrawingSections session={session} />}
       </section>
     );
   }

@@ -12,7 +12,7 @@ import { glyphOf, messageName } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, Session } from '../../run/state/types.ts';
 import { ActionButtons, InspectorHeader } from '../shared/InspectorHeader.tsx';
 import { Pages } from './Pages.tsx';
-import { quantities } from './quantities.ts';
+import { quantities, setLinks } from './quantities.ts';
 import { QuantityField } from './QuantityField.tsx';
 import { Section } from '../../base/ui/Section.tsx';
 
@@ -105,17 +105,40 @@ function LinkPicture({ cut }: { readonly cut: boolean }): ReactNode {
   );
 }
 
-function Parameters({ session, link }: Props): ReactNode {
+/** What a changed value applies to. */
+const scopes = ['direction', 'both', 'all'] as const;
+
+function Parameters({ session, frame, link }: Props): ReactNode {
   const text = useText();
+  const [scope, setScope] = useState<string>('direction');
   const names = sessionNames(session);
   const { id, ends } = link.spec;
   const sides = [0, 1] as const;
   const arrow = (side: 0 | 1): string => `${names.node(ends[side])} → ${names.node(ends[1 - side] ?? id)}`;
   const set = (side: 0 | 1, change: Partial<LinkDirection>): void => {
-    void session.act({ kind: 'set-link', link: id, from: ends[side], set: change });
+    const links = scope === 'all' ? frame.links.map(({ spec }) => spec.id) : [id];
+    void session.act(
+      scope === 'direction' ? { kind: 'set-link', link: id, from: ends[side], set: change } : setLinks(links, change),
+    );
   };
   return (
-    <Section title={text('inspector.link.directions')}>
+    <Section
+      title={text('inspector.link.directions')}
+      aside={
+        <select
+          className="field"
+          aria-label={text('inspector.link.scope')}
+          value={scope}
+          onChange={({ target }) => setScope(target.value)}
+        >
+          {scopes.map((each) => (
+            <option key={each} value={each}>
+              {text(`inspector.link.scope.${each}`)}
+            </option>
+          ))}
+        </select>
+      }
+    >
       <table className="tbl fields">
         <thead>
           <tr>

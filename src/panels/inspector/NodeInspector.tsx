@@ -31,6 +31,11 @@ const ControlSections = lazyComponent(
   (module) => module.ControlSections,
 );
 
+const RoleSection = lazyComponent(
+  () => import('./DrawingSections.tsx'),
+  (module) => module.RoleSection,
+);
+
 type Props = { readonly session: Session; readonly frame: Frame; readonly node: NodeAt };
 
 /** A node: what it is, what can be done to it, and what its processes show of themselves. */
@@ -68,6 +73,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
           only={['crash', 'power-failure', 'restart-node']}
         />
       </InspectorHeader>
+      {session.store.getState().info.scenario.runs ? <RoleSection session={session} only={spec.id} /> : null}
       {session.store.getState().info.activity ? <MeasuredPanels session={session} node={node} /> : null}
       {panels.filter(isDrawing).map(({ id, panel }) => (
         <PanelView key={id} session={session} panel={panel} />

@@ -1,8 +1,9 @@
 import { DRIFT_MAX, DRIFT_MIN, type ClockError } from '../../../workers/core/model/clock.ts';
 import { parseDuration, SECOND } from '../../../workers/core/model/time.ts';
-import type { LinkDirection } from '../../../workers/core/model/topology.ts';
+import type { LinkDirection, LinkId } from '../../../workers/core/model/topology.ts';
 import { directionFormats, formatDrift } from '../../run/interventions/sentences.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
 
 type LinkQuantity = keyof LinkDirection;
 type ClockQuantity = keyof ClockError;
@@ -19,6 +20,12 @@ export const quantities: readonly LinkQuantity[] = [
   'duplication',
   'reordering',
 ];
+
+/** Gives both directions of these links the same values, in one step. */
+export function setLinks(links: readonly LinkId[], set: Partial<LinkDirection>): Intervention {
+  const changes = links.map((link) => ({ kind: 'set-link', link, set }) as const);
+  return changes.length === 1 ? changes[0]! : { kind: 'redraw', changes };
+}
 
 /** How a node's clock is off. */
 export const clockQuantities: readonly ClockQuantity[] = ['offset', 'drift'];

@@ -31,7 +31,9 @@ function paceOf({ edit, facts }: BranchInfo): Partial<SessionState> {
  * What an action changes of the beginning of a run, if anything: the network, or on a sheet the node that has the first
  * part.
  */
-function drawingOf(action: Intervention, { runs, parameters }: Scenario): Drawing | null {
+function drawingOf(action: Intervention, { runs, parameters, source }: Scenario): Drawing | null {
+  // The nodes and links of a system follow from its parts.
+  if (source?.document['parts'] !== undefined) return null;
   if (isDrawn(action)) return action;
   if (!runs || action.kind !== 'configure') return null;
   const chosen = parameters

@@ -72,6 +72,11 @@ export function isRenaming({ edit }: BranchInfo): boolean {
   return edit?.kind === 'draw' && edit.do.kind === 'rename';
 }
 
+/** Whether a branch is an edit of the short form, which may have nothing in common with its parent. */
+export function isSourceEdit({ edit }: BranchInfo): boolean {
+  return edit?.kind === 'draw' && edit.do.kind === 'source';
+}
+
 /**
  * The branches as a person knows them. Drawing is kept as branches too, for undo: of those only the current one is
  * listed, and those in which something was done to the run.
@@ -94,7 +99,7 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
 export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: Address): BranchId {
   const line = lineage(branches, branch);
   // An edit of the short form brings its own interventions.
-  const root = line.find(({ edit }) => edit?.kind === 'draw' && edit.do.kind === 'source') ?? line.at(-1);
+  const root = line.find(isSourceEdit) ?? line.at(-1);
   const own = new Set(root?.interventions.map((intervention) => intervention.id));
   const trunk = line.find((info) =>
     info.interventions.every((intervention) => own.has(intervention.id) || compareAddresses(intervention.at, at) < 0),

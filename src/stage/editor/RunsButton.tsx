@@ -1,4 +1,4 @@
-import { use, useEffect, useRef, useState, type ReactNode } from 'react';
+import { use, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Offer } from '../../../workers/service/contract.ts';
 import type { InEachLanguage } from '../../../workers/core/model/presentation/language.ts';
@@ -12,6 +12,7 @@ import type { Session } from '../../run/state/types.ts';
 import { changesBetween, networkOf } from '../../run/actions/network-changes.ts';
 import { Popover } from './Popover.tsx';
 import './draw.css';
+import { useOffers } from './useOffers.tsx';
 
 /** What runs on the sheet, and the one place where that is chosen. */
 export function RunsButton({ session }: { readonly session: Session }): ReactNode {
@@ -27,7 +28,7 @@ export function RunsButton({ session }: { readonly session: Session }): ReactNod
   } = scenario;
   const now = offers.find(({ what }) => what === runs?.what) ?? (runs ? offers[0] : undefined);
   const first = nodes.find(({ id }) => id === runs?.first) ?? nodes[0];
-  const whole = now?.roles[language].includes('{first}') ?? false;
+  const whole = !runs?.roles && (now?.roles[language].includes('{first}') ?? false);
   return (
     <>
       <button
@@ -57,23 +58,6 @@ export function RunsButton({ session }: { readonly session: Session }): ReactNod
   );
 }
 
-/** What can run on any network, as the worker has it. */
-function useOffers({ simulator }: Session): readonly Offer[] {
-  const [offers, setOffers] = useState<readonly Offer[]>([]);
-  useEffect(() => {
-    let left = false;
-    // A worker that died has been told of.
-    simulator.offers().then(
-      (found) => left || setOffers(found),
-      () => {},
-    );
-    return () => {
-      left = true;
-    };
-  }, [simulator]);
-  return offers;
-}
-
 type ChoicesProps = {
   readonly session: Session;
   readonly offers: readonly Offer[];
@@ -99,6 +83,8 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
     const changes = frame ? changesBetween(scenario.topology, networkOf(frame)) : [];
     void session.edit({ kind: 'draw', do: { kind: 'run', runs: runsOf(offer, node), changes } });
   };
+  // The words of an offer tell the roles that follow from the order of the nodes.
+  const hasChosen = (offer: Offer): boolean => offer === now && scenario.runs?.roles !== undefined;
   const closing = (callback: () => void) => (): void => {
     close();
     callback();
@@ -110,10 +96,10 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
           key={offer.what}
           className={`${offer === now ? 'now' : ''} ${offers[at - 1]?.family === offer.family ? '' : 'family'}`}
         >
-          <button type="button" aria-pressed={offer === now} onClick={closing(() => choose(offer))}>
+          <button type="button" aria-pressed={offer === now} onClick={closing(() => hasChosen(offer) || choose(offer))}>
             {offer === now ? <Icon name="check" size={14} /> : null}
             <b>{offer.title[language]}</b>
-            {offer === now && first && offer.roles[language].includes('{first}') ? null : (
+            {hasChosen(offer) || (offer === now && first && offer.roles[language].includes('{first}')) ? null : (
               <span>
                 {nodes.length < offer.least ? (
                   text('draw.runs.least', { count: offer.least })
@@ -123,7 +109,7 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
               </span>
             )}
           </button>
-          {offer === now && first && offer.roles[language].includes('{first}') ? (
+          {offer === now && !hasChosen(offer) && first && offer.roles[language].includes('{first}') ? (
             <span className="roles">
               <Roles
                 offer={offer}

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { defaultDirection, type LinkDirection, type NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll, wordDetailFor } from '../layout/detail.ts';
 import {
   chords,
@@ -18,6 +18,7 @@ import { BLOCK_HALF_HEIGHT, BLOCK_LOWER, BLOCK_WIDTH, type Block } from '../scen
 import { cutOf } from '../../run/frames/connection.ts';
 import type { LinkMark, NodeMark, Scene } from '../scene/scene.ts';
 import { AccessibleNames, type NodeWords } from '../scene/accessible-names.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
 
 /** Letters of costs (px). */
 const COST_SIZE = 11;
@@ -95,11 +96,18 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
       appearance.relationOn(link.spec),
       appearance.search?.sumOf(link.spec, state.directions) ??
         (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))),
+      appearance.attention.showsLatency && !appearance.search ? latencyText(state.directions) : '',
       loss > 0 ? `${Math.round(loss * 100)}%` : '',
     ];
     const text = parts.filter((part) => part !== '').join(', ');
     return text ? [{ link, text, strong: appearance.isOnWay(link.spec.id) }] : [];
   });
+}
+
+/** `80 ms`, or `80 ms / 5 ms` where the directions differ. The default goes without saying. */
+function latencyText(directions: readonly LinkDirection[]): string {
+  if (directions.every(({ latency }) => latency === defaultDirection.latency)) return '';
+  return [...new Set(directions.map(({ latency }) => formatDuration(latency)))].join(' / ');
 }
 
 function cracksKey(scene: Scene, appearance: Appearance): string {

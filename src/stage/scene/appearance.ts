@@ -26,6 +26,8 @@ export type Attention = {
   readonly search: SearchView | null;
   /** Whether what the current event changed wears an outline (reduced motion). */
   readonly outlineChanged: boolean;
+  /** In a network that somebody has drawn or written, links say their latency. */
+  readonly showsLatency?: boolean;
 };
 
 type Tree = Extract<Panel, { kind: 'tree' }>;

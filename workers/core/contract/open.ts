@@ -1,6 +1,6 @@
 /** Requests to open a run, and summaries of files. */
 import type { Json } from '../util/json.ts';
-import type { PlacementText } from '../model/placement.ts';
+import type { PlacementText, RoleChoice } from '../model/placement.ts';
 import type { Runs } from '../model/scenario.ts';
 import type { NodeId } from '../model/topology.ts';
 
@@ -69,6 +69,7 @@ export type Offer = PlacementText & {
   /** The id of the placement's family. */
   readonly family: string;
   readonly least: number;
+  readonly nodeRoles: readonly RoleChoice[];
 };
 
 /** What the file dialog shows of a file before opening it. */

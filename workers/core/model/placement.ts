@@ -2,7 +2,7 @@
 import type { InEachLanguage } from './presentation/language.ts';
 import type { NetworkChange } from './intervention.ts';
 import type { ParameterDraft } from './parameter.ts';
-import type { Runs, Scenario, Source } from './scenario.ts';
+import type { NodeRole, Runs, Scenario, Source } from './scenario.ts';
 import type { NodeId, Topology } from './topology.ts';
 
 /**
@@ -37,12 +37,44 @@ export type Placement = PlacementText & {
    * `whole` restricts link costs to integers from 1 to 65,535.
    */
   readonly routes?: { readonly costs: 'any' | 'whole' };
+  /** The roles among which each node can choose. The last one is that of all nodes without another (`rolesOf`). */
+  readonly nodeRoles?: readonly RoleChoice[];
   /**
    * Sets the protocol up on a network.
    * @param first the node chosen for the first role; by default the network's first node
+   * @param having the nodes of one of `nodeRoles`
    */
-  place(network: Topology, first: NodeId): Placed;
+  place(network: Topology, first: NodeId, having: (role: string) => readonly NodeId[]): Placed;
 };
+
+export type RoleChoice = { readonly name: string; readonly title: InEachLanguage };
+
+/**
+ * The role of each node. Until somebody chooses, the node `first` has the first role, and the other nodes have the
+ * further roles in their order.
+ */
+export function rolesOf(choices: readonly RoleChoice[], { nodes }: Topology, runs: Runs): readonly NodeRole[] {
+  const names = choices.map(({ name }) => name);
+  const ids = nodes.map(({ id }) => id);
+  const first = ids.filter((id) => id === runs.first);
+  const byOrder = [...new Set([...first, ...ids])]
+    .slice(0, names.length)
+    .map((node, at) => ({ node, role: names[at]! }));
+  const chosen = new Map((runs.roles ?? byOrder).map(({ node, role }) => [node, role]));
+  return names.length === 0
+    ? []
+    : ids.map((node) => ({ node, role: names.find((name) => name === chosen.get(node)) ?? names.at(-1)! }));
+}
+
+/** Sets a placement up on a network that has nodes. @returns null where no node has one of the roles that it needs */
+export function placedOn(placement: Placement, network: Topology, runs: Runs): Placed | null {
+  const { nodeRoles = [] } = placement;
+  const roles = rolesOf(nodeRoles, network, runs);
+  const having = (name: string): readonly NodeId[] => roles.flatMap(({ node, role }) => (role === name ? [node] : []));
+  if (nodeRoles.slice(0, placement.least).some(({ name }) => having(name).length === 0)) return null;
+  const first = network.nodes.find(({ id }) => id === runs.first) ?? network.nodes[0]!;
+  return placement.place(network, first.id, having);
+}
 
 /** The parts of a scenario that a placement produces. */
 export type Placed = Pick<Scenario, 'processes' | 'horizon'> &

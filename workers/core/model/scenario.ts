@@ -53,9 +53,11 @@ export type WorkloadRequest = {
 
 /**
  * The placement on a drawn network: `what` is the placement's name (default: the usual placement), and `first` is the
- * node with the first role.
+ * node with the first role. `roles` has the roles that somebody has chosen (`Placement.nodeRoles`).
  */
-export type Runs = { readonly what?: string; readonly first?: NodeId };
+export type Runs = { readonly what?: string; readonly first?: NodeId; readonly roles?: readonly NodeRole[] };
+
+export type NodeRole = { readonly node: NodeId; readonly role: string };
 
 /**
  * The maximum number of faults on one path of `explore`. With `duplicates: 'any'`, a delivered message stays in the

@@ -117,3 +117,11 @@ test('every small built-in scenario runs with a node more', () => {
     expect([scenario.id, kernel.halt]).toEqual([scenario.id, null]);
   }
 });
+
+test('a node has the role that was chosen for it, and a new node is a server', () => {
+  const roles = Object.entries({ a: 'client', b: 'client', c: 'balancer' }).map(([id, role]) => ({ node: id, role }));
+  const chosen = after(square, { kind: 'run', runs: { what: 'balance', roles }, changes: [] });
+  expect(chosen.text.en.watch).toBe('a sends requests, and c chooses a server for each.');
+  expect(after(chosen, node('e')).processes.at(-1)?.config).toMatchObject({ balancers: ['c'], servers: ['d', 'e'] });
+  expect(after(chosen, { kind: 'remove-node', node: 'c' }).processes).toEqual([]);
+});

@@ -9,18 +9,26 @@ import { InputError, shown } from '../text/input-error.ts';
 import { place } from './placement.ts';
 import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
 import { withSource } from './short/source.ts';
+import { isSame } from '../text/canonical.ts';
 
 /**
  * The scenario with its network, or what runs on it, drawn otherwise.
  * @throws InputError where it names what is not there, or the network would be none
  */
 export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
-  if (drawing.kind === 'source') return withSource(scenario, drawing.source, registry);
+  if (drawing.kind === 'source') return stillDrawn(withSource(scenario, drawing.source, registry), scenario, registry);
   // The short form does not describe what is drawn over it.
   const { source: _outdated, ...full } = scenario;
   const after = place(redrawn(full, drawing, registry), scenario, registry);
   checkWhole(after, registry);
   return after;
+}
+
+/** A drawing whose text was edited stays a drawing, as long as its placement gives the processes of that text. */
+function stillDrawn(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
+  if (!before.runs || scenario.source?.document['parts'] !== undefined) return scenario;
+  const drawing = { ...scenario, runs: before.runs };
+  return isSame(place(drawing, before, registry).processes, scenario.processes) ? drawing : scenario;
 }
 
 function redrawn(scenario: Scenario, drawing: Exclude<Drawing, { kind: 'source' }>, registry: Registry): Scenario {

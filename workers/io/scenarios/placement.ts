@@ -1,7 +1,7 @@
 /** What runs on a network that somebody drew or opened: a protocol's placement, put onto the nodes there are. */
 import type { GraphProtocol, Offer } from '../../core/contract/types.ts';
 import { parametersOf } from '../../core/model/parameter.ts';
-import type { Placement, PlacementText } from '../../core/model/placement.ts';
+import { placedOn, rolesOf, type Placement, type PlacementText } from '../../core/model/placement.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Parameter, Runs, Scenario, ScenarioText } from '../../core/model/scenario.ts';
 import type { NodeId } from '../../core/model/topology.ts';
@@ -51,8 +51,15 @@ export function place(scenario: Scenario, before: Scenario, registry: Registry):
     throw new InputError('graph.too-many-for', { what: placement.title.en, count, maximum: placement.most });
   }
   const first = topology.nodes.find(({ id }) => id === runs.first) ?? topology.nodes[0];
-  const text = textOf(placement, scenario, first?.id);
-  const kept: Runs = { what: placement.name, ...(first && first.id === runs.first && { first: first.id }) };
+  const { nodeRoles = [] } = placement;
+  const roles = rolesOf(nodeRoles, topology, runs);
+  const [leading = first?.id, second] = nodeRoles.map(({ name }) => roles.find(({ role }) => role === name)?.node);
+  const text = textOf(placement, scenario, leading, second);
+  const kept: Runs = {
+    what: placement.name,
+    ...(first && first.id === runs.first && { first: first.id }),
+    ...(runs.roles && roles.length > 0 && { roles }),
+  };
   const drawnAs: Scenario = {
     ...scenario,
     family,
@@ -63,8 +70,9 @@ export function place(scenario: Scenario, before: Scenario, registry: Registry):
     workload: [],
     bugs: [],
   };
-  if (!first || count < placement.least) return drawnAs;
-  const { parameters = [], speed, workload = [], ...rest } = placement.place(topology, first.id);
+  const running = first && count >= placement.least && placedOn(placement, topology, runs);
+  if (!running) return drawnAs;
+  const { parameters = [], speed, workload = [], ...rest } = running;
   const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
   const placed: Scenario = {
     ...drawnAs,
@@ -88,11 +96,12 @@ function textOf(
   placement: PlacementText,
   { text, topology: { nodes } }: Scenario,
   first: NodeId | undefined,
+  second: NodeId | undefined,
 ): Scenario['text'] {
   const others = nodes.filter(({ id }) => id !== first);
   const slots = new Map([
     ['{first}', nodes.find(({ id }) => id === first)?.label],
-    ['{second}', others[0]?.label],
+    ['{second}', (others.find(({ id }) => id === second) ?? others[0])?.label],
     ['{count}', String(nodes.length)],
     ['{others}', String(others.length)],
   ]);
@@ -108,13 +117,14 @@ function textOf(
 
 /** What a person may choose from, for a network on the page. */
 export function offersOf(registry: Registry): readonly Offer[] {
-  return offered(registry).map(({ placement: { name, title, roles, watch, least }, family }) => ({
+  return offered(registry).map(({ placement: { name, title, roles, watch, least, nodeRoles = [] }, family }) => ({
     what: name,
     family,
     title,
     roles,
     watch,
     least,
+    nodeRoles,
   }));
 }
 

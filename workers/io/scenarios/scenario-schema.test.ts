@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { families, registry } from '../../protocols/registry.ts';
 import { scenarioSchema } from './scenario-schema.ts';
 import { configurations, requests } from '../testing/settings-schema.ts';
+import { shortSchema } from '../testing/short-schema.ts';
 
 const file = new URL('../../../public/schema/scenario.schema.json', import.meta.url);
 
@@ -27,4 +28,11 @@ test('public/schema/scenario.schema.json says what scenario-schema.ts says (NETS
   const text = `${JSON.stringify({ title: 'Netsplit scenario', ...schema, properties: known }, null, 2)}\n`;
   if (process.env['NETSPLIT_WRITE'] === '1') writeFileSync(file, text);
   expect(readFileSync(file, 'utf8')).toBe(text);
+});
+
+test('public/schema/short.schema.json says what the short form takes (NETSPLIT_WRITE=1 writes it)', () => {
+  const short = new URL('short.schema.json', file);
+  const text = `${JSON.stringify(shortSchema(registry), null, 2)}\n`;
+  if (process.env['NETSPLIT_WRITE'] === '1') writeFileSync(short, text);
+  expect(readFileSync(short, 'utf8')).toBe(text);
 });

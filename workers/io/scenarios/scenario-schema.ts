@@ -75,7 +75,11 @@ const processSpec = object({
   config: jsonObject,
 });
 
-const runs = object({ what: v.exactOptional(name), first: v.exactOptional(name) });
+const runs = object({
+  what: v.exactOptional(name),
+  first: v.exactOptional(name),
+  roles: v.exactOptional(list(object({ node: name, role: name }), NODES_MAX)),
+});
 
 const source = object({
   document: jsonObject,

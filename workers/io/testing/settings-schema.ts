@@ -3,7 +3,7 @@ import type { JsonObject } from '../../core/util/json.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Fields, Range, Shape } from '../../core/model/setting.ts';
 
-function schemaOfOne({ type, minimum, maximum, choices }: Range): JsonObject {
+export function schemaOfOne({ type, minimum, maximum, choices }: Range): JsonObject {
   const ends = { ...(minimum !== undefined && { minimum }), ...(maximum !== undefined && { maximum }) };
   switch (type) {
     case 'integer':

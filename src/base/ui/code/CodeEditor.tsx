@@ -24,6 +24,18 @@ const shading = new Compartment();
 const naming = new Compartment();
 const shadedLine = Decoration.line({ class: 'shaded' });
 
+/** Where Chromium replaces a selection itself, it writes a `style` attribute, which the page's policy refuses. */
+const replacingSelection = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, editor) {
+    if (inputType !== 'insertText' || data === null) return false;
+    // The browser reports a new selection only in a later task.
+    document.dispatchEvent(new Event('selectionchange'));
+    if (editor.state.selection.main.empty) return false;
+    editor.dispatch(editor.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  },
+});
+
 function shadedLines(doc: Text, ranges: Props['shaded']): ReturnType<typeof Decoration.set> {
   const lineAt = (offset: number): number => doc.lineAt(Math.min(offset, doc.length)).number;
   const lines = ranges.flatMap(([from, to]) =>
@@ -56,6 +68,7 @@ export function CodeEditor({ name, code, language, errors, shaded, change }: Pro
         EditorView.lineWrapping,
         syntaxHighlighting(highlighting),
         theme,
+        replacingSelection,
         shading.of([]),
         naming.of([]),
         EditorView.updateListener.of(({ docChanged, transactions, state }) => {

@@ -22,9 +22,13 @@ export const DRAGGED_PART = 'application/x-netsplit-part';
 
 export const kindName = (kind: string): string => translateOr(`system.kind.${kind}`, kind);
 
-/** Adds a part or a region, and selects it. A part is put into the region `at`, or behind the part `at`. */
-export function add(editing: Editing, kind: string, at: string | undefined): void {
+/**
+ * Adds a part or a region, and selects it. A part is put into a region, or behind a part.
+ * @param target asked when the edits before this one are done
+ */
+export function add(editing: Editing, kind: string, target: () => string | undefined): void {
   editing.change((document, { kinds }) => {
+    const at = target();
     const name = freeName(kind, (each) => isTaken(document, each));
     editing.select([name]);
     if (kind === REGION) return withRegion(document, name);
@@ -49,7 +53,7 @@ export function Palette({ editing, kinds }: { readonly editing: Editing; readonl
           draggable
           aria-label={text('system.add', { kind: kindName(kind) })}
           onDragStart={(event: DragEvent) => event.dataTransfer.setData(DRAGGED_KIND, kind)}
-          onClick={() => add(editing, kind, editing.store.getState().selected.at(-1))}
+          onClick={() => add(editing, kind, () => editing.store.getState().selected.at(-1))}
         >
           <PartIcon kind={kind} />
           {kindName(kind)}

@@ -31,11 +31,13 @@ type Props = {
   readonly change: (key: string, value: Json | undefined) => void;
   /** Tells these fields from others with the same names. */
   readonly whose?: string;
+  /** So many are shown at once, and the others on request. */
+  readonly shown?: number;
 };
 
-export function SettingFields({ settings, values, change, whose }: Props): ReactNode {
-  useText();
-  return Object.entries(settings).map(([id, shape]) => {
+export function SettingFields({ settings, values, change, whose, shown = 5 }: Props): ReactNode {
+  const text = useText();
+  const fields = Object.entries(settings).map(([id, shape]) => {
     const name = whose === undefined ? settingName(id) : `${settingName(id)}, ${whose}`;
     const props = { id, name, value: values[id], change: (value: Json | undefined) => change(id, value) };
     if (shape.type === 'object' && shape.list) return <Items key={id} shape={shape} {...props} />;
@@ -46,6 +48,17 @@ export function SettingFields({ settings, values, change, whose }: Props): React
       </label>
     ) : null;
   });
+  return (
+    <>
+      {fields.slice(0, shown)}
+      {fields.length > shown ? (
+        <details>
+          <summary>{text('system.more', { count: fields.length - shown })}</summary>
+          {fields.slice(shown)}
+        </details>
+      ) : null}
+    </>
+  );
 }
 
 function Field({ shape, id, name, value, change }: FieldProps<Range>): ReactNode {
@@ -99,6 +112,7 @@ function Items({ shape, id, name, value, change }: FieldProps<{ readonly fields:
               settings={shape.fields}
               values={item}
               whose={nameOf(item)}
+              shown={3}
               change={(key, inner) => change(items.with(at, withValue(item, [key], inner)))}
             />
           </div>

@@ -32,9 +32,6 @@ import { SettingFields } from './SettingFields.tsx';
 import './system.css';
 import { PHONE, useMedia } from '../../../base/ui/useMedia.ts';
 
-/** So many of a kind's settings are shown at once. */
-const MAIN_SETTINGS = 5;
-
 type Props = { readonly editing: Editing; readonly form: ShortForm };
 type SelectionProps = Props & { readonly names: readonly string[] };
 
@@ -122,18 +119,11 @@ function PartSections({ editing, form, names }: SelectionProps): ReactNode {
   const values = partsOf(document).get(first) ?? {};
   const change = (key: string, value: Json | undefined): void =>
     editing.change((before) => names.reduce((changed, name) => withSetting(changed, name, key, value), before));
-  const [main = {}, more = {}] = [shared.slice(0, MAIN_SETTINGS), shared.slice(MAIN_SETTINGS)].map(Object.fromEntries);
   return (
     <>
       {shared.length > 0 ? (
         <Section title={text('system.settings')}>
-          <SettingFields settings={main} values={values} change={change} />
-          {shared.length > MAIN_SETTINGS ? (
-            <details>
-              <summary>{text('system.more', { count: shared.length - MAIN_SETTINGS })}</summary>
-              <SettingFields settings={more} values={values} change={change} />
-            </details>
-          ) : null}
+          <SettingFields settings={Object.fromEntries(shared)} values={values} change={change} />
         </Section>
       ) : null}
       {Object.keys((names.length === 1 && kind?.arrows) || {}).map((arrow) => (

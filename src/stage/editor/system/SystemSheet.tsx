@@ -54,7 +54,7 @@ function dropOn(editing: Editing, target: string | undefined): (event: DragEvent
     if (!kind && !dragged) return;
     event.preventDefault();
     event.stopPropagation();
-    if (kind) return add(editing, kind, target);
+    if (kind) return add(editing, kind, () => target);
     const [name, left]: [string, string | null] = JSON.parse(dragged!);
     editing.change((document, { kinds }) => {
       if (target !== undefined && partsOf(document).has(target)) return connected(document, name, target, kinds);
@@ -80,7 +80,7 @@ function Drawing({ editing, form }: Props): ReactNode {
   const downward = useMedia(PHONE);
   const selected = useStore(editing.store, (state) => state.selected);
   const topology = useStore(session.store, (state) => state.info.scenario.topology);
-  const loads = useMeasures(session)?.parts ?? [];
+  const { parts: loads = [], warnings = [] } = useMeasures(session) ?? {};
   const down = useFrame(session)?.nodes.flatMap(({ spec, up }) => (up ? [] : [spec.id])) ?? [];
   const arrows = arrowsOf(document, kinds);
   const layout = layoutOf(placesOf(form), regionsOf(document), arrows.map(flowOf), downward);
@@ -141,7 +141,7 @@ function Drawing({ editing, form }: Props): ReactNode {
               card={card}
               form={form}
               load={loads.find(({ name }) => name === card.part)}
-              isBottleneck={loads.length > 1 && loads[0]!.name === card.part && loads[0]!.utilisationMax > 0}
+              isBottleneck={loads[0]?.name === card.part && warnings.some(({ args }) => args?.['part'] === card.part)}
               down={down}
               onDrop={dropOn(editing, card.part)}
               {...selectable(card.part)}

@@ -168,7 +168,7 @@ const ofText = (key: string, settings: Settings = {}, keys: readonly string[] = 
 
 const ofLinks: Kind = { keys: [], read: directed };
 
-const kinds: { readonly [kind in Intervention['kind']]: Kind } = {
+export const eventKinds: { readonly [kind in Intervention['kind']]: Kind } = {
   cut: kindWith(
     { position: { type: 'number', default: 0.5, minimum: 0, maximum: 1 } },
     ['from'],
@@ -215,8 +215,8 @@ const kinds: { readonly [kind in Intervention['kind']]: Kind } = {
 };
 
 const COMMON_KEYS = ['at', 'id', 'done', 'order'];
-const KINDS = [...Object.keys(kinds), 'do'];
-const isKind = (key: string): key is Intervention['kind'] => Object.hasOwn(kinds, key);
+const KINDS = [...Object.keys(eventKinds), 'do'];
+const isKind = (key: string): key is Intervention['kind'] => Object.hasOwn(eventKinds, key);
 
 /** What an intervention in the full form adds may be named by later events. */
 function remember(action: Intervention, context: Context): void {
@@ -230,7 +230,7 @@ function readActions(given: JsonObject, path: Path, context: Context): readonly 
   const { reader } = context;
   const errors = reader.findings.length;
   const kind = Object.keys(given).find(isKind);
-  const keys = kind === undefined ? KINDS : [kind, ...kinds[kind].keys];
+  const keys = kind === undefined ? KINDS : [kind, ...eventKinds[kind].keys];
   if (Object.keys(given).every((key) => COMMON_KEYS.includes(key))) {
     reader.report(path, 'short.no-kind', { known: KINDS });
   }
@@ -244,7 +244,7 @@ function readActions(given: JsonObject, path: Path, context: Context): readonly 
   const drafts =
     kind === undefined
       ? itemsOf(given['do'], at).map(([draft]) => draft)
-      : kinds[kind].read({ subject: given[kind]!, at, given, path }, context).map((draft) => ({ kind, ...draft }));
+      : eventKinds[kind].read({ subject: given[kind]!, at, given, path }, context).map((draft) => ({ kind, ...draft }));
   if (reader.findings.length > errors) return [];
   const actions = drafts.flatMap(
     (draft) => reader.attempt(at, (name) => validated(interventionSchema, draft, name)) ?? [],
@@ -293,7 +293,7 @@ export function readEvents(
 export function readWorkload(value: Json, context: Context): readonly WorkloadRequest[] {
   const { reader } = context;
   return itemsOf(value, ['workload']).flatMap(([item, path]) => {
-    const given = reader.fields(item, path, ['at', 'request', ...kinds.request.keys]);
+    const given = reader.fields(item, path, ['at', 'request', ...eventKinds.request.keys]);
     const time = readTime(reader, given, path);
     const at = [...path, 'request'];
     if (given['request'] === undefined) return reader.report(at, 'value.missing') ?? [];

@@ -34,6 +34,19 @@ test('a checkout runs from its file, and is shown as it was written', async () =
   expect((await say(['show', file, '--short'])).out).toBe(checkout);
 });
 
+test('one part publishes to two topics, and each group gets its own', async () => {
+  const file = temporaryFile(
+    'topics.yaml',
+    `parts:
+  shop: { is: clients, requests: 20, publishes: [bus/orders, bus/clicks] }
+  bus: { is: kafka, brokers: 1 }
+  billing: { is: service, consumes: bus/orders }
+  statistics: { is: service, consumes: bus/clicks }`,
+  );
+  const { metrics, warnings } = JSON.parse((await say(['run', file, '--until', '3s', '--json'])).out);
+  expect([metrics.messagesPublished, metrics.messagesHandled, warnings]).toEqual([40, 40, []]);
+});
+
 test('a sweep varies any setting of a part', async () => {
   const file = temporaryFile('small.json', '{ "parts": { "c": { "is": "clients", "calls": "s" }, "s": "service" } }');
   const { out } = await say([

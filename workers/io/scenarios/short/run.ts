@@ -1,6 +1,6 @@
 /** The key `run`: which protocols run on which nodes. */
 import { parametersOf, type ParameterDraft } from '../../../core/model/parameter.ts';
-import type { Placed, Placement } from '../../../core/model/placement.ts';
+import { placedOn, type Placed, type Placement } from '../../../core/model/placement.ts';
 import type { ProtocolEntry, Registry } from '../../../core/model/protocol.ts';
 import type { Parameter, ProcessSpec } from '../../../core/model/scenario.ts';
 import { defaultsOf } from '../../../core/model/setting.ts';
@@ -77,7 +77,8 @@ function placedOf(reader: Reader, wanted: Wanted, network: Topology, isAlone: bo
   if (nodes.length > most) {
     return reader.report(path, 'graph.too-many-for', { what: placement.title.en, count: nodes.length, maximum: most });
   }
-  const place = (first: NodeId): Placed => placement.place({ ...network, nodes }, first);
+  const place = (first: NodeId): Placed | undefined =>
+    placedOn(placement, { ...network, nodes }, { first }) ?? undefined;
   const usual = place(nodes[0]!.id);
   const roles = Object.keys(ownSpec(usual, entry)?.config ?? {}).filter((key) => entry.settings[key]?.type === 'node');
   const chosen = itemsOf(config[roles[0] ?? ''], [])[0]?.[0];

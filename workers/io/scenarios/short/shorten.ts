@@ -165,7 +165,7 @@ export function shortened(scenario: Scenario, registry: Registry): Source {
   const expanded = expansionOf(scenario, registry)?.scenario;
   if (!expanded?.source) return { document: fromFullForm(scenario, registry) };
   const { seed, bugs, horizon, interventions, ...others } = differences(scenario, expanded);
-  if (!isEmpty(omitted(others, ['id', 'revision', 'parameters', 'opening']))) {
+  if (!isEmpty(omitted(others, ['id', 'revision', 'runs', 'parameters', 'opening']))) {
     return { document: fromFullForm(scenario, registry) };
   }
   const document = {

@@ -4,7 +4,7 @@ import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['policy', 'rate', 'arrivals', 'service', 'serviceMean'];
 
-/** One node balances, the next one asks, all others serve. */
+/** Until roles are chosen, one node balances, the next one asks, and all others serve. */
 export const balancePlacement: Placement = {
   name: 'balance',
   title: { en: 'Load balancing', zh: '负载均衡' },
@@ -17,15 +17,19 @@ export const balancePlacement: Placement = {
     zh: '{second} 发出请求，{first} 为每个请求选择一台服务器。',
   },
   least: 3,
-  place(network, balancer) {
-    const [_client, ...servers] = network.nodes.flatMap(({ id }) => (id === balancer ? [] : [id]));
+  nodeRoles: [
+    { name: 'balancer', title: { en: 'Balancer', zh: '均衡器' } },
+    { name: 'client', title: { en: 'Client', zh: '客户端' } },
+    { name: 'server', title: { en: 'Server', zh: '服务器' } },
+  ],
+  place(network, _first, having) {
     return {
       processes: [
         ...routingIfNeeded(network),
         {
           protocol: 'balance',
           nodes: 'all',
-          config: { balancers: [balancer], servers, serviceMean: 25 * MILLISECOND },
+          config: { balancers: having('balancer'), servers: having('server'), serviceMean: 25 * MILLISECOND },
         },
       ],
       parameters: settings.map((config) => ({

@@ -6,14 +6,19 @@ import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['manner', 'rate', 'bytes', 'handling', 'delivery'];
 
-function sending(network: Topology, sender: NodeId, config: JsonObject, more: readonly string[] = []): Placed {
+function sending(
+  network: Topology,
+  senders: readonly NodeId[],
+  config: JsonObject,
+  more: readonly string[] = [],
+): Placed {
   return {
     processes: [
       ...routingIfNeeded(network),
       {
         protocol: 'patterns',
         nodes: 'all',
-        config: { manner: 'asynchronous', senders: [sender], rate: 20, ...config },
+        config: { manner: 'asynchronous', senders, rate: 20, ...config },
       },
     ],
     parameters: [...more, ...settings].map((setting) => ({ sets: [{ protocol: 'patterns', config: setting }] })),
@@ -33,11 +38,12 @@ export const patternsPlacements: readonly Placement[] = [
       zh: '{first} 把每条消息的副本发给每个订阅者。',
     },
     least: 2,
-    place: (network, sender) =>
-      sending(network, sender, {
-        pattern: 'publish-subscribe',
-        receivers: network.nodes.flatMap(({ id }) => (id === sender ? [] : [id])),
-      }),
+    nodeRoles: [
+      { name: 'publisher', title: { en: 'Publisher', zh: '发布者' } },
+      { name: 'subscriber', title: { en: 'Subscriber', zh: '订阅者' } },
+    ],
+    place: (network, _first, having) =>
+      sending(network, having('publisher'), { pattern: 'publish-subscribe', receivers: having('subscriber') }),
   },
   {
     name: 'broadcast',
@@ -48,6 +54,10 @@ export const patternsPlacements: readonly Placement[] = [
       zh: '{first} 把消息发给邻居，每个节点只转发第一次收到的消息。',
     },
     least: 2,
-    place: (network, sender) => sending(network, sender, { pattern: 'broadcast' }, ['spread']),
+    nodeRoles: [
+      { name: 'sender', title: { en: 'Sender', zh: '发送方' } },
+      { name: 'receiver', title: { en: 'Receiver', zh: '接收方' } },
+    ],
+    place: (network, _first, having) => sending(network, having('sender'), { pattern: 'broadcast' }, ['spread']),
   },
 ];

@@ -12,13 +12,25 @@ export const paxosPlacement: Placement = {
     zh: '{first} 先收集承诺，再请求接受者接受一个值。',
   },
   least: 1,
-  place: (network, proposer) => ({
-    processes: [...routingIfNeeded(network), { protocol: 'paxos', nodes: 'all', config: { proposers: [proposer] } }],
+  nodeRoles: [
+    { name: 'proposer', title: { en: 'Proposer and acceptor', zh: '提议者兼接受者' } },
+    { name: 'acceptor', title: { en: 'Acceptor', zh: '接受者' } },
+  ],
+  place: (network, _first, having) => ({
+    processes: [
+      ...routingIfNeeded(network),
+      { protocol: 'paxos', nodes: 'all', config: { proposers: having('proposer') } },
+    ],
     parameters: [
       { sets: [{ protocol: 'paxos', config: 'timeout' }] },
       { sets: [{ protocol: 'paxos', config: 'backoff' }] },
     ],
-    workload: [{ time: MILLISECOND, node: proposer, process: 'paxos', request: { kind: 'propose', value: 'tea' } }],
+    workload: having('proposer').map((node, at) => ({
+      time: MILLISECOND,
+      node,
+      process: 'paxos',
+      request: { kind: 'propose', value: ['tea', 'coffee'][at] ?? node },
+    })),
     horizon: 3 * SECOND,
     speed: 0.005,
   }),

@@ -118,7 +118,9 @@ export function isAsking({ pending }: ClientState, ...kinds: readonly RequestBod
 
 /** The topics that a client writes or reads. */
 export function topicsOf({ id, config }: Pick<Process, 'id' | 'config'>): readonly string[] {
-  const written = config.producers.includes(id) ? [config.topic] : [];
+  // An application names the topic with each message.
+  const possible = config.application === '' ? [] : config.topics.map(({ name }) => name);
+  const written = config.producers.includes(id) ? [config.topic, ...possible] : [];
   const consumed = config.consumers.includes(id) ? [...subscriptionOf(config), config.output] : [];
   return [...new Set([...written, ...consumed])].filter((topic) => topic !== '');
 }

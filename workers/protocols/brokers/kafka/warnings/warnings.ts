@@ -78,13 +78,15 @@ function ofRoles({ all, servers, consumers, writers }: Deployment): Warnings {
 function ofTopics({ consumers, writers }: Deployment, broker: Config): Warnings {
   const read = consumers.flatMap(({ config }) => subscriptionOf(config));
   const written = writers.map(({ topic }) => topic);
+  // Which topics an application writes is not among Kafka's settings.
+  const isKnown = writers.every(({ config }) => config.application === '');
   const absent = [...writers, ...consumers]
     .flatMap(topicsOf)
     .filter((topic) => !declaredTopics(broker).includes(topic));
   const loops = consumers.filter(({ config }) => subscriptionOf(config).includes(config.output));
   return [
     ...written.flatMap((topic) => warnIf(!read.includes(topic), 'unread-topic', { topic })),
-    ...read.flatMap((topic) => warnIf(!written.includes(topic), 'unwritten-topic', { topic })),
+    ...read.flatMap((topic) => warnIf(isKnown && !written.includes(topic), 'unwritten-topic', { topic })),
     ...absent.flatMap((topic) => warnIf(!broker['auto.create.topics.enable'], 'unknown-topic', { topic })),
     ...warnOf(
       loops.map(({ id }) => id),

@@ -1,0 +1,123 @@
+// Systems as a new user builds them: by mouse on the sheet of parts, and as text.
+import type { Locator, Page } from 'playwright/test';
+import { button, drawer, node, settle } from './support/person.ts';
+import { expect, test } from './support/test.ts';
+
+const sheet = (page: Page): Locator => page.getByRole('region', { name: 'System', exact: true });
+const part = (page: Page, name: string): Locator =>
+  sheet(page).getByRole('button', { name: new RegExp(`^${name}\\b`) });
+const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'The scenario as YAML' });
+const metrics = (page: Page): Locator => page.getByRole('region', { name: 'Live metrics' });
+
+async function begin(page: Page): Promise<void> {
+  await page.goto('#/');
+  await page.getByRole('link', { name: 'Build a system' }).click();
+  await expect(button(page, 'Add: Clients')).toBeVisible();
+}
+
+/** Adds a part, which is then selected. */
+async function add(page: Page, kind: string, name: string): Promise<void> {
+  await button(page, `Add: ${kind}`).click();
+  await expect(page.getByRole('textbox', { name: 'Name', exact: true })).toHaveValue(name);
+}
+
+async function set(page: Page, name: string, value: string): Promise<void> {
+  const field = page.getByRole('textbox', { name, exact: true });
+  await field.fill(value);
+  await field.press('Enter');
+}
+
+test('two clients, a balancer and three servers give their p99, and travel in a link', async ({ page, browser }) => {
+  await begin(page);
+  await add(page, 'Clients', 'clients');
+  await set(page, 'Instances', '2');
+  await add(page, 'Load balancer', 'balancer');
+  await expect(page.getByText('balancer has no servers')).toBeVisible();
+  await add(page, 'Service', 'service');
+  await set(page, 'Instances', '3');
+  await set(page, 'Name', 'api');
+  await expect(part(page, 'api ×3')).toContainText(/[1-9]\d?% busy/);
+  await expect(metrics(page)).toContainText(/p99\s*\d.*requests\/s/s);
+
+  const before = await part(page, 'balancer').boundingBox();
+  await part(page, 'balancer').click();
+  await expect(page.getByRole('combobox', { name: 'Policy' })).toBeVisible();
+  expect(await part(page, 'balancer').boundingBox()).toEqual(before);
+
+  await page.reload();
+  await expect(part(page, 'api ×3')).toBeVisible();
+  await button(page, /^Undo/).click();
+  await expect(part(page, 'service ×3')).toBeVisible();
+  await settle(page);
+  await button(page, 'Share').click();
+  const field = page.getByRole('dialog').getByRole('textbox').first();
+  await expect(field).toHaveValue(/\?r=/);
+  const other = await browser.newPage();
+  await other.goto(await field.inputValue());
+  await expect(part(other, 'clients ×2')).toBeVisible();
+  await button(other, 'Nodes').click();
+  await expect(node(other, 'service-3')).toBeVisible();
+  await other.close();
+});
+
+test('Kafka gets two topics and two groups by mouse, and the text follows', async ({ page }) => {
+  await begin(page);
+  await add(page, 'Clients', 'clients');
+  await add(page, 'Kafka', 'kafka');
+  await add(page, 'Service', 'service');
+  await set(page, 'Consumes from: topic or queue 1', 'orders');
+  await button(page, 'Add: Service').dragTo(part(page, 'kafka'));
+  await expect(page.getByRole('textbox', { name: 'Name', exact: true })).toHaveValue('service2');
+  await set(page, 'Consumes from: topic or queue 1', 'clicks');
+  await part(page, 'clients').click();
+  await set(page, 'Publishes to: topic or queue 1', 'orders');
+  await button(page, 'Publishes to: add kafka').click();
+  await set(page, 'Publishes to: topic or queue 2', 'clicks');
+  await button(page, 'Text').click();
+  await expect(editor(page)).toContainText('clients: { is: clients, publishes: [kafka/orders, kafka/clicks] }');
+  await expect(editor(page)).toContainText('service2: { is: service, consumes: kafka/clicks }');
+  for (const group of ['service', 'service2']) await expect(part(page, group)).toContainText(/[1-9]\d?% busy/);
+});
+
+test('seven Raft servers are spread over three regions by mouse, in one branch', async ({ page }) => {
+  await begin(page);
+  for (const name of ['region', 'region2', 'region3']) await add(page, 'Region', name);
+  await add(page, 'Raft cluster', 'raft');
+  await set(page, 'Instances', '7');
+  for (const name of ['region', 'region2']) {
+    const inRegion = page.getByRole('checkbox', { name, exact: true });
+    await inRegion.click();
+    await expect(inRegion).toBeChecked();
+  }
+  await expect(part(page, 'raft')).toContainText(['×3', '×2', '×2']);
+  await expect(sheet(page).getByText('80 ms round trip')).toHaveCount(2);
+  await button(page, 'Nodes').click();
+  await expect(page.getByRole('button', { name: /^raft-\d.*, leader/ })).toBeVisible();
+  await expect((await drawer(page, 'Branches')).getByRole('listitem')).toHaveCount(1);
+});
+
+test('text with errors names each at its line and outlasts a reload; mended, it becomes the sheet', async ({
+  page,
+}) => {
+  const text = `parts:
+  users: { is: clients, count: 2, rate: 200/s, calls: lb } # the shop's
+  lb: { is: balancer, calls: api }
+  api: { is: service, count: 3, work: 10ms }
+`;
+  await begin(page);
+  await button(page, 'Text').click();
+  await editor(page).fill(text.replace('rate', 'rat').replace('10ms', '10'));
+  await page.reload();
+  await expect(page.getByRole('region', { name: 'Text' }).getByRole('listitem')).toHaveText([
+    /^Line 2, column 35: .*did you mean "rate"/,
+    /^Line 4, column 39: .*write 10ms or 10s/,
+  ]);
+  await editor(page).fill(text);
+  await part(page, 'api ×3').click();
+  await expect(metrics(page)).toContainText(/p99\s*\d/);
+  await set(page, 'Work time, mean', '20');
+  await expect(editor(page)).toContainText(/# the shop's.*work: 20ms/s);
+
+  await editor(page).fill('regions: { eu: 3, us: 2, ap: 2 }\nlinks: { between: { latency: 20ms } }\nrun: raft\n');
+  await expect(node(page, 'ap2')).toBeVisible();
+});

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { connected, inRegions, renamed, without, withRegion, type Kinds } from './document.ts';
+import { layoutOf } from './layout.ts';
+import { typedValue } from './values.ts';
+
+const kinds: Kinds = [
+  { name: 'service', settings: {}, arrows: { calls: ['service'], publishes: ['bus'], consumes: ['bus'] } },
+  { name: 'bus', settings: {}, arrows: {} },
+];
+
+const shop = {
+  parts: {
+    web: { is: 'service', calls: ['api', 'api-2'], region: 'eu' },
+    api: { is: 'service', publishes: 'log/api' },
+    'api-2': 'service',
+    log: 'bus',
+  },
+  regions: { eu: ['api-1'], us: ['log'] },
+  events: [{ at: '1s', crash: 'api-1' }],
+};
+
+test('a new name reaches arrows, regions and events, but neither a topic nor a part with a similar name', () => {
+  const after = renamed(shop, 'api', 'shop', kinds);
+  expect(after).toMatchObject({
+    parts: { web: { calls: ['shop', 'api-2'] }, shop: { publishes: 'log/api' } },
+    regions: { eu: ['shop-1'] },
+    events: [{ crash: 'shop-1' }],
+  });
+  expect(renamed(after, 'shop', 'api', kinds)).toMatchObject({ regions: shop.regions, events: shop.events });
+});
+
+test('what is removed leaves no arrow and no member behind', () => {
+  const { parts, regions } = without(shop, ['log', 'eu'], kinds);
+  expect([parts, regions]).toEqual([
+    { web: { is: 'service', calls: ['api', 'api-2'] }, api: { is: 'service' }, 'api-2': { is: 'service' } },
+    { us: [] },
+  ]);
+});
+
+test('an arrow from a broker is its consumer’s, and no arrow is drawn twice', () => {
+  expect(connected(shop, 'log', 'web', kinds)).toMatchObject({ parts: { web: { consumes: 'log' } } });
+  expect(connected(shop, 'api', 'log', kinds)).toEqual(shop);
+});
+
+test('a part that moves leaves its old region, and a second region is far away', () => {
+  expect(inRegions(shop, 'api', ['us'])).toMatchObject({ parts: { api: { region: 'us' } }, regions: { eu: [] } });
+  expect(withRegion(withRegion({}, 'eu'), 'us')['links']).toEqual({ between: { latency: '40ms' } });
+});
+
+test('parts stand in the order of the flow, also where it has a cycle', () => {
+  const flows = ['ab', 'bc', 'cb'].map(([from = '', to = '']) => ({ from, to }));
+  const { cards } = layoutOf(new Map(['c', 'b', 'a'].map((part) => [part, []])), [], flows, false);
+  expect(cards.toSorted((one, other) => one.x - other.x).map(({ part }) => part)).toEqual(['a', 'b', 'c']);
+});
+
+test.each([
+  [{ type: 'duration' }, '20', '10ms', ['20ms', 20e6]],
+  [{ type: 'duration' }, '2', '30s', ['2s', 2e9]],
+  [{ type: 'number', maximum: 1 }, '5', '0', ['5%', 0.05]],
+  [{ type: 'number', unit: 'rate' }, '30 /min', '100/s', ['30/min', 0.5]],
+  [{ type: 'integer' }, '3', '1', [3, 3]],
+] as const)('%j: %s typed over %s', (range, typed, shown, value) => {
+  expect(typedValue(range, '', typed, shown)).toEqual(value);
+});

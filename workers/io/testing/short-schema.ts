@@ -1,0 +1,121 @@
+/** The JSON Schema of the short form, made of the declarations by which that form is read. */
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Fields, Settings, Shape } from '../../core/model/setting.ts';
+import { quantityOf } from '../../core/model/units.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import { kindNames, partKinds } from '../../protocols/systems/parts/kinds.ts';
+import { clockSettings, eventKinds } from '../scenarios/short/events.ts';
+import { openingKeys, plainKeys, TEXT_KEYS } from '../scenarios/short/expand.ts';
+import { directionSettings, linkValues, SHAPES } from '../scenarios/short/links.ts';
+import { runnablesOf } from '../scenarios/short/run.ts';
+import { writtenValue } from '../scenarios/short/values.ts';
+import { schemaOfOne } from './settings-schema.ts';
+
+const reference = (name: string): JsonObject => ({ $ref: `#/definitions/${name}` });
+const listOf = (items: JsonObject): JsonObject => ({ type: 'array', items });
+const oneOrList = (item: JsonObject): JsonObject => ({ anyOf: [item, listOf(item)] });
+const tableOf = (value: JsonObject): JsonObject => ({ type: 'object', additionalProperties: value });
+
+/** A key without a value counts as an empty object. */
+function objectOf(properties: JsonObject, required: readonly string[] = []): JsonObject {
+  return {
+    type: ['object', 'null'],
+    properties,
+    ...(required.length > 0 && { required }),
+    additionalProperties: false,
+  };
+}
+
+const name: JsonObject = { type: ['string', 'number'] };
+const names = oneOrList(name);
+const count: JsonObject = { type: 'integer', minimum: 1 };
+
+function schemaOfItem(shape: Shape, key: string): JsonObject {
+  if (shape.type === 'json' || shape.type === 'variant') return {};
+  if (shape.type === 'object') return objectOf(propertiesOf(shape.fields));
+  const quantity = quantityOf(shape, key);
+  if (quantity === 'duration') return reference('duration');
+  if (quantity !== null) return { anyOf: [schemaOfOne(shape), reference('withUnit')] };
+  // YAML reads the choice `1` as a number.
+  if (shape.choices) {
+    return { enum: shape.choices.flatMap((choice) => (/^-?\d+$/.test(choice) ? [choice, Number(choice)] : [choice])) };
+  }
+  return shape.type === 'text' || shape.type === 'node' ? name : schemaOfOne(shape);
+}
+
+function propertiesOf(settings: Settings | Fields): JsonObject {
+  const entries = Object.entries<Settings[string] | Fields[string]>(settings).map(([key, shape]) => {
+    const item = schemaOfItem(shape, key);
+    const schema = 'list' in shape ? oneOrList(item) : item;
+    if (!('default' in shape)) return [key, schema];
+    const orNull = shape.default === null ? { anyOf: [schema, { type: 'null' }] } : schema;
+    return [key, { ...orNull, default: writtenValue(shape, shape.default, key) }];
+  });
+  return Object.fromEntries(entries);
+}
+
+function parts(): JsonObject {
+  const ofKinds = kindNames.map((kind) => {
+    const arrows = Object.fromEntries(Object.keys(partKinds[kind].arrows).map((arrow) => [arrow, names]));
+    const properties = { is: { const: kind }, region: names, ...arrows, ...propertiesOf(partKinds[kind].settings) };
+    return objectOf(properties, ['is']);
+  });
+  return tableOf({ anyOf: [{ enum: kindNames }, ...ofKinds] });
+}
+
+function links(): JsonObject {
+  const values = propertiesOf(linkValues);
+  const ends = { ...listOf(names), minItems: 2, maxItems: 2 };
+  const back = objectOf(propertiesOf(directionSettings));
+  const pairs = listOf({ anyOf: [ends, objectOf({ ends, id: name, back, ...values }, ['ends'])] });
+  const shape = { enum: SHAPES };
+  return {
+    anyOf: [shape, pairs, objectOf({ shape, within: objectOf(values), between: objectOf(values), pairs, ...values })],
+  };
+}
+
+function run(registry: Registry): JsonObject {
+  const runnables = [...runnablesOf(registry)];
+  const settings = runnables.map(([key, { entry }]) => [key, objectOf({ on: names, ...propertiesOf(entry.settings) })]);
+  return { anyOf: [{ enum: runnables.map(([key]) => key) }, objectOf(Object.fromEntries(settings))] };
+}
+
+function event(): JsonObject {
+  const common = { at: reference('duration'), id: name, done: { type: 'integer' }, order: { type: 'integer' } };
+  const values = propertiesOf({ ...linkValues, ...clockSettings });
+  const ofKinds = Object.entries(eventKinds).map(([kind, { keys }]) => {
+    const own = keys.map((key) => [key, (kind === 'damage' ? undefined : values[key]) ?? {}]);
+    return objectOf({ ...common, [kind]: {}, ...Object.fromEntries(own) }, ['at', kind]);
+  });
+  return { anyOf: [...ofKinds, objectOf({ ...common, do: { type: 'object' } }, ['at', 'do'])] };
+}
+
+/** Draft 7, which editors of YAML know best. */
+export function shortSchema(registry: Registry): JsonObject {
+  const text = { anyOf: [name, objectOf({ en: name, zh: name })] };
+  const request = { at: reference('duration'), request: {}, on: names, process: name };
+  return {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    title: 'Netsplit scenario, short form',
+    ...objectOf({
+      ...Object.fromEntries(TEXT_KEYS.map((key) => [key, text])),
+      parts: parts(),
+      nodes: { anyOf: [count, tableOf(count), listOf({ anyOf: [name, { type: 'object', required: ['id'] }] })] },
+      regions: tableOf({ anyOf: [names, { type: 'null' }] }),
+      links: links(),
+      run: oneOrList(reference('run')),
+      events: oneOrList(reference('event')),
+      workload: oneOrList(objectOf(request, ['at', 'request', 'on'])),
+      bugs: oneOrList({ enum: [...new Set(registry.flatMap(({ bugs }) => bugs.map((bug) => bug.name)))] }),
+      opening: objectOf(propertiesOf(openingKeys)),
+      allows: { type: 'object' },
+      ...propertiesOf(plainKeys),
+    }),
+    definitions: {
+      duration: { anyOf: [{ const: 0 }, { type: 'string', pattern: '^[+-]?[0-9.]+ *(ns|us|µs|μs|ms|s|min|h)$' }] },
+      withUnit: { type: 'string', pattern: '^[+-]?[0-9.]+ *[^0-9 ]+$' },
+      run: run(registry),
+      event: event(),
+    },
+  };
+}
