@@ -96,13 +96,13 @@ export function Results({ experiment, open }: Props): ReactNode {
           />
         ) : null}
       </Curves>
-      <ResultTable chart={chart} chosen={chosen} choose={choose} />
       {cautionsOf(points, metric, text).map((caution) => (
         <p key={caution} className="experimentcaution">
           <Icon name="warning" />
           {caution}
         </p>
       ))}
+      <ResultTable chart={chart} chosen={chosen} choose={choose} />
     </section>
   );
 }

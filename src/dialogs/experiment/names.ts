@@ -26,9 +26,14 @@ export function valueName(scenario: Scenario, name: string, label: string, text:
 
 /** The axes with their values in words. */
 export function worded(scenario: Scenario, axes: readonly SweepAxis[], text: Translate): readonly SweepAxis[] {
-  return axes.map(({ name, values }) => ({
+  return axes.map(({ name, values }, index) => ({
     name,
-    values: values.map(({ value, label }) => ({ value, label: valueName(scenario, name, label, text) })),
+    values: values.map(({ value, label }) => {
+      const words = valueName(scenario, name, label, text);
+      // Beside a curve, "3" or "on" alone says nothing.
+      const isBare = index > 0 && typeof value !== 'string';
+      return { value, label: isBare ? `${settingName(scenario, name, text)} ${words}` : words };
+    }),
   }));
 }
 

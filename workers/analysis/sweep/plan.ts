@@ -64,6 +64,11 @@ function labelsOf(parameter: Parameter, values: readonly Json[]): readonly strin
 function readAxis(scenario: Scenario, { name, values: text }: Varied): SweepAxis {
   const parameter = parameterOf(scenario, name);
   if (parameter.type === 'trace') throw new InputError('sweep.trace', { name });
+  // Nobody means nanoseconds by `10,20`.
+  const bare = text.split(/[,;]/).find((item) => /^[\d\s.:]+$/.test(item) && /[1-9]/.test(item));
+  if (parameter.type === 'duration' && bare) {
+    throw new InputError('settings.duration', { name, found: shown(bare.trim()) });
+  }
   const values = [
     ...new Map(readValues(scenario, parameter, text).map((each) => [JSON.stringify(each), each])).values(),
   ];

@@ -34,6 +34,7 @@ describe('values', () => {
     ['load', '50%..95%:0', 'a rising range'],
     ['rate', '1ms..9ms', 'a rising range'],
     ['rate', '1..1e9:1', 'from 1 to 100'],
+    ['links.latency', '0,10,20ms', 'is "10"; a duration'],
     ['rate', '', 'has 0 values'],
     ['links.latncy', '1ms', 'did you mean links.latency'],
   ])('%s=%s is refused', (name, values, said) => expect(() => labels(name, values)).toThrow(said));

@@ -125,7 +125,7 @@ export function resultChart({ axes, runs, metrics }: SweepResult): string {
   const metric = metrics[0]!;
   const titles = {
     x: axes[0]!.name,
-    y: metric,
+    y: axes[1] ? `${metric} by ${axes[1].name}` : metric,
     key: 'median of the seeds, in a band from min to max; hollow: no steady state',
   };
   const points = pointsOf(axes, runs);
