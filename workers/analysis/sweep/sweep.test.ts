@@ -77,7 +77,8 @@ describe('a system of parts', () => {
     users: { is: 'clients', rate: '10/s', calls: 'lb' },
     lb: { is: 'balancer', calls: 'api' },
     api: { is: 'service', count: 2, workers: 4, work: '10ms', calls: 'db' },
-    db: { is: 'database', connections: 2, work: '20ms' },
+    // With the round trip, a connection is held for 20 ms.
+    db: { is: 'database', connections: 2, work: '18ms' },
   };
   const system = expandShort({ parts }, registry).scenario;
 
