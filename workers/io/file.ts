@@ -134,7 +134,7 @@ export async function loadFile(fileName: string, bytes: Uint8Array, catalog: Cat
   const parsed = parseFile(fileName, bytes);
   if (parsed.kind === 'short') {
     const [{ readShort }, registry] = await Promise.all([import('./scenarios/short/yaml.ts'), catalog.registry()]);
-    return { kind: 'scenario', scenario: readShort(parsed.text, registry).scenario };
+    return { kind: 'scenario', scenario: readShort(composed(parsed.text), registry).scenario };
   }
   if (parsed.kind === 'config') {
     const [{ readConfig }, registry] = await Promise.all([import('./configs/read.ts'), catalog.registry()]);

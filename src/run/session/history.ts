@@ -21,10 +21,10 @@ export type HistoryOptions = {
 };
 
 /** Something else that runs has a speed of its own at which it can be followed. */
-function paceOf({ edit, facts }: BranchInfo): Partial<SessionState> {
-  return facts && edit?.kind === 'draw' && (edit.do.kind === 'run' || edit.do.kind === 'source')
-    ? { speed: facts.scenario.opening.speed }
-    : {};
+function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionState> {
+  if (!facts || edit?.kind !== 'draw') return {};
+  const { speed } = facts.scenario.opening;
+  return edit.do.kind === 'run' || (edit.do.kind === 'source' && speed !== before.opening.speed) ? { speed } : {};
 }
 
 /**
@@ -126,7 +126,12 @@ export class RunHistory {
     }
     const info = answer.value;
     if (info.facts) await loadProtocolsOf?.(info.facts.scenario);
-    this.turnTo(info.branch, { branches: [...this.state.branches, info], undone: [], problem: null, ...paceOf(info) });
+    this.turnTo(info.branch, {
+      branches: [...this.state.branches, info],
+      undone: [],
+      problem: null,
+      ...paceOf(info, this.state.info.scenario),
+    });
     return this.stopAt(info);
   }
 

@@ -70,6 +70,9 @@ export function isFromFile(scenario: Scenario, name: string): boolean {
  */
 export function readSetting(scenario: Scenario, name: string, text: string): Json {
   const parameter = parameterOf(scenario, name);
+  if (scenario.source && parameter.type === 'duration' && Number(text) > 0) {
+    throw new InputError('short.no-unit', { path: name, found: text });
+  }
   if (parameter.list && text.trim() === '') return [];
   return parameter.list
     ? text.split(',').map((item) => readOne(parameter, item.trim()))

@@ -409,6 +409,9 @@ const plain = {
   'short.structured': '{name} has several values of its own, so it can be set only in the file.',
   'short.run-by-parts': 'The parts run {protocol} already; leave it out of "run", and set it on the part.',
   'warning.unfinished': 'The system has errors, so nothing runs yet.',
+  'short.documents': 'A second YAML document begins here; a file holds one scenario.',
+  'warning.no-roles':
+    'No node was given a role in {protocol}, so little may happen. These settings name nodes: {roles}.',
   'short.no-kind': '{path} does not say what happens; one of these keys is expected: {known}.',
   'warning.one-region': '"links.between" has no effect: all nodes are in one region.',
   'warning.late-events': 'The run ends at {until} ("until"), before {count} of its interventions.',

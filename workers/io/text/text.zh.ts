@@ -352,6 +352,9 @@ const plain: Plain = {
   'short.structured': '{name} 由多个值组成，只能在文件里设置。',
   'short.run-by-parts': '组件已经在运行 {protocol}；请从 "run" 中去掉它，改在组件上设置。',
   'warning.unfinished': '系统还有错误，暂时无法运行。',
+  'short.documents': '这里开始了第二个 YAML 文档，而一个文件只能放一个场景。',
+  'warning.no-roles':
+    '没有给任何节点指定 {protocol} 中的角色，运行中可能什么都不发生。可以用这些设置指定节点：{roles}。',
   'short.no-kind': '{path} 没有说明发生什么，应有下列键之一：{known}。',
   'warning.one-region': '所有节点都在同一个地域，"links.between" 不起作用。',
   'warning.late-events': '运行在 {until} 结束（"until"），有 {count} 项干预排在这之后。',

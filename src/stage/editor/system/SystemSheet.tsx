@@ -93,6 +93,7 @@ function Drawing({ editing, form }: Props): ReactNode {
     },
     onKeyDown(event: KeyboardEvent): void {
       if (event.key === 'Delete' || event.key === 'Backspace') {
+        element.current?.focus();
         editing.change((before) => without(before, selected.includes(name) ? selected : [name], kinds));
       } else if (event.key === 'Escape') editing.select([]);
       else if (event.key === 'a' && (event.ctrlKey || event.metaKey)) editing.select([...partsOf(document).keys()]);
@@ -106,6 +107,7 @@ function Drawing({ editing, form }: Props): ReactNode {
     <section
       ref={element}
       className="partsheet"
+      tabIndex={-1}
       aria-label={text('system.sheet')}
       onDragOver={allowDrop}
       onDrop={dropOn(editing, undefined)}

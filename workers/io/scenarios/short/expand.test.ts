@@ -55,6 +55,7 @@ describe('nodes and links', () => {
   test.each([
     ['run: raft', 'n1 n2 n3 n4 n5'],
     ['nodes: 2', 'n1 n2'],
+    ['nodes:\r\u00a0\u00a0s:\u00a02\r', 's1 s2'],
     ['nodes: { s: 2, c: 1 }', 's1 s2 c1'],
     ['nodes: [a, 7, { id: b, label: Berlin }]', 'a 7 b'],
     ['regions: { eu: 2, us-east-1: 1 }', 'eu1 eu2 us-east-1-1'],
@@ -114,6 +115,12 @@ test.each([
   ['{ links: ring, run: [{ raft: {} }] }', 'raft'],
 ])('%s runs %s', (text, layers) => {
   expect(layersOf(read(text))).toBe(layers);
+});
+
+test.each(registry.map(({ protocol }) => protocol.name))('%s alone is set up, or says what it lacks', (name) => {
+  const { scenario, warnings } = readShort(`run: ${name}`, registry);
+  expect(scenario.processes.at(-1)?.protocol).toBe(name);
+  expect(warnings.filter(({ key }) => key !== 'warning.no-roles')).toEqual([]);
 });
 
 describe('events', () => {
@@ -201,6 +208,9 @@ events:
     ['regions: { eu: [a], us: [a] }', 'a is already in the region eu'],
     ['{ nodes: 2, run: balance }', 'needs at least 3 nodes'],
     ['nodes: &a [*a]', 'no plain JSON value'],
+    ['run: raft\n---\nrun: paxos', 'Line 2, column 1: A second YAML document'],
+    ['# run: raft', 'The file is empty'],
+    ['run: raft\nopening: { speed: fast }', 'Line 2, column 19: opening.speed'],
     ['- run', 'keys with values are expected'],
   ])('%j is refused', (text, sentence) => {
     expect(errorsOf(text).join()).toContain(sentence);
@@ -234,6 +244,10 @@ describe('settings', () => {
     const scenario = read(regions);
     const edited = { ...scenario, topology: { ...scenario.topology, links: scenario.topology.links.slice(1) } };
     expect(set(edited, 'raft.preVote', 'true').topology.links).toHaveLength(20);
+  });
+
+  test('a duration needs its unit', () => {
+    expect(() => set(read(regions), 'raft.heartbeatInterval', '50')).toThrow('write 50ms or 50s');
   });
 
   test('an unknown name gets the nearest one', () => {

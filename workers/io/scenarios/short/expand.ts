@@ -8,7 +8,7 @@ import { SECOND, writeDuration } from '../../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import type { Part } from '../../../protocols/systems/parts/part.ts';
 import { InputError } from '../../text/input-error.ts';
-import { json } from '../../text/validate.ts';
+import { json, validated } from '../../text/validate.ts';
 import { bugsOf, checkIntervention, namesOf, readScenario } from '../scenario.ts';
 import { readEvents, readWorkload } from './events.ts';
 import { linksObject, readLinks } from './links.ts';
@@ -19,7 +19,7 @@ import { readSettings } from './values.ts';
 import { laidOut } from './layout.ts';
 import { PartChanges, partParameters, readPartRegions, readParts, type System } from './parts.ts';
 import type { ShortForm } from '../../../core/contract/types.ts';
-import { PARAMETERS_MAX } from '../scenario-schema.ts';
+import { PARAMETERS_MAX, scenarioSchema, speedSchema } from '../scenario-schema.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 
 /** The keys that hold one value. */
@@ -97,7 +97,11 @@ function textOf(reader: Reader, document: JsonObject): Scenario['text'] {
 
 /** `my-checkout`: no built-in scenario has such an id. */
 function idOf(title: string): string {
-  const words = title.toLowerCase().match(/[a-z\d]+/g) ?? ['scenario'];
+  const words = title
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .match(/[a-z\d]+/g) ?? ['scenario'];
   return (words[0] === 'my' ? words : ['my', ...words]).join('-').slice(0, 100);
 }
 
@@ -159,6 +163,7 @@ function readProcesses(
     workload: [...(running.workload ?? []), ...system.workload],
     family: registry.find(({ protocol }) => protocol.name === highest)?.family,
     speed: 1,
+    warnings: running.warnings,
   };
 }
 
@@ -188,6 +193,12 @@ function warningsOf(document: JsonObject, names: Names, { interventions, horizon
 const usualRun = (registry: Registry): Json =>
   [...runnablesOf(registry)].find(([, { placement }]) => placement?.usual)?.[0] ?? [];
 
+/** What the full form would refuse without a place in the document. */
+function checkFormats(reader: Reader, { id, speed }: JsonObject): void {
+  if (id !== undefined) reader.attempt(['id'], (name) => validated(scenarioSchema.entries.id, id, name));
+  if (speed !== undefined) reader.attempt(['opening', 'speed'], (name) => validated(speedSchema, speed, name));
+}
+
 function horizonAfter(times: readonly number[], usual: number = plainKeys.until.default): number {
   const last = times.reduce((latest, time) => Math.max(latest, time), 0);
   return last < usual ? usual : last + AFTER_LAST_EVENT;
@@ -212,6 +223,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const running = readProcesses(reader, document, names, topology, system, registry);
   const { processes, parameters } = running;
   const opening = readSettings(reader, openingKeys, document['opening'], ['opening'], names);
+  checkFormats(reader, { ...plain, ...opening });
   const context = { reader, names, links, processes, registry, parts: system && new PartChanges(system, registry) };
   const events = readEvents(document['events'], context);
   const given = document['workload'];
@@ -243,7 +255,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const known = namesOf(draft, draft.interventions, registry);
   for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
   const { parts, instances, warnings } = aboutParts(system, names);
-  const all = [...warnings, ...warningsOf(document, names, draft)];
+  const all = [...running.warnings, ...warnings, ...warningsOf(document, names, draft)];
   return { scenario: { ...draft, bugs }, parts, instances, warnings: all };
 }
 

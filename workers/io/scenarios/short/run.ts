@@ -1,7 +1,7 @@
 /** The key `run`: which protocols run on which nodes. */
 import { parametersOf, type ParameterDraft } from '../../../core/model/parameter.ts';
 import { placedOn, type Placed, type Placement } from '../../../core/model/placement.ts';
-import type { ProtocolEntry, Registry } from '../../../core/model/protocol.ts';
+import type { ProtocolEntry, ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
 import type { Parameter, ProcessSpec } from '../../../core/model/scenario.ts';
 import { defaultsOf } from '../../../core/model/setting.ts';
 import type { NodeId, Topology } from '../../../core/model/topology.ts';
@@ -132,6 +132,7 @@ export type Running = Partial<Omit<Placed, 'processes' | 'parameters'>> & {
   readonly parameters: readonly Parameter[];
   /** The family of the highest protocol. */
   readonly family: string | undefined;
+  readonly warnings: readonly ProtocolWarning[];
 };
 
 /** A parameter `PROTOCOL.SETTING` for each setting that is given, and for those that the placement offers. */
@@ -141,6 +142,13 @@ function draftsOf({ name, entry, config }: Wanted, placed: Placed | undefined): 
     name: pathName([name, key]),
     sets: [{ protocol: entry.protocol.name, config: key }],
   }));
+}
+
+/** Without a placement, a protocol has only the roles that the document gives to nodes. */
+function roleWarnings({ name: protocol, placement, entry, config }: Wanted): readonly ProtocolWarning[] {
+  const roles = Object.keys(entry.settings).filter((key) => entry.settings[key]!.type === 'node');
+  const isIdle = !placement && roles.length > 0 && !roles.some((key) => key in config);
+  return isIdle ? [{ key: 'warning.no-roles', args: { protocol, roles } }] : [];
 }
 
 /** Routing lies below carriers such as TCP, and carriers below the rest. */
@@ -169,10 +177,11 @@ export function readRun(
   });
   const highest = wanted.findLastIndex(({ entry }) => entry.protocol.name === layered.at(-1)?.protocol);
   const family = wanted[highest]?.entry.family;
-  if (exact || wanted.length === 0) return { processes: specs, parameters: [], family };
+  if (exact || wanted.length === 0) return { processes: specs, parameters: [], family, warnings: [] };
   const routes = wanted.some(({ placement }) => placement?.routes);
   const processes = [...(routes ? [] : routingIfNeeded(network)), ...layered];
   const drafts = wanted.flatMap((each, at) => draftsOf(each, placed[at]));
   const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));
-  return { ...placed[highest], processes, parameters: parametersOf(drafts, processes, settings), family };
+  const parameters = parametersOf(drafts, processes, settings);
+  return { ...placed[highest], processes, parameters, family, warnings: roleWarnings(wanted[highest]!) };
 }

@@ -175,7 +175,8 @@ function targetOf(name: string, targets: ReadonlyMap<string, Target>): Target {
   if (meant !== null) throw new InputError('settings.unknown-nearest', { name: shown(name), nearest: meant });
   const prefix = name.slice(0, name.indexOf('.') + 1);
   const related = [...targets.keys()].filter((known) => prefix !== '' && known.startsWith(prefix));
-  const roots = new Set([...targets.keys()].map((known) => known.replace(/\..*/, '.…')));
+  const dotted = [...targets.keys()].filter((known) => known.includes('.') || ['nodes', 'until'].includes(known));
+  const roots = new Set(dotted.map((known) => known.replace(/\..*/, '.…')));
   throw new InputError('settings.unknown', { name: shown(name), known: related.length > 0 ? related : [...roots] });
 }
 

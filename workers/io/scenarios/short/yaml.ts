@@ -76,13 +76,15 @@ function located(document: Document, text: string, { path, atKey, error }: Findi
 /** @throws InputError with the line and column of every error */
 export function parseYaml(text: string): { readonly document: Document; readonly value: Json } {
   if (text.length > SOURCE_LENGTH_MAX) throw new InputError('short.too-long', { maximum: SOURCE_LENGTH_MAX });
-  const document = parseDocument(text, { prettyErrors: false, merge: true, stringKeys: true, logLevel: 'silent' });
+  const document = parseDocument(text, { prettyErrors: false, merge: true, stringKeys: true, logLevel: 'error' });
   const syntax = (message: string, from: number, to: number): Located => ({
     error: new InputError('short.syntax', { message }),
     from,
     to,
   });
-  const errors = [...document.errors, ...document.warnings].map(({ message, pos }) => syntax(message, ...pos));
+  const errors = [...document.errors, ...document.warnings].map(({ code, message, pos: [from, to] }) =>
+    code === 'MULTIPLE_DOCS' ? { error: new InputError('short.documents'), from, to } : syntax(message, from, to),
+  );
   if (errors.length > 0) throw new TextError(text, errors);
   try {
     return { document, value: document.toJS() };
@@ -94,8 +96,13 @@ export function parseYaml(text: string): { readonly document: Document; readonly
 }
 
 /** @throws InputError with the line and column of every error */
-export function readShort(text: string, registry: Registry): Expanded {
+export function readShort(written: string, registry: Registry): Expanded {
+  // What is copied from a web page has no-break spaces in its indentation and after its colons.
+  const text = written
+    .replace(/\r\n?/g, '\n')
+    .replace(/(^|:)[ \u00a0]+/gm, (spaces) => spaces.replaceAll('\u00a0', ' '));
   const { document, value } = parseYaml(text);
+  if (value === null) throw new InputError('file.empty');
   try {
     return expandShort(value, registry, text);
   } catch (error) {

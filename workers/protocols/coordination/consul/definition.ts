@@ -25,7 +25,10 @@ export const consulDefinition = defineProtocol({
   bugs: consulBugs,
   lowerLayers: ({ servers }, nodes) => [
     { protocol: 'gossip', nodes, config: { above: 'consul' } },
-    overRaft('consul', servers),
+    overRaft(
+      'consul',
+      servers.filter((server) => nodes.includes(server)),
+    ),
   ],
   limit: { nodes: 500 },
 });
