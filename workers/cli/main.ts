@@ -43,6 +43,7 @@ async function threadPool(): Promise<WorkerPool> {
 
 async function work(): Promise<void> {
   const { serve } = await import('./commands/worker-pool.ts');
+  (await import('./system/algorithm.ts')).inheritTrust();
   serve(catalog);
 }
 

@@ -19,7 +19,7 @@ import { parseXml } from './text/xml.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import { registryFor } from './scenarios/needs.ts';
 import { isCompose, isDefinitions, textFormatOf, type ConfigFormat } from './configs/detect.ts';
-import { isShortDocument, isShortText } from './scenarios/short/detect.ts';
+import { isCodeFile, isShortDocument, isShortText } from './scenarios/short/detect.ts';
 
 /**
  * A letter and its accent as one character, as people type them: some systems write two, and nobody sees that a name is
@@ -41,6 +41,7 @@ type Parsed =
   | { readonly kind: 'scenario' | 'recording'; readonly document: Json }
   /** A scenario in the short form, as YAML or JSON. */
   | { readonly kind: 'short'; readonly text: string }
+  | { readonly kind: 'code'; readonly text: string }
   | { readonly kind: 'config'; readonly format: ConfigFormat; readonly text: string };
 
 /** The file's name without folders and ending, for what has no name of its own. */
@@ -96,6 +97,7 @@ function parseFile(fileName: string, bytes: Uint8Array): Parsed {
   const captured = saved ? null : readCapture(fileName, bytes);
   if (captured) return { kind: 'capture', scenario: captured };
   const text = decodeText(bytes, saved ? SAVED_BYTES_MAX : BYTES_MAX);
+  if (isCodeFile(fileName)) return { kind: 'code', text };
   const start = text.slice(0, 10_000).trimStart();
   if (start.startsWith('<')) return { kind: 'graph', graph: readXml(composed(text), baseName(fileName)) };
   if (isCompose(text)) return { kind: 'config', format: 'compose', text };
@@ -114,7 +116,9 @@ function parseFile(fileName: string, bytes: Uint8Array): Parsed {
 }
 
 function validatedFile(parsed: Parsed, registry: Registry): Opened {
-  if (parsed.kind === 'short' || parsed.kind === 'config') throw new InputError('file.unknown-format');
+  if (parsed.kind === 'short' || parsed.kind === 'code' || parsed.kind === 'config') {
+    throw new InputError('file.unknown-format');
+  }
   if (!('document' in parsed)) return parsed;
   if (parsed.kind === 'scenario') return { kind: 'scenario', scenario: readScenario(parsed.document, registry) };
   return { kind: 'recording', recording: readRecording(parsed.document, registry) };
@@ -129,12 +133,27 @@ export function openFile(fileName: string, bytes: Uint8Array, registry: Registry
   return validatedFile(parseFile(fileName, bytes), registry);
 }
 
-/** `openFile`, which loads the protocols that the file names, and reads the short form and configuration files too. */
-export async function loadFile(fileName: string, bytes: Uint8Array, catalog: Catalog): Promise<Opened> {
+/**
+ * `openFile`, which loads the protocols that the file names, and reads the short form, algorithms and configuration files too.
+ * @param readBeside reads the source file that a short scenario names as its `code`
+ */
+export async function loadFile(
+  fileName: string,
+  bytes: Uint8Array,
+  catalog: Catalog,
+  readBeside?: (name: string) => Promise<string>,
+): Promise<Opened> {
   const parsed = parseFile(fileName, bytes);
   if (parsed.kind === 'short') {
-    const [{ readShort }, registry] = await Promise.all([import('./scenarios/short/yaml.ts'), catalog.registry()]);
-    return { kind: 'scenario', scenario: readShort(composed(parsed.text), registry).scenario };
+    const { loadShort } = await import('./scenarios/short/yaml.ts');
+    return { kind: 'scenario', scenario: (await loadShort(composed(parsed.text), catalog, readBeside)).scenario };
+  }
+  if (parsed.kind === 'code') {
+    const [{ expandShort }, registry] = await Promise.all([
+      import('./scenarios/short/expand.ts'),
+      registryFor({ code: parsed.text }, catalog),
+    ]);
+    return { kind: 'scenario', scenario: expandShort({ code: parsed.text }, registry).scenario };
   }
   if (parsed.kind === 'config') {
     const [{ readConfig }, registry] = await Promise.all([import('./configs/read.ts'), catalog.registry()]);

@@ -88,7 +88,7 @@ describe('all texts', () => {
       const other = chinese[key] ?? chinese[`${oneText(key)}_other`] ?? '';
       const worded = /[A-Za-z]{2}/.test(plain(text).replace(/\{\w+\}/g, ''));
       return (
-        slotsOf(other).join() !== slotsOf(text).join() ||
+        (slotsOf(other).join() !== slotsOf(text).join() && other !== '{zh}') ||
         /\p{Script=Han}/u.test(text) ||
         (worded && !/\p{Script=Han}/u.test(other))
       );

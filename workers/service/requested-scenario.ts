@@ -20,7 +20,10 @@ export async function requestedScenario(request: OpenRequest, catalog: Catalog):
   const { runs } = request;
   const named = await namedScenario(request, catalog);
   // A setting can give a system other parts, with other protocols.
-  const isRebuilt = named.scenario.source !== undefined && Object.keys(request.set ?? {}).length > 0;
+  const isRebuilt =
+    typeof request.scenario === 'string' &&
+    named.scenario.source !== undefined &&
+    Object.keys(request.set ?? {}).length > 0;
   const registry = runs || isRebuilt ? await catalog.registry() : named.registry;
   const placed = runs ? drawn(named.scenario, { kind: 'run', runs, changes: [] }, registry) : named.scenario;
   return { scenario: applySettings(placed, request, registry), registry };

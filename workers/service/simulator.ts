@@ -142,12 +142,12 @@ class Service implements Simulator {
   async shortForm(run: RunId, branch: BranchId): Promise<ShortForm> {
     const { scenario } = this.#runs.find(run, branch).branch.tape.setup;
     const { shortFormOf } = await import('../io/scenarios/short/describe.ts');
-    return shortFormOf(scenario, await this.#catalog.registry());
+    return shortFormOf(scenario, await registryFor({ ...scenario, runs: {} }, this.#catalog));
   }
 
   async readShort(text: string): Promise<Answer<Scenario>> {
-    const { readShort } = await import('../io/scenarios/short/describe.ts');
-    return answered(async () => readShort(text, await this.#catalog.registry()).scenario);
+    const { loadShort } = await import('../io/scenarios/short/describe.ts');
+    return answered(async () => (await loadShort(text, this.#catalog)).scenario);
   }
 
   async readText(bytes: Uint8Array): Promise<Answer<string>> {
@@ -257,7 +257,9 @@ class Service implements Simulator {
       return { ok: false, problem: { key: 'branch.no-intervention', args: { id: edit.id } } };
     }
     if (edit.kind === 'draw' && ['run', 'source'].includes(edit.do.kind)) {
-      found.run.registry = await this.#catalog.registry();
+      const loaded = await answered(() => registryFor({ ...edit.do, runs: {} }, this.#catalog));
+      if (!loaded.ok) return loaded;
+      found.run.registry = loaded.value;
     }
     const fits = await answered(() => checkEdit(edit, found.branch.tape.setup, found.run.registry));
     if (!fits.ok) return fits;

@@ -39,7 +39,8 @@ describe('every text', () => {
     const differing = Object.entries(chinese).flatMap(([key, template]) => {
       const original = english[key] ?? english[`${oneText(key)}_other`] ?? '';
       const [zh, en] = [slotsOf(template).toSorted(), slotsOf(original).toSorted()];
-      return JSON.stringify(zh) === JSON.stringify(en) ? [] : [{ key, zh, en }];
+      // An algorithm's own sentence comes in both languages, and each language shows its own.
+      return JSON.stringify(zh) === JSON.stringify(en) || template === '{zh}' ? [] : [{ key, zh, en }];
     });
     expect(differing).toEqual([]);
   });

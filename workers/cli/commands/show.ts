@@ -19,7 +19,7 @@ export async function show(
   catalog: Catalog,
 ): Promise<number> {
   const found = await findScenario(name, catalog);
-  const registry = simulate || short ? await catalog.registry() : found.registry;
+  const registry = simulate || (short && !found.scenario.source) ? await catalog.registry() : found.registry;
   // As it would be read from a file: the keys in the order of the schema.
   const scenario = readScenario(simulate ? simulated(found.scenario, registry) : found.scenario, registry);
   warn(warningsOf(scenario, registry), terminal);

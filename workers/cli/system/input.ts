@@ -1,6 +1,8 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { isCodeFile } from '../../io/scenarios/short/detect.ts';
 import type { Recording } from '../../service/contract.ts';
-import { SAVED_BYTES_MAX } from '../../io/text/decode.ts';
+import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
 import { asRecording, asScenario, loadFile, type Opened } from '../../io/file.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
@@ -40,6 +42,8 @@ function fileError(file: string, error: unknown): CommandError {
 
 /** An error with the name of the file in which it arose. */
 function inFileError(file: string, error: unknown): unknown {
+  // A mistake in an algorithm names its file and line.
+  if (error instanceof InputError && 'place' in error.args && error.key.startsWith('code.')) return error;
   if (error instanceof InputError || error instanceof CommandError) {
     return new CommandError('{file}: {problem}', { file, problem: error.message });
   }
@@ -65,9 +69,17 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
   });
 }
 
+const readSource = (file: string): string => readFile(file, (_name, bytes) => decodeText(bytes));
+
 /** Reads a file of any kind, and loads the protocols that it names. @throws CommandError */
 async function load<Value>(file: string, catalog: Catalog, take: (opened: Opened) => Value): Promise<Value> {
-  const loading = readFile(file, (name, bytes) => loadFile(name, bytes, catalog));
+  const readBeside = async (name: string): Promise<string> => {
+    const source = readSource(path.resolve(path.dirname(file), name));
+    (await import('../../io/code/sources.ts')).declareOrigin(source, { file: path.basename(name) });
+    return source;
+  };
+  if (isCodeFile(file)) (await import('./algorithm.ts')).trust(file, readSource(file));
+  const loading = readFile(file, (name, bytes) => loadFile(name, bytes, catalog, readBeside));
   return loading.then(take).catch((error: unknown) => Promise.reject(inFileError(file, error)));
 }
 
@@ -130,7 +142,7 @@ export async function findRun(
  */
 async function findBuiltin(name: string, catalog: Catalog): Promise<Scenario | undefined> {
   const builtin = await catalog.scenario(name);
-  if (builtin || existsSync(name) || /[/\\]|\.(json|ya?ml)$/i.test(name)) return builtin;
+  if (builtin || existsSync(name) || /[/\\]|\.(json|ya?ml|m?[jt]s)$/i.test(name)) return builtin;
   const ids = (await catalog.scenarios()).map(({ id }) => id);
   const meant = nearest(name, ids);
   throw new CommandError('{name} is neither a built-in scenario (`netsplit list` names them) nor a file{meant}', {

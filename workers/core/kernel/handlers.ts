@@ -19,6 +19,7 @@ import {
   type Transit,
   type Work,
   type World,
+  type Halt,
 } from './world.ts';
 
 /** The result of handling a queue entry: an event without number, time and cause. */
@@ -28,6 +29,11 @@ export type Handled = {
   readonly input: Input;
   readonly effects: readonly Effect[];
 };
+
+/** The error of somebody's own algorithm has its sentence already. */
+function isMistake(error: unknown): error is Halt {
+  return error instanceof Error && 'key' in error && 'args' in error && String(error.key).startsWith('code.');
+}
 
 /** Handles queue entries for one world: moves packets, and calls the protocols' handlers. */
 export class Handlers {
@@ -129,10 +135,17 @@ export class Handlers {
   #fail(index: number, error: unknown): void {
     const process = this.#world.processes[index]!;
     const what = error instanceof Error ? error.message : String(error);
-    this.#world.halt = {
-      key: 'kernel.fault',
-      args: { node: this.#world.nodes[process.node]!.spec.id, process: process.name, event: this.#world.event, what },
-    };
+    this.#world.halt = isMistake(error)
+      ? { key: error.key, args: error.args }
+      : {
+          key: 'kernel.fault',
+          args: {
+            node: this.#world.nodes[process.node]!.spec.id,
+            process: process.name,
+            event: this.#world.event,
+            what,
+          },
+        };
   }
 
   #start(index: number, reason: 'boot' | 'restart'): Handled {

@@ -2,6 +2,7 @@
  * The state of a run: everything that later events depend on. The kernel mutates these records, and keyframes copy
  * them.
  */
+import type { MistakeKind } from '../model/fault.ts';
 import type { Clock } from '../model/clock.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import type { Violation } from '../model/invariant.ts';
@@ -201,7 +202,7 @@ export type ProcessRecord = {
 
 /** The reason why a run has halted, as a text key and its arguments. */
 export type Halt = {
-  readonly key: 'kernel.instant' | 'kernel.storm' | 'kernel.fault' | 'kernel.misfit';
+  readonly key: 'kernel.instant' | 'kernel.storm' | 'kernel.fault' | 'kernel.misfit' | `code.${MistakeKind}`;
   readonly args: { readonly [slot: string]: string | number };
 };
 

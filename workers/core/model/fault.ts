@@ -20,3 +20,24 @@ export type FaultKind = (typeof faultKinds)[number];
  * the disk.
  */
 export const survivableFaults: readonly FaultKind[] = faultKinds.filter((kind) => kind !== 'disk-lost');
+
+/** What an algorithm's author has done wrong. Each has the text `code.KIND` in `workers/io/text/`. */
+export type MistakeKind =
+  | 'error'
+  | 'changed'
+  | 'not-json'
+  | 'no-return'
+  | 'no-result'
+  | 'no-expire'
+  | 'chance'
+  | 'clock'
+  | 'random'
+  | 'timer'
+  | 'unknown-node'
+  | 'loop'
+  | 'flood'
+  | 'steps'
+  | 'memory'
+  | 'no-export'
+  | 'unknown-key'
+  | 'definition';

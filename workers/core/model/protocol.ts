@@ -246,6 +246,14 @@ export interface ProtocolEntry {
    * Each `key` is a text `warning.CODE` in `workers/io/text/`.
    */
   readonly warnings?: (scenario: Scenario) => readonly ProtocolWarning[];
+  /**
+   * Of somebody's own algorithm: the first and last line of each key of its definition, and the short scenario in which
+   * it runs unless a scenario says otherwise.
+   */
+  readonly code?: {
+    readonly keys: { readonly [key: string]: readonly [number, number] };
+    readonly scenario: JsonObject;
+  };
   /** The id of the protocol's family, which the catalog adds when it loads the family. */
   readonly family?: string;
 }

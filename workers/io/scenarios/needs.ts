@@ -15,8 +15,16 @@ function valuesAt(document: Json | undefined, ...path: readonly string[]): Json[
 
 const isText = (value: Json): value is string => typeof value === 'string';
 
+/** The algorithm that a short form, a scenario, an edit or a recording brings along as text: of several, the last. */
+export function codeIn(document: Json): string | undefined {
+  const holders = [document, ...valuesAt(document, 'scenario'), ...valuesAt(document, 'branches', 'edit', 'do')];
+  return [...valuesAt(document, 'code'), ...valuesAt(holders, 'source', 'document', 'code')].findLast(isText);
+}
+
 /** Loads the families of the protocols that a scenario or a recording runs, or may run after a change of its settings. */
-export function registryFor(document: Json, catalog: Catalog): Promise<Registry> {
+export async function registryFor(document: Json, catalog: Catalog): Promise<Registry> {
+  const code = codeIn(document);
+  if (code !== undefined) return (await import('../code/sources.ts')).registryWith(code, catalog);
   return catalog.registry(needsOf(document));
 }
 

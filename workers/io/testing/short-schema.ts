@@ -103,6 +103,7 @@ export function shortSchema(registry: Registry): JsonObject {
       nodes: { anyOf: [count, tableOf(count), listOf({ anyOf: [name, { type: 'object', required: ['id'] }] })] },
       regions: tableOf({ anyOf: [names, { type: 'null' }] }),
       links: links(),
+      code: { type: 'string', description: 'The source of an algorithm, or the name of its .js or .ts file.' },
       run: oneOrList(reference('run')),
       events: oneOrList(reference('event')),
       workload: oneOrList(objectOf(request, ['at', 'request', 'on'])),

@@ -51,6 +51,37 @@ const plain = {
   'warning.parts-fan-out': '{part} has a fan-out of {fanOut}, but can call only {instances} instances at once.',
   'warning.parts-unread': '{part} consumes the topic {topic}, to which nobody publishes.',
   'warning.parts-setting': '{part}.{name} has no effect without “{needs}”.',
+  'code.syntax': '{place}: {what}.',
+  'code.error': '{place}: {what}.',
+  'code.changed':
+    '{place}: this changes an old state, a message or a constant; return a new state instead, such as { ...state, count: 1 }.',
+  'code.not-json':
+    '{place}: states and messages are JSON, but found {what}; use objects, arrays, numbers, strings and null.',
+  'code.no-return': '{place}: {what} returned nothing; every path must return the next state, if only “return state”.',
+  'code.no-result': '{place}: “{what}” returned nothing; a check returns true or false, and a metric a number.',
+  'code.no-expire': '{place}: the timer {what} is set, but there is no handler expire(self, state, timer).',
+  'code.chance':
+    '{place}: {what} differs from run to run; self.random(n) gives a whole number below n that follows the seed.',
+  'code.clock': '{place}: {what} uses real time; self.now is the simulated time, and self.setTimer waits.',
+  'code.random': '{place}: self.random({what}) needs a whole number of at least 1.',
+  'code.timer':
+    '{place}: self.setTimer({what}) needs a name and a time with its unit, such as “100ms”; a number is nanoseconds.',
+  'code.unknown-node': '{place}: there is no node {what} to send to; self.peers lists them.',
+  'code.loop': '{place}: this loop seems endless; it was stopped after {what} rounds in one step.',
+  'code.flood': '{place}: one step has more than {what} messages, timers and notes.',
+  'code.steps': '{place}: this step takes too long, and was stopped.',
+  'code.memory': '{place}: this step takes too much memory, and was stopped.',
+  'code.no-export': '{place}: the file must end in “export default defineProtocol({ name, start, receive })”.',
+  'code.unknown-key': '{place}: defineProtocol has no key “{what}”; expected: {meant}.',
+  'code.definition': '{place}: “{what}” is missing from defineProtocol, or its value does not fit.',
+  'code.too-long': 'The code has more than {maximum} characters.',
+  'code.not-text': 'code is the source of an algorithm, or the name of its .js or .ts file.',
+  'code.beside':
+    'The scenario names the file {file}, which only the command line can read; open that file itself, or write its source under code.',
+  'warning.code-impure':
+    'The algorithm does something else when the same run is repeated: it keeps a variable outside its state. Stepping back, hunting and links will not show the same run.',
+  'warning.code-unportable':
+    'Line {line} calls {what}, whose result differs between JavaScript engines: a module and the sandbox may give different digests.',
   'file.empty': 'The file is empty.',
   'file.encoding-unknown': 'The file says that its encoding is {encoding}, which is not supported; save it as UTF-8.',
   'file.encoding-broken':

@@ -5,9 +5,9 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { InputError } from '../../text/input-error.ts';
 import { shortened } from './shorten.ts';
-import { partRanges, readShort, writeShort } from './yaml.ts';
+import { loadShort, partRanges, readShort, writeShort } from './yaml.ts';
 
-export { readShort };
+export { loadShort };
 
 /** As JSON, which leaves out the functions of a declaration. */
 const kinds: readonly KindOfPart[] = JSON.parse(

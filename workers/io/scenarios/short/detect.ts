@@ -6,7 +6,7 @@ export function isShortDocument(document: object): boolean {
   const has = (...keys: readonly string[]): boolean => keys.some((key) => key in document);
   return (
     !has('version', 'topology') &&
-    (has('run', 'parts') || (has('regions', 'until', 'events') && has('nodes', 'regions') && !has('edges')))
+    (has('run', 'parts', 'code') || (has('regions', 'until', 'events') && has('nodes', 'regions') && !has('edges')))
   );
 }
 
@@ -15,3 +15,6 @@ export function isShortText(fileName: string, start: string): boolean {
   const firstKey = /^(?:\s*(?:#.*|---)\r?\n)*\s*([\w$]+):(?:\s|$)/.exec(start)?.[1];
   return /\.ya?ml$/i.test(fileName) || SHORT_KEYS.includes(firstKey ?? '');
 }
+
+/** Whether a text is the name of a JavaScript or TypeScript file. */
+export const isCodeFile = (name: string): boolean => /^[^\n;]*\.m?[jt]s$/i.test(name);

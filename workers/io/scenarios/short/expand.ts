@@ -46,7 +46,7 @@ export const openingKeys = {
 } as const satisfies Settings;
 
 export const TEXT_KEYS = ['title', 'watch', 'try'] as const;
-const NETWORK_KEYS = ['parts', 'nodes', 'regions', 'links', 'run'];
+const NETWORK_KEYS = ['parts', 'nodes', 'regions', 'links', 'run', 'code'];
 const OTHER_KEYS = [...TEXT_KEYS, ...NETWORK_KEYS, 'events', 'workload', 'bugs', 'opening', 'allows'];
 export const SHORT_KEYS = [...OTHER_KEYS, ...Object.keys(plainKeys)];
 
@@ -213,6 +213,21 @@ function aboutParts(system: System | undefined, names: Names): Omit<Expanded, 's
   };
 }
 
+/** A document with `code` runs that algorithm, in the scenario that the algorithm declares unless the document says otherwise. */
+export function withDefaultsOfCode(reader: Reader, document: JsonObject, registry: Registry): JsonObject {
+  if (!('code' in document)) return document;
+  const own = registry.at(-1);
+  if (typeof document['code'] !== 'string' || !own?.code) return reader.report(['code'], 'code.not-text') ?? document;
+  const { run: _run, code: _code, parts: _parts, ...defaults } = own.code.scenario;
+  const usual = { run: own.protocol.name, links: { latency: '10ms' }, ...defaults };
+  const { links } = document;
+  return {
+    ...usual,
+    ...document,
+    ...(isObject(links) && isObject(usual.links) && { links: { ...usual.links, ...links } }),
+  };
+}
+
 function readDocument(reader: Reader, document: JsonObject, registry: Registry): Expanded {
   const plain = readSettings(reader, plainKeys, document, [], null, OTHER_KEYS);
   const text = textOf(reader, document);
@@ -268,7 +283,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
 export function expandShort(written: Json, registry: Registry, text?: string): Expanded {
   const reader = new Reader();
   const document = v.is(json, written) ? reader.object(written, []) : reader.report([], 'value.json');
-  const draft = document && readDocument(reader, document, registry);
+  const draft = document && readDocument(reader, withDefaultsOfCode(reader, document, registry), registry);
   if (!draft || reader.findings.length > 0) throw new ShortFormError(reader.findings);
   const source = { document, ...(text !== undefined && { text }) };
   const scenario = reader.attempt([], () => readScenario({ ...draft.scenario, source }, registry));

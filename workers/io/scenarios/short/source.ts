@@ -55,7 +55,9 @@ function withRunValue(document: JsonObject, name: string, key: string, value: Js
 
 function runTargets({ processes }: Scenario, document: JsonObject, registry: Registry): [string, Target][] {
   const runnables = runnablesOf(registry);
-  const named = entriesOfRun(document['run']).map(([name]) => name);
+  const named = entriesOfRun(document['run'] ?? ('code' in document ? processes.at(-1)?.protocol : undefined)).map(
+    ([name]) => name,
+  );
   const covered = named.map((name) => runnables.get(name)?.entry.protocol.name);
   const lower =
     'parts' in document ? [] : processes.map(({ protocol }) => protocol).filter((name) => !covered.includes(name));

@@ -20,6 +20,9 @@ import { isObject, type Json } from '../../../core/util/json.ts';
 import { isSame } from '../../text/canonical.ts';
 import { placesIn } from '../../text/decode.ts';
 import { InputError } from '../../text/input-error.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
+import { codeIn, registryFor } from '../needs.ts';
+import { isCodeFile } from './detect.ts';
 import { SOURCE_LENGTH_MAX } from '../scenario-schema.ts';
 import { expandShort, ShortFormError, type Expanded } from './expand.ts';
 import { isList, type Finding, type Path } from './reader.ts';
@@ -95,16 +98,18 @@ export function parseYaml(text: string): { readonly document: Document; readonly
   }
 }
 
+/** What is copied from a web page has no-break spaces in its indentation and after its colons. */
+function withPlainSpaces(text: string): string {
+  return text.replace(/\r\n?/g, '\n').replace(/(^|:)[ \u00a0]+/gm, (spaces) => spaces.replaceAll('\u00a0', ' '));
+}
+
 /** @throws InputError with the line and column of every error */
-export function readShort(written: string, registry: Registry): Expanded {
-  // What is copied from a web page has no-break spaces in its indentation and after its colons.
-  const text = written
-    .replace(/\r\n?/g, '\n')
-    .replace(/(^|:)[ \u00a0]+/gm, (spaces) => spaces.replaceAll('\u00a0', ' '));
+export function readShort(written: string, registry: Registry, code?: string): Expanded {
+  const text = withPlainSpaces(written);
   const { document, value } = parseYaml(text);
   if (value === null) throw new InputError('file.empty');
   try {
-    return expandShort(value, registry, text);
+    return expandShort(code !== undefined && isObject(value) ? { ...value, code } : value, registry, text);
   } catch (error) {
     if (!(error instanceof ShortFormError)) throw error;
     throw new TextError(
@@ -112,6 +117,22 @@ export function readShort(written: string, registry: Registry): Expanded {
       error.findings.map((finding) => located(document, text, finding)),
     );
   }
+}
+
+/**
+ * `readShort`, which loads the protocols, and the algorithm under `code`.
+ * @param readBeside reads a source file that `code` names; the scenario then holds the source
+ */
+export async function loadShort(
+  text: string,
+  catalog: Catalog,
+  readBeside?: (name: string) => Promise<string>,
+): Promise<Expanded> {
+  const written = codeIn(parseYaml(withPlainSpaces(text)).value);
+  if (written === undefined) return readShort(text, await catalog.registry());
+  if (isCodeFile(written) && !readBeside) throw new InputError('code.beside', { file: written });
+  const code = isCodeFile(written) ? await readBeside!(written) : written;
+  return readShort(text, await registryFor({ code }, catalog), code);
 }
 
 /** The offsets at which each part begins and ends. */

@@ -95,6 +95,8 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       retryBudget: { ...retryBudget, default: 0.2 },
       healthInterval: { ...service.healthInterval, default: SECOND },
       ...picked(service, ['unhealthyAfter', 'healthyAfter', 'ejectAfter', 'ejectTime', 'slowStart']),
+      /** The share of the servers that may be ejected at once; with Envoy's default, none of fewer than ten. */
+      ejectMost: { type: 'number', default: 0.1, minimum: 0, maximum: 1, unit: 'share' },
       ...picked(service, ['requestsMax', 'connectionsMax', 'pendingMax']),
       ...rateLimit,
     },

@@ -133,7 +133,7 @@ export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {
       }),
       ...remarkIf(fanOut > widest, part, 'fanOut', 'warning.parts-fan-out', { fanOut, instances: widest }),
       ...unwritten(parts, part).flatMap((topic) => remarkIf(true, part, 'consumes', 'warning.parts-unread', { topic })),
-      ...ineffective(part).flatMap(([name, needs]) =>
+      ...ineffective(part, endsOf(parts, part, 'calls').flatMap(instancesOf).length).flatMap(([name, needs]) =>
         remarkIf(true, part, name, 'warning.parts-setting', { name, needs }),
       ),
     ];
@@ -149,11 +149,12 @@ function unwritten(parts: readonly Part[], part: Part): readonly string[] {
 }
 
 /** Settings that were given and change nothing, each with what it lacks. */
-function ineffective(part: Part): readonly (readonly [name: string, needs: string])[] {
+function ineffective(part: Part, servers: number): readonly (readonly [name: string, needs: string])[] {
   const calls = (part.calls ?? []).length;
   const rules: readonly (readonly [names: readonly string[], needs: string, has: boolean])[] = [
     [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking'], 'calls', calls > 0],
     [['backOff', 'retryBudget'], 'retries', numberOf(part, 'retries') > 0],
+    [['ejectAfter'], 'ejectMost: 50%', servers * numberOf(part, 'ejectMost') >= 1],
     [['breakerTime'], 'breaker', numberOf(part, 'breaker') > 0],
     [['burst'], 'arrivals: bursty', settingOf(part, 'arrivals') === 'bursty'],
     [

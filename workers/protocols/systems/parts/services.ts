@@ -30,13 +30,14 @@ function targetOf(part: Part): JsonObject {
 }
 
 function balancerConfig(parts: readonly Part[], part: Part): JsonObject {
-  const { timeout: _timeout, retries: _retries, ...own } = settingsFor(part, serviceSettings);
+  const { timeout: _timeout, retries: _retries, ejectMost: _share, ...own } = settingsFor(part, serviceSettings);
   const users = parts.filter(({ is }) => is === 'clients').map((clients) => numberOf(clients, 'keys'));
   return {
     ...own,
     balancers: instancesOf(part),
     servers: endsOf(parts, part, 'calls').flatMap(instancesOf),
     attempts: numberOf(part, 'retries') + 1,
+    ...('ejectMost' in part.settings && { ejectMost: 100 * numberOf(part, 'ejectMost') }),
     attemptTimeout: numberOf(part, 'timeout'),
     keys: Math.max(0, ...users),
   };

@@ -1,0 +1,10 @@
+/** A runner that calls an algorithm directly, with all the rights of the program: for the user's own file or definition. */
+import type { Json } from '../../core/util/json.ts';
+import type { ProtocolDefinition } from '../../protocols/algorithms/own/interface.ts';
+import { createRunner, guardOf, type Runner, type Trace } from '../../protocols/algorithms/own/runner.ts';
+
+export const guarded = guardOf(globalThis);
+
+export function directRunner(definition: ProtocolDefinition<Json, Json>, trace?: Trace): Runner {
+  return createRunner(definition, trace, guarded);
+}

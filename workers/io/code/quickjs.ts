@@ -1,0 +1,55 @@
+/** QuickJS in WebAssembly, for code that nobody has vouched for: no input, no output, no clock, and limits. */
+import { QuickJS } from 'quickjs-wasi';
+import wasm from 'quickjs-wasi/quickjs.wasm?url&inline';
+
+export const MEMORY_MAX = 64 * 1024 * 1024;
+/** With more, the stack of a browser's worker overflows before QuickJS notices. */
+const STACK_MAX = 128 * 1024;
+/** QuickJS polls after every 10,000 jumps and calls. Polls are counted, not time, so every machine stops alike. */
+const POLLS_MAX = 1000;
+
+let compiled: Promise<WebAssembly.Module> | undefined;
+
+function bytesOf(address: string): Uint8Array<ArrayBuffer> {
+  const binary = atob(address.slice(address.indexOf(',') + 1));
+  const bytes = new Uint8Array(binary.length);
+  for (let at = 0; at < binary.length; at++) bytes[at] = binary.charCodeAt(at);
+  return bytes;
+}
+
+export type Sandbox = {
+  readonly vm: QuickJS;
+  /** Runs something in the sandbox with a fresh budget of steps. */
+  readonly limited: <Value>(run: () => Value) => Value;
+};
+
+/** @param now the time that the guest's `Date` shows (ns) */
+export async function createSandbox(now: () => number = () => 0): Promise<Sandbox> {
+  let polls = 0;
+  const vm = await QuickJS.create({
+    wasm: await (compiled ??= WebAssembly.compile(bytesOf(wasm))),
+    memoryLimit: MEMORY_MAX,
+    maxStackSize: STACK_MAX,
+    timezoneOffset: 0,
+    interruptHandler: () => ++polls > POLLS_MAX,
+    wasi: (memory) => ({
+      clock_time_get(_clock: number, _precision: bigint, result: number) {
+        new DataView(memory.buffer).setBigUint64(result, BigInt(now()), true);
+        return 0;
+      },
+      random_get(start: number, length: number) {
+        new Uint8Array(memory.buffer, start, length).fill(0);
+        return 0;
+      },
+      // EBADF: there is nothing to write to.
+      fd_write: () => 8,
+    }),
+  });
+  return {
+    vm,
+    limited(run) {
+      polls = 0;
+      return run();
+    },
+  };
+}

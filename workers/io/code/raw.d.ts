@@ -1,0 +1,9 @@
+/** Vite gives a file's text, or its bytes as a `data:` address. */
+declare module '*.ts?raw' {
+  const text: string;
+  export default text;
+}
+declare module '*.wasm?url&inline' {
+  const address: string;
+  export default address;
+}

@@ -1,0 +1,125 @@
+/** A runner whose algorithm lives in the sandbox. Only JSON text crosses the border, and only what has changed. */
+import type { JSValueHandle } from 'quickjs-wasi';
+import * as v from 'valibot';
+import { MILLISECOND, SECOND } from '../../core/model/time.ts';
+import { isObject, type Json } from '../../core/util/json.ts';
+import type { Handled, Known, Mistake, Result, Runner } from '../../protocols/algorithms/own/runner.ts';
+// oxlint-disable-next-line import/default -- Vite gives the file's text
+import runnerSource from '../../protocols/algorithms/own/runner.ts?raw';
+import { PARAMETERS, toCommonJs, type Compiled } from './compile.ts';
+import { createSandbox } from './quickjs.ts';
+
+/** Characters of one answer: a state with the messages of its event. */
+export const ANSWER_MAX = 2_000_000;
+
+/** Inside the sandbox: makes the runner, and keeps what each node knows. */
+const GUEST = `(exported, random) => {
+  const { parse, stringify } = JSON;
+  const trace = { line: 0, loops: 0 };
+  const nodes = new Map();
+  const netsplit = { defineProtocol: (definition) => definition, MILLISECOND: ${MILLISECOND}, SECOND: ${SECOND} };
+  const require = (name) => {
+    if (name !== 'netsplit') throw new Error(\`only 'netsplit' can be imported here, not '\${name}'\`);
+    return netsplit;
+  };
+  globalThis.console = { log() {} };
+  for (const name of ['performance', 'WeakRef', 'FinalizationRegistry', 'queueMicrotask']) delete globalThis[name];
+  const guarded = exported.guardOf(globalThis);
+  const update = (id, changed) => Object.assign(nodes.get(id) ?? nodes.set(id, {}).get(id), changed);
+  let runner;
+  const methods = {
+    handle(input, changed) {
+      const known = update(input.id, changed);
+      const result = runner.handle(input, known, random);
+      if (result.value?.state !== undefined) known.state = result.value.state;
+      return result;
+    },
+    evaluate: (group, changed, config) =>
+      runner.evaluate(group, Object.fromEntries(changed.map(([id, own]) => [id, update(id, own).state])), config),
+    describe: () => runner.describe(),
+    show: (what, value) => runner.show(what, value),
+  };
+  return (text, load) => {
+    if (load) {
+      const exports = {};
+      guarded(() => load(exports, require, exported.probesOf(trace)));
+      runner = exported.createRunner(exports.default, trace, guarded);
+    }
+    const [method, ...args] = parse(text);
+    return stringify(methods[method](...args));
+  };
+}`;
+
+const DAMAGED = 'the code has damaged its environment';
+
+/** The guest can answer anything. */
+function isMistake(value: unknown): boolean {
+  return v.is(v.object({ kind: v.string(), what: v.string(), line: v.number(), stack: v.string() }), value);
+}
+
+/** What no `catch` in the guest can stop, and errors while the file is loaded. */
+function mistakeOf(error: unknown): Mistake {
+  if (!(error instanceof Error)) throw error;
+  const mistake = { what: `${error.name}: ${error.message}`, line: 0, stack: error.stack ?? '' };
+  if ('dispose' in error && typeof error.dispose === 'function') error.dispose();
+  return {
+    ...mistake,
+    kind: /interrupted/.test(mistake.what) ? 'steps' : /out of memory/.test(mistake.what) ? 'memory' : 'error',
+  };
+}
+
+/** @returns the runner, or the mistake that the file has made while it was loaded */
+export async function sandboxedRunner({ body, file }: Compiled): Promise<Result<Runner>> {
+  const { vm, limited } = await createSandbox();
+  let random = (_below: number): number => 0;
+  const draw = vm.newFunction('random', (below) =>
+    vm.newNumber(random(Math.max(1, Math.floor(below.toNumber()) || 1))),
+  );
+  const exported = vm.evalCode(`((exports) => {${toCommonJs(runnerSource, 'runner')}\nreturn exports})({})`, 'runner');
+  const guest = vm.callFunction(vm.evalCode(GUEST, 'runner'), vm.undefined, exported, draw);
+  /** What the guest has of each node. */
+  const sent = new Map<string, { -readonly [Key in keyof Known]?: Json }>();
+
+  function call<Value>(request: readonly unknown[], load?: () => JSValueHandle): Result<Value> {
+    const text = vm.newString(JSON.stringify(request));
+    try {
+      const answer = limited(() => vm.callFunction(guest, vm.undefined, text, load?.() ?? vm.undefined));
+      const json = answer.consume((handle) => (handle.isString ? handle.toString() : 'null'));
+      if (json.length > ANSWER_MAX) throw new Error('out of memory');
+      const result: Result<Value> & Json = JSON.parse(json);
+      if (!isObject(result)) throw new Error(DAMAGED);
+      if ('mistake' in result && !isMistake(result.mistake)) throw new Error(DAMAGED);
+      return result;
+    } catch (error) {
+      sent.clear();
+      return { mistake: mistakeOf(error) };
+    } finally {
+      text.dispose();
+    }
+  }
+
+  function changed(id: string, known: Partial<Known>): Partial<Known> {
+    const had = sent.get(id) ?? {};
+    sent.set(id, { ...had, ...known });
+    return Object.fromEntries(Object.entries(known).filter(([key, value]) => Reflect.get(had, key) !== value));
+  }
+
+  const loaded = call(['describe'], () => vm.evalCode(`(function (${PARAMETERS.join()}) {${body}\n})`, file));
+  if ('mistake' in loaded) return loaded;
+  return {
+    value: {
+      describe: () => call(['describe']),
+      handle(input, known, draws) {
+        random = draws;
+        const result = call<Handled>(['handle', input, changed(input.id, known)]);
+        const state = 'value' in result ? result.value.state : undefined;
+        if (state !== undefined) sent.get(input.id)!.state = state;
+        random = () => 0;
+        return result;
+      },
+      evaluate: (group, states, config) =>
+        call(['evaluate', group, Object.entries(states).map(([id, state]) => [id, changed(id, { state })]), config]),
+      show: (what, value) => call(['show', what, value]),
+    },
+  };
+}

@@ -1,0 +1,47 @@
+/** The protocols of algorithms that are given as text. Loaded only for a scenario that has `code`. */
+import type { ProtocolEntry, Registry } from '../../core/model/protocol.ts';
+import type { Result, Runner } from '../../protocols/algorithms/own/runner.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import { compile, type Compiled } from './compile.ts';
+import { ownProtocolOf } from './load.ts';
+
+/** What errors call a source that is no file. */
+const UNNAMED = 'code';
+/** Sources whose protocols are kept: each has a sandbox of a few megabytes. */
+const KEPT_MAX = 8;
+
+type Loader = (compiled: Compiled) => Result<Runner> | Promise<Result<Runner>>;
+type Origin = { readonly file: string; readonly load?: Loader };
+
+const origins = new Map<string, Origin>();
+const kept = new Map<string, Promise<ProtocolEntry>>();
+
+/**
+ * Says which file a source is, for its errors. With `load` the source does not run in the sandbox: only the command
+ * line gives one, for the file that the user has named. Nothing in a scenario, a recording or a link leads here with one.
+ */
+export function declareOrigin(source: string, origin: Origin): void {
+  origins.set(source, origin);
+  kept.delete(source);
+}
+
+async function loaded(source: string, builtin: Registry): Promise<ProtocolEntry> {
+  const { file, load } = origins.get(source) ?? { file: UNNAMED };
+  const compiled = compile(source, file);
+  const runner = load ? await load(compiled) : await (await import('./sandboxed.ts')).sandboxedRunner(compiled);
+  return ownProtocolOf(runner, compiled, builtin);
+}
+
+/**
+ * All protocols, and last the one that the source defines.
+ * @throws InputError with the line of what is wrong
+ */
+export async function registryWith(source: string, catalog: Catalog): Promise<Registry> {
+  const builtin = await catalog.registry();
+  const entry = kept.get(source) ?? loaded(source, builtin);
+  kept.delete(source);
+  kept.set(source, entry);
+  for (const old of [...kept.keys()].slice(0, -KEPT_MAX)) kept.delete(old);
+  entry.catch(() => kept.delete(source));
+  return [...builtin, await entry];
+}

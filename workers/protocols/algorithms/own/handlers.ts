@@ -1,0 +1,120 @@
+/** An algorithm as the kernel calls it: each handler's actions are carried out, and the step gets its caption. */
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { AnyProtocol, Self } from '../../../core/model/protocol.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
+import { jsonSize } from '../../shared/packets/json-size.ts';
+import { changesOf, rememberChange, textOf } from './changes.ts';
+import { durationOf } from './description.ts';
+import { valueOf, type Program } from './program.ts';
+import type { Action, HandlerName } from './runner.ts';
+
+type Process = Self<Json, Json, string>;
+
+/** IPv4 20, UDP 8. */
+const DATAGRAM_HEADERS = 28;
+const NOTE_MAX = 300;
+const BYTES_MAX = 100_000_000;
+/** A caption names so many receivers. */
+const NAMED_MAX = 6;
+
+/** What a message is called: by its `kind` or `type`, or by its text. */
+function kindOf(message: Json | undefined): string {
+  const kind = isObject(message) ? (message['kind'] ?? message['type']) : message;
+  return typeof kind === 'string' ? kind.slice(0, 40) : textOf(message ?? null);
+}
+
+function noted(self: Process, { notes }: Program, key: string, args: Json): void {
+  const slots: JsonObject = { node: self.id, ...(isObject(args) && args) };
+  const { en, zh } = notes.get(key) ?? { en: key, zh: key };
+  const filled = (template: string): string =>
+    template
+      .replace(/\{(\w+)\}/g, (slot, name: string) => (Object.hasOwn(slots, name) ? textOf(slots[name]!) : slot))
+      .slice(0, NOTE_MAX);
+  self.note('own.note', { node: self.id, key: key.slice(0, NOTE_MAX), en: filled(en), zh: filled(zh) });
+}
+
+function carryOut(
+  self: Process,
+  program: Program,
+  [method, line, first = null, second = null, third, fourth]: Action,
+): void {
+  const name = typeof first === 'string' ? first : textOf(first);
+  switch (method) {
+    case 'send':
+      return self.send(name, second, typeof third === 'string' ? third : undefined, fourth === true);
+    case 'setTimer': {
+      const delay = durationOf(second);
+      const kind = delay === null ? 'timer' : program.has.has('expire') ? null : 'no-expire';
+      if (kind !== null) throw program.errorOf({ kind, what: name, line, stack: '' }, 'setTimer');
+      return self.setTimer(name, delay!, third === true);
+    }
+    case 'clearTimer':
+      return self.clearTimer(name);
+    case 'persist':
+      return self.persist(first, second !== false);
+    case 'note':
+      return noted(self, program, name, second);
+  }
+}
+
+/** The default caption. `lines` has the line of each message that the step sends, in their order. */
+function stepOf(
+  node: string,
+  handler: HandlerName,
+  [first, second]: readonly Json[],
+  actions: readonly Action[],
+  changes: string,
+): NoteArgs {
+  const sends = actions.filter(([method]) => method === 'send');
+  const receivers = [...new Set(sends.map(([, , to]) => textOf(to ?? null)))];
+  return {
+    node,
+    handler,
+    from: handler === 'receive' && typeof first === 'string' ? first : null,
+    input: kindOf(handler === 'receive' ? second : handler === 'start' ? '' : first),
+    sent: [...new Set(sends.map((send) => kindOf(send[3])))].slice(0, NAMED_MAX).join(', '),
+    to: receivers.length > NAMED_MAX ? [...receivers.slice(0, NAMED_MAX), '…'] : receivers,
+    changes: changes || '–',
+    lines: sends.map(([, line]) => String(line)),
+    form: `${handler === 'linkChanged' ? 'link' : handler}${sends.length > 0 ? '-sends' : ''}`,
+  };
+}
+
+function handled(self: Process, program: Program, handler: HandlerName, state: Json, args: readonly Json[]): Json {
+  const { id, now, monotonic, peers, links, config } = self;
+  const input = { handler, id, now, monotonic, args, bugs: [...program.bugs.keys()].filter((name) => self.bug(name)) };
+  const known = { state, peers, links, config: isObject(config) ? config : {} };
+  const result = program.runner.handle(input, known, (below) => self.random(below));
+  const { state: next = state, actions } = valueOf(program, result, handler);
+  for (const action of actions) carryOut(self, program, action);
+  const changes = handler === 'start' || next === state ? [] : changesOf(state, next);
+  rememberChange(next, changes);
+  const said = changes.slice(0, 3).map(({ field, was, now: value }) => `${field}: ${was} → ${value}`);
+  self.note('own.step', stepOf(id, handler, args, actions, said.join('; ')));
+  return next;
+}
+
+function sizeOf(program: Program, message: Json): number {
+  if (!program.has.has('size')) return jsonSize(message);
+  const size = valueOf(program, program.runner.show('size', message), 'size');
+  if (typeof size === 'number' && Number.isInteger(size) && size >= 0 && size <= BYTES_MAX) return size;
+  throw program.errorOf({ kind: 'definition', what: 'size', line: 0, stack: '' }, 'size');
+}
+
+export function protocolOf(program: Program): AnyProtocol {
+  const { name, has, overTcp, settling } = program;
+  return {
+    name,
+    behaviour: 1,
+    header: overTcp ? TCP_HEADERS : DATAGRAM_HEADERS,
+    settling: () => settling,
+    size: (message) => sizeOf(program, message),
+    start: (self, _config, disk) => handled(self, program, 'start', null, disk === undefined ? [] : [disk]),
+    receive: (self, state, from, message) => handled(self, program, 'receive', state, [from, message]),
+    expire: (self, state, timer) => handled(self, program, 'expire', state, [timer]),
+    ...(has.has('linkChanged') && {
+      linkChanged: (self, state, link, up) => handled(self, program, 'linkChanged', state, [link, up]),
+    }),
+  };
+}

@@ -1,0 +1,84 @@
+/** What an algorithm imports from `netsplit`. Its handlers are those of the built-in protocols; the rest has defaults. */
+import type { Protocol, Self as ProcessSelf } from '../../../core/model/protocol.ts';
+
+export { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+
+/** Nanoseconds, or a text with a unit: `'150ms'`. */
+export type Duration = number | `${number}${'us' | 'ms' | 's' | 'min'}`;
+
+/** One language, or English and Chinese. */
+export type Words = string | { readonly en: string; readonly zh: string };
+
+/** A setting's default. A text with a unit, such as `'150ms'`, makes a duration, which handlers get in nanoseconds. */
+export type SettingValue = number | string | boolean | readonly (number | string)[];
+export type DeclaredSettings = { readonly [name: string]: SettingValue };
+
+// oxlint-disable-next-line typescript/no-explicit-any -- whoever writes only the types of state and messages need not type settings
+export type Config = { readonly [name: string]: any };
+
+/** What a handler can know and do. */
+export type Self<Message = unknown> = Pick<
+  ProcessSelf<Config, Message, string>,
+  'id' | 'peers' | 'links' | 'config' | 'now' | 'monotonic' | 'random' | 'bug' | 'send' | 'clearTimer'
+> & {
+  /** Sets or moves the named timer. A `background` timer, such as a heartbeat, does not keep the run from coming to rest. */
+  setTimer(timer: string, delay: Duration, background?: boolean): void;
+  /** Replaces what `start` gets as `disk` after a crash. */
+  persist(disk: unknown, synced?: boolean): void;
+  /** Says what happened, as the step's caption: a key of `notes` with the values of its slots, or the sentence itself. */
+  note(key: string, args?: { readonly [slot: string]: unknown }): void;
+};
+
+/** The state of each node that is up, by its id. */
+export type States<State> = { readonly [node: string]: State };
+
+/** True where all is well; false, or a sentence that says what is wrong. */
+export type Check<State> = (states: States<State>, config: Config) => boolean | string;
+
+export const roleNames = ['leader', 'candidate', 'active', 'done'] as const;
+
+type Handlers<State, Message> = {
+  /** @param disk what the node has last given to `self.persist`; undefined at the first start */
+  // oxlint-disable-next-line typescript/no-explicit-any -- as for settings
+  start(self: Self<Message>, config: Config, disk?: any): State;
+  receive(self: Self<Message>, state: State, from: string, message: Message): State;
+  expire?(self: Self<Message>, state: State, timer: string): State;
+  /** The node has noticed that one of `self.links` went down or came up. */
+  linkChanged?(self: Self<Message>, state: State, link: string, up: boolean): State;
+};
+
+/** States and messages are JSON. A handler returns the next state, and never changes the one that it is given. */
+export type ProtocolDefinition<State = Config, Message = Config> = Pick<
+  Protocol<Config, State, Message, string, never>,
+  'name'
+> &
+  Handlers<State, Message> & {
+    readonly settings?: DeclaredSettings;
+    /** Checked after every event. */
+    readonly invariants?: { readonly [name: string]: Check<State> };
+    /** Checked when the run has come to rest. */
+    readonly eventually?: { readonly [name: string]: Check<State> };
+    readonly metrics?: { readonly [name: string]: (states: States<State>, config: Config) => number | null };
+    /** Switches that `self.bug` reads, each with the rule that it breaks. */
+    readonly bugs?: { readonly [name: string]: Words };
+    /** Sentences for `self.note`, with slots such as `{count}`; `{node}` is the node itself. */
+    readonly notes?: { readonly [key: string]: Words };
+    /** A few words beside the node. */
+    label?(state: State): string | number | null;
+    /** How the node is drawn. */
+    role?(state: State): (typeof roleNames)[number] | null;
+    /** Bytes of a message. Default: the length of its JSON. */
+    size?(message: Message): number;
+    /** `tcp` delivers messages in order and sends lost ones again. Default: datagrams. */
+    readonly transport?: 'tcp';
+    /** How long only background timers must remain for the run to be at rest. Default: 1 s. */
+    readonly settling?: Duration;
+    /** The scenario in which the file runs by itself, in the short form: `{ nodes: 7, links: { shape: 'ring' } }`. */
+    readonly scenario?: { readonly [key: string]: unknown };
+  };
+
+export function defineProtocol<State = Config, Message = Config>(
+  definition: ProtocolDefinition<State, Message>,
+): ProtocolDefinition<State, Message> {
+  return definition;
+}

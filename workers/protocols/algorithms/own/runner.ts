@@ -1,0 +1,247 @@
+/**
+ * Calls an algorithm's functions, and finds the mistakes of beginners. Calls and results are JSON, and the file imports
+ * only types: the same text runs beside a module and inside the sandbox, so both give the same events.
+ */
+import type { MistakeKind } from '../../../core/model/fault.ts';
+import type { Interface } from '../../../core/model/protocol.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import type { ProtocolDefinition, Self, States } from './interface.ts';
+
+export type HandlerName = 'start' | 'receive' | 'expire' | 'linkChanged';
+
+/** What a node knows besides its input. These change rarely, so the sandbox keeps them between calls. */
+export type Known = {
+  readonly state: Json;
+  readonly config: JsonObject;
+  readonly peers: readonly string[];
+  readonly links: readonly Interface[];
+};
+
+export type Input = {
+  readonly handler: HandlerName;
+  readonly id: string;
+  readonly now: number;
+  readonly monotonic: number;
+  readonly bugs: readonly string[];
+  /** The handler's arguments after `self` and the state, or after the configuration. */
+  readonly args: readonly Json[];
+};
+
+/** What a handler has done through `self`, with the line of the source; 0 where lines are not known. */
+export type Action = readonly [
+  method: 'send' | 'setTimer' | 'clearTimer' | 'persist' | 'note',
+  line: number,
+  ...args: Json[],
+];
+
+/** `stack` is that of the JavaScript error, if there was one. */
+export type Mistake = {
+  readonly kind: MistakeKind;
+  readonly what: string;
+  readonly line: number;
+  readonly stack: string;
+};
+export type Result<Value> = { readonly value: Value } | { readonly mistake: Mistake };
+
+/** `state` is absent where the handler has returned the state that it was given. */
+export type Handled = { readonly state?: Json; readonly actions: readonly Action[] };
+
+export type Group = 'invariants' | 'eventually' | 'metrics';
+
+export interface Runner {
+  /** The definition as JSON, with `true` for each function. */
+  describe(): Result<Json>;
+  handle(input: Input, known: Known, random: (below: number) => number): Result<Handled>;
+  /** The results of all functions of a group, by their names. */
+  evaluate(group: Group, states: States<Json>, config: JsonObject): Result<JsonObject>;
+  show(what: 'label' | 'role' | 'size', value: Json): Result<Json>;
+}
+
+/** Rounds of all loops in one call, and actions in one event. */
+export const LOOPS_MAX = 1_000_000;
+export const ACTIONS_MAX = 10_000;
+
+/** Where the source is, as far as its instrumented loops and calls tell. */
+export type Trace = { line: number; loops: number };
+
+class MistakeError extends Error {
+  readonly kind: MistakeKind;
+
+  constructor(kind: MistakeKind, what: string) {
+    super(what);
+    this.kind = kind;
+  }
+}
+
+/** What the instrumented source calls: `loop` in each round of a loop, `at` before each call of a method of `self`. */
+export function probesOf(trace: Trace) {
+  return {
+    at(line: number): void {
+      trace.line = line;
+    },
+    loop(line: number): void {
+      if (++trace.loops <= LOOPS_MAX) return;
+      trace.line = line;
+      throw new MistakeError('loop', String(LOOPS_MAX));
+    },
+  };
+}
+
+function kindOfValue(value: unknown): string {
+  if (typeof value === 'object' && value !== null) return value.constructor?.name ?? 'object';
+  return typeof value === 'number' ? String(value) : typeof value;
+}
+
+function isPlain(value: object): boolean {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+/** The path to the first part of a value that is no JSON, with its kind; null after freezing the whole value. */
+function flawOf(value: unknown): string | null {
+  if (value === null || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)) return null;
+  if (typeof value !== 'object' || !isPlain(value)) return `: ${kindOfValue(value)}`;
+  if (Object.isFrozen(value)) return null;
+  for (const [key, inner] of Array.isArray(value) ? value.entries() : Object.entries(value)) {
+    const flaw = flawOf(inner);
+    if (flaw !== null) return `.${key}${flaw}`;
+  }
+  Object.freeze(value);
+  return null;
+}
+
+function assertJson(value: unknown, name: string): asserts value is Json {
+  const flaw = flawOf(value);
+  if (flaw !== null) throw new MistakeError('not-json', name + flaw);
+}
+
+/** How V8, SpiderMonkey, JavaScriptCore and QuickJS refuse to change a frozen object. */
+const FROZEN = /read.?only|not extensible|non-writable|(cannot|could not|unable to) delete|non-configurable/i;
+
+function mistakeOf(error: unknown, { line }: Trace): Mistake {
+  if (!(error instanceof Error)) return { kind: 'error', what: String(error), line, stack: '' };
+  const isFrozen = error instanceof TypeError && FROZEN.test(error.message);
+  const kind = error instanceof MistakeError ? error.kind : isFrozen ? 'changed' : 'error';
+  const what = kind === 'error' ? `${error.name}: ${error.message}` : error.message;
+  return { kind, what, line: kind === 'loop' ? line : 0, stack: error.stack ?? '' };
+}
+
+function selfOf(input: Input, known: Known, random: (below: number) => number, trace: Trace, actions: Action[]): Self {
+  const act = (method: Action[0], ...args: (Json | undefined)[]): void => {
+    if (actions.length >= ACTIONS_MAX) throw new MistakeError('flood', String(ACTIONS_MAX));
+    actions.push([method, trace.line, ...args.map((arg) => arg ?? null)]);
+  };
+  return {
+    id: input.id,
+    now: input.now,
+    monotonic: input.monotonic,
+    peers: known.peers,
+    links: known.links,
+    config: known.config,
+    bug: (name) => input.bugs.includes(name),
+    random(below) {
+      if (!Number.isSafeInteger(below) || below < 1) throw new MistakeError('random', String(below));
+      return random(below);
+    },
+    send(to, message, link, background) {
+      if (!known.peers.includes(to)) throw new MistakeError('unknown-node', JSON.stringify(to) ?? 'undefined');
+      assertJson(message, 'message');
+      act('send', to, message, link, background);
+    },
+    setTimer(timer, delay, background) {
+      // A number below 10 µs was meant in milliseconds.
+      const isTime =
+        typeof delay === 'string'
+          ? /^\d+(\.\d+)? ?(us|ms|s|min)$/.test(delay)
+          : delay === 0 || (delay >= 10_000 && delay < 1e15);
+      if (typeof timer !== 'string' || !isTime) throw new MistakeError('timer', `${timer}, ${String(delay)}`);
+      act('setTimer', timer, delay, background);
+    },
+    clearTimer: (timer) => act('clearTimer', timer),
+    persist(disk, synced = true) {
+      assertJson(disk, 'disk');
+      act('persist', disk, synced);
+    },
+    note: (key, args) => act('note', key, JSON.parse(JSON.stringify(args ?? {}))),
+  };
+}
+
+/** @param guarded runs a function of the algorithm, with whatever the environment needs around it */
+export function createRunner(
+  definition: ProtocolDefinition<Json, Json>,
+  trace: Trace = { line: 0, loops: 0 },
+  guarded: <Value>(run: () => Value, self?: Self) => Value = (run) => run(),
+): Runner {
+  const attempt = <Value>(run: () => Value, self?: Self): Result<Value> => {
+    trace.line = 0;
+    trace.loops = 0;
+    try {
+      return { value: guarded(run, self) };
+    } catch (error) {
+      return { mistake: mistakeOf(error, trace) };
+    }
+  };
+  return {
+    describe: () =>
+      attempt(() =>
+        JSON.parse(JSON.stringify(definition, (_key, value) => (typeof value === 'function' ? true : value)) ?? 'null'),
+      ),
+    handle(input, known, random) {
+      const actions: Action[] = [];
+      const self = selfOf(input, known, random, trace, actions);
+      return attempt(() => {
+        const { handler, args } = input;
+        // Whatever a handler is given is frozen, so that a change fails at its line.
+        for (const given of [known.state, known.config, known.peers, known.links, ...args]) flawOf(given);
+        const first = handler === 'start' ? known.config : known.state;
+        const state: unknown = Reflect.apply(definition[handler]!, definition, [self, first, ...args]);
+        if (state === undefined) throw new MistakeError('no-return', handler);
+        assertJson(state, 'state');
+        return handler !== 'start' && state === known.state ? { actions } : { state, actions };
+      }, self);
+    },
+    evaluate: (group, states, config) =>
+      attempt(() => {
+        const results = Object.entries(definition[group] ?? {}).map(([name, read]) => {
+          const result: unknown = read(states, config);
+          if (result === undefined) throw new MistakeError('no-result', name);
+          return [name, typeof result === 'object' && result !== null ? true : result];
+        });
+        return Object.fromEntries(results);
+      }),
+    show: (what, value) => attempt(() => definition[what]!(value) ?? null),
+  };
+}
+
+/**
+ * While an algorithm runs, what would differ from run to run is refused, and `console.log` becomes a note.
+ * @param world the global object
+ */
+export function guardOf(world: { [name: string]: unknown; Math: { random: unknown }; console: { log: unknown } }) {
+  const refused = (kind: MistakeKind, name: string) =>
+    function refuse(): never {
+      throw new MistakeError(kind, name);
+    };
+  const stubs = {
+    random: refused('chance', 'Math.random'),
+    Date: Object.assign(refused('clock', 'Date'), { now: refused('clock', 'Date.now') }),
+    setTimeout: refused('clock', 'setTimeout'),
+    setInterval: refused('clock', 'setInterval'),
+  };
+  let current: Self | undefined;
+  const log = (...parts: unknown[]): void =>
+    current?.note(parts.map((part) => (typeof part === 'string' ? part : JSON.stringify(part))).join(' '));
+  return <Value>(run: () => Value, self?: Self): Value => {
+    const { Math: math, console: output, Date: date, setTimeout: timeout, setInterval: interval } = world;
+    const [random, write] = [math.random, output.log];
+    current = self;
+    [math.random, output.log] = [stubs.random, log];
+    [world['Date'], world['setTimeout'], world['setInterval']] = [stubs.Date, stubs.setTimeout, stubs.setInterval];
+    try {
+      return run();
+    } finally {
+      [math.random, output.log] = [random, write];
+      [world['Date'], world['setTimeout'], world['setInterval']] = [date, timeout, interval];
+    }
+  };
+}
