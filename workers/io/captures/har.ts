@@ -181,6 +181,6 @@ export function readHar(document: JsonObject, title: string): Scenario {
       .flatMap((exchange) => packetsOf(exchange, first, latencies.get(exchange.host)!))
       .toSorted((a, b) => a.time - b.time),
     requests: exchanges.map((exchange) => requestOf(exchange, first)).toSorted((a, b) => a.start - b.start),
-    remarks: [],
+    warnings: [],
   });
 }

@@ -2,6 +2,7 @@
 import { gzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { openFile } from '../file.ts';
+import { warningsOf } from '../scenarios/warnings.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
@@ -135,7 +136,7 @@ describe('a file', () => {
   test('that was cut off is read as far as it goes, and that is said', () => {
     const scenario = read(queue.subarray(0, queue.length - 50));
     expect(told(scenario)).toHaveLength(packets.length - 1);
-    expect(scenario.text.en.watch).toContain('ends in the middle of a packet');
+    expect(warningsOf(scenario, registry)).toContainEqual({ key: 'warning.capture-cut-off', args: {} });
   });
 
   test('that was packed and then cut off is read as far as it goes, too', () => {

@@ -1,7 +1,7 @@
 /** Files of captured packets: what they hold becomes a run. */
 import { Gunzip } from 'fflate';
 import { InputError } from '../text/input-error.ts';
-import type { InEachLanguage } from '../../core/model/presentation/language.ts';
+import type { Warning } from '../scenarios/warnings.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
 import { joined } from '../../wire/joined.ts';
@@ -47,28 +47,12 @@ function fileIn(packed: Uint8Array): CaptureFile | null {
   return isPcap(bytes) ? readPcap(bytes) : isPcapng(bytes) ? readPcapng(bytes) : null;
 }
 
-function remarksOf({ isCutOff }: CaptureFile, { others, copies }: Sightings): readonly InEachLanguage[] {
-  return [
-    ...(isCutOff
-      ? [
-          {
-            en: 'The file ends in the middle of a packet, and was read up to there.',
-            zh: '文件在一个数据包中间结束，只读到那里为止。',
-          },
-        ]
-      : []),
-    ...(others > 0
-      ? [{ en: `Packets that are not IP are not shown (${others}).`, zh: `另有 ${others} 个不是 IP 的包没有显示。` }]
-      : []),
-    ...(copies > 0
-      ? [
-          {
-            en: `Packets that were captured in several places count once (${copies}).`,
-            zh: `在多处抓到的同一个包只算一次（${copies} 个）。`,
-          },
-        ]
-      : []),
-  ];
+function reportOf({ isCutOff }: CaptureFile, { others, copies }: Sightings): readonly Warning[] {
+  const warnings: Warning[] = [];
+  if (isCutOff) warnings.push({ key: 'warning.capture-cut-off', args: {} });
+  if (others > 0) warnings.push({ key: 'warning.capture-not-ip', args: { count: others } });
+  if (copies > 0) warnings.push({ key: 'warning.capture-duplicates', args: { count: copies } });
+  return warnings;
 }
 
 /** Packets in the order in which they left. */
@@ -157,6 +141,6 @@ export function readCapture(name: string, bytes: Uint8Array): Scenario | null {
     links: pairs.map(([a, b]) => linkOf(a, b, ways.to(a, b) + ways.to(b, a))),
     packets: packetsOf({ ...sightings, seen }),
     ...(sightings.exchanges.length > 0 && { requests: requestsOf(sightings) }),
-    remarks: remarksOf(file, sightings),
+    warnings: reportOf(file, sightings),
   });
 }

@@ -1,6 +1,7 @@
 /** A capture as a run that can be stepped through: its hosts are nodes, and its packets leave when they did. */
 import { LINKS_MAX, NODES_MAX } from '../graphs/graph.ts';
 import { slug } from '../scenarios/graph-scenario.ts';
+import type { Warning } from '../scenarios/warnings.ts';
 import { InputError } from '../text/input-error.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import type { JsonObject } from '../../core/util/json.ts';
@@ -19,8 +20,8 @@ export type CapturedRun = {
   readonly packets: readonly Sighting[];
   /** Requests of HTTP, in the order in which they began. */
   readonly requests?: Config['requests'];
-  /** What the reader has to know of how it was read. */
-  readonly remarks: readonly InEachLanguage[];
+  /** What was understood, left out and estimated. The page and the command line say them whenever the run opens. */
+  readonly warnings: readonly Warning[];
 };
 
 /** The protocols that most packets have, the most frequent first. */
@@ -33,20 +34,18 @@ function usual(packets: readonly Sighting[]): string {
   return (above.length > 0 ? above : names).slice(0, 3).join(', ');
 }
 
-function textOf({ title, nodes, packets, remarks }: CapturedRun, length: Nanoseconds): InEachLanguage<ScenarioText> {
+function textOf({ title, nodes, packets }: CapturedRun, length: Nanoseconds): InEachLanguage<ScenarioText> {
   const seconds = String(Math.round((length / SECOND) * 1000) / 1000);
   const protocols = usual(packets);
-  const said = (language: 'en' | 'zh', join: string): string =>
-    remarks.map((remark) => `${join}${remark[language]}`).join('');
   return {
     en: {
       title,
-      watch: `${packets.length} packets (${protocols}) between ${nodes.length} hosts in ${seconds} s, at the times at which they were captured.${said('en', ' ')}`,
+      watch: `${packets.length} packets (${protocols}) between ${nodes.length} hosts in ${seconds} s, at the times at which they were captured.`,
       try: 'Step from packet to packet, and click one to see its bytes. The packet list accepts Wireshark-style display filters.',
     },
     zh: {
       title,
-      watch: `${nodes.length} 台主机在 ${seconds} s 里的 ${packets.length} 个数据包（${protocols}），时刻与抓包时相同。${said('zh', '')}`,
+      watch: `${nodes.length} 台主机在 ${seconds} s 里的 ${packets.length} 个数据包（${protocols}），时刻与抓包时相同。`,
       try: '逐个数据包单步前进，点击一个就能看到它的字节。数据包列表支持 Wireshark 的过滤语法。',
     },
   };
@@ -77,7 +76,7 @@ const DAYS_MAX = 100;
 
 /** @throws InputError where there are more hosts or days than can be shown */
 export function scenarioOf(story: CapturedRun): Scenario {
-  const { title, nodes, links, packets, requests } = story;
+  const { title, nodes, links, packets, requests, warnings } = story;
   if (nodes.length > NODES_MAX || links.length > LINKS_MAX) {
     throw new InputError('capture.hosts', {
       count: nodes.length,
@@ -124,6 +123,7 @@ export function scenarioOf(story: CapturedRun): Scenario {
         config: {
           packets,
           ...(requests && { requests }),
+          ...(warnings.length > 0 && { warnings }),
           ...partsOf(
             nodes.map(({ id }) => id),
             packets,

@@ -103,11 +103,6 @@ export function readShiViz(text: string, title: string): Scenario {
     nodes: nodesOf(hosts, new Map()),
     links: [...pairs.values()].map(([a, b]) => linkOf(a, b, STEP / 2)),
     packets,
-    remarks: [
-      {
-        en: 'A log with vector clocks records only the causal order of events, so the times shown here are step numbers.',
-        zh: '带向量时钟的日志只记录事件的因果顺序，不记录时刻，所以这里的时间只是步数。',
-      },
-    ],
+    warnings: [{ key: 'warning.log-steps', args: {} }],
   });
 }

@@ -3,6 +3,7 @@ import type { NoteArgs } from '../../core/model/event.ts';
 import { protocolsOf } from '../../core/kernel/folds.ts';
 import type { ProtocolWarning, Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { isObject, type Json } from '../../core/util/json.ts';
 import { filled, type ProblemKey } from '../text/input-error.ts';
 import { sizeWarnings } from './size.ts';
 import { texts as english } from '../text/text.en.ts';
@@ -17,9 +18,24 @@ export type Warning = { readonly key: Extract<ProblemKey, `${typeof PREFIX}${str
 const checks: readonly ((scenario: Scenario, registry: Registry) => readonly Warning[])[] = [
   sizeWarnings,
   protocolWarnings,
+  captureWarnings,
 ];
 
 const hasText = (warning: ProtocolWarning): warning is Warning => Object.hasOwn(english, warning.key);
+
+const isWarning = (value: Json): value is Warning =>
+  isObject(value) &&
+  typeof value['key'] === 'string' &&
+  value['key'].startsWith(PREFIX) &&
+  Object.hasOwn(english, value['key']) &&
+  isObject(value['args']);
+
+/** The report of a capture's reader. It is saved with the capture, so it may have keys of another version. */
+function captureWarnings({ processes }: Scenario): Warning[] {
+  return processes.flatMap(({ protocol, config: { warnings } }) =>
+    protocol === 'capture' && Array.isArray(warnings) ? warnings.filter(isWarning) : [],
+  );
+}
 
 function protocolWarnings(scenario: Scenario, registry: Registry): Warning[] {
   const ofProtocols = protocolsOf(scenario, registry).flatMap((entry) => entry.warnings?.(scenario) ?? []);

@@ -110,6 +110,8 @@ const plain = {
   'har.entry': 'Entry {number} of the HTTP archive has no "startedDateTime" or no request with a "url".',
   'har.empty': 'The HTTP archive has no entries: there is nothing to show.',
   'shiviz.clock': 'Line {line}: the clock of {host} is {found}; it has to count the events of {host} itself.',
+  'warning.log-steps':
+    'A log with vector clocks records only the causal order of events, so the times shown here are step numbers.',
   'capture.no-setting': 'The capture has no requests with responses: there is nothing to simulate.',
   'capture.damaged':
     'The capture is damaged at packet {packet}, byte {offset} of the file: no valid packet begins there.',
@@ -122,6 +124,9 @@ const plain = {
     'The capture has an unsupported link type ({link}); Ethernet, Linux cooked, loopback and raw IP are supported.',
   'capture.hosts':
     'The capture has {count} hosts and {links} communicating pairs; at most {maximum} and {maximumLinks} are shown. A filter in Wireshark can save a part of it.',
+  'warning.capture-cut-off': 'The file ends in the middle of a packet, and was read up to there.',
+  'warning.capture-not-ip': 'Packets that are not IP are not shown ({count}).',
+  'warning.capture-duplicates': 'Packets that were captured in several places count once ({count}).',
   'capture.fixed': 'This was recorded: what happened then cannot be changed.',
 
   'xml.broken': 'Line {line}, column {column}: the XML is broken. {detail}',

@@ -99,6 +99,7 @@ const plain: Plain = {
   'har.entry': 'HTTP 归档的第 {number} 条记录缺少 "startedDateTime"，或者请求缺少 "url"。',
   'har.empty': 'HTTP 归档里没有记录，没有可以显示的内容。',
   'shiviz.clock': '第 {line} 行：{host} 的时钟是 {found}；其中应当有 {host} 自己的事件计数。',
+  'warning.log-steps': '带向量时钟的日志只记录事件的因果顺序，不记录时刻，所以这里的时间只是步数。',
   'capture.no-setting': '抓包文件里没有成对的请求和响应，没有可以模拟的内容。',
   'capture.damaged': '抓包文件在第 {packet} 个包处损坏（文件的第 {offset} 字节）：该位置不是有效数据包的开头。',
   'capture.unpacked': '文件解压后超过了 {maximum} 字节的上限；可以用 editcap -r 保存抓包的一部分。',
@@ -109,6 +110,9 @@ const plain: Plain = {
   'capture.link': '不支持这种链路类型（{link}）；支持以太网、Linux cooked、环回和原始 IP。',
   'capture.hosts':
     '抓包文件里有 {count} 台主机、{links} 对通信双方；最多显示 {maximum} 台和 {maximumLinks} 对。可以在 Wireshark 中过滤后只保存一部分。',
+  'warning.capture-cut-off': '文件在一个数据包中间结束，只读到那里为止。',
+  'warning.capture-not-ip': '另有 {count} 个不是 IP 的包没有显示。',
+  'warning.capture-duplicates': '在多处抓到的同一个包只算一次（{count} 个）。',
   'capture.fixed': '这是抓包记录，已经发生的事件无法修改。',
 
   'xml.broken': '第 {line} 行第 {column} 列：XML 格式错误。解析器报告：{detail}',

@@ -48,6 +48,9 @@ const request = {
   phases: { type: 'duration', list: true, maximum: TIME_MAX },
 } as const;
 
+/** A sentence of `workers/io/text/`, and what fills its slots. */
+const warning = { key: { type: 'text' }, args: { type: 'json' } } as const;
+
 /** Packets in the order in which they were sent; each is called by its place, counted from 1. */
 export const captureSettings = {
   /** Hosts whose queues the packets show; around them, who publishes, and all others. */
@@ -56,4 +59,6 @@ export const captureSettings = {
   consumers: { type: 'node', list: true, default: [], fixed: true },
   packets: { type: 'object', list: true, fields: sighting, default: [], fixed: true },
   requests: { type: 'object', list: true, fields: request, default: [], fixed: true },
+  /** The report of the file's reader: what it understood, left out and estimated. */
+  warnings: { type: 'object', list: true, fields: warning, default: [], fixed: true },
 } as const satisfies Settings;
