@@ -5,19 +5,28 @@
  * - `eager-text.en.ts`: with the first script, for the first picture;
  * - `text.en.ts` under `workers/protocols/`: with the first scenario that runs the protocol;
  * - any other `text.en.ts`: with the deferred UI;
- * - the Chinese files: in one piece, when Chinese is chosen.
+ * - a Chinese file: with its English one, where Chinese is chosen.
  */
+import type { Language } from '../preferences/preferences.ts';
 import { importWithRetry } from '../util/lazy-import.ts';
 import { merged, type Texts } from './merged.ts';
 
 const eagerFiles = import.meta.glob<Texts>('/src/**/eager-text.en.ts', { eager: true, import: 'texts' });
 // Whole modules: `importWithRetry` returns a module at its second try.
-const protocolFiles = import.meta.glob<{ readonly texts: Texts }>('/workers/protocols/**/text.en.ts');
+const protocolFiles = {
+  en: import.meta.glob<{ readonly texts: Texts }>('/workers/protocols/**/text.en.ts'),
+  zh: import.meta.glob<{ readonly texts: Texts }>('/workers/protocols/**/text.zh.ts'),
+};
 
 export const eagerTexts: Texts = merged(Object.values(eagerFiles));
 
-export async function importDeferredTexts(): Promise<Texts> {
-  return (await importWithRetry(() => import('./deferred-texts.ts'))).deferredTexts;
+export async function importEagerTexts(language: Language): Promise<Texts> {
+  return language === 'en' ? eagerTexts : (await importWithRetry(() => import('./eager-chinese.ts'))).eagerTexts;
+}
+
+export async function importDeferredTexts(language: Language): Promise<Texts> {
+  const load = language === 'en' ? () => import('./deferred-texts.ts') : () => import('./deferred-chinese.ts');
+  return (await importWithRetry(load)).deferredTexts;
 }
 
 /** The folder of a file, with its final slash. */
@@ -26,13 +35,10 @@ function folderOf(path: string): string {
 }
 
 /** The texts of these protocols and of their families; without a list, those of all protocols. */
-export async function importProtocolTexts(protocols?: readonly string[]): Promise<Texts> {
-  const own = Object.keys(protocolFiles).filter((path) => protocols?.includes(path.split('/').at(-2) ?? '') ?? true);
-  const wanted = Object.entries(protocolFiles).filter(([path]) => own.some((file) => file.startsWith(folderOf(path))));
+export async function importProtocolTexts(language: Language, protocols?: readonly string[]): Promise<Texts> {
+  const files = protocolFiles[language];
+  const own = Object.keys(files).filter((path) => protocols?.includes(path.split('/').at(-2) ?? '') ?? true);
+  const wanted = Object.entries(files).filter(([path]) => own.some((file) => file.startsWith(folderOf(path))));
   const modules = await Promise.all(wanted.map(([, load]) => importWithRetry(load)));
   return merged(modules.map(({ texts }) => texts));
-}
-
-export async function importChineseTexts(): Promise<Texts> {
-  return (await importWithRetry(() => import('./chinese.ts'))).chinese;
 }

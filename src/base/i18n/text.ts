@@ -3,10 +3,10 @@ import { createStore } from 'zustand/vanilla';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { preferences, type Language } from '../preferences/preferences.ts';
 import { loadAppearances } from '../protocols/appearance.ts';
-import { eagerTexts, importChineseTexts, importDeferredTexts, importProtocolTexts } from './catalogue.ts';
+import { eagerTexts, importDeferredTexts, importEagerTexts, importProtocolTexts } from './catalogue.ts';
 import type { RuntimeKey, TextKey } from './keys.ts';
 import { parseTemplate, type TemplatePiece } from './markup.ts';
-import type { Texts } from './merged.ts';
+import { merged, type Texts } from './merged.ts';
 import { plainNames, pluralText, slotText, type DisplayNames } from './names.ts';
 
 /** A template with its slots filled, marks taken out. */
@@ -15,10 +15,10 @@ export type Translate = (key: TextKey, args?: NoteArgs, names?: DisplayNames) =>
 /**
  * The texts that are loaded, and the current language. English is the fallback for a text that Chinese lacks.
  */
-type Catalogue = { readonly language: Language; readonly en: Texts; readonly zh: Texts | null };
+type Catalogue = { readonly language: Language; readonly en: Texts; readonly zh: Texts };
 
 /** Made when the module loads, so that code outside React can translate at once. */
-const catalogue = createStore<Catalogue>(() => ({ language: 'en', en: eagerTexts, zh: null }));
+const catalogue = createStore<Catalogue>(() => ({ language: 'en', en: eagerTexts, zh: {} }));
 
 /**
  * Keeps the texts in the preferred language, without a reload, and has the document say in which they are.
@@ -40,12 +40,17 @@ export async function followLanguage(root: Pick<HTMLElement, 'lang'>): Promise<v
 /** English comes with the page, Chinese when it is wanted. */
 export async function setLanguage(language: Language): Promise<void> {
   wanted = language;
-  const zh = catalogue.getState().zh ?? (language === 'zh' ? await importChineseTexts() : null);
+  const chinese = language === 'zh' ? await Promise.all([...parts.values()].map((load) => load('zh'))) : [];
   // A second choice made while the first was loading wins.
-  if (wanted === language) catalogue.setState({ language, zh });
+  if (wanted === language) catalogue.setState(({ zh }) => ({ language, zh: merged([zh, ...chinese]) }));
 }
 
 let wanted: Language = 'en';
+
+type Part = (language: Language) => Promise<Texts>;
+
+/** The parts of the texts that have been asked for, by a name: another language needs the same. */
+const parts = new Map<string, Part>([['eager', importEagerTexts]]);
 
 /**
  * For drawings outside React: called after every change of the language, and when more texts have come.
@@ -57,7 +62,10 @@ export function onLanguage(changed: () => void): () => void {
 
 /** Loads the texts and the appearance of these protocols, before their runs are shown; without a list, of all. */
 export async function loadProtocols(protocols?: readonly string[]): Promise<void> {
-  await addEnglish(Promise.all([importProtocolTexts(protocols), loadAppearances(protocols)]).then(([texts]) => texts));
+  await addTexts(`protocols ${protocols?.join() ?? '*'}`, async (language) => {
+    const [texts] = await Promise.all([importProtocolTexts(language, protocols), loadAppearances(protocols)]);
+    return texts;
+  });
 }
 
 let deferredLoad: Promise<void> | null = null;
@@ -67,16 +75,18 @@ let deferredLoad: Promise<void> | null = null;
  * are rendered again when the texts have come.
  */
 export function loadDeferredTexts(): Promise<void> {
-  deferredLoad ??= addEnglish(importDeferredTexts());
+  deferredLoad ??= addTexts('deferred', importDeferredTexts);
   return deferredLoad;
 }
 
 let loadsUnderWay = 0;
 
-async function addEnglish(loading: Promise<Texts>): Promise<void> {
+async function addTexts(name: string, load: Part): Promise<void> {
+  parts.set(name, load);
   loadsUnderWay += 1;
-  const texts = await loading.finally(() => (loadsUnderWay -= 1));
-  catalogue.setState(({ en }) => ({ en: { ...en, ...texts } }));
+  const loading = Promise.all([load('en'), wanted === 'zh' ? load('zh') : {}]);
+  const [english, chinese] = await loading.finally(() => (loadsUnderWay -= 1));
+  catalogue.setState(({ en, zh }) => ({ en: { ...en, ...english }, zh: { ...zh, ...chinese } }));
 }
 
 export function currentLanguage(): Language {
@@ -91,7 +101,7 @@ export function hasText(key: string): key is RuntimeKey {
 /** The first of these keys that has a text in the language that is read, else in English. */
 function written(keys: readonly string[]): string | undefined {
   const { language, en, zh } = catalogue.getState();
-  for (const texts of language === 'zh' && zh ? [zh, en] : [en]) {
+  for (const texts of language === 'zh' ? [zh, en] : [en]) {
     const key = keys.find((name) => Object.hasOwn(texts, name));
     if (key !== undefined) return texts[key];
   }

@@ -3,12 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import { filesUnder, isTest } from '../../../workers/dev/testing/sources.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
-import { eagerTexts, importChineseTexts, importDeferredTexts, importProtocolTexts } from './catalogue.ts';
+import { importAllTexts } from '../testing/texts.ts';
 import { parseTemplate, slotsOf, type TemplatePiece } from './markup.ts';
 import type { Texts } from './merged.ts';
 
-const chinese = await importChineseTexts();
-const english: Texts = { ...eagerTexts, ...(await importDeferredTexts()), ...(await importProtocolTexts()) };
+const chinese = await importAllTexts('zh');
+const english = await importAllTexts('en');
 
 /** A plural's forms are one text: Chinese has no singular of its own. */
 const oneText = (key: string): string => key.replace(/_(one|other)$/, '');

@@ -6,15 +6,20 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { DropReason } from '../../../workers/core/model/packet.ts';
 import { defaultDirection, DEFAULT_DETECTION, type LinkSpec } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
-import { eagerTexts, importChineseTexts, importDeferredTexts, importProtocolTexts } from '../../base/i18n/catalogue.ts';
+import { eagerTexts, importDeferredTexts, importProtocolTexts } from '../../base/i18n/catalogue.ts';
+import { importAllTexts } from '../../base/testing/texts.ts';
 import { slotsOf } from '../../base/i18n/markup.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { describe, describeNext, type CaptionContext } from './describe.ts';
 
-const chinese = await importChineseTexts();
+const chinese = await importAllTexts('zh');
 const protocols = ['link-state', 'dijkstra', 'probe'];
-const english = { ...eagerTexts, ...(await importDeferredTexts()), ...(await importProtocolTexts(protocols)) };
+const english = {
+  ...eagerTexts,
+  ...(await importDeferredTexts('en')),
+  ...(await importProtocolTexts('en', protocols)),
+};
 
 const link: LinkSpec = {
   id: 'a-b',

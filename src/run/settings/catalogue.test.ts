@@ -3,12 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import { balancingScenarios } from '../../../workers/protocols/balancing/scenarios.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
-import { importChineseTexts, importProtocolTexts } from '../../base/i18n/catalogue.ts';
+import { importProtocolTexts } from '../../base/i18n/catalogue.ts';
 import { controlsOf, declared } from './catalogue.ts';
 import { applies, controlsAt, OPEN_MAX, parameterOf, settingsOf, spelledOut, stepped } from './settings.ts';
 
-const english = await importProtocolTexts(['balance']);
-const chinese = await importChineseTexts();
+const english = await importProtocolTexts('en', ['balance']);
+const chinese = await importProtocolTexts('zh', ['balance']);
 
 /** All controls that some scenario offers, once each. */
 const offered = new Map(

@@ -1,0 +1,9 @@
+import { merged, type Texts } from './merged.ts';
+
+const files = import.meta.glob<Texts>(
+  ['/src/**/text.zh.ts', '/workers/**/text.zh.ts', '!/workers/{protocols,dev}/**'],
+  { eager: true, import: 'texts' },
+);
+
+/** The Chinese texts that neither the first picture nor a protocol brings. */
+export const deferredTexts = merged(Object.values(files));
