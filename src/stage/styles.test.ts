@@ -1,13 +1,23 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
+function sheets(): readonly string[] {
+  const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));
+  return files.map((file) => readFileSync(`src/${file}`, 'utf8'));
+}
+
 // Chromium looks at every mark of a stage again, many times a second, where a rule asks what the stage holds anywhere
 // in it: with 754 nodes that took two thirds of a frame. A class says the same.
 test('no rule asks for what lies deep in a stage', () => {
-  const styles = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));
-  expect(styles.length).toBeGreaterThan(10);
-  const asking = styles.flatMap(
-    (file) => readFileSync(`src/${file}`, 'utf8').match(/\.(?:run)?stage[^\s{,]*:has\((?!\s*[>+~])[^)]*\)/g) ?? [],
-  );
+  expect(sheets().length).toBeGreaterThan(10);
+  const asking = sheets().flatMap((sheet) => sheet.match(/\.(?:run)?stage[^\s{,]*:has\((?!\s*[>+~])[^)]*\)/g) ?? []);
   expect(asking).toEqual([]);
+});
+
+// Chromium then styles the whole page anew after each element that is added anywhere: 12 ms instead of 0.1.
+test('no rule with :has() ends in a pseudo-element, or in an element without a class or a tag', () => {
+  const broad = sheets().flatMap(
+    (sheet) => sheet.match(/:has\([^{\n]*(::[\w-]+|[ >](\*|:not\([^)]*\)))(,| \{)$/gm) ?? [],
+  );
+  expect(broad).toEqual([]);
 });

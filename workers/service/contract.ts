@@ -11,6 +11,7 @@ import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest
 import type {
   Detours,
   Inspection,
+  LargePart,
   MeasuredAt,
   Measures,
   EventChunk,
@@ -84,10 +85,17 @@ export interface Simulator {
   inspect(run: RunId, branch: BranchId, event: number, node: NodeId, process: string): Promise<Inspection | null>;
   /**
    * The metrics and charts up to an event.
+   * @param parts the large parts that are wanted; the others come empty. Default: all
    * @returns null if a newer request for the same run and `where` cancelled this one, the tape ends earlier, or the run
    *   is closed
    */
-  measure(run: RunId, branch: BranchId, event: number, where?: MeasuredAt): Promise<Measures | null>;
+  measure(
+    run: RunId,
+    branch: BranchId,
+    event: number,
+    where?: MeasuredAt,
+    parts?: readonly LargePart[],
+  ): Promise<Measures | null>;
   /**
    * Where traffic would move if a link were cut at this event, found by a separate run.
    * @returns null if the link carries no data, the routes do not converge, or a newer request for the same run

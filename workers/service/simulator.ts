@@ -16,6 +16,7 @@ import {
   type HuntOutcome,
   type HuntRequest,
   type Inspection,
+  type LargePart,
   type MeasuredAt,
   type Measurement,
   type Measures,
@@ -79,6 +80,8 @@ import { requestedScenario } from './requested-scenario.ts';
 const loadFiles = () => import('./files.ts');
 const loadPackets = () => import('./packets.ts');
 const loadAnalyses = () => import('./analyses.ts');
+
+const LARGE_PARTS: readonly LargePart[] = ['charts', 'tracks', 'activity'];
 
 /** User errors become answers; anything else is a fault of ours and goes up. */
 async function answered<Value>(work: () => Value | Promise<Value>): Promise<Answer<Value>> {
@@ -301,7 +304,13 @@ class Service implements Simulator {
       : { event, state: record.state, panels: record.entry.view.panels(record.state) };
   }
 
-  async measure(run: RunId, branch: BranchId, event: number, where: MeasuredAt = 'playhead'): Promise<Measures | null> {
+  async measure(
+    run: RunId,
+    branch: BranchId,
+    event: number,
+    where: MeasuredAt = 'playhead',
+    parts = LARGE_PARTS,
+  ): Promise<Measures | null> {
     // The page may still poll a run that is being closed.
     const tape = this.#runs.tape(run, branch);
     if (!tape) return null;
@@ -317,6 +326,7 @@ class Service implements Simulator {
       drops: world.drops,
       headline: folds.headline(world),
       ...folds.chartReading(world, worldView),
+      ...Object.fromEntries(LARGE_PARTS.filter((part) => !parts.includes(part)).map((part) => [part, []])),
     };
   }
 

@@ -37,7 +37,7 @@ function lengthOf({ store }: Session): number {
   return roundLength(index?.ended ? Math.min(part, (4 * index.time) / 3 + 1) : part);
 }
 
-const useAhead = windowEndMeasures(lengthOf);
+const useAhead = windowEndMeasures(lengthOf, 'activity');
 
 /** Who waits and who works, of one run or of two, on one clock. */
 export function Activity({ session }: { readonly session: Session }): ReactNode {
@@ -121,7 +121,7 @@ const keyOf = ({ node, name = '' }: ActivityRow): string => joinNames([node, nam
  * depend on that.
  */
 function useRows(session: Session): readonly (ActivityRow & { readonly drawn: ActivityRow })[] {
-  const now = useMeasures(session)?.activity ?? [];
+  const now = useMeasures(session, 'activity')?.activity ?? [];
   const ahead = new Map(useAhead(session)?.activity?.map((row) => [keyOf(row), row]));
   return now.filter(({ aside }) => !aside).map((row) => ({ ...row, drawn: ahead.get(keyOf(row)) ?? row }));
 }

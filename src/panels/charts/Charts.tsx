@@ -43,7 +43,10 @@ export function Charts({
 }): ReactNode {
   const text = useText();
   const runs = useRuns(session);
-  const measures = useMeasuresOf(runs.map((run) => run.session));
+  const measures = useMeasuresOf(
+    runs.map((run) => run.session),
+    'charts',
+  );
   const names = shortNames([useRunName(runs[0]!.session), useRunName(runs.at(-1)!.session)]);
   // Charts come and go with the layers.
   useStore(session.store, ({ hidden }) => hidden);

@@ -13,7 +13,7 @@ import './figures.css';
  */
 export function Figures({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
-  const measures = useMeasures(session);
+  const measures = useMeasures(session, 'charts');
   // Where no requests are measured, there is nothing to say.
   if (measures && windowOf(measures) === null) return null;
   const failed = failedPercent(measures);

@@ -1,8 +1,7 @@
 /** Measures a run at the end of the visible time window, so that a chart can draw the playhead's future too. */
-import { useSyncExternalStore } from 'react';
-import type { Measures } from '../../../workers/service/contract.ts';
+import type { LargePart, Measures } from '../../../workers/service/contract.ts';
 import type { Session } from '../../run/state/types.ts';
-import { measuresAt, type MeasuresStore } from '../../run/state/measures.ts';
+import { measuresAt, useMeasuresIn, type MeasuresStore } from '../../run/state/measures.ts';
 import { timeWindowAt, type WindowLength } from './time-window.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
@@ -19,11 +18,11 @@ function lastEvent(session: Session, lengthOf: WindowLength): number {
 /**
  * @returns a hook for the measures at the end of a window of this length; its callers share one request for each run
  */
-export function windowEndMeasures(lengthOf: WindowLength): (session: Session) => Measures | null {
+export function windowEndMeasures(lengthOf: WindowLength, part: LargePart): (session: Session) => Measures | null {
   const stores = new WeakMap<Session, MeasuresStore>();
   return function useAhead(session) {
     const store = stores.get(session) ?? measuresAt(session, 'ahead', () => lastEvent(session, lengthOf));
     stores.set(session, store);
-    return useSyncExternalStore(store.subscribe, store.current);
+    return useMeasuresIn(store, part);
   };
 }

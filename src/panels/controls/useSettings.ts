@@ -1,4 +1,4 @@
-import { useMemo, useSyncExternalStore } from 'react';
+import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { findBranch } from '../../run/state/branches.ts';
@@ -10,15 +10,18 @@ export type Settings = (protocol: string, node: NodeId | null) => JsonObject;
 
 /** What is set at the playhead. The moving playhead makes something new of it only where it passes an intervention. */
 export function useSettings(session: Session): Settings {
-  const done = useSyncExternalStore(
-    (changed) => subscribe(session, changed),
-    () => doneInBranch(session),
-  );
+  const done = useSettingsKey(session);
   return useMemo(() => {
     const { info, branches, branch } = session.store.getState();
     const interventions = findBranch(branches, branch)?.interventions.slice(0, doneCount(done)) ?? [];
     return (protocol, node) => settingsOf(info.scenario, interventions, protocol, node);
   }, [session, done]);
+}
+
+/** Differs whenever the settings at the playhead may. */
+export function useSettingsKey(session: Session): string {
+  const follow = useCallback((changed: () => void) => subscribe(session, changed), [session]);
+  return useSyncExternalStore(follow, () => doneInBranch(session));
 }
 
 function subscribe(session: Session, changed: () => void): () => void {

@@ -35,7 +35,9 @@ export function ParameterField({ shown, scenario, id, value, own, change, read }
   // Scripts find these fields by their identifiers.
   const inNote =
     setting === null || parameter.sets.some(({ protocol }) => knownByIdentifiers.has(protocol)) ? (
-      <label htmlFor={id}>{identifier}</label>
+      <label htmlFor={id} className="identifier">
+        {identifier}
+      </label>
     ) : (
       identifier
     );
@@ -43,7 +45,9 @@ export function ParameterField({ shown, scenario, id, value, own, change, read }
   const field = { id, note, value, change };
   return (
     <div className={['param', isTrace && 'wide', own !== null && 'differs'].filter(Boolean).join(' ')}>
-      <label htmlFor={id}>{isNamed(shown) ? nameOf(shown, text) : identifier}</label>
+      <label htmlFor={id} className={isNamed(shown) ? undefined : 'identifier'}>
+        {isNamed(shown) ? nameOf(shown, text) : identifier}
+      </label>
       {note === undefined ? null : (
         <small id={note}>
           {isNamed(shown) ? inNote : null} <span>{range}</span>

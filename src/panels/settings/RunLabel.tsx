@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useText } from '../../base/i18n/text.ts';
+import { onLanguage, translate, useText } from '../../base/i18n/text.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { valuesOf } from '../../run/settings/compared.ts';
 import { findBranch } from '../../run/state/branches.ts';
@@ -7,7 +7,7 @@ import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import { useSettings } from '../controls/useSettings.ts';
+import { useSettingsKey } from '../controls/useSettings.ts';
 import { setByHand } from './live-changes.ts';
 import { runName } from './run-name.ts';
 import './run-label.css';
@@ -32,15 +32,29 @@ export function currentValues(session: Session): ReturnType<typeof valuesOf> {
   return { ...valuesOf(session.store.getState().info.scenario), ...setByHand(session) };
 }
 
+let found = new WeakMap<Session, { readonly other: Session; readonly key: string; readonly name: string | null }>();
+// Another language, or more texts.
+onLanguage(() => (found = new WeakMap()));
+
+/**
+ * The name stands in many places that are drawn several times a second, and takes long to find.
+ * @param key differs whenever the name may
+ */
+function nameBySettings(session: Session, other: Session, key: string): string | null {
+  const last = found.get(session);
+  if (last?.other === other && last.key === key) return last.name;
+  const { scenario } = session.store.getState().info;
+  const name = runName(scenario, [currentValues(session), currentValues(other)], translate);
+  found.set(session, { other, key, name });
+  return name;
+}
+
 /** What a run is called beside another one: by a setting, by what was done in it alone, or else by its letter. */
 export function useRunName(session: Session): string {
   const text = useText();
   const runs = useRuns(session);
   const other = runs.find((run) => run.session !== session)?.session ?? session;
-  // Drawn again when one of them passes a change.
-  useSettings(session);
-  useSettings(other);
-  const name = runName(session.store.getState().info.scenario, [currentValues(session), currentValues(other)], text);
+  const name = nameBySettings(session, other, `${useSettingsKey(session)} ${useSettingsKey(other)}`);
   if (name !== null) return name;
   const [action] = ownActions(session, other);
   if (action) return actionText(action, sessionNames(session));

@@ -68,11 +68,11 @@ test('a step is measured at once, and told when it is known', async () => {
   expect(changed).toHaveBeenCalledTimes(2);
 });
 
-test('while it plays it is measured five times a second at most, and where it stops in the end', async () => {
+test('while it plays it is measured about three times a second, and where it stops in the end', async () => {
   const { session, asked, move, answer, set } = sessionOf(true);
   measuresOf(session).subscribe(() => {});
   await answer(0);
-  for (let event = 1; event <= 30; event++) {
+  for (let event = 1; event <= 45; event++) {
     move(event);
     await vi.advanceTimersByTimeAsync(16);
     if (asked().length === 2) await answer(1);
@@ -81,7 +81,7 @@ test('while it plays it is measured five times a second at most, and where it st
   await answer(2);
   set({ playing: false });
   await vi.advanceTimersByTimeAsync(300);
-  expect(asked().at(-1)).toBe(30);
+  expect(asked().at(-1)).toBe(45);
 });
 
 test('a slow answer is waited for while it plays, so that there is one', async () => {

@@ -1,8 +1,9 @@
 /** What a run measures at the playhead: asked for while somebody looks, and not more often than can be read. */
-import { useEffect, useReducer, useSyncExternalStore } from 'react';
+import { useCallback, useEffect, useReducer, useSyncExternalStore } from 'react';
 import type {
   BranchId,
   BranchInfo,
+  LargePart,
   MeasuredAt,
   Measures,
   EventChunk,
@@ -16,14 +17,17 @@ import type { Playhead, Session } from './types.ts';
  * At most so often (ms) while the run plays, and while the playhead is moved by hand. The first of several steps is
  * measured at once.
  */
-const INTERVAL_PLAYING = 200;
+const INTERVAL_PLAYING = 300;
 const INTERVAL_STEPPING = 50;
 
 export interface MeasuresStore {
-  /** The latest that are known; null before the first. */
-  readonly current: () => Measures | null;
-  /** The playhead is measured for as long as somebody is subscribed. @returns unsubscribes. */
-  readonly subscribe: (changed: () => void) => () => void;
+  /** The latest that are known; null before the first that has this part. */
+  readonly current: (part?: LargePart) => Measures | null;
+  /**
+   * The playhead is measured for as long as somebody is subscribed, with the large parts that somebody wants.
+   * @returns unsubscribes
+   */
+  readonly subscribe: (changed: () => void, part?: LargePart) => () => void;
 }
 
 /** What has to be known of a run to measure it. */
@@ -44,14 +48,20 @@ export type Measurable = {
   };
 };
 
-type Place = { readonly run: RunId; readonly branch: BranchId; readonly event: number };
+type Place = {
+  readonly run: RunId;
+  readonly branch: BranchId;
+  readonly event: number;
+  readonly parts: readonly LargePart[];
+};
 
 class RunMeasures implements MeasuresStore {
   private readonly session: Measurable;
   private readonly where: MeasuredAt;
   private readonly eventNow: () => number;
-  private readonly listeners = new Set<() => void>();
+  private readonly listeners = new Map<() => void, LargePart | undefined>();
   private measures: Measures | null = null;
+  private parts: readonly LargePart[] = [];
   private asked: Place | null = null;
   private askedAt = -Infinity;
   private answers = 0;
@@ -64,10 +74,10 @@ class RunMeasures implements MeasuresStore {
     this.eventNow = eventNow;
   }
 
-  readonly current = (): Measures | null => this.measures;
+  readonly current = (part?: LargePart): Measures | null => (part && !this.parts.includes(part) ? null : this.measures);
 
-  readonly subscribe = (changed: () => void): (() => void) => {
-    this.listeners.add(changed);
+  readonly subscribe = (changed: () => void, part?: LargePart): (() => void) => {
+    this.listeners.set(changed, part);
     this.stopFollowing ??= this.session.player.onFrame(() => this.update());
     this.update();
     return () => {
@@ -92,12 +102,13 @@ class RunMeasures implements MeasuresStore {
     ) {
       return null;
     }
-    return { run: chunk.run, branch: chunk.branch, event: this.eventNow() };
+    const parts = [...this.listeners.values()].filter((part) => part !== undefined);
+    return { run: chunk.run, branch: chunk.branch, event: this.eventNow(), parts };
   }
 
   private update(): void {
-    const place = this.place();
-    if (!place || this.timer !== undefined || (this.asked && isSame(place, this.asked))) return;
+    const place = this.timer === undefined ? this.place() : null;
+    if (!place || (this.asked && covers(this.asked, place))) return;
     const { playing } = this.session.store.getState();
     // A newer question calls the older one off: while it plays, that would leave a slow one without an answer for ever.
     if (playing && this.answers > 0) return;
@@ -117,19 +128,21 @@ class RunMeasures implements MeasuresStore {
     this.answers++;
     // That the worker died is told elsewhere.
     const answer = await this.session.simulator
-      .measure(place.run, place.branch, place.event, this.where)
+      .measure(place.run, place.branch, place.event, this.where, place.parts)
       .catch(() => null);
     this.answers--;
     if (answer && this.asked === place) {
       this.measures = answer;
-      for (const changed of this.listeners) changed();
+      this.parts = place.parts;
+      for (const changed of this.listeners.keys()) changed();
     }
     if (this.listeners.size > 0) this.update();
   }
 }
 
-function isSame(a: Place, b: Place): boolean {
-  return a.run === b.run && a.branch === b.branch && a.event === b.event;
+function covers(asked: Place, { run, branch, event, parts }: Place): boolean {
+  const isSame = asked.run === run && asked.branch === branch && asked.event === event;
+  return isSame && parts.every((part) => asked.parts.includes(part));
 }
 
 /** What this run measures at an event that follows from where the playhead is. */
@@ -149,9 +162,13 @@ export function measuresOf(session: Measurable): MeasuresStore {
 }
 
 /** `measuresOf` for a component. */
-export function useMeasures(session: Session): Measures | null {
-  const { subscribe, current } = measuresOf(session);
-  return useSyncExternalStore(subscribe, current);
+export function useMeasures(session: Session, part?: LargePart): Measures | null {
+  return useMeasuresIn(measuresOf(session), part);
+}
+
+export function useMeasuresIn({ subscribe, current }: MeasuresStore, part?: LargePart): Measures | null {
+  const follow = useCallback((changed: () => void) => subscribe(changed, part), [subscribe, part]);
+  return useSyncExternalStore(follow, () => current(part));
 }
 
 /**
@@ -161,7 +178,7 @@ export function useMeasures(session: Session): Measures | null {
 const TOGETHER = 40;
 
 /** The same for the runs that stand side by side, at most two. */
-export function useMeasuresOf(sessions: readonly Session[]): readonly (Measures | null)[] {
+export function useMeasuresOf(sessions: readonly Session[], part?: LargePart): readonly (Measures | null)[] {
   const [, redraw] = useReducer((times: number) => times + 1, 0);
   const [first, second] = sessions;
   useEffect(() => {
@@ -171,11 +188,11 @@ export function useMeasuresOf(sessions: readonly Session[]): readonly (Measures 
       redraw();
     };
     const changed = second ? (): void => void (timer ??= setTimeout(draw, TOGETHER)) : draw;
-    const stops = [first, second].flatMap((session) => (session ? [measuresOf(session).subscribe(changed)] : []));
+    const stops = [first, second].flatMap((session) => (session ? [measuresOf(session).subscribe(changed, part)] : []));
     return () => {
       clearTimeout(timer);
       for (const stop of stops) stop();
     };
-  }, [first, second]);
-  return sessions.map((session) => measuresOf(session).current());
+  }, [first, second, part]);
+  return sessions.map((session) => measuresOf(session).current(part));
 }

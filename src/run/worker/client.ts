@@ -198,7 +198,8 @@ export function connect(start: () => Worker): SimulatorClient {
       computeTo: (run, branch, time) => askOf(run, (remote) => remote.computeTo(run, branch, time)),
       inspect: (run, branch, event, node, process) =>
         askOf(run, (remote) => remote.inspect(run, branch, event, node, process)),
-      measure: (run, branch, event, where) => askOf(run, (remote) => remote.measure(run, branch, event, where)),
+      measure: (run, branch, event, where, parts) =>
+        askOf(run, (remote) => remote.measure(run, branch, event, where, parts)),
       detours: (run, branch, event, link) => askOf(run, (remote) => remote.detours(run, branch, event, link)),
       why: (run, branch, event, missing) => askOf(run, (remote) => remote.why(run, branch, event, missing)),
       trials: (run, branch, loss, cause) => askOf(run, (remote) => remote.trials(run, branch, loss, cause)),

@@ -215,7 +215,7 @@ function drawStrips(
   const height = (2 * box.halfHeight) / rows;
   if (resize(group, shares.length, 'work')) widths.length = 0;
   shares.forEach((share, row) => {
-    const width = Math.round(share * 4 * box.halfWidth) / 2;
+    const width = Math.round(share * 2 * box.halfWidth);
     const key = `${width} ${height}`;
     const strip = group.children[row];
     if (!strip || widths[row] === key) return;

@@ -78,7 +78,7 @@ function drawLabel(group: Group, text: string, { left, right, middle, height }: 
     .attr('x', left)
     .attr('y', middle - height / 2);
   rect
-    .attr('width', right - left)
+    .attr('width', Math.max(0, right - left))
     .attr('height', height)
     .attr('rx', Math.min(5, height / 3));
   if (height >= LETTERS) {

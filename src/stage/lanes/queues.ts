@@ -99,7 +99,7 @@ function drawCopy(row: Group, { name, look, says, length }: Queue, halfWidth: nu
     .attr('class', `queue ${look}`)
     .attr('x', left)
     .attr('y', -height / 2)
-    .attr('width', right - left)
+    .attr('width', Math.max(0, right - left))
     .attr('height', height)
     .attr('rx', Math.min(7, height / 3));
   if (height < NAME) return;
@@ -188,7 +188,7 @@ function drawRouted(group: Group, queues: readonly Queue[], halfWidth: number, {
       .attr('class', 'queue')
       .attr('x', left)
       .attr('y', middle - tall / 2)
-      .attr('width', right - left)
+      .attr('width', Math.max(0, right - left))
       .attr('height', tall)
       .attr('rx', 5);
     drawCells(group, queue, {
@@ -271,7 +271,7 @@ function drawRows(
       .attr('class', 'queue')
       .attr('x', left)
       .attr('y', middle - tall / 2)
-      .attr('width', right - left)
+      .attr('width', Math.max(0, right - left))
       .attr('height', tall)
       .attr('rx', 5);
     drawCells(row, queue, {

@@ -168,6 +168,9 @@ export type Inspection = { readonly event: number; readonly state: Json; readonl
 /** Whether a measurement is for the playhead, or for a later event whose data the charts draw pale. */
 export type MeasuredAt = 'playhead' | 'ahead';
 
+/** The parts of `Measures` that hold thousands of points. Copying one to the page takes milliseconds of its thread. */
+export type LargePart = 'charts' | 'tracks' | 'activity';
+
 /**
  * The effect of cutting a link, in fractions of all data: the links that gain load, largest gain first, and the
  * fraction that has no route.

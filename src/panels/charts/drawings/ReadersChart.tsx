@@ -89,9 +89,16 @@ function Log({
   const middle = (x(start) + x(end)) / 2;
   return (
     <>
-      <rect className="log" x={x(start)} y={2} width={x(end) - x(start)} height={BAR} rx={2} />
+      <rect className="log" x={x(start)} y={2} width={Math.max(0, x(end) - x(start))} height={BAR} rx={2} />
       {behind && behind.at < end ? (
-        <rect className="unread" x={x(behind.at)} y={2.5} width={x(end) - x(behind.at)} height={BAR - 1} rx={2} />
+        <rect
+          className="unread"
+          x={x(behind.at)}
+          y={2.5}
+          width={Math.max(0, x(end) - x(behind.at))}
+          height={BAR - 1}
+          rx={2}
+        />
       ) : null}
       <text className="tick start" x={x(end) + 6} y={BAR + 1}>
         {formatCount(end)}

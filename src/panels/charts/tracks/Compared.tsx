@@ -12,7 +12,10 @@ const ROWS = 6;
 /** The figures of two runs in one table: their tracks stand too far apart to be compared by eye. */
 export function Compared({ runs }: { readonly runs: readonly RunOnPage[] }): ReactNode {
   const text = useText();
-  const figures = useMeasuresOf(runs.map(({ session }) => session)).map(
+  const figures = useMeasuresOf(
+    runs.map(({ session }) => session),
+    'tracks',
+  ).map(
     (measures) =>
       new Map(
         (measures?.tracks ?? []).flatMap((track) =>

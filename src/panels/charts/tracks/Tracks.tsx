@@ -17,6 +17,8 @@ import { useRuns, type RunOnPage } from '../../../run/state/runs.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { drawerWindow } from '../../timeline/drawer-window.ts';
 import { useWidth } from '../../../base/ui/useWidth.ts';
+import { useHeight } from '../useHeight.ts';
+import { useInView } from '../useInView.ts';
 import { Compared } from './Compared.tsx';
 import { Delays } from './Delays.tsx';
 import { FigureTable } from './FigureTable.tsx';
@@ -34,7 +36,7 @@ const NARROW = 500;
 const [ROOMY, GAP] = [860, 24];
 const ZOOM = 2;
 
-const useAhead = windowEndMeasures(lengthOf);
+const useAhead = windowEndMeasures(lengthOf, 'tracks');
 
 /** What happened when in each run, on one axis of time, and where the time of its packets went. */
 export function Tracks({ session }: { readonly session: Session }): ReactNode {
@@ -49,10 +51,32 @@ export function Tracks({ session }: { readonly session: Session }): ReactNode {
   }, [session, stretch.from, stretch.until]);
   return (
     <div className="tracks">
-      {runs.length > 1 ? <Compared runs={runs} /> : null}
+      {runs.length > 1 ? (
+        <WhereSeen session={session}>
+          <Compared runs={runs} />
+        </WhereSeen>
+      ) : null}
       {runs.map((run) => (
-        <RunTracks key={run.letter} run={run} stretch={stretch} />
+        <WhereSeen key={run.letter} session={session}>
+          <RunTracks run={run} stretch={stretch} />
+        </WhereSeen>
       ))}
+    </div>
+  );
+}
+
+/** What has not been drawn yet keeps so much room (px). */
+const ROOM_MIN = 100;
+
+/** While the run plays, what is scrolled away keeps only its room. */
+function WhereSeen({ session, children }: { readonly session: Session; readonly children: ReactNode }): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const inView = useInView(box);
+  const height = useHeight(box);
+  const isAway = useStore(session.store, ({ playing }) => playing && !inView);
+  return (
+    <div ref={box} style={{ display: 'flow-root', minHeight: isAway ? Math.max(ROOM_MIN, height) : 0 }}>
+      {isAway ? null : children}
     </div>
   );
 }
@@ -67,7 +91,7 @@ function RunTracks({
   const text = useText();
   const box = useRef<HTMLDivElement>(null);
   const width = useWidth(box);
-  const measures = useMeasures(session);
+  const measures = useMeasures(session, 'tracks');
   const ahead = useAhead(session)?.tracks ?? [];
   const marks = useStore(session.store, (state) => state.index?.marks) ?? [];
   const tracks = measures?.tracks ?? [];
