@@ -1,6 +1,11 @@
 /** What the page's main thread does for a frame, while something is done to the page. */
 import type { Page } from 'playwright/test';
 
+declare global {
+  /** Counted in the page, and not in its document: a write there would be part of what is measured. */
+  var benchFrames: number | undefined;
+}
+
 /** Time of the main thread for a frame (ms), and frames a second. */
 export type Sample = { readonly main: number; readonly rate: number };
 
@@ -12,16 +17,15 @@ export async function sampleWhile(page: Page, work: () => Promise<void>): Promis
   const read = async (): Promise<{ readonly busy: number; readonly frames: number; readonly now: number }> => {
     const { metrics } = await session.send('Performance.getMetrics');
     const counted = await page.evaluate(() => ({
-      frames: Number(document.documentElement.dataset['benchFrames'] ?? 0),
+      frames: globalThis.benchFrames ?? 0,
       now: performance.now(),
     }));
     return { busy: 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? NaN), ...counted };
   };
   await page.evaluate(() => {
-    let frames = 0;
-    if (document.documentElement.dataset['benchFrames'] !== undefined) return;
+    if (globalThis.benchFrames !== undefined) return;
     const count = (): void => {
-      document.documentElement.dataset['benchFrames'] = String(++frames);
+      globalThis.benchFrames = (globalThis.benchFrames ?? 0) + 1;
       requestAnimationFrame(count);
     };
     requestAnimationFrame(count);

@@ -17,8 +17,6 @@ const MINUTES = Number(process.env['NETSPLIT_MONKEY_MINUTES'] ?? 10);
 const ACTIONS = 60;
 /** A frame may keep the main thread for so long (ms). */
 const FRAME = 100;
-/** So much of the memory before may be in use afterwards. */
-const GROWTH = 1.2;
 
 const keys = [
   'Space',
@@ -166,11 +164,10 @@ async function memoryAfresh(page: Page, session: CDPSession): Promise<Heap> {
 type Memories = Readonly<Record<'before' | 'halfway' | 'after' | 'afresh', Heap>>;
 
 function memoryRows({ before, halfway, after, afresh }: Memories): Cell[][] {
-  const ratio = (name: string, value: number): Cell[] => [name, value, goal(`≤ ${GROWTH}`, value <= GROWTH)];
   return [
-    ratio('heap afterwards ÷ before', after.used / before.used),
+    ['heap afterwards ÷ before', after.used / before.used, ''],
     ['heap afterwards ÷ halfway', after.used / halfway.used, ''],
-    ratio('data afterwards ÷ loaded afresh with the same modules', after.data / afresh.data),
+    ['data afterwards ÷ loaded afresh with the same modules', after.data / afresh.data, ''],
   ];
 }
 

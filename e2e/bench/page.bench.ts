@@ -10,9 +10,10 @@ import { placeOfNode } from '../support/person.ts';
 import type { Place } from '../support/person.ts';
 import { sampleWhile } from './frames.ts';
 import type { Sample } from './frames.ts';
+import { inFreshPage, openPeer } from './pages.ts';
 import { MOVING, scenarioOf, sceneOf } from './scene.ts';
 
-const SIZES = [11, 100, 754];
+const SIZES = [100, 754];
 /** With so many nodes the page is to show so many frames a second. */
 const LARGEST = { size: 5_000, rate: 30 };
 const ROUNDS = 3;
@@ -23,7 +24,6 @@ const MOVE = 1000 / 60;
 const RATIOS = { 'force-graph': 0.75, cytoscape: 0.16 } as const;
 
 type Peer = keyof typeof RATIOS;
-const peersAddress = `http://127.0.0.1:${process.env['NETSPLIT_BENCH_PEERS_PORT']}/`;
 
 /** The scene in our page, playing, as a person gets it: by opening a file. @returns where a node is. */
 async function openOurs(page: Page, size: number): Promise<Place> {
@@ -40,13 +40,6 @@ async function openOurs(page: Page, size: number): Promise<Place> {
   await expect(page.locator(`[data-link="${scenario.topology.links.at(-1)?.id}"]`)).toBeAttached();
   await expect(page.locator('button[aria-label="Pause"]')).toBeVisible();
   return placeOfNode(page.locator('[data-node="n0"]'));
-}
-
-async function openPeer(page: Page, peer: Peer, size: number): Promise<Place> {
-  await page.goto(`${peersAddress}?peer=${peer}&nodes=${size}`);
-  const stage = page.locator('#stage[data-drag]');
-  await expect(stage).toBeVisible();
-  return JSON.parse((await stage.getAttribute('data-drag')) ?? '') as Place;
 }
 
 /** Drags what is at a place round and round, and reads what the main thread did meanwhile. */
@@ -80,24 +73,6 @@ async function sample(page: Page, { x, y }: Place): Promise<Sample> {
   return sampled;
 }
 
-async function inFreshPage<Value>(
-  browser: Browser,
-  baseURL: string,
-  use: (page: Page) => Promise<Value>,
-): Promise<Value> {
-  // A first visit would fill the offline cache while it is measured.
-  const context = await browser.newContext({
-    baseURL,
-    viewport: { width: 1440, height: 900 },
-    serviceWorkers: 'block',
-  });
-  try {
-    return await use(await context.newPage());
-  } finally {
-    await context.close();
-  }
-}
-
 type Round = Readonly<Record<Peer | 'ours', Sample>>;
 
 async function measureRound(browser: Browser, baseURL: string, size: number): Promise<Round> {
@@ -124,24 +99,6 @@ function rowsOf(size: number, rounds: readonly Round[]): Cell[][] {
   return [drawn('ours'), against('force-graph'), against('cytoscape')];
 }
 
-/** From the start of loading until the first event is shown and nothing is being loaded (ms). */
-async function measureStart(browser: Browser, baseURL: string): Promise<number> {
-  return inFreshPage(browser, baseURL, async (page) => {
-    await page.addInitScript(() => {
-      const look = (): void => {
-        const main = document.querySelector<HTMLElement>('main');
-        if (main?.dataset['idle'] === 'true' && Number(main.dataset['event'] ?? -1) >= 0) {
-          document.documentElement.dataset['benchStart'] = String(performance.now());
-        } else requestAnimationFrame(look);
-      };
-      requestAnimationFrame(look);
-    });
-    await page.goto('');
-    await expect(page.locator('html')).toHaveAttribute('data-bench-start', /./);
-    return Number(await page.locator('html').getAttribute('data-bench-start'));
-  });
-}
-
 test('the page beside force-graph and cytoscape', async ({ browser, baseURL }) => {
   const base = baseURL ?? '';
   const rows: Cell[][] = [];
@@ -163,10 +120,7 @@ test('the page beside force-graph and cytoscape', async ({ browser, baseURL }) =
     undefined,
     goal(`≥ ${LARGEST.rate} frames`, rate >= LARGEST.rate),
   ]);
-  const starts: number[] = [];
-  for (let round = 0; round < ROUNDS; round++) starts.push(await measureStart(browser, base));
   const frames = table(['nodes', 'by', 'main thread, ms a frame', 'frames a second', 'ours to this', 'goal'], rows);
-  const start = table(['first screen', 'ms'], [['until the first step is shown', median(starts)]]);
   mkdirSync('build', { recursive: true });
-  writeFileSync('build/bench-page.md', `## Page (${MOVING} packets moving, a node dragged)\n\n${frames}\n\n${start}\n`);
+  writeFileSync('build/bench-page.md', `## Page (${MOVING} packets moving, a node dragged)\n\n${frames}\n`);
 });

@@ -32,6 +32,8 @@ await bundled('netsplit');
 const { bench, benchParts } = await import(await bundled('bench'));
 /** The parts that need the built page. */
 const pageParts = new Map([
+  ['loading', ['loading']],
+  ['playing', ['playing']],
   ['page', ['page', 'large', 'spacetime']],
   ['monkey', ['monkey']],
 ]);
