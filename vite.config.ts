@@ -2,10 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import react from '@vitejs/plugin-react';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import type { TestSequencer, TestSpecification } from 'vitest/node';
 import { keptOffline } from './workers/dev/tools/offline.js';
+import { prefetching } from './workers/dev/tools/prefetch.js';
 import { notePageSources } from './workers/dev/tools/sources.js';
 
 /** Everything comes from the page's own files: nothing inline, nothing from elsewhere, no eval. */
@@ -46,6 +47,18 @@ function globsAnew(): Plugin {
     name: 'netsplit:globs-anew',
     configureVitest: ({ experimental_defineCacheKeyGenerator: decide }) =>
       decide(({ sourceCode }) => (sourceCode.includes('import.meta.glob') ? false : undefined)),
+  };
+}
+
+/** The readers of scenarios call the short form synchronously. The worker gives them a stand-in that loads it later. */
+function shortFormOnDemand(): Plugin {
+  return {
+    name: 'netsplit:short-form-on-demand',
+    enforce: 'pre',
+    resolveId: {
+      filter: { id: /^\.\/short\/source\.ts$/ },
+      handler: () => normalizePath(path.join(import.meta.dirname, 'workers/service/short-form.ts')),
+    },
   };
 }
 
@@ -109,19 +122,29 @@ class SlowFirst implements TestSequencer {
 }
 
 const licenses = licensesOfWorkers();
+const prefetch = prefetching();
 
 export default defineConfig({
   // Relative addresses: the built page works from any folder of any plain static host.
   base: './',
-  plugins: [globsAnew(), react(), strictPolicy(), licenses.append, keptOffline(), notePageSources()],
+  plugins: [globsAnew(), react(), prefetch.emit, strictPolicy(), licenses.append, keptOffline(), notePageSources()],
   worker: {
     format: 'es',
-    plugins: () => [licenses.collect],
+    plugins: () => [shortFormOnDemand(), licenses.collect, prefetch.collect],
     // Safari runs a worker's entry a second time when a chunk imports it, so the entry holds nothing that chunks share.
     rolldownOptions: {
       output: {
         chunkFileNames: 'assets/worker-[name]-[hash].js',
-        codeSplitting: { groups: [{ name: 'simulator', tags: ['$initial'], test: (id) => !id.includes('.worker.') }] },
+        codeSplitting: {
+          groups: [
+            { name: 'simulator', tags: ['$initial'], test: (id) => !id.includes('.worker.') },
+            // Nearly every protocol needs most of these, and each request costs a round trip.
+            {
+              name: 'shared',
+              test: /workers[\\/](wire[\\/](kinds|decoder|encoder)|protocols[\\/]shared[\\/](folds|charts[\\/](curves|readings)|variates|scenarios[\\/](builder|topology)))/,
+            },
+          ],
+        },
       },
     },
   },
@@ -141,7 +164,14 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            { name: 'index', test: /src[\\/]app[\\/]main\.tsx/, priority: 1 },
+            { name: 'index', test: /src[\\/]app[\\/]main\.tsx/, priority: 2 },
+            // Views and a second run need these before the first picture, and the deferred UI after it.
+            { name: 'util', test: /workers[\\/]core[\\/]util[\\/](json|names)\.ts/, priority: 1 },
+            {
+              name: 'settings',
+              test: /src[\\/]panels[\\/]settings[\\/]live-changes|src[\\/]run[\\/]settings[\\/]compared/,
+              priority: 1,
+            },
             { name: 'deferred-ui', test: /src[\\/].*[\\/]deferred-(ui|texts)\.ts/ },
           ],
         },

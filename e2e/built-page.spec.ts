@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { expect, test, type Response } from 'playwright/test';
+import { expect, test } from 'playwright/test';
 
 test('the built page starts without breaking its own Content-Security-Policy', async ({ page }) => {
   const complaints: string[] = [];
@@ -49,36 +49,52 @@ test('the licences of the packages in the page and in its worker go with it, eac
   ]);
 });
 
-// React takes 68 kB of the page's script, the stage 35, D3 8.
-test('the first picture needs at most 150 kB of script in the page, and 260 kB in the worker', async ({ page }) => {
-  const scripts: Response[] = [];
-  page.on('response', (response) => {
-    // The progress bar loads only on a slow machine.
-    if (response.url().endsWith('.js') && !response.url().includes('ProgressBar')) scripts.push(response);
+/** Bytes of script before the first picture, gzip, the worker included. README.md states both. */
+const FIRST_SCREEN_MAX = 300_000;
+const ANY_SCENARIO_MAX = 440_000;
+
+/** The progress bar loads only on a slow machine. */
+const AFTER_THE_PICTURE = /\/(deferred-ui|land|ProgressBar)-/;
+
+const sizeOf = (file: string): number => gzipSync(readFileSync(`dist/${file}`)).length;
+
+for (const [name, address, limit] of [
+  ['the first screen', '', FIRST_SCREEN_MAX],
+  ['two runs of Kafka', '#/broker-rebalance', ANY_SCENARIO_MAX],
+] as const) {
+  test(`${name}: a picture after at most ${limit / 1000} kB of script`, async ({ page, context }) => {
+    const scripts = new Set<string>();
+    // What stands around the picture is held back: the picture must do without it.
+    await context.route(/\.js$/, (route) => {
+      const file = new URL(route.request().url()).pathname.slice(1);
+      if (AFTER_THE_PICTURE.test(file)) return undefined;
+      scripts.add(file);
+      return route.continue();
+    });
+    await page.goto(address);
+    await expect(page.locator('.sheetview [data-node]').last()).toBeVisible();
+    const sizes = [...scripts].map((file) => [file, sizeOf(file)] as const);
+    expect(sizes.filter(([file]) => file.includes('worker-definition')).length).toBeGreaterThan(1);
+    const bytes = sizes.reduce((sum, [, size]) => sum + size, 0);
+    expect(bytes, JSON.stringify(sizes)).toBeLessThanOrEqual(limit);
   });
-  // What stands around the picture is held back until the picture has been seen.
-  let release = (): void => {};
-  const seen = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route(/\/(deferred-ui|land)-[^/]*\.js$/, async (route) => {
-    await seen;
-    await route.continue();
-  });
-  await page.goto('');
-  await expect(page.locator('[data-node]').first()).toBeVisible();
-  const sizes = await Promise.all(
-    scripts.map(async (script) => [script.url(), gzipSync(await script.body()).length] as const),
-  );
-  for (const [isWorker, limit] of [
-    [false, 150_000],
-    [true, 260_000],
-  ] as const) {
-    const part = sizes.filter(([url]) => url.includes('worker-') === isWorker);
-    const bytes = part.reduce((sum, [, size]) => sum + size, 0);
-    expect(bytes).toBeGreaterThan(0);
-    expect(bytes, `bytes of script, gzip: ${JSON.stringify(part)}`).toBeLessThanOrEqual(limit);
-  }
-  release();
-  await expect(page.getByRole('button', { name: 'Share' })).toBeVisible();
+}
+
+test('no scenario asks for more script ahead of its first picture than the largest may', () => {
+  const named = [...readFileSync('dist/index.html', 'utf8').matchAll(/"\.\/([^"]*\.js)"/g)].map((match) => match[1]!);
+  const { files, indices } = JSON.parse(/indices } = (.*);/.exec(readFileSync('dist/prefetch.js', 'utf8'))![1]!) as {
+    readonly files: readonly string[];
+    readonly indices: { readonly [scenario: string]: readonly number[] };
+  };
+  const sizes = files.map(sizeOf);
+  const ofPage = named.reduce((sum, file) => sum + sizeOf(file), 0);
+  const totals = Object.values(indices).map((own) => own.reduce((sum, at) => sum + sizes[at]!, ofPage));
+  expect(totals.length).toBeGreaterThan(100);
+  expect(Math.max(...totals)).toBeLessThanOrEqual(ANY_SCENARIO_MAX);
+});
+
+test('there is something to read before the script has come', async ({ page }) => {
+  await page.route(/assets.*\.js$/, () => {});
+  await page.goto('', { waitUntil: 'commit' });
+  await expect(page.getByRole('status')).toContainText('Take a network apart');
 });

@@ -84,7 +84,7 @@ function publishAnother(site: string): void {
     const text = readFileSync(file, 'utf8').replace(/"version":"/, '$&another-');
     writeFileSync(
       file,
-      scripts.reduce((changed, name) => changed.replaceAll(name, `another-${name}`), text),
+      text.replace(/[\w.-]+\.js\b/g, (name) => (scripts.includes(name) ? `another-${name}` : name)),
     );
   }
   for (const name of scripts) renameSync(path.join(assets, name), path.join(assets, `another-${name}`));

@@ -17,6 +17,7 @@ import { startWorker } from '../run/worker/start-worker.ts';
 import { applyPreferences, followOtherTabs } from '../base/preferences/preferences.ts';
 import { App } from './App.tsx';
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx';
+import { removeSplash, whenLoaded } from './shell/first-load.ts';
 import { keepPage } from './shell/offline.ts';
 import { nameFirstRoute } from '../run/persistence/route.ts';
 
@@ -30,6 +31,8 @@ async function start(element: HTMLElement): Promise<void> {
     followLanguage(document.documentElement),
     new Promise((missing) => failedImports.subscribe(missing)),
   ]);
+  void removeSplash(element);
+  if (import.meta.env.PROD) void whenLoaded(element).then(() => keepPage(import.meta.url));
   createRoot(element).render(
     <StrictMode>
       <ErrorBoundary>
@@ -38,8 +41,6 @@ async function start(element: HTMLElement): Promise<void> {
       </ErrorBoundary>
     </StrictMode>,
   );
-  // Once there is nothing better to do: the first visit must not wait for what the next one needs.
-  if (import.meta.env.PROD) (globalThis.requestIdleCallback ?? setTimeout)(() => void keepPage(import.meta.url));
 }
 
 const root = document.getElementById('root');

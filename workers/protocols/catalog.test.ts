@@ -1,6 +1,6 @@
 // Protocols are loaded when they are needed, and only then.
 import { expect, test } from 'vitest';
-import { registryFor, registryForBuiltin } from '../io/scenarios/needs.ts';
+import { registryFor, ownRegistryFor } from '../io/scenarios/needs.ts';
 import { readScenario } from '../io/scenarios/scenario.ts';
 import { createSimulator } from '../service/simulator.ts';
 import { createCatalog } from './catalog.ts';
@@ -42,7 +42,7 @@ test.each([
 
 test('every built-in scenario is valid with the protocols that are loaded for it, and those are not all', async () => {
   for (const scenario of builtinScenarios) {
-    const loaded = await registryForBuiltin(scenario, catalog);
+    const loaded = await ownRegistryFor(scenario, catalog);
     expect(readScenario(scenario, loaded).id).toBe(scenario.id);
     expect(loaded.length).toBeLessThan(registry.length);
   }

@@ -2,7 +2,7 @@ import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { definitionAt } from '../io/recordings/revisions.ts';
 import { drawn } from '../io/scenarios/drawn.ts';
-import { registryFor, registryForBuiltin } from '../io/scenarios/needs.ts';
+import { ownRegistryFor } from '../io/scenarios/needs.ts';
 import { readScenario } from '../io/scenarios/scenario.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
 import { InputError } from '../io/text/input-error.ts';
@@ -31,12 +31,12 @@ export async function requestedScenario(request: OpenRequest, catalog: Catalog):
 
 async function namedScenario({ scenario, revision }: OpenRequest, catalog: Catalog): Promise<LoadedScenario> {
   if (typeof scenario !== 'string') {
-    const registry = await registryFor(scenario, catalog);
+    const registry = await ownRegistryFor(scenario, catalog);
     return { scenario: readScenario(scenario, registry), registry };
   }
   const builtin = await catalog.scenario(scenario);
   if (!builtin) throw new InputError('scenario.unknown', { id: scenario });
   const earlier = revision === undefined ? null : await definitionAt(builtin, revision);
   if (earlier) return namedScenario({ scenario: earlier }, catalog);
-  return { scenario: builtin, registry: await registryForBuiltin(builtin, catalog) };
+  return { scenario: builtin, registry: await ownRegistryFor(builtin, catalog) };
 }

@@ -1,5 +1,6 @@
 import { expose } from 'comlink';
 import type { Alive } from './contract.ts';
+import { withShortForm } from './short-form.ts';
 import { createSimulator } from './simulator.ts';
 import { createCatalog } from '../protocols/catalog.ts';
 import { familyLoaders } from '../protocols/families.ts';
@@ -11,7 +12,7 @@ import { familyLoaders } from '../protocols/families.ts';
  */
 const KEYFRAME_BUDGET = 104 * 1024 * 1024;
 
-expose(createSimulator(createCatalog(familyLoaders), KEYFRAME_BUDGET));
+expose(createSimulator(withShortForm(createCatalog(familyLoaders)), KEYFRAME_BUDGET));
 
 /** A browser may end a worker without a word to its page. */
 function holdLock(): void {

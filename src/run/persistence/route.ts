@@ -13,7 +13,7 @@ export type Route =
   | { readonly kind: 'file' };
 
 /** What is seen by whoever comes without an address: a real network, running. */
-const FIRST_SCENARIO = 'routing-abilene';
+export const FIRST_SCENARIO = 'routing-abilene';
 
 /**
  * The address that earlier versions gave to every file. It leads to the newest file that is kept, or to the gallery.

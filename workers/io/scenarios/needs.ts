@@ -1,7 +1,6 @@
 /** Which protocols a scenario or a recording refers to. The document need not be valid: it is validated with them. */
 import { LINKS } from '../../core/model/parameter.ts';
 import type { Registry } from '../../core/model/protocol.ts';
-import type { Scenario } from '../../core/model/scenario.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import type { Catalog, Needs } from '../../protocols/catalog.ts';
 
@@ -28,10 +27,15 @@ export async function registryFor(document: Json, catalog: Catalog): Promise<Reg
   return catalog.registry(needsOf(document));
 }
 
-/** A built-in scenario is valid, so no error has to list the other protocols of its families. */
-export function registryForBuiltin({ source: _expanded, ...scenario }: Scenario, catalog: Catalog): Promise<Registry> {
+/** Loads a scenario's own protocols alone. An unknown name or family loads more, so that the error can list the known ones. */
+export async function ownRegistryFor(scenario: Json, catalog: Catalog): Promise<Registry> {
   const needs = needsOf(scenario);
-  return needs ? catalog.protocols(needs.protocols) : catalog.registry();
+  if (!needs) return catalog.registry();
+  const own = await catalog.protocols(needs.protocols);
+  const isComplete =
+    needs.protocols.every((name) => own.some(({ protocol }) => protocol.name === name)) &&
+    needs.families.every((id) => own.some(({ family }) => family === id));
+  return isComplete ? own : catalog.registry(needs);
 }
 
 /** @returns undefined where any protocol may be needed */

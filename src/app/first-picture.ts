@@ -1,0 +1,42 @@
+/** For the build (`workers/dev/tools/prefetch.js`): which modules the first picture of each built-in scenario loads. */
+import type { Family } from '../../workers/core/model/presentation/family.ts';
+import type { Scenario } from '../../workers/core/model/scenario.ts';
+import { kindsIn, loadAppearances } from '../base/protocols/appearance.ts';
+import { FIRST_SCENARIO } from '../run/persistence/route.ts';
+
+const families = import.meta.glob<Family>('/workers/protocols/*/scenarios.ts', { eager: true, import: 'family' });
+const definitions = Object.keys(import.meta.glob('/workers/protocols/**/definition.ts'));
+
+type Modules = { readonly page: readonly string[]; readonly worker: readonly string[] };
+
+/** A module that is missing here is loaded all the same, only later. */
+function modulesOf(scenario: Scenario, family: string): Modules {
+  const names = new Set(scenario.processes.map(({ protocol }) => protocol));
+  const own = definitions.filter((path) => names.has(path.split('/').at(-2)!));
+  const appearances = own.flatMap((path) =>
+    ['view.ts', 'text.en.ts', '../text.en.ts', '../../text.en.ts'].map(
+      (file) => new URL(file, `file://${path}`).pathname,
+    ),
+  );
+  const hasLanes = [...kindsIn(scenario).values()].some(({ column }) => column !== undefined);
+  return {
+    page: [
+      ...appearances,
+      ...(hasLanes ? ['/src/stage/lanes/mount-lanes.ts'] : []),
+      ...(scenario.opening.beside ? ['/src/panels/compare/second-run.ts'] : []),
+    ],
+    worker: ['/workers/service/simulator.worker.ts', family, ...own],
+  };
+}
+
+await loadAppearances();
+
+/** The scenario that opens without an address, and the modules by the scenario's id. */
+export default {
+  withoutAddress: FIRST_SCENARIO,
+  modules: new Map(
+    Object.entries(families).flatMap(([path, { scenarios }]) =>
+      scenarios.map((scenario) => [scenario.id, modulesOf(scenario, path)]),
+    ),
+  ),
+};

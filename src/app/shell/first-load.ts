@@ -1,0 +1,24 @@
+/** What follows the stages of the first load. */
+
+function whenThere(root: HTMLElement, selector: string): Promise<void> {
+  return new Promise((resolve) => {
+    const observer = new MutationObserver(() => {
+      if (!root.querySelector(selector)) return;
+      observer.disconnect();
+      resolve();
+    });
+    observer.observe(root, { childList: true, subtree: true, attributeFilter: ['data-idle'] });
+  });
+}
+
+/** The words of `index.html` stay until the page has something of its own to show. */
+export async function removeSplash(root: HTMLElement): Promise<void> {
+  await whenThere(root, ':scope > * > *');
+  document.getElementById('splash')?.remove();
+}
+
+/** Resolves when the first screen has all that it needs, so that other downloads take nothing from it. */
+export async function whenLoaded(root: HTMLElement): Promise<void> {
+  await whenThere(root, "main[data-idle='true']");
+  await new Promise((resolve) => (globalThis.requestIdleCallback ?? setTimeout)(resolve));
+}

@@ -1,0 +1,36 @@
+/**
+ * Stands for `io/scenarios/short/source.ts` in the built worker (vite.config.ts), so that the first picture does without
+ * the short form. A scenario with a source needs all protocols, and the short form is loaded with them.
+ */
+import type * as Source from '../io/scenarios/short/source.ts';
+import type { Catalog } from '../protocols/catalog.ts';
+
+let loaded: typeof Source | null = null;
+
+export function withShortForm(catalog: Catalog): Catalog {
+  return {
+    ...catalog,
+    async registry(needs) {
+      const [registry, source] = await Promise.all([
+        catalog.registry(needs),
+        import('../io/scenarios/short/source.ts'),
+      ]);
+      loaded = source;
+      return registry;
+    },
+  };
+}
+
+function shortForm(): typeof Source {
+  if (!loaded) throw new Error('The short form is needed before it has been loaded');
+  return loaded;
+}
+
+export const expansionOf: typeof Source.expansionOf = (scenario, registry) =>
+  scenario.source ? shortForm().expansionOf(scenario, registry) : null;
+export const sourceWarnings: typeof Source.sourceWarnings = (scenario, registry) =>
+  scenario.source ? shortForm().sourceWarnings(scenario, registry) : [];
+export const withSource: typeof Source.withSource = (...args) => shortForm().withSource(...args);
+export const withSourceSettings: typeof Source.withSourceSettings = (...args) =>
+  shortForm().withSourceSettings(...args);
+export const ratesAtLoad: typeof Source.ratesAtLoad = (...args) => shortForm().ratesAtLoad(...args);
