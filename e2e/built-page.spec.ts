@@ -49,9 +49,11 @@ test('the licences of the packages in the page and in its worker go with it, eac
   ]);
 });
 
-/** Bytes of script before the first picture, gzip, the worker included. README.md states both. */
+/** Bytes of script before the first picture, gzip, the worker included. README.md states these. */
 const FIRST_SCREEN_MAX = 300_000;
 const ANY_SCENARIO_MAX = 440_000;
+/** A whole system is kept in the short form, which loads all protocols. */
+const SYSTEM_MAX = 800_000;
 
 /** The progress bar loads only on a slow machine. */
 const AFTER_THE_PICTURE = /\/(deferred-ui|land|ProgressBar)-/;
@@ -80,7 +82,7 @@ for (const [name, address, limit] of [
   });
 }
 
-test('no scenario asks for more script ahead of its first picture than the largest may', () => {
+test('no scenario asks for more script ahead of its first picture than its limit', () => {
   const named = [...readFileSync('dist/index.html', 'utf8').matchAll(/"\.\/([^"]*\.js)"/g)].map((match) => match[1]!);
   const { files, indices } = JSON.parse(/indices } = (.*);/.exec(readFileSync('dist/prefetch.js', 'utf8'))![1]!) as {
     readonly files: readonly string[];
@@ -88,9 +90,14 @@ test('no scenario asks for more script ahead of its first picture than the large
   };
   const sizes = files.map(sizeOf);
   const ofPage = named.reduce((sum, file) => sum + sizeOf(file), 0);
-  const totals = Object.values(indices).map((own) => own.reduce((sum, at) => sum + sizes[at]!, ofPage));
+  const totals = Object.entries(indices).map(([id, own]) => ({
+    id,
+    bytes: own.reduce((sum, at) => sum + sizes[at]!, ofPage),
+  }));
   expect(totals.length).toBeGreaterThan(100);
-  expect(Math.max(...totals)).toBeLessThanOrEqual(ANY_SCENARIO_MAX);
+  expect(totals.filter(({ id, bytes }) => bytes > (id.startsWith('system-') ? SYSTEM_MAX : ANY_SCENARIO_MAX))).toEqual(
+    [],
+  );
 });
 
 test('there is something to read before the script has come', async ({ page }) => {

@@ -7,6 +7,9 @@ import { FIRST_SCENARIO } from '../run/persistence/route.ts';
 const families = import.meta.glob<Family>('/workers/protocols/*/scenarios.ts', { eager: true, import: 'family' });
 const definitions = Object.keys(import.meta.glob('/workers/protocols/**/definition.ts'));
 
+/** A scenario with a source loads this, and all protocols. */
+const SHORT_FORM = '/workers/io/scenarios/short/source.ts';
+
 type Modules = { readonly page: readonly string[]; readonly worker: readonly string[] };
 
 /** A module that is missing here is loaded all the same, only later. */
@@ -25,7 +28,7 @@ function modulesOf(scenario: Scenario, family: string): Modules {
       ...(hasLanes ? ['/src/stage/lanes/mount-lanes.ts'] : []),
       ...(scenario.opening.beside ? ['/src/panels/compare/second-run.ts'] : []),
     ],
-    worker: ['/workers/service/simulator.worker.ts', family, ...own],
+    worker: ['/workers/service/simulator.worker.ts', family, ...(scenario.source ? [SHORT_FORM, ...definitions] : own)],
   };
 }
 

@@ -41,7 +41,8 @@ test.each([
 });
 
 test('every built-in scenario is valid with the protocols that are loaded for it, and those are not all', async () => {
-  for (const scenario of builtinScenarios) {
+  // A short form may come to need any protocol.
+  for (const scenario of builtinScenarios.filter(({ source }) => !source)) {
     const loaded = await ownRegistryFor(scenario, catalog);
     expect(readScenario(scenario, loaded).id).toBe(scenario.id);
     expect(loaded.length).toBeLessThan(registry.length);

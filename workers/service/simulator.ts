@@ -49,10 +49,8 @@ import { drawn } from '../io/scenarios/drawn.ts';
 import { readFilter } from '../io/scenarios/filter.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { graphProtocolsOf, offersOf } from '../io/scenarios/placement.ts';
-import { fromLastSource, readRecording } from '../io/recordings/recording.ts';
 import { scenarioFindings } from '../io/recordings/replay-report.ts';
 import { checkIntervention, namesOf } from '../io/scenarios/scenario.ts';
-import { readLink, writeLink } from '../io/recordings/share.ts';
 import { checkMemory } from '../io/scenarios/size.ts';
 import { Follower } from './tape-follower.ts';
 import { Jobs, Urgency } from './jobs.ts';
@@ -78,6 +76,7 @@ import { requestedScenario } from './requested-scenario.ts';
 // The first picture does without files, packets and analyses, which are two thirds of the worker's code. A run may be
 // closed while a method waits for such a part.
 const loadFiles = () => import('./files.ts');
+const loadRecordings = () => import('./recordings.ts');
 const loadPackets = () => import('./packets.ts');
 const loadAnalyses = () => import('./analyses.ts');
 
@@ -183,6 +182,7 @@ class Service implements Simulator {
 
   async openLink(link: string): Promise<Answer<RunInfo>> {
     const track = this.#tasks.stoppable('run');
+    const { readLink } = await loadRecordings();
     return answered(async () => this.#reopen(await readLink(link, this.#catalog), track));
   }
 
@@ -193,6 +193,7 @@ class Service implements Simulator {
   }
 
   async readRecording(recording: Json): Promise<Answer<Recording>> {
+    const { readRecording } = await loadRecordings();
     return answered(async () => readRecording(recording, await registryFor(recording, this.#catalog), false));
   }
 
@@ -421,11 +422,13 @@ class Service implements Simulator {
   async export(run: RunId, branch: BranchId, playhead: number, extras: RecordingExtras = {}): Promise<Recording> {
     const found = this.#runs.find(run, branch);
     const work = found.run.record(found.branch, playhead, this.#tasks.stoppable('digest'));
-    return fromLastSource({ ...(await this.#jobs.finish(Urgency.answer, work)), ...extras }, found.run.registry);
+    const recording = await this.#jobs.finish(Urgency.answer, work);
+    return (await loadRecordings()).fromLastSource({ ...recording, ...extras }, found.run.registry);
   }
 
   async share(run: RunId, branch: BranchId, playhead: number, extras?: RecordingExtras): Promise<string | null> {
-    return writeLink(await this.export(run, branch, playhead, extras), this.#catalog);
+    const recording = await this.export(run, branch, playhead, extras);
+    return (await loadRecordings()).writeLink(recording, this.#catalog);
   }
 
   async hunt(request: HuntRequest, seeds: readonly number[]): Promise<Answer<readonly HuntOutcome[]>> {

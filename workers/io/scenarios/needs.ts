@@ -30,12 +30,12 @@ export async function registryFor(document: Json, catalog: Catalog): Promise<Reg
 /** Loads a scenario's own protocols alone. An unknown name or family loads more, so that the error can list the known ones. */
 export async function ownRegistryFor(scenario: Json, catalog: Catalog): Promise<Registry> {
   const needs = needsOf(scenario);
-  if (!needs) return catalog.registry();
+  if (!needs || codeIn(scenario) !== undefined) return registryFor(scenario, catalog);
   const own = await catalog.protocols(needs.protocols);
   const isComplete =
     needs.protocols.every((name) => own.some(({ protocol }) => protocol.name === name)) &&
     needs.families.every((id) => own.some(({ family }) => family === id));
-  return isComplete ? own : catalog.registry(needs);
+  return isComplete ? own : registryFor(scenario, catalog);
 }
 
 /** @returns undefined where any protocol may be needed */
