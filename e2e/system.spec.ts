@@ -1,6 +1,6 @@
 // Systems as a new user builds them: by mouse on the sheet of parts, and as text.
 import type { Locator, Page } from 'playwright/test';
-import { button, drawer, node, settle } from './support/person.ts';
+import { button, drawer, node, pause, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const sheet = (page: Page): Locator => page.getByRole('region', { name: 'System', exact: true });
@@ -39,6 +39,7 @@ test('two clients, a balancer and three servers give their p99, and travel in a 
   await expect(part(page, 'api ×3')).toContainText(/[1-9]\d?% busy/);
   await expect(metrics(page)).toContainText(/p99\s*\d.*requests\/s/s);
 
+  await pause(page);
   const before = await part(page, 'balancer').boundingBox();
   await part(page, 'balancer').click();
   await expect(page.getByRole('combobox', { name: 'Policy' })).toBeVisible();
@@ -66,6 +67,8 @@ test('Kafka gets two topics and two groups by mouse, and the text follows', asyn
   await add(page, 'Kafka', 'kafka');
   await add(page, 'Service', 'service');
   await set(page, 'Consumes from: topic or queue 1', 'orders');
+  // The warning takes room from the sheet, which must not move during the drag.
+  await expect(page.getByText('consumes the topic orders')).toBeVisible();
   await button(page, 'Add: Service').dragTo(part(page, 'kafka'));
   await expect(page.getByRole('textbox', { name: 'Name', exact: true })).toHaveValue('service2');
   await set(page, 'Consumes from: topic or queue 1', 'clicks');

@@ -151,7 +151,7 @@ export class OpenSession implements Session {
       undone: recorded?.undone ?? [],
       index: null,
       playing: false,
-      speed: recorded?.speed ?? opening.speed,
+      speed: recorded?.speed ?? facts.scenario.opening.speed,
       selection: null,
       positions: recorded?.positions ?? {},
       comment: recorded?.comment ?? '',

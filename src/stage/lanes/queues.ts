@@ -264,6 +264,8 @@ function drawRows(
       return;
     }
     const [left, right] = [start + names, halfWidth - pad - words];
+    // A long label may leave no room for the queue beside it.
+    if (right <= left) return;
     const tall = Math.max(8, Math.min(34, pitch - (isClose ? 3 : isRoomy ? 8 : isTight ? 2 : 18)));
     const middle = isRoomy || isTight || isLow || isWordless ? 0 : 6;
     row
