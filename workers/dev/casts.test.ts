@@ -7,7 +7,7 @@ import { filesUnder, isTest, lineAt, type SourceFile } from './testing/sources.t
  * Lower this number when a cast goes. A new protocol may raise it for its disk and for what other layers tell it. Folds
  * need no cast: see `workers/protocols/shared/folds/access.ts`.
  */
-const CASTS_MAX = 72;
+const CASTS_MAX = 71;
 
 /** The places of a file's casts; `as const` claims nothing. */
 function castsIn({ path, text }: SourceFile): string[] {

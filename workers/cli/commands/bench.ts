@@ -15,6 +15,6 @@ export async function bench(parts: readonly string[], terminal: Terminal): Promi
       meant: meant === null ? '' : ` (did you mean ${meant}?)`,
     });
   }
-  run(parts, (line) => void terminal.write(`${line}\n`));
+  await run(parts, (line) => void terminal.write(`${line}\n`));
   return 0;
 }

@@ -1,4 +1,5 @@
 import { Explorer, type Exploration, type Step } from '../../analysis/explore/explore.ts';
+import { explorable } from '../../analysis/explorable.ts';
 import { recordWay } from '../../analysis/explore/record.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import type { Allowance, Scenario } from '../../core/model/scenario.ts';
@@ -8,7 +9,7 @@ import { checkOutputs } from '../system/output.ts';
 import { STATES_USUAL } from './defaults.ts';
 import { saveRecording } from './save-recording.ts';
 import { prepared } from './prepare.ts';
-import { CommandError, jsonText, table } from '../system/terminal.ts';
+import { jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { warn } from './warnings.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
@@ -42,14 +43,6 @@ function allowanceOf({ allows }: Scenario, { losses, duplicates, crashes }: Expl
         : most('--duplicates', duplicates, Number(allows?.duplicates ?? 0)),
     crashes: most('--crashes', crashes, allows?.crashes),
   };
-}
-
-/** Every process on a node would have to be told of the others at once, which no order of events does. */
-function checkOneProtocol({ id, processes }: Scenario): void {
-  const names = new Set(processes.map(({ protocol }) => protocol));
-  if (names.size > 1) {
-    throw new CommandError('explore takes scenarios of one protocol; {id} has {names}', { id, names: [...names] });
-  }
 }
 
 /** One step in a line: who gets what from whom. */
@@ -127,9 +120,9 @@ export async function explore(
   catalog: Catalog,
 ): Promise<number> {
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
-  const { scenario, registry } = prepared(await findScenario(name, catalog), options);
-  warn(warningsOf(scenario, registry), terminal);
-  checkOneProtocol(scenario);
+  const { scenario: whole, registry } = prepared(await findScenario(name, catalog), options);
+  warn(warningsOf(whole, registry), terminal);
+  const scenario = explorable(whole, registry);
   const statesMax = options.states === undefined ? STATES_USUAL : wholeNumber('--states', options.states, STATES_MAX);
   const depth = options.depth === undefined ? Infinity : wholeNumber('--depth', options.depth);
   const explorer = new Explorer(scenario, registry, allowanceOf(scenario, options));

@@ -1,6 +1,6 @@
 /** What a hunt, or one share of it, found; and shares put together. */
 import * as v from 'valibot';
-import type { HuntOutcome, Recording } from '../../service/contract.ts';
+import type { Recording } from '../../service/contract.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
 import { parseJson } from '../../io/text/json-text.ts';
 import { recordingSchema } from '../../io/recordings/recording-schema.ts';
@@ -41,30 +41,6 @@ const schema = object({
 
 type Document = v.InferOutput<typeof schema>;
 export type HuntResult = Omit<Document, 'recording'> & { readonly recording: Recording | null };
-
-/** What became of the seeds, as the parts of a result that hold it. */
-export function tally(
-  outcomes: readonly HuntOutcome[],
-): Pick<HuntResult, 'tried' | 'fine' | 'violations' | 'unknown' | 'halted'> {
-  const sorted = outcomes.toSorted((a, b) => a.seed - b.seed);
-  return {
-    tried: sorted.length,
-    fine: sorted.filter(({ result }) => result === 'fine').length,
-    violations: sorted.flatMap((outcome) =>
-      outcome.result === 'violation'
-        ? [(({ seed, invariant, event, time: at }) => ({ seed, invariant, event, time: at }))(outcome)]
-        : [],
-    ),
-    unknown: sorted.flatMap((outcome) =>
-      outcome.result === 'unknown' ? [{ seed: outcome.seed, invariant: outcome.invariant }] : [],
-    ),
-    halted: sorted.flatMap((outcome) =>
-      outcome.result === 'halted'
-        ? [{ seed: outcome.seed, problem: outcome.problem.key, args: outcome.problem.args }]
-        : [],
-    ),
-  };
-}
 
 /** @throws CommandError that names the file */
 export function readResult(file: string, registry: Registry): HuntResult {

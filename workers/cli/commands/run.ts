@@ -9,7 +9,8 @@ import { firstViolations, type Violation } from '../../core/model/invariant.ts';
 import type { PartLoad } from '../../core/model/presentation/chart.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { interventionsOf, kernelOf, nativeDigest, runUntilInterrupted, type End } from './execution.ts';
+import { interventionsOf, kernelOf, nativeDigest, runUntilInterrupted } from './execution.ts';
+import { summaryOf, type End } from '../../analysis/run-to-end.ts';
 import { duration, findRun, inputsOf, readFile, wholeNumber } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
@@ -39,25 +40,6 @@ export type RunOptions = {
   readonly digest: boolean;
   readonly json?: true;
 };
-
-function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | null) {
-  const { world, folds } = kernel;
-  const { delayMeanMs, delayP50Ms, delayP99Ms, throughputPerS, reliability } = folds.headline(world)!;
-  const parts = folds.parts(world);
-  return {
-    scenario: scenario.id,
-    seed: scenario.seed,
-    events: world.event,
-    time: world.time,
-    digest,
-    violations: world.violations,
-    losses: world.losses,
-    headline: { delayMeanMs, delayP50Ms, delayP99Ms, throughputPerS, reliability },
-    metrics: folds.metricValues(world),
-    drops: world.drops,
-    ...(parts[0] && { parts, bottleneck: parts[0].name }),
-  };
-}
 
 function seconds(time: number): string {
   return `${time / SECOND} s`;

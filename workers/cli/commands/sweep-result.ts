@@ -2,7 +2,14 @@
 import * as v from 'valibot';
 import { RUNS_MAX, VALUES_MAX } from '../../analysis/sweep/plan.ts';
 import { printPalette, sweepChart } from '../../analysis/sweep/report/chart.ts';
-import { pointsOf, rounded, spreadOf, unsteadyRuns, type Point } from '../../analysis/sweep/report/points.ts';
+import {
+  pointsOf,
+  rounded,
+  spreadOf,
+  summaryOfPoint,
+  unsteadyRuns,
+  type Point,
+} from '../../analysis/sweep/report/points.ts';
 import type { SweepAxis } from '../../core/contract/sweep.ts';
 import { writeDuration } from '../../core/model/time.ts';
 import { tidy } from '../../io/scenarios/setting-units.ts';
@@ -81,13 +88,11 @@ export function mergedFiles(files: readonly string[]): SweepResult {
 /** What `--json` prints. */
 export function documentOf(result: SweepResult): object {
   const points = pointsOf(result.axes, result.runs);
-  const summary = (point: Point) => ({
-    settings: point.settings,
-    metrics: Object.fromEntries(result.metrics.map((metric) => [metric, spreadOf(point, metric)])),
-    runs: point.runs.length,
-    unsteady: unsteadyRuns(point),
-  });
-  return { ...result, points: points.map(summary), runs: points.flatMap(({ runs }) => runs) };
+  return {
+    ...result,
+    points: points.map((point) => summaryOfPoint(point, result.metrics)),
+    runs: points.flatMap(({ runs }) => runs),
+  };
 }
 
 function remarksOn(point: Point): string {

@@ -14,6 +14,7 @@ import { benchSimPy } from './peers/simpy.ts';
 import { benchSpin } from './peers/spin.ts';
 import { benchStart } from './peers/start.ts';
 import { benchSweep } from './peers/sweep.ts';
+import { benchSandbox } from './sandbox.ts';
 import { benchRaft } from './raft.ts';
 import { benchRouting } from './routing.ts';
 import { benchSeek } from './seek.ts';
@@ -21,9 +22,14 @@ import { benchShortestPaths } from './shortest-paths.ts';
 import { benchSizes } from './sizes.ts';
 import { benchWire } from './wire.ts';
 
-const parts: readonly { readonly name: string; readonly title: string; readonly run: () => string }[] = [
+const parts: readonly {
+  readonly name: string;
+  readonly title: string;
+  readonly run: () => string | Promise<string>;
+}[] = [
   { name: 'start', title: 'Starting the command line', run: benchStart },
   { name: 'sweep', title: 'A sweep of 150 runs of 2,000 requests', run: benchSweep },
+  { name: 'sandbox', title: 'An own algorithm in the sandbox, and as a module', run: benchSandbox },
   { name: 'simpy', title: '4 servers and 30,000 requests, beside SimPy', run: benchSimPy },
   { name: 'ns-3', title: 'TCP, 50,000 segments and 0.1% loss, beside ns-3', run: benchNs3 },
   { name: 'spin', title: 'Two-phase commit with 7 managers, beside Spin', run: benchSpin },
@@ -54,8 +60,8 @@ export const benchParts: readonly string[] = parts.map((part) => part.name);
  * @param chosen names of parts; all where none is named
  * @param write takes a line
  */
-export function bench(chosen: readonly string[], write: (line: string) => void): void {
+export async function bench(chosen: readonly string[], write: (line: string) => void): Promise<void> {
   for (const { name, title, run } of parts) {
-    if (chosen.length === 0 || chosen.includes(name)) write(`## ${title}\n\n${run()}\n`);
+    if (chosen.length === 0 || chosen.includes(name)) write(`## ${title}\n\n${await run()}\n`);
   }
 }

@@ -164,7 +164,7 @@ export function brokenLayers(files: readonly SourceFile[]): string[] {
 /** The layers of each program, from the lowest. */
 const layers: { readonly [folder: string]: readonly string[] } = {
   src: ['base', 'run', 'stage', 'panels', 'dialogs', 'app'],
-  workers: ['core', 'wire', 'protocols', 'io', 'analysis', 'service', 'cli', 'dev'],
+  workers: ['core', 'wire', 'protocols', 'io', 'analysis', 'service', 'library', 'cli', 'dev'],
 };
 
 /** An import from one folder into a sibling, both named by their paths. */

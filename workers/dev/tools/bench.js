@@ -45,6 +45,6 @@ if (unknown !== undefined) {
   process.exitCode = 2;
 } else {
   const parts = chosen.filter((name) => !pageParts.has(name));
-  if (chosen.length === 0 || parts.length > 0) bench(parts, console.log);
+  if (chosen.length === 0 || parts.length > 0) await bench(parts, console.log);
   for (const [name, files] of pageParts) if (chosen.length === 0 || chosen.includes(name)) await benchPage(files);
 }

@@ -4,6 +4,8 @@ import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { build } from 'vite';
+import { ring } from '../../io/code/testing/ring.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'netsplit-package-'));
@@ -42,6 +44,42 @@ test('it runs a scenario, and writes the tape where it was started', () => {
     stderr: '',
   });
   expect(netsplit('check', 'tape.jsonl')).toMatchObject({ status: 0, stderr: '' });
+});
+
+test('it runs an algorithm as a command, from a program and in a bundle for browsers, with one digest', async () => {
+  writeFileSync(path.join(folder, 'ring.mjs'), ring);
+  const source =
+    "import { simulate } from 'netsplit'; import ring from './ring.mjs'; console.log((await simulate(ring)).digest);";
+  writeFileSync(path.join(folder, 'program.mjs'), source);
+  await build({
+    root: folder,
+    configFile: false,
+    logLevel: 'error',
+    build: { lib: { entry: 'program.mjs', formats: ['es'], fileName: 'bundle' } },
+  });
+  const printed = ['program.mjs', 'dist/bundle.mjs'].map((file) =>
+    spawnSync(process.execPath, [file], { cwd: folder, encoding: 'utf8' }).stdout.trim(),
+  );
+  const { digest } = JSON.parse(netsplit('run', 'ring.mjs', '--json').stdout);
+  expect(printed).toEqual([digest, digest]);
+  expect(netsplit('hunt', 'ring.mjs', '--seeds', '1..4')).toMatchObject({ status: 0, stderr: '' });
+});
+
+test('its declarations need no other package, and know the type of the state', () => {
+  const source = `import { defineProtocol, simulate } from 'netsplit';
+import { raft } from 'netsplit/protocols';
+import { decode } from 'netsplit/wire';
+const counter = defineProtocol<{ count: number }, string>({ name: 'counter', start: () => ({ count: 0 }), receive: (_self, state) => state });
+export const all = [await simulate(raft), decode('dns', new Uint8Array())];
+export const wrong: string = (await simulate(counter)).states['n1']!.count;`;
+  writeFileSync(path.join(folder, 'typed.mts'), source);
+  const compiler = path.join(import.meta.dirname, '../../../node_modules/typescript/bin/tsc');
+  const options = ['--noEmit', '--strict', '--module', 'nodenext', '--target', 'es2023'];
+  const { stdout } = spawnSync(process.execPath, [compiler, ...options, 'typed.mts'], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
+  expect(stdout.trim()).toBe("typed.mts(6,14): error TS2322: Type 'number' is not assignable to type 'string'.");
 });
 
 test('it hunts in threads', () => {

@@ -5,6 +5,8 @@ import { createRunner, guardOf, type Runner, type Trace } from '../../protocols/
 
 export const guarded = guardOf(globalThis);
 
-export function directRunner(definition: ProtocolDefinition<Json, Json>, trace?: Trace): Runner {
-  return createRunner(definition, trace, guarded);
+export function directRunner<State, Message>(definition: ProtocolDefinition<State, Message>, trace?: Trace): Runner {
+  // The runner checks that states and messages are JSON.
+  const untyped: object = definition;
+  return createRunner(untyped as ProtocolDefinition<Json, Json>, trace, guarded);
 }

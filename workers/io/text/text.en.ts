@@ -82,6 +82,7 @@ const plain = {
     'The algorithm does something else when the same run is repeated: it keeps a variable outside its state. Stepping back, hunting and links will not show the same run.',
   'warning.code-unportable':
     'Line {line} calls {what}, whose result differs between JavaScript engines: a module and the sandbox may give different digests.',
+  'explore.one-protocol': 'explore takes scenarios of one protocol; {id} has {names}',
   'file.empty': 'The file is empty.',
   'file.encoding-unknown': 'The file says that its encoding is {encoding}, which is not supported; save it as UTF-8.',
   'file.encoding-broken':

@@ -73,6 +73,7 @@ const plain: Plain = {
     '同一次运行重复一遍，算法的行为却变了：它在状态之外保存了变量。后退、查找缺陷和分享链接都无法重现同一次运行。',
   'warning.code-unportable':
     '第 {line} 行调用了 {what}，它的结果因 JavaScript 引擎而异：作为模块运行和在沙箱里运行，摘要可能不同。',
+  'explore.one-protocol': 'explore 只接受单一协议的场景；{id} 有 {names}',
   'file.empty': '文件是空的。',
   'file.encoding-unknown': '文件声明的编码是 {encoding}，不支持这种编码；请另存为 UTF-8。',
   'file.encoding-broken':

@@ -89,3 +89,13 @@ export function sweepCsv(axes: readonly SweepAxis[], runs: readonly SweepRun[], 
   );
   return csvOf([[...axes.map(({ name }) => name), 'seed', ...metrics, 'steady', 'problem'], ...rows]);
 }
+
+/** A point as JSON has it. */
+export function summaryOfPoint(point: Point, metrics: readonly string[]) {
+  return {
+    settings: point.settings,
+    metrics: Object.fromEntries(metrics.map((metric) => [metric, spreadOf(point, metric)])),
+    runs: point.runs.length,
+    unsteady: unsteadyRuns(point),
+  };
+}

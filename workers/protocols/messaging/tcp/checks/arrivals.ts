@@ -32,7 +32,12 @@ export function sent(event: TapeEvent): readonly Passing[] {
 }
 
 /** The name made last. Only saves time: each check asks for the same one. */
-let last = { node: null as NodeId | null, key: '', initial: NaN, name: '' };
+let last: { node: NodeId | null; key: string; initial: number; name: string } = {
+  node: null,
+  key: '',
+  initial: NaN,
+  name: '',
+};
 
 /** Names the end at which a segment came, or which it left, and from where the other side counts. */
 export function endOf(node: NodeId | null, { peer, segment }: Passing, way: 'came' | 'left'): string {

@@ -1,0 +1,16 @@
+import { protocolsOf } from '../core/kernel/folds.ts';
+import type { Registry } from '../core/model/protocol.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { InputError } from '../io/text/input-error.ts';
+
+/**
+ * The scenario as it can be explored. Exploring delivers to any node, so an own algorithm does without its routing.
+ * @throws InputError for several protocols: each process of a node would have to be told of the others at once
+ */
+export function explorable(scenario: Scenario, registry: Registry): Scenario {
+  const entries = protocolsOf(scenario, registry);
+  const routing = entries.at(-1)?.code ? entries.filter(({ protocol }) => protocol.seesMap) : [];
+  const names = entries.filter((entry) => !routing.includes(entry)).map(({ protocol }) => protocol.name);
+  if (names.length > 1) throw new InputError('explore.one-protocol', { id: scenario.id, names });
+  return { ...scenario, processes: scenario.processes.filter(({ protocol }) => names.includes(protocol)) };
+}

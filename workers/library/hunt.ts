@@ -1,0 +1,28 @@
+import { counterexample } from '../analysis/hunt/counterexample.ts';
+import { huntSeed } from '../analysis/hunt/hunt.ts';
+import { tally } from '../analysis/hunt/tally.ts';
+import { faultKinds, survivableFaults, type FaultKind } from '../core/model/fault.ts';
+import { InputError, shown } from '../io/text/input-error.ts';
+import { prepared, seedsOf } from './scenario.ts';
+import type { HuntOptions, HuntResult, Runnable } from './types.ts';
+
+function faultOf(name: string): FaultKind {
+  const kind = faultKinds.find((known) => known === name);
+  if (kind === undefined) {
+    throw new InputError('settings.choice', { name: 'faults', found: shown(name), known: faultKinds });
+  }
+  return kind;
+}
+
+export async function hunt<State>(
+  protocol: Runnable<State>,
+  { seeds = 100, faults: named, shrink = false, ...options }: HuntOptions,
+): Promise<HuntResult> {
+  const { scenario, registry, warnings } = await prepared(protocol, options);
+  const faults = named?.map(faultOf) ?? survivableFaults;
+  const hunting = { scenario, registry, faults };
+  const found = tally(seedsOf(seeds).map((seed) => huntSeed(hunting, seed).outcome));
+  const [first] = found.violations;
+  const recording = (first && counterexample(hunting, first.seed, shrink)?.recording) ?? null;
+  return { scenario: scenario.id, faults, ...found, recording, warnings };
+}

@@ -1,0 +1,54 @@
+/** From a protocol and options to a scenario, as the short form makes it. */
+import type { Registry } from '../core/model/protocol.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { ownProtocolOf } from '../io/code/load.ts';
+import { directRunner } from '../io/code/module.ts';
+import { expandShort } from '../io/scenarios/short/expand.ts';
+import { warningsOf, writtenWarning } from '../io/scenarios/warnings.ts';
+import { InputError, shown } from '../io/text/input-error.ts';
+import { createCatalog } from '../protocols/catalog.ts';
+import { familyLoaders } from '../protocols/families.ts';
+import type { Options, Runnable, Seeds, Warning } from './types.ts';
+
+const catalog = createCatalog(familyLoaders);
+/** What may lie below any protocol. */
+const ROUTING = 'dijkstra';
+
+export type Prepared = {
+  readonly scenario: Scenario;
+  readonly registry: Registry;
+  readonly name: string;
+  readonly warnings: readonly Warning[];
+};
+
+async function registryOf<State>(protocol: Runnable<State>): Promise<Registry> {
+  if (!('builtin' in protocol)) {
+    const below = await catalog.protocols(protocol.transport === undefined ? [ROUTING] : [ROUTING, protocol.transport]);
+    return [...below, ownProtocolOf({ value: directRunner(protocol) }, null, below)];
+  }
+  const [own] = await catalog.protocols([protocol.builtin]);
+  const below = await catalog.protocols([ROUTING, ...(own?.lowerLayers ? ['tcp', 'raft', 'gossip', 'mqtt'] : [])]);
+  return [...below.filter((entry) => entry !== own), own!];
+}
+
+/** @throws InputError for a mistake in the definition or the options */
+export async function prepared<State>(protocol: Runnable<State>, { set = {}, ...keys }: Options): Promise<Prepared> {
+  const registry = await registryOf(protocol);
+  const {
+    protocol: { name },
+    code,
+  } = registry.at(-1)!;
+  // `code` marks the document as that of an own algorithm, whose source the library does not have.
+  const document = { ...(code ? { code: '' } : { title: name }), ...keys, run: { [name]: set } };
+  const { scenario } = expandShort(JSON.parse(JSON.stringify(document)), registry);
+  return { scenario, registry, name, warnings: warningsOf(scenario, registry).map(writtenWarning) };
+}
+
+const SEEDS_MAX = 10_000_000;
+
+export function seedsOf(seeds: Seeds): readonly number[] {
+  const [, first = '1', last] = /^(?:(\d+)\.\.)?(\d+)$/.exec(String(seeds)) ?? [];
+  const length = Number(last) - Number(first) + 1;
+  if (!(length >= 1 && length <= SEEDS_MAX)) throw new InputError('sweep.seeds', { found: shown(seeds) });
+  return Array.from({ length }, (_seed, at) => Number(first) + at);
+}

@@ -1,0 +1,125 @@
+/** What the library takes and gives. Results have the fields that the commands print with `--json`. */
+import type { HeadlineFigures } from '../core/model/headline.ts';
+import type { Violation } from '../core/model/invariant.ts';
+import type { ProtocolDefinition } from '../protocols/algorithms/own/interface.ts';
+
+/** A protocol of `netsplit/protocols`. Its code is loaded when it is run. */
+export type BuiltinProtocol = { readonly builtin: string };
+
+// oxlint-disable-next-line typescript/no-explicit-any -- handlers take and send messages, so no other type fits all
+export type Runnable<State> = ProtocolDefinition<State, any> | BuiltinProtocol;
+
+/** The keys of a short scenario (`nodes`, `links`, `regions`, `events`, `until`, `seed`, `bugs`), and the protocol's settings. */
+export type Options = {
+  readonly nodes?: number | readonly string[] | { readonly [prefix: string]: number };
+  readonly seed?: number;
+  readonly until?: string;
+  readonly links?: unknown;
+  readonly regions?: unknown;
+  readonly events?: readonly unknown[];
+  readonly workload?: readonly unknown[];
+  readonly bugs?: readonly string[];
+  readonly set?: { readonly [setting: string]: unknown };
+};
+
+export type Warning = { readonly code: string; readonly text: string };
+
+export type RunResult<State> = {
+  readonly scenario: string;
+  readonly seed: number;
+  readonly events: number;
+  /** Nanoseconds. */
+  readonly time: number;
+  readonly digest: string;
+  readonly violations: readonly Violation[];
+  readonly losses: readonly Violation[];
+  readonly headline: HeadlineFigures;
+  readonly metrics: { readonly [name: string]: number | null };
+  readonly drops: { readonly [reason: string]: number };
+  readonly warnings: readonly Warning[];
+  /** The last state of each node that is up. */
+  readonly states: { readonly [node: string]: State };
+};
+
+/** A count from 1 on, or a range: `'101..200'`. */
+export type Seeds = number | `${number}..${number}`;
+
+export type HuntOptions = Options & {
+  readonly seeds?: Seeds;
+  readonly faults?: readonly string[];
+  readonly shrink?: boolean;
+};
+
+export type HuntResult = {
+  readonly scenario: string;
+  readonly faults: readonly string[];
+  readonly tried: number;
+  readonly fine: number;
+  readonly violations: readonly {
+    readonly seed: number;
+    readonly invariant: string;
+    readonly event: number;
+    readonly time: number;
+  }[];
+  readonly unknown: readonly { readonly seed: number; readonly invariant: string }[];
+  readonly halted: readonly { readonly seed: number; readonly problem: string; readonly args: unknown }[];
+  /** The failure with the lowest seed. */
+  readonly recording: {
+    readonly seed: number;
+    readonly events: number;
+    readonly interventions: readonly unknown[];
+  } | null;
+  readonly warnings: readonly Warning[];
+};
+
+export type ExploreOptions = Options & {
+  readonly losses?: number;
+  readonly duplicates?: number | 'any';
+  readonly crashes?: number;
+  readonly states?: number;
+  readonly depth?: number;
+};
+
+export type ExploreResult = {
+  readonly scenario: string;
+  readonly states: number;
+  readonly transitions: number;
+  readonly depth: number;
+  readonly complete: boolean;
+  readonly violations: readonly {
+    readonly invariant: string;
+    readonly depth: number;
+    readonly steps: readonly unknown[];
+  }[];
+  readonly warnings: readonly Warning[];
+};
+
+export type SweepOptions = Options & {
+  /** One or two settings, each with a list or a range: `{ nodes: [3, 5], 'links.loss': '0%..10%:2%' }`. */
+  readonly vary: { readonly [setting: string]: string | readonly (string | number | boolean)[] };
+  readonly seeds?: Seeds;
+  readonly warmUp?: string;
+};
+
+export type SweepResult = {
+  readonly scenario: string;
+  readonly points: readonly {
+    readonly settings: { readonly [setting: string]: unknown };
+    readonly metrics: {
+      readonly [name: string]: {
+        readonly mean: number | null;
+        readonly median: number | null;
+        readonly min: number | null;
+        readonly max: number | null;
+      } | null;
+    };
+    readonly runs: number;
+    readonly unsteady: number;
+  }[];
+  readonly runs: readonly {
+    readonly seed: number;
+    readonly violation: string | null;
+    readonly halted: string | null;
+  }[];
+  readonly warnings: readonly Warning[];
+};
