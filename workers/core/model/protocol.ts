@@ -254,6 +254,8 @@ export interface ProtocolEntry {
     readonly keys: { readonly [key: string]: readonly [number, number] };
     readonly scenario: JsonObject;
   };
+  /** Of a protocol that is written with the public interface, and so has no text files: its texts, by language and key. */
+  readonly texts?: { readonly [language in 'en' | 'zh']: { readonly [key: string]: string } };
   /** The id of the protocol's family, which the catalog adds when it loads the family. */
   readonly family?: string;
 }

@@ -14,7 +14,7 @@ export type Description = {
   readonly eventually: readonly string[];
   readonly metrics: readonly string[];
   readonly bugs: ReadonlyMap<string, InEachLanguage>;
-  readonly notes: ReadonlyMap<string, InEachLanguage>;
+  readonly texts: ReadonlyMap<string, InEachLanguage>;
   readonly overTcp: boolean;
   readonly settling: Nanoseconds;
   readonly scenario: JsonObject;
@@ -28,7 +28,7 @@ export const definitionKeys = [
   ...groups,
   'settings',
   'bugs',
-  'notes',
+  'texts',
   'transport',
   'settling',
   'scenario',
@@ -79,7 +79,7 @@ function misfitIn(declared: JsonObject): string | undefined {
     ['receive', receive === true],
     ...functions.map((key) => [key, (declared[key] ?? true) === true] as const),
     ...groups.map((key) => [key, all(key, (value) => value === true)] as const),
-    ...['bugs', 'notes'].map((key) => [key, all(key, (value) => wordsOf(value) !== null)] as const),
+    ...['bugs', 'texts'].map((key) => [key, all(key, (value) => wordsOf(value) !== null)] as const),
     ['settings', all('settings', (value) => settingOf(value) !== null)],
     ['transport', transport === undefined || transport === 'tcp'],
     ['settling', settling === undefined || durationOf(settling) !== null],
@@ -105,7 +105,7 @@ export function descriptionOf(declared: Json): Description | Pick<Mistake, 'kind
     eventually: namesIn('eventually'),
     metrics: namesIn('metrics'),
     bugs: wordsIn('bugs'),
-    notes: wordsIn('notes'),
+    texts: wordsIn('texts'),
     overTcp: declared['transport'] === 'tcp',
     settling: durationOf(declared['settling']) ?? SECOND,
     scenario: isObject(scenario) ? scenario : {},

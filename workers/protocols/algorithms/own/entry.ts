@@ -50,6 +50,26 @@ function statePanel(state: Json): Panel {
   return { kind: 'fields', id: 'state', title: { key: 'own.panel.state' }, fields };
 }
 
+/** What the page asks of every protocol's texts. The author's words lose the characters that mark up a text. */
+function textsIn(language: 'en' | 'zh', program: Program): { readonly [key: string]: string } {
+  const { name, texts, invariants, eventually, metrics, settings, bugs } = program;
+  const plain = (words: string): string =>
+    words.replace(/[<>{}]/g, (mark) => ({ '<': '＜', '>': '＞', '{': '(' })[mark] ?? ')');
+  const titleOf = (key: string): string => plain(texts.get(key)?.[language] ?? key);
+  return Object.fromEntries([
+    ...[...invariants, ...eventually].flatMap((key) => [
+      [`invariant.${key}`, titleOf(key)],
+      [
+        `invariant.${key}.broken`,
+        language === 'en' ? `“${titleOf(key)}” does not hold. {reason}` : `“${titleOf(key)}”不成立。{reason}`,
+      ],
+    ]),
+    ...metrics.map((key) => [`metric.${key}`, titleOf(key)]),
+    ...Object.keys(settings).map((key) => [`setting.${name}.${key}`, titleOf(key)]),
+    ...[...bugs].map(([key, rule]) => [`rule.${key}`, plain(rule[language])]),
+  ]);
+}
+
 export function entryOf(program: Program): ProtocolEntry {
   const { name, settings, bugs, metrics } = program;
   const view: AnyProtocolView = {
@@ -67,6 +87,7 @@ export function entryOf(program: Program): ProtocolEntry {
     keyMetric: metrics[0] ?? 'algorithmMessages',
     bugs: [...bugs].map(([bug, { en }]) => ({ name: bug, rule: en })),
     ...(program.overTcp && { lowerLayers: (_config, nodes) => [overTcp(nodes, name)] }),
+    texts: { en: textsIn('en', program), zh: textsIn('zh', program) },
     limit: { nodes: 200 },
     family: ALGORITHMS,
   };

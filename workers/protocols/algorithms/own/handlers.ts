@@ -24,9 +24,9 @@ function kindOf(message: Json | undefined): string {
   return typeof kind === 'string' ? kind.slice(0, 40) : textOf(message ?? null);
 }
 
-function noted(self: Process, { notes }: Program, key: string, args: Json): void {
+function noted(self: Process, { texts }: Program, key: string, args: Json): void {
   const slots: JsonObject = { node: self.id, ...(isObject(args) && args) };
-  const { en, zh } = notes.get(key) ?? { en: key, zh: key };
+  const { en, zh } = texts.get(key) ?? { en: key, zh: key };
   const filled = (template: string): string =>
     template
       .replace(/\{(\w+)\}/g, (slot, name: string) => (Object.hasOwn(slots, name) ? textOf(slots[name]!) : slot))

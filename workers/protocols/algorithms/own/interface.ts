@@ -25,7 +25,7 @@ export type Self<Message = unknown> = Pick<
   setTimer(timer: string, delay: Duration, background?: boolean): void;
   /** Replaces what `start` gets as `disk` after a crash. */
   persist(disk: unknown, synced?: boolean): void;
-  /** Says what happened, as the step's caption: a key of `notes` with the values of its slots, or the sentence itself. */
+  /** Says what happened, as the step's caption: a key of `texts` with the values of its slots, or the sentence itself. */
   note(key: string, args?: { readonly [slot: string]: unknown }): void;
 };
 
@@ -61,8 +61,11 @@ export type ProtocolDefinition<State = Config, Message = Config> = Pick<
     readonly metrics?: { readonly [name: string]: (states: States<State>, config: Config) => number | null };
     /** Switches that `self.bug` reads, each with the rule that it breaks. */
     readonly bugs?: { readonly [name: string]: Words };
-    /** Sentences for `self.note`, with slots such as `{count}`; `{node}` is the node itself. */
-    readonly notes?: { readonly [key: string]: Words };
+    /**
+     * Sentences for `self.note`, with slots such as `{count}`; `{node}` is the node itself. Under the name of an
+     * invariant, a metric or a setting: what the page calls it.
+     */
+    readonly texts?: { readonly [key: string]: Words };
     /** A few words beside the node. */
     label?(state: State): string | number | null;
     /** How the node is drawn. */
