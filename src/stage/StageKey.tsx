@@ -6,7 +6,14 @@ import { sessionNames } from '../run/state/session-names.ts';
 import { Glyph } from '../base/protocols/Glyph.tsx';
 import { lazyComponent } from '../base/ui/lazy-component.tsx';
 import { PHONE } from '../base/ui/useMedia.ts';
-import { glyphOf, marksOf, messageName, visibleMessageOf, appearanceOf } from '../base/protocols/appearance.ts';
+import {
+  glyphOf,
+  marksOf,
+  messageName,
+  visibleMessageOf,
+  appearanceOf,
+  isAlgorithm,
+} from '../base/protocols/appearance.ts';
 import type { MessageGlyph, MessageMarks } from '../../workers/core/model/presentation/appearance.ts';
 import type { EventChunk } from '../../workers/service/contract.ts';
 import type { Session } from '../run/state/types.ts';
@@ -240,6 +247,17 @@ function laneLinesOf(lines: readonly KeyLine[], { refused }: Seen): readonly Key
     .flatMap((line) => (refused.has(line.kind) ? [line, { ...line, marks: { refused: true } }] : [line]));
 }
 
+const UNDECLARED_MAX = 6;
+
+/** The first kinds that have been met of a protocol that declares none. */
+function undeclaredLinesOf(process: string, kinds: Seen['kinds']): readonly KeyLine[] {
+  return [...kinds]
+    .filter((name) => name.startsWith(`${process} `))
+    .slice(0, UNDECLARED_MAX)
+    .map((name) => name.slice(process.length + 1))
+    .map((kind) => ({ process, kind, glyph: glyphOf(kind, process), marks: plain }));
+}
+
 /**
  * One line for kinds that look alike, in the order of their protocols; a kind that was met both with and without
  * something in it has two.
@@ -253,6 +271,7 @@ function linesOf(session: Session, { kinds, empty }: Seen, cluster: boolean): re
     (a, b) => Number(appearanceOf(a)?.streams ?? false) - Number(appearanceOf(b)?.streams ?? false),
   );
   for (const protocol of protocols) {
+    if (isAlgorithm(protocol)) lines.set(protocol, undeclaredLinesOf(protocol, kinds));
     for (const [kind, glyph] of Object.entries(appearanceOf(protocol)?.glyphs ?? {})) {
       const look = JSON.stringify(glyph);
       const name = `${protocol} ${kind}`;

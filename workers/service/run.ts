@@ -99,9 +99,12 @@ export class Run {
     const fixed = entries.some(({ view }) => view.recorded);
     const behaviours = behavioursOf(scenario, this.registry);
     const warnings = warningsOf(scenario, this.registry);
+    const { texts, code } = entries.find((entry) => entry.texts) ?? {};
     return {
       scenario,
       warnings,
+      ...(texts && { texts }),
+      ...(code && { codeLines: code.keys }),
       ...(fixed && { fixed }),
       bugs,
       subject: headlineOf(scenario, protocolsOf(scenario, this.registry)).subject,

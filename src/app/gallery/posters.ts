@@ -16,7 +16,7 @@ import { BRANCHES_MAX, HORIZONS_MAX } from '../../../workers/core/model/recordin
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
-import { appearanceOf, kindsIn } from '../../base/protocols/appearance.ts';
+import { appearanceOf, kindsIn, loadAppearances } from '../../base/protocols/appearance.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 
 /**
@@ -57,10 +57,11 @@ async function pictureOf(
   ) => Promise<{ readonly branch: BranchId; readonly event: number; readonly result?: Measures | null }>,
 ): Promise<Poster | null> {
   if (!opened.ok) return null;
-  const { run } = opened.value;
+  const { run, scenario } = opened.value;
+  await loadAppearances(scenario.processes.map(({ protocol }) => protocol));
   const { branch, event, result = null } = await where(opened.value);
   const chunk = await simulator.chunk({ run, branch, first: event + 1, length: 1, watch: null }, 'ahead');
-  const isFew = opened.value.scenario.topology.nodes.length <= FEW_NODES;
+  const isFew = scenario.topology.nodes.length <= FEW_NODES;
   const story = isFew
     ? await simulator.chunk({ run, branch, first: 0, length: SEQUENCE_EVENTS, watch: null }, 'ahead')
     : null;

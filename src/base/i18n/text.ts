@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { preferences, type Language } from '../preferences/preferences.ts';
-import { loadAppearances } from '../protocols/appearance.ts';
+import { folderOfProtocol, loadAppearances } from '../protocols/appearance.ts';
 import { eagerTexts, importDeferredTexts, importEagerTexts, importProtocolTexts } from './catalogue.ts';
 import type { RuntimeKey, TextKey } from './keys.ts';
 import { parseTemplate, type TemplatePiece } from './markup.ts';
@@ -15,10 +15,17 @@ export type Translate = (key: TextKey, args?: NoteArgs, names?: DisplayNames) =>
 /**
  * The texts that are loaded, and the current language. English is the fallback for a text that Chinese lacks.
  */
-type Catalogue = { readonly language: Language; readonly en: Texts; readonly zh: Texts };
+type Catalogue = {
+  readonly language: Language;
+  readonly en: Texts;
+  readonly zh: Texts;
+  readonly algorithm: { readonly [language in Language]: Texts };
+};
+
+const noTexts: Catalogue['algorithm'] = { en: {}, zh: {} };
 
 /** Made when the module loads, so that code outside React can translate at once. */
-const catalogue = createStore<Catalogue>(() => ({ language: 'en', en: eagerTexts, zh: {} }));
+const catalogue = createStore<Catalogue>(() => ({ language: 'en', en: eagerTexts, zh: {}, algorithm: noTexts }));
 
 /**
  * Keeps the texts in the preferred language, without a reload, and has the document say in which they are.
@@ -63,9 +70,20 @@ export function onLanguage(changed: () => void): () => void {
 /** Loads the texts and the appearance of these protocols, before their runs are shown; without a list, of all. */
 export async function loadProtocols(protocols?: readonly string[]): Promise<void> {
   await addTexts(`protocols ${protocols?.join() ?? '*'}`, async (language) => {
-    const [texts] = await Promise.all([importProtocolTexts(language, protocols), loadAppearances(protocols)]);
+    const folders = protocols?.map(folderOfProtocol);
+    const [texts] = await Promise.all([importProtocolTexts(language, folders), loadAppearances(protocols)]);
     return texts;
   });
+}
+
+/**
+ * Adds the texts that a run's algorithm brings along; those of its earlier drafts stay, for undo. They hide the page's
+ * texts of the same keys, so a run without an algorithm removes them.
+ */
+export function setAlgorithmTexts(texts: Catalogue['algorithm'] | undefined): void {
+  const { en, zh } = catalogue.getState().algorithm;
+  const algorithm = texts ? { en: { ...en, ...texts.en }, zh: { ...zh, ...texts.zh } } : noTexts;
+  if (algorithm !== catalogue.getState().algorithm) catalogue.setState({ algorithm });
 }
 
 let deferredLoad: Promise<void> | null = null;
@@ -100,8 +118,8 @@ export function hasText(key: string): key is RuntimeKey {
 
 /** The first of these keys that has a text in the language that is read, else in English. */
 function written(keys: readonly string[]): string | undefined {
-  const { language, en, zh } = catalogue.getState();
-  for (const texts of language === 'zh' ? [zh, en] : [en]) {
+  const { language, en, zh, algorithm } = catalogue.getState();
+  for (const texts of language === 'zh' ? [algorithm.zh, zh, en] : [algorithm.en, en]) {
     const key = keys.find((name) => Object.hasOwn(texts, name));
     if (key !== undefined) return texts[key];
   }

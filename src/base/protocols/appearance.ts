@@ -18,13 +18,28 @@ const modules = import.meta.glob<ViewModule>('/workers/protocols/**/view.ts');
 /** The protocol of a view: the name of its folder. */
 const protocolOf = (path: string): string => path.split('/').at(-2) ?? '';
 
+const folders = new Set(Object.keys(modules).map(protocolOf));
+/** Has the appearance and the texts of all protocols that are written with the public interface. */
+const ALGORITHM_FOLDER = 'own';
+
+/** The folder with a protocol's appearance and texts. */
+export function folderOfProtocol(protocol: string): string {
+  return folders.has(protocol) ? protocol : ALGORITHM_FOLDER;
+}
+
+/** Whether a protocol is written with the public interface, and so declares no kinds of messages. */
+export function isAlgorithm(protocol: string): boolean {
+  return folderOfProtocol(protocol) === ALGORITHM_FOLDER;
+}
+
 /** The appearances that are loaded, by protocol. */
 const views = new Map<string, Partial<AnyProtocolAppearance>>();
 
 /** Loads the appearances of these protocols, before their runs are drawn; without a list, those of all protocols. */
 export async function loadAppearances(protocols?: readonly string[]): Promise<void> {
+  const needed = protocols?.map(folderOfProtocol);
   const wanted = Object.entries(modules).filter(
-    ([path]) => !views.has(protocolOf(path)) && (!protocols || protocols.includes(protocolOf(path))),
+    ([path]) => !views.has(protocolOf(path)) && (!needed || needed.includes(protocolOf(path))),
   );
   await Promise.all(
     wanted.map(async ([path, load]) => {
@@ -34,6 +49,7 @@ export async function loadAppearances(protocols?: readonly string[]): Promise<vo
       if (view) views.set(protocolOf(path), view);
     }),
   );
+  for (const name of protocols?.filter(isAlgorithm) ?? []) views.set(name, views.get(ALGORITHM_FOLDER) ?? {});
 }
 
 /** A protocol's appearance; undefined until it is loaded. */

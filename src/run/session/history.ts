@@ -3,7 +3,14 @@
  * moves no playhead.
  */
 import type { StoreApi } from 'zustand/vanilla';
-import type { BranchEdit, BranchId, BranchInfo, EventChunk, Simulator } from '../../../workers/service/contract.ts';
+import type {
+  BranchEdit,
+  BranchId,
+  BranchInfo,
+  EventChunk,
+  RunFacts,
+  Simulator,
+} from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Drawing } from '../../../workers/core/model/placement.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -17,7 +24,7 @@ export type HistoryOptions = {
   readonly screen: Screen;
   readonly load: (branch: BranchId, event: number) => Promise<EventChunk>;
   /** Brings what the protocols of a scenario say, before anything of their run is shown. */
-  readonly loadProtocolsOf: ((scenario: Scenario) => Promise<void>) | undefined;
+  readonly loadProtocolsOf: ((facts: RunFacts) => Promise<void>) | undefined;
 };
 
 /** Something else that runs has a speed of its own at which it can be followed. */
@@ -125,7 +132,7 @@ export class RunHistory {
       return null;
     }
     const info = answer.value;
-    if (info.facts) await loadProtocolsOf?.(info.facts.scenario);
+    if (info.facts) await loadProtocolsOf?.(info.facts);
     this.turnTo(info.branch, {
       branches: [...this.state.branches, info],
       undone: [],

@@ -9,6 +9,7 @@ import type {
   EventChunk,
   ChunkRequest,
   ChunkSlot,
+  RunFacts,
   RunInfo,
   Simulator,
   Task,
@@ -39,7 +40,7 @@ export type SessionOptions = {
   /** It is put where it belongs by whoever opens it, instead of playing from its opening. */
   readonly waits?: boolean;
   /** Brings what the protocols of a scenario say, before anything of their run is shown. */
-  readonly loadProtocolsOf?: (scenario: Scenario) => Promise<void>;
+  readonly loadProtocolsOf?: (facts: RunFacts) => Promise<void>;
 };
 
 /** Events a chunk, and chunks that are kept: fewer in a large network, where each picture and each event is larger. */

@@ -3,7 +3,7 @@ import type { HeadlineSubject } from '../model/headline.ts';
 import type { ChartTab } from '../model/presentation/chart.ts';
 import type { NoteArgs } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
-import type { BugSwitch } from '../model/protocol.ts';
+import type { BugSwitch, ProtocolEntry } from '../model/protocol.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { BranchEdit, BranchId } from './branch.ts';
@@ -68,6 +68,10 @@ export type RunFacts = {
   readonly belowSubject?: readonly string[];
   /** The load of each link is drawn as the link's width. */
   readonly loads?: boolean;
+  /** The texts of a protocol that has no text files. */
+  readonly texts?: NonNullable<ProtocolEntry['texts']>;
+  /** The first and last line of each handler and check in the scenario's code. */
+  readonly codeLines?: NonNullable<ProtocolEntry['code']>['keys'];
   /** Each protocol's behaviour version (`Protocol.behaviour`), by protocol name. */
   readonly behaviours: Recording['behaviours'];
 };
