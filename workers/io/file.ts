@@ -1,7 +1,9 @@
 import type { Recording } from '../core/contract/types.ts';
 import { isHar, readHar } from './captures/har.ts';
 import { readCapture } from './captures/read.ts';
-import { isShiViz, readShiViz } from './captures/shiviz.ts';
+import { readShiViz } from './captures/shiviz.ts';
+import { isShiViz } from './captures/shiviz-events.ts';
+import { traceFormatOf, type TraceFormat } from './traces/detect.ts';
 import type { Json } from '../core/util/json.ts';
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
@@ -19,6 +21,8 @@ import { parseXml } from './text/xml.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import { registryFor } from './scenarios/needs.ts';
 import { isCompose, isDefinitions, textFormatOf, type ConfigFormat } from './configs/detect.ts';
+import { networkFormatOf, type NetworkFormat } from './graphs/detect.ts';
+import { isAccessLog } from './scenarios/access-log.ts';
 import { isCodeFile, isShortDocument, isShortText } from './scenarios/short/detect.ts';
 
 /**
@@ -42,6 +46,8 @@ type Parsed =
   /** A scenario in the short form, as YAML or JSON. */
   | { readonly kind: 'short'; readonly text: string }
   | { readonly kind: 'code'; readonly text: string }
+  | { readonly kind: 'traces'; readonly format: TraceFormat; readonly spans: Json }
+  | { readonly kind: 'network'; readonly format: NetworkFormat; readonly text: string }
   | { readonly kind: 'config'; readonly format: ConfigFormat; readonly text: string };
 
 /** The file's name without folders and ending, for what has no name of its own. */
@@ -52,6 +58,12 @@ function baseName(name: string): string {
 /** An object a line, as Neo4j exports graphs, as one list. No text in JSON holds the end of a line. */
 function listOfLines(text: string): string {
   return /^\s*\{.*\}[ \t]*\r?\n\s*\{/.test(text) ? `[${text.replace(/\}([ \t]*\r?\n\s*)\{/g, '},$1{')}]` : text;
+}
+
+/** Some files are read, but not by opening them. */
+function refusal(text: string, otherwise: 'file.unknown-document' | 'file.unknown-format'): InputError {
+  if (/\s:invoke\s|"type":\s*":?invoke"/.test(text)) return new InputError('file.history');
+  return new InputError(isAccessLog(text) ? 'file.access-log' : otherwise);
 }
 
 function parseJsonFile(written: string, name: string): Parsed {
@@ -67,6 +79,8 @@ function parseJsonFile(written: string, name: string): Parsed {
       return { kind: 'scenario', document };
     }
   }
+  const format = traceFormatOf(document);
+  if (format) return { kind: 'traces', format, spans: document };
   // Ids may be numbers that only text holds exactly.
   if (isNodeLink(document)) {
     return {
@@ -77,7 +91,7 @@ function parseJsonFile(written: string, name: string): Parsed {
       ),
     };
   }
-  throw new InputError('file.unknown-document');
+  throw refusal(written, 'file.unknown-document');
 }
 
 function readXml(text: string, name: string): Graph {
@@ -90,6 +104,9 @@ function readXml(text: string, name: string): Graph {
 /** How saved scenarios and recordings begin. */
 const SAVED_START = /^\s*\{\s*"(netsplit|\$schema|version)"/;
 
+/** `[12:00:00.001] INFO`: no list of JSON has text behind it. */
+const LOG_START = /^\[[^\]\n{["]+\](?!\s*$)/;
+
 function parseFile(fileName: string, bytes: Uint8Array): Parsed {
   const head = new TextDecoder().decode(bytes.subarray(0, 100));
   if (head.startsWith('{"netsplitRuns"')) throw new InputError('file.runs');
@@ -100,10 +117,13 @@ function parseFile(fileName: string, bytes: Uint8Array): Parsed {
   if (isCodeFile(fileName)) return { kind: 'code', text };
   const start = text.slice(0, 10_000).trimStart();
   if (start.startsWith('<')) return { kind: 'graph', graph: readXml(composed(text), baseName(fileName)) };
+  const network = networkFormatOf(fileName, start, text);
+  if (network) return { kind: 'network', format: network, text };
   if (isCompose(text)) return { kind: 'config', format: 'compose', text };
   if (isShortText(fileName, start)) return { kind: 'short', text };
-  if (start.startsWith('{') || start.startsWith('[')) return parseJsonFile(text, baseName(fileName));
-  if (/^(strict\s+)?(di)?graph\b[^[{]*\{/i.test(start)) throw new InputError('file.graphviz');
+  if (start.startsWith('{') || (start.startsWith('[') && !LOG_START.test(start))) {
+    return parseJsonFile(text, baseName(fileName));
+  }
   if (/(^|\s)graph\s*\[/i.test(start) || /\.gml$/i.test(fileName)) {
     return { kind: 'graph', graph: readGml(composed(text), baseName(fileName)) };
   }
@@ -112,14 +132,12 @@ function parseFile(fileName: string, bytes: Uint8Array): Parsed {
   if (format) return { kind: 'config', format, text };
   // What stands before the JSON is named with its place.
   if (/\.json$/i.test(fileName)) parseJson(text);
-  throw new InputError('file.unknown-format');
+  throw refusal(text, 'file.unknown-format');
 }
 
 function validatedFile(parsed: Parsed, registry: Registry): Opened {
-  if (parsed.kind === 'short' || parsed.kind === 'code' || parsed.kind === 'config') {
-    throw new InputError('file.unknown-format');
-  }
-  if (!('document' in parsed)) return parsed;
+  if (parsed.kind === 'graph' || parsed.kind === 'capture') return parsed;
+  if (!('document' in parsed)) throw new InputError('file.unknown-format');
   if (parsed.kind === 'scenario') return { kind: 'scenario', scenario: readScenario(parsed.document, registry) };
   return { kind: 'recording', recording: readRecording(parsed.document, registry) };
 }
@@ -155,6 +173,14 @@ export async function loadFile(
     ]);
     return { kind: 'scenario', scenario: expandShort({ code: parsed.text }, registry).scenario };
   }
+  if (parsed.kind === 'traces') {
+    const { readTraces } = await import('./traces/read.ts');
+    return { kind: 'capture', scenario: readTraces(parsed.spans, parsed.format, baseName(fileName)) };
+  }
+  if (parsed.kind === 'network') {
+    const { readNetwork } = await import('./networks.ts');
+    return { kind: 'graph', graph: await readNetwork(parsed.format, composed(parsed.text), baseName(fileName)) };
+  }
   if (parsed.kind === 'config') {
     const [{ readConfig }, registry] = await Promise.all([import('./configs/read.ts'), catalog.registry()]);
     return { kind: 'scenario', scenario: readConfig(parsed.format, parsed.text, fileName, registry) };
@@ -188,7 +214,11 @@ export function savedFile(document: Json, registry: Registry): Uint8Array<ArrayB
 
 /** @throws InputError when the file holds something else */
 export function openGraph(fileName: string, bytes: Uint8Array, registry: Registry): Graph {
-  const opened = openFile(fileName, bytes, registry);
+  return asGraph(openFile(fileName, bytes, registry));
+}
+
+/** @throws InputError when the file holds something else */
+export function asGraph(opened: Opened): Graph {
   if (opened.kind === 'graph') return opened.graph;
   throw new InputError('file.no-graph', { kind: opened.kind });
 }

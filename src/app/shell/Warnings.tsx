@@ -4,6 +4,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import { Comparison } from './Comparison.tsx';
 
 /**
  * What a person should know of the scenario that runs. A kind of warning that was put away stays away while the network
@@ -14,10 +15,20 @@ export function Warnings({ warnings }: { readonly warnings: readonly Problem[] }
   const [read, setRead] = useState<readonly string[]>([]);
   const unread = warnings.filter((warning) => !read.includes(kindOf(warning)));
   if (unread.length === 0) return null;
+  const flows = unread.filter(({ key }) => key === 'warning.compared');
+  const others = unread.filter((warning) => !flows.includes(warning));
+  const sentences = <p>{others.map(({ key, args }) => text(runtimeKey(key), args)).join(' ')}</p>;
   return (
     <div className="trouble" role="alert">
       <Icon name="warning" />
-      <p>{unread.map(({ key, args }) => text(runtimeKey(key), args)).join(' ')}</p>
+      {flows.length > 0 ? (
+        <div className="compared">
+          <Comparison flows={flows} />
+          {sentences}
+        </div>
+      ) : (
+        sentences
+      )}
       <IconButton icon="close" name={text('kit.close')} onClick={() => setRead([...read, ...unread.map(kindOf)])} />
     </div>
   );

@@ -9,6 +9,7 @@ import type { Verdict } from '../../core/linearizability/register-search.ts';
 import { canonicalText } from '../../io/text/canonical.ts';
 import { parseJson } from '../../io/text/json-text.ts';
 import { isList, type Value } from '../history/entry.ts';
+import { warn } from './warnings.ts';
 import { readHistory, type HistoryFile } from '../history/file.ts';
 import { wholeNumber } from '../system/input.ts';
 import { jsonText, table } from '../system/terminal.ts';
@@ -116,12 +117,17 @@ function typedValue(text: string): Value {
 export async function check(name: string, options: CheckOptions, terminal: Terminal): Promise<number> {
   const steps = options.steps === undefined ? STEPS_MAX : wholeNumber('--steps', options.steps);
   const file = readHistory(name, (line) => terminal.progress?.(`reading line ${line}`));
+  const warnings = warn(file.warnings, terminal);
   const initial = options.initial === undefined ? null : typedValue(options.initial);
   const progress = (done: number, all: number): void => terminal.progress?.(`judging key ${done + 1} of ${all}`);
   const judged = judgeHistory(file.operations, steps, file.values.numberOf(initial), progress);
   const verdict = verdictOf(judged);
   const keys = judged.map((key) => resultOf(file, key));
   const operations = file.operations.length;
-  await terminal.write(options.json ? jsonText({ verdict, operations, keys }) : textOf(verdict, operations, keys));
+  await terminal.write(
+    options.json
+      ? jsonText({ verdict, operations, keys, ...(warnings.length > 0 && { warnings }) })
+      : textOf(verdict, operations, keys),
+  );
   return verdict === 'linearizable' ? 0 : 1;
 }

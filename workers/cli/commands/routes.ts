@@ -1,5 +1,5 @@
 import { setFlagsFromString } from 'node:v8';
-import { openGraph } from '../../io/file.ts';
+import { asGraph } from '../../io/file.ts';
 import { findNode, scenarioOf } from '../../io/scenarios/graph-scenario.ts';
 import type { Graph } from '../../io/graphs/graph.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
@@ -11,7 +11,7 @@ import type { Violation } from '../../core/model/invariant.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { kernelOf, run } from './execution.ts';
-import { readFile } from '../system/input.ts';
+import { load } from '../system/input.ts';
 import { PathFinder } from './paths.ts';
 import type { RouteLine } from './paths.ts';
 import { prepared } from './prepare.ts';
@@ -227,8 +227,8 @@ export async function routes(
   const registry = await routingRegistry(protocol, catalog);
   if (protocol === 'link-state') setFlagsFromString(`--heap-growing-percent=${GARBAGE}`);
   const costDivide = divisorOf(options.costDivide);
-  const { graph, whole } = readFile(file, (name, bytes) => {
-    const read = openGraph(name, bytes, registry);
+  const { graph, whole } = await load(file, catalog, (opened) => {
+    const read = asGraph(opened);
     return {
       graph: read,
       whole: scenarioOf(

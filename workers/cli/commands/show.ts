@@ -1,4 +1,4 @@
-import { simulated } from '../../io/captures/simulate/simulate.ts';
+import { simulated } from '../../io/simulate/simulate.ts';
 import { readScenario } from '../../io/scenarios/scenario.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { findScenario } from '../system/input.ts';

@@ -1,5 +1,6 @@
 // Histories as other tools write them: docs/file-formats.md, "Histories of clients".
 import { describe, expect, test } from 'vitest';
+import { fixture } from '../../io/testing/read.ts';
 import { say, temporaryFile } from '../testing/terminal.ts';
 
 const verdictOf = async (text: string | Uint8Array, ...options: readonly string[]): Promise<string> => {
@@ -168,5 +169,21 @@ describe('as files come from elsewhere', () => {
         ),
       ),
     ).toBe('linearizable');
+  });
+});
+
+test('the whole log of a test is read, and its other lines are counted', async () => {
+  const log = lines(
+    'INFO [2024-01-31 11:59:59,000] main - jepsen.cli Test options:',
+    ' {:concurrency 2,',
+    new TextDecoder().decode(fixture('recorded/maelstrom-console.log')),
+    'INFO [2024-01-31 12:00:01,000] jepsen worker nemesis - jepsen.util :nemesis\t:info\t:start\t#object[Cut]',
+    ' {:process 0, :type :ok, :f :read, :value 9}',
+  );
+  const { out } = await say(['check', temporaryFile('jepsen.log', log), '--json']);
+  expect(JSON.parse(out)).toMatchObject({
+    verdict: 'linearizable',
+    operations: 5,
+    warnings: [{ code: 'history-lines', text: expect.stringContaining('left out: 3, from line 1') as string }],
   });
 });

@@ -7,13 +7,14 @@ import {
 } from '../../core/linearizability/history.ts';
 import { canonicalText } from '../../io/text/canonical.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
+import type { Warning } from '../../io/scenarios/warnings.ts';
 import { time, validated } from '../../io/text/validate.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { Json } from '../../core/util/json.ts';
-import { entryOf, isList, type HistoryEntry, type Value } from './entry.ts';
+import { entryOf, isList, noOperation, type HistoryEntry, type Value } from './entry.ts';
 import { withKeys, type KeyedEntry } from './keys.ts';
 import { byTime, overlapping, type Placed } from './order.ts';
-import { documentsIn, isBlank } from './text.ts';
+import { beginsLog, documentsIn, isBlank, loggedIn } from './text.ts';
 import { inFile } from '../system/input.ts';
 import { LINE_MAX, linesOf } from '../system/lines.ts';
 import { CommandError } from '../system/terminal.ts';
@@ -61,14 +62,27 @@ function entriesOfTape(document: Value): HistoryEntry[] {
   });
 }
 
+/** The lines of a log that are no operations. */
+type Skipped = { count: number; first: Placed<string> | null };
+
 /** What a file holds, with the lines in which it stands; in a list, its items count as lines. */
-function* documentsOf(file: string): Generator<Placed<Value>> {
+function* documentsOf(file: string, skipped: Skipped): Generator<Placed<Value>> {
   const lines = linesOf(file);
   let line = 0;
+  let isLog: boolean | undefined;
   for (const text of lines) {
     line += 1;
     const own = text.replace(/^\uFEFF/, '');
     if (isBlank(own)) continue;
+    isLog ??= beginsLog(own);
+    if (isLog) {
+      const logged = inLine(line, () => loggedIn(own));
+      for (const entry of logged ?? []) yield { entry, line };
+      if (logged) continue;
+      skipped.count += 1;
+      skipped.first ??= { entry: own.slice(0, 100), line };
+      continue;
+    }
     const isWhole = own.trimStart().startsWith('[');
     const documents = isWhole
       ? documentsIn('\n'.repeat(line - 1) + joined(own, lines))
@@ -163,11 +177,15 @@ function historyOf(placed: readonly Placed<KeyedEntry>[], isTape: boolean): Hist
  * Reads a history: a line an invocation or a result, or a tape, whose clients' notes are taken.
  * @throws CommandError that names file, line and key
  */
-export function readHistory(file: string, progress?: (line: number) => void): HistoryFile {
+export function readHistory(
+  file: string,
+  progress?: (line: number) => void,
+): HistoryFile & { readonly warnings: readonly Warning[] } {
   return inFile(file, () => {
     const placed: Placed[] = [];
+    const skipped: Skipped = { count: 0, first: null };
     let isTape: boolean | null = null;
-    for (const { entry: document, line } of documentsOf(file)) {
+    for (const { entry: document, line } of documentsOf(file, skipped)) {
       progress?.(line);
       const isHead: boolean =
         isTape === null && typeof document === 'object' && document !== null && 'netsplit' in document;
@@ -176,6 +194,10 @@ export function readHistory(file: string, progress?: (line: number) => void): Hi
       const entries = inLine(line, () => (isTape ? entriesOfTape(document) : [entryOf(document)]));
       for (const entry of entries) if (entry) placed.push({ entry, line });
     }
+    const { count, first } = skipped;
+    if (placed.length === 0 && first) {
+      throw new CommandError('line {line}: {problem}', { line: first.line, problem: noOperation(first.entry).message });
+    }
     if (placed.length === 0) {
       throw new CommandError(
         isTape
@@ -183,6 +205,9 @@ export function readHistory(file: string, progress?: (line: number) => void): Hi
           : 'this history is empty; one operation at least is expected',
       );
     }
-    return historyOf(withKeys(placed), isTape === true);
+    const warnings: Warning[] = first
+      ? [{ key: 'warning.history-lines', args: { read: placed.length, count, line: first.line } }]
+      : [];
+    return { ...historyOf(withKeys(placed), isTape === true), warnings };
   });
 }

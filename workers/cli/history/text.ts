@@ -26,6 +26,21 @@ function ednValues(text: string): readonly Value[] {
 /** `0 :invoke :write 1`, behind whatever a logger puts before it. */
 const logLine = /(?:^|[-:]\s)\s*(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)\s+([^\t]*)/;
 
+/** The same in the whole log of a test, where the options and the analysis have keywords too. */
+const loggedOperation = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:(\S+)\s+([^\t]*)/;
+
+/** Whether a file that begins with this line is what a logger wrote, with other lines between the operations. */
+export function beginsLog(line: string): boolean {
+  return !/^\s*(\{|#|\[\s*($|[{#\]])|\S+\s+:(invoke|ok|fail|info)\s)/.test(line);
+}
+
+/** @returns null where the line is no operation */
+export function loggedIn(line: string): readonly Value[] | null {
+  const [found, process] = loggedOperation.exec(line) ?? [];
+  if (found === undefined) return null;
+  return process === ':nemesis' ? [] : documentsIn(found);
+}
+
 /**
  * The operations that a text holds, a line or a whole list.
  * @throws InputError or CommandError where it holds none

@@ -72,7 +72,7 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
 const readSource = (file: string): string => readFile(file, (_name, bytes) => decodeText(bytes));
 
 /** Reads a file of any kind, and loads the protocols that it names. @throws CommandError */
-async function load<Value>(file: string, catalog: Catalog, take: (opened: Opened) => Value): Promise<Value> {
+export async function load<Value>(file: string, catalog: Catalog, take: (opened: Opened) => Value): Promise<Value> {
   const readBeside = async (name: string): Promise<string> => {
     const source = readSource(path.resolve(path.dirname(file), name));
     (await import('../../io/code/sources.ts')).declareOrigin(source, { file: path.basename(name) });

@@ -6,10 +6,11 @@ import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
 import { hexOf } from '../../wire/kinds/hex.ts';
 import { bytesOf } from '../../wire/kinds/utf8.ts';
-import { PACKETS_MAX } from './file.ts';
+import type { Warning } from '../scenarios/warnings.ts';
 import { MESSAGE_LINK } from './headers.ts';
 import { idOf, linkOf, nodesOf } from './hosts.ts';
 import { nameOfRequest } from './naming.ts';
+import { withoutLongPauses } from './pauses.ts';
 import { scenarioOf } from './scenario.ts';
 
 const listAt = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
@@ -45,32 +46,63 @@ export function isHar(document: Json): document is JsonObject {
   return isObject(document) && isObject(document['log']) && Array.isArray(document['log']['entries']);
 }
 
+function phasesOf(entry: Json): readonly number[] {
+  const names = ['blocked', 'dns', 'connect', 'send', 'wait', 'receive', 'ssl'];
+  const [blocked = 0, dns = 0, connect = 0, send = 0, wait = 0, receive = 0, ssl = 0] = names.map(
+    (name) => timeAt(at(entry, 'timings'), name) ?? 0,
+  );
+  const [time, sum] = [timeAt(entry, 'time'), blocked + dns + connect + send + wait + receive];
+  if (sum + ssl === 0) return [0, 0, 0, 0, time ?? 0, 0];
+  // By the standard, `ssl` is a part of `connect`. Firefox and mitmproxy write it beside, and count both in `time`.
+  const isBeside =
+    time === null
+      ? ssl > connect
+      : Math.abs(time - sum - ssl) < Math.min(ssl / 2, 1 + ssl / 10) || (ssl > connect && time > sum + ssl / 2);
+  const tls = isBeside ? ssl : Math.min(ssl, connect);
+  return [blocked, dns, isBeside ? connect : connect - tls, tls, send + wait, receive];
+}
+
+/** Chrome and Safari mark what came from a cache; of Firefox such an entry has no time and no head. */
+function isCached({ entry, phases }: Exchange): boolean {
+  const response = at(entry, 'response');
+  const transferred = timeAt(response, '_transferSize');
+  const status = timeAt(response, 'status') ?? 0;
+  if (status < 200 || status === 304 || transferred) return false;
+  const isMarked = Boolean(at(entry, '_fromCache')) || /cache/i.test(textAt(entry, '_fetchType'));
+  const isInstant = phases.every((phase) => phase === 0) && !timeAt(response, 'headersSize');
+  return isMarked || transferred === 0 || isInstant;
+}
+
+/** The bytes of a message on the wire; null where the archive does not say. */
+function transferredOf(message: Json | undefined): number | null {
+  const [head, body] = [timeAt(message, 'headersSize') ?? 0, timeAt(message, 'bodySize')];
+  const content = timeAt(at(message, 'content'), 'size') ?? 0;
+  // Firefox gives a 304 the size of the body in its cache, and counts the head in `bodySize` too.
+  const own = textAt(message, 'status') === '304' ? head : body === head + content ? body : head + (body ?? 0);
+  return Math.round(timeAt(message, '_transferSize') || (body === null && content > 0 ? 0 : own)) || null;
+}
+
+function responseSizeOf(response: Json | undefined): number {
+  const content = at(response, 'content');
+  const body = timeAt(content, 'size') ?? textAt(content, 'text').length;
+  return transferredOf(response) ?? messageOf(response, 'HTTP/1.1 200 OK', '').length + Math.round(body);
+}
+
 function exchangeOf(entry: Json, number: number): Exchange {
   const started = Date.parse(textAt(entry, 'startedDateTime'));
   const url = textAt(at(entry, 'request'), 'url');
   if (Number.isNaN(started) || !URL.canParse(url)) throw new InputError('har.entry', { number });
-  const timings = at(entry, 'timings');
-  const [blocked = 0, dns = 0, connect = 0, send = 0, wait = 0, receive = 0, ssl = 0] = [
-    'blocked',
-    'dns',
-    'connect',
-    'send',
-    'wait',
-    'receive',
-    'ssl',
-  ].map((name) => timeAt(timings, name) ?? 0);
-  const sent = started + blocked + dns + connect + send;
-  // The time of TLS is part of that of connecting.
-  const tls = Math.min(ssl, connect);
-  const phases = [blocked, dns, connect - tls, tls, send + wait, receive];
+  const phases = phasesOf(entry);
+  const [blocked = 0, dns = 0, tcp = 0, tls = 0, waiting = 0] = phases;
+  const ready = started + blocked + dns + tcp + tls;
   return {
     host: textAt(entry, '_to') || new URL(url).host,
     client: textAt(entry, '_from') || CLIENT,
     started,
     phases,
-    sent,
-    answered: sent + wait,
-    roundTrip: connect > tls ? connect - tls : null,
+    sent: ready + (timeAt(at(entry, 'timings'), 'send') ?? 0),
+    answered: ready + waiting,
+    roundTrip: tcp > 0 ? tcp : null,
     entry,
   };
 }
@@ -100,8 +132,6 @@ function packetsOf(
     `HTTP/1.1 ${status} ${textAt(response, 'statusText')}`,
     textAt(at(response, 'content'), 'text'),
   );
-  const sizeOf = (message: Json | undefined, bytes: Uint8Array): number =>
-    (timeAt(message, 'headersSize') ?? 0) + (timeAt(message, 'bodySize') ?? 0) || bytes.length;
   const when = (time: number): Nanoseconds => Math.max(0, Math.round((time - first) * MILLISECOND));
   const common = { protocol: 'http', link: MESSAGE_LINK };
   return [
@@ -112,7 +142,7 @@ function packetsOf(
       to: [idOf(host)],
       name: method,
       about: `${pathname}${search}`.slice(0, 120),
-      length: sizeOf(request, asked),
+      length: transferredOf(request) ?? asked.length,
       bytes: tags + hexOf(asked),
     },
     // A request without an answer has the status 0.
@@ -125,7 +155,7 @@ function packetsOf(
             to: [idOf(client)],
             name: status,
             about: textAt(response, 'statusText'),
-            length: sizeOf(response, told),
+            length: responseSizeOf(response),
             bytes: tags + hexOf(told),
           },
         ]
@@ -133,7 +163,51 @@ function packetsOf(
   ];
 }
 
-function requestOf({ started, phases, entry }: Exchange, first: number): Config['requests'][number] {
+const messagesOf = ({ entry }: Exchange): readonly Json[] => listAt(at(entry, '_webSocketMessages'));
+
+/** The opcode of a frame whose data the archive has in Base64 (RFC 6455, section 5.2). */
+const BINARY = 2;
+
+function framesOf(exchange: Exchange, first: number, latency: Nanoseconds): readonly Sighting[] {
+  const [client, host] = [idOf(exchange.client), idOf(exchange.host)];
+  return messagesOf(exchange).map((message) => {
+    const isSent = textAt(message, 'type') === 'send';
+    const [isBinary, data] = [timeAt(message, 'opcode') === BINARY, textAt(message, 'data')];
+    const seen = Math.max(exchange.answered, 1000 * (timeAt(message, 'time') ?? 0)) - first;
+    return {
+      time: Math.max(0, Math.round(seen * MILLISECOND) - (isSent ? 0 : latency)),
+      from: isSent ? client : host,
+      to: [isSent ? host : client],
+      protocol: 'websocket',
+      name: isBinary ? 'binary' : 'text',
+      about: isBinary ? '' : data.slice(0, 120),
+      length: isBinary ? Math.floor(0.75 * data.replace(/={1,2}$/, '').length) : bytesOf(data).length,
+    };
+  });
+}
+
+function reportOf(
+  exchanges: readonly Exchange[],
+  entries: number,
+  messages: number,
+  unmeasured: number,
+): readonly Warning[] {
+  const responses = exchanges.map(({ entry }) => at(entry, 'response'));
+  const counted = [
+    ['warning.har-no-traffic', entries - exchanges.length],
+    ['warning.har-no-delay', unmeasured],
+    ['warning.har-sizes', responses.filter((one) => timeAt(one, 'status') && transferredOf(one) === null).length],
+  ] as const;
+  return [
+    { key: 'warning.har-read', args: { requests: exchanges.length, messages } },
+    ...counted.flatMap(([key, count]) => (count > 0 ? [{ key, args: { count } }] : [])),
+  ];
+}
+
+function requestOf(
+  { started, phases, entry, client, host: server }: Exchange,
+  first: number,
+): Config['requests'][number] {
   const { pathname, host } = new URL(textAt(at(entry, 'request'), 'url'));
   const status = Math.floor(timeAt(at(entry, 'response'), 'status') ?? 0);
   return {
@@ -141,20 +215,23 @@ function requestOf({ started, phases, entry }: Exchange, first: number): Config[
     status,
     start: (started - first) * MILLISECOND,
     phases: phases.map((phase) => Math.round(phase * MILLISECOND)),
+    call: { from: idOf(client), to: idOf(server), bytes: status > 0 ? responseSizeOf(at(entry, 'response')) : 0 },
   };
 }
 
 const CLIENT = 'client';
+const REQUESTS_MAX = 50_000;
 
 /** @throws InputError that names the entry */
 export function readHar(document: JsonObject, title: string): Scenario {
   const log = document['log'];
+  const entries = listAt(at(log, 'entries')).map((entry, index) => exchangeOf(entry, index + 1));
   // Browsers also list what needed no network: data: and blob: have no host.
-  const exchanges = listAt(at(log, 'entries'))
-    .map((entry, index) => exchangeOf(entry, index + 1))
-    .filter(({ host }) => host !== '');
-  if (exchanges.length === 0) throw new InputError('har.empty');
-  if (2 * exchanges.length > PACKETS_MAX) throw new InputError('capture.too-many', { maximum: PACKETS_MAX });
+  const exchanges = entries.filter((exchange) => exchange.host !== '' && !isCached(exchange));
+  if (exchanges.length === 0) throw new InputError(entries.length === 0 ? 'har.empty' : 'har.no-traffic');
+  const messages = exchanges.flatMap(messagesOf).length;
+  const count = exchanges.length + messages;
+  if (count > REQUESTS_MAX) throw new InputError('har.too-many', { count, maximum: REQUESTS_MAX });
   const first = exchanges.reduce((least, { started }) => Math.min(least, started), Infinity);
   const hosts = [...new Set(exchanges.map(({ host }) => host))];
   const clients = [...new Set(exchanges.map((exchange) => exchange.client))].filter((name) => name !== CLIENT);
@@ -170,17 +247,26 @@ export function readHar(document: JsonObject, title: string): Scenario {
     }),
   );
   const browser = textAt(at(log, 'browser'), 'name') || textAt(at(log, 'creator'), 'name') || CLIENT;
-  return scenarioOf({
-    title,
-    nodes: [
-      ...(exchanges.some(({ client }) => client === CLIENT) ? [{ id: CLIENT, label: browser.slice(0, 40) }] : []),
-      ...nodesOf([...new Set([...clients, ...hosts])], new Map()),
-    ],
-    links: [...pairs.values()].map(({ client, host }) => linkOf(idOf(client), host, latencies.get(host)!)),
-    packets: exchanges
-      .flatMap((exchange) => packetsOf(exchange, first, latencies.get(exchange.host)!))
-      .toSorted((a, b) => a.time - b.time),
-    requests: exchanges.map((exchange) => requestOf(exchange, first)).toSorted((a, b) => a.start - b.start),
-    warnings: [],
-  });
+  return scenarioOf(
+    withoutLongPauses({
+      title,
+      nodes: [
+        ...(exchanges.some(({ client }) => client === CLIENT) ? [{ id: CLIENT, label: browser.slice(0, 40) }] : []),
+        ...nodesOf([...new Set([...clients, ...hosts])], new Map()),
+      ],
+      links: [...pairs.values()].map(({ client, host }) => linkOf(idOf(client), host, latencies.get(host)!)),
+      packets: exchanges
+        .flatMap((exchange) =>
+          [packetsOf, framesOf].flatMap((of) => of(exchange, first, latencies.get(exchange.host)!)),
+        )
+        .toSorted((a, b) => a.time - b.time),
+      requests: exchanges.map((exchange) => requestOf(exchange, first)).toSorted((a, b) => a.start - b.start),
+      warnings: reportOf(
+        exchanges,
+        entries.length,
+        messages,
+        [...latencies.values()].filter((latency) => latency === 0).length,
+      ),
+    }),
+  );
 }

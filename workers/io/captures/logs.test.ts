@@ -6,6 +6,8 @@ import { MILLISECOND } from '../../core/model/time.ts';
 import { registry } from '../../protocols/registry.ts';
 import type { Config } from '../../protocols/messaging/capture/state.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { warningsOf } from '../scenarios/warnings.ts';
+import { fixture } from '../testing/read.ts';
 
 function opened(name: string, text: string): Scenario {
   const found = openFile(name, new TextEncoder().encode(text), registry);
@@ -13,6 +15,11 @@ function opened(name: string, text: string): Scenario {
   return found.scenario;
 }
 const told = (scenario: Scenario): Config['packets'] => scenario.processes[0]!.config['packets'] as Config['packets'];
+
+const recorded = (name: string): Scenario => opened(name, new TextDecoder().decode(fixture(`recorded/${name}`)));
+const reportOf = (scenario: Scenario) =>
+  Object.fromEntries(warningsOf(scenario, registry).map(({ key, args }) => [key, args]));
+const said = (scenario: Scenario) => told(scenario).map(({ from, to, name }) => `${from} ${to[0]} ${name}`);
 
 const entry = (url: string, started: string, timings: object, status = 200): object => ({
   startedDateTime: started,
@@ -94,7 +101,44 @@ describe('an HTTP archive', () => {
     const written = JSON.stringify({ log: { ...archive.log, entries } }, (_key, value: unknown) =>
       typeof value === 'number' ? String(value) : value,
     );
-    expect(opened('shop.har', written)).toEqual(scenario);
+    expect(told(opened('shop.har', written))).toEqual(told(scenario));
+  });
+
+  test('may have the time of TLS beside that of connecting', () => {
+    const { topology, processes } = recorded('tls-beside-connect.har');
+    const [request] = processes[0]!.config['requests'] as Config['requests'];
+    expect(request!.phases.map((phase) => phase / MILLISECOND)).toEqual([0, 0, 40, 80, 50, 10]);
+    expect(topology.links[0]!.directions[0].latency).toBe(20 * MILLISECOND);
+  });
+
+  test('has no packets for what came from a cache, and says so', () => {
+    const cached = recorded('from-cache.har');
+    expect(said(cached)).toEqual(['client shop-example GET', 'shop-example client 200']);
+    expect(reportOf(cached)['warning.har-no-traffic']).toEqual({ count: 1 });
+  });
+
+  test('has the size that was transferred', () => {
+    expect(told(recorded('transfer-size.har'))[1]!.length).toBe(250_000);
+  });
+
+  test('has the messages of a WebSocket', () => {
+    expect(
+      told(recorded('websocket.har'))
+        .slice(2)
+        .map(({ from, about }) => `${from} ${about}`),
+    ).toEqual(['client tick 0', 'chat-example tick 1', 'client tick 2', 'chat-example tick 3']);
+  });
+
+  test('may gather months, whose pauses are shortened', () => {
+    const entries = [first, { ...first, startedDateTime: '2027-12-17T10:00:00.000Z' }];
+    const long = opened('x.har', JSON.stringify({ log: { entries } }));
+    expect(reportOf(long)['warning.pauses']).toEqual({ count: 1 });
+    expect(Math.round(long.horizon / MILLISECOND / 1000)).toBe(60);
+  });
+
+  test('that is too long is called an archive', () => {
+    const entries = [{ ...first, _webSocketMessages: Array.from({ length: 50_000 }, () => ({})) }];
+    expect(() => opened('x.har', JSON.stringify({ log: { entries } }))).toThrow('The HTTP archive has 50001 requests');
   });
 
   test('is refused with the number of the entry that says no time', () => {
@@ -129,6 +173,27 @@ describe('a log with vector clocks', () => {
       ['client', 'server', 'sends request', 'gets request'],
       ['server', 'client', 'sends answer', 'gets answer'],
     ]);
+  });
+
+  test.each([
+    ['bracket-first.log', ['ann bob [12:00:00.001] INFO send ping']],
+    ['clock-with-zeros.log', ['ann bob send ping']],
+    ['two-executions.log', ['ann bob send ping', 'bob ann send pong']],
+  ])('%s', (name, messages) => {
+    expect(said(recorded(name))).toEqual(messages);
+  });
+
+  test('may have text before the host, and other lines, which are counted', () => {
+    const scenario = opened(
+      'x',
+      '[INFO] [app://user/a] {"a" : 1} ping\nwarming up\n[INFO] [app://user/b] {"a" : 1, "b" : 1} got {"n":1}',
+    );
+    expect(said(scenario)).toEqual(['a b ping']);
+    expect(reportOf(scenario)['warning.log-lines']).toEqual({ count: 1 });
+  });
+
+  test('has a message from each host of which an event learns', () => {
+    expect(said(opened('x', 'a {"a":1} x\nb {"b":1} y\nc {"a":1,"b":1,"c":1} z'))).toEqual(['a c x', 'b c y']);
   });
 
   test('is refused where a host does not count its own events', () => {

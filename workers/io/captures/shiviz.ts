@@ -1,108 +1,97 @@
-/** Logs with vector clocks, as ShiViz reads them: a host with its clock, and what it did in the next line. */
-import { InputError, shown } from '../text/input-error.ts';
+/** Logs with vector clocks, as ShiViz reads them: who told whom follows from the clocks. */
+import { InputError } from '../text/input-error.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import type { Sighting } from '../../protocols/messaging/capture/state.ts';
-import { PACKETS_MAX } from './file.ts';
+import type { Warning } from '../scenarios/warnings.ts';
 import { idOf, linkOf, nodesOf } from './hosts.ts';
 import { scenarioOf } from './scenario.ts';
+import { eventsIn, type Logged } from './shiviz-events.ts';
 
-type Logged = {
-  readonly host: string;
-  readonly clock: ReadonlyMap<string, number>;
-  readonly says: string;
-  readonly line: number;
-};
-
-const LINE_END = /\r\n?|\n/;
-const CLOCK = /^\s*(\S+)\s+(\{\s*"[^{}]*\})\s*(.*)$/;
-
-export function isShiViz(text: string): boolean {
-  return text.split(LINE_END, 20).some((line) => CLOCK.test(line) && clockIn(line) !== null);
-}
-
-function clockIn(line: string): ReadonlyMap<string, number> | null {
-  try {
-    const clock: unknown = JSON.parse(CLOCK.exec(line)?.[2] ?? '');
-    const entries = Object.entries(clock ?? {});
-    return entries.length > 0 && entries.every(([, count]) => Number.isInteger(count) && count > 0)
-      ? new Map(entries)
-      : null;
-  } catch {
-    return null;
-  }
-}
-
-/** What happened stands beside the clock, in the line behind it, or in the one before. */
-function eventsOf(text: string): readonly Logged[] {
-  const lines = text.split(LINE_END);
-  const places = lines.flatMap((line, at) => (CLOCK.test(line) ? [at] : []));
-  const before = places[0]! > 0 && places.at(-1) === lines.findLastIndex((line) => line.trim() !== '');
-  return places.map((at): Logged => {
-    const [, host = '', clock = '', beside = ''] = CLOCK.exec(lines[at]!)!;
-    const read = clockIn(lines[at]!);
-    if (!read?.has(host)) throw new InputError('shiviz.clock', { line: at + 1, host, found: shown(clock) });
-    return { host, clock: read, says: (beside || lines[before ? at - 1 : at + 1] || '').trim(), line: at + 1 };
-  });
-}
+const EVENTS_MAX = 100_000;
 
 /** An event comes later than all that its clock knows of: a step each. */
 const STEP = 10 * MILLISECOND;
 
-/**
- * What one host knows of another for the first time, it was told: by a message that left after the newest event it
- * knows of.
- */
-function messagesOf(events: readonly Logged[]): readonly Sighting[] {
-  const named = new Map(events.map((event) => [`${event.host} ${event.clock.get(event.host)}`, event]));
-  const depths = new Map<Logged, number>();
-  const known = new Map<string, ReadonlyMap<string, number>>();
-  const found: Sighting[] = [];
-  for (const event of events.toSorted((a, b) => sumOf(a) - sumOf(b) || a.line - b.line)) {
-    const { host, clock, says } = event;
-    const before = known.get(host) ?? new Map<string, number>();
-    const news = [...clock].flatMap(([other, count]) =>
-      other !== host && count > (before.get(other) ?? 0) ? (named.get(`${other} ${count}`) ?? []) : [],
-    );
-    // Of those that are new, the one who told it knows all the others.
-    const teller = news.find((one) =>
-      news.every((other) => (one.clock.get(other.host) ?? 0) >= other.clock.get(other.host)!),
-    );
-    const own = named.get(`${host} ${clock.get(host)! - 1}`);
-    const depth = 1 + Math.max(own ? (depths.get(own) ?? 0) : 0, ...news.map((one) => depths.get(one) ?? 0));
-    depths.set(event, depth);
-    known.set(host, clock);
-    if (teller) {
-      found.push({
-        time: (depths.get(teller) ?? 0) * STEP,
-        from: idOf(teller.host),
-        to: [idOf(host)],
-        protocol: 'log',
-        name: teller.says.slice(0, 60) || 'message',
-        about: says.slice(0, 120),
-        length: 0,
-      });
-    }
-  }
-  return found.toSorted((a, b) => a.time - b.time);
-}
+/** Steps between two executions. */
+const PAUSE = 5;
 
 const sumOf = ({ clock }: Logged): number => [...clock.values()].reduce((sum, count) => sum + count, 0);
+const knows = (one: Logged, { host, clock }: Logged): boolean => (one.clock.get(host) ?? 0) >= clock.get(host)!;
+
+class Messages {
+  readonly packets: Sighting[] = [];
+  /** Events that clocks count and the log lacks. */
+  missing = 0;
+  #steps = 0;
+
+  /**
+   * Adds an execution behind those before. What one host knows of another for the first time, it was told: by a message
+   * that left with the newest event that it knows of.
+   */
+  add(events: readonly Logged[]): void {
+    const named = new Map(events.map((event) => [`${event.host} ${event.clock.get(event.host)}`, event]));
+    const first = this.#steps === 0 ? 0 : this.#steps + PAUSE;
+    const steps = new Map<Logged | undefined, number>();
+    const latest = new Map<string, Logged>();
+    const missing = new Set<string>();
+    const ordered = events.map((event) => ({ event, sum: sumOf(event) })).toSorted((a, b) => a.sum - b.sum);
+    for (const { event } of ordered) {
+      const before = latest.get(event.host);
+      const news = [...event.clock].flatMap(([other, count]) => {
+        if (other === event.host || count <= (before?.clock.get(other) ?? 0)) return [];
+        if (!named.has(`${other} ${count}`)) missing.add(`${other} ${count}`);
+        return named.get(`${other} ${count}`) ?? [];
+      });
+      const step = 1 + [before, ...news].reduce((most, one) => Math.max(most, steps.get(one) ?? 0), first);
+      steps.set(event, step);
+      latest.set(event.host, event);
+      this.#steps = Math.max(this.#steps, step);
+      // What another of the new events knows came by way of that one.
+      const senders = news.filter((one) => !news.some((other) => other !== one && knows(other, one)));
+      for (const sender of senders) this.#send(sender, event, steps.get(sender) ?? first);
+    }
+    this.missing += missing.size;
+  }
+
+  #send(sender: Logged, receiver: Logged, step: number): void {
+    this.packets.push({
+      time: step * STEP,
+      from: idOf(sender.host),
+      to: [idOf(receiver.host)],
+      protocol: 'log',
+      name: sender.says.slice(0, 60) || 'message',
+      about: receiver.says.slice(0, 120),
+      length: 0,
+    });
+  }
+}
 
 /** @throws InputError that names the line */
 export function readShiViz(text: string, title: string): Scenario {
-  const events = eventsOf(text);
-  if (events.length > PACKETS_MAX) throw new InputError('capture.too-many', { maximum: PACKETS_MAX });
-  const packets = messagesOf(events);
-  const hosts = [...new Set(events.map(({ host }) => host))];
+  const { executions, others } = eventsIn(text);
+  const events = executions.flat();
+  if (events.length > EVENTS_MAX) {
+    throw new InputError('shiviz.too-many', { count: events.length, maximum: EVENTS_MAX });
+  }
+  const messages = new Messages();
+  for (const execution of executions) messages.add(execution);
+  const packets = messages.packets.toSorted((a, b) => a.time - b.time);
   const pairs = new Map(
     packets.map(({ from, to: [to = ''] }) => [[from, to].toSorted().join(' '), [from, to] as const]),
   );
+  const warnings: Warning[] = [
+    { key: 'warning.log-read', args: { events: events.length, messages: packets.length } },
+    { key: 'warning.log-steps', args: {} },
+  ];
+  if (executions.length > 1) warnings.push({ key: 'warning.log-executions', args: { count: executions.length } });
+  if (others > 0) warnings.push({ key: 'warning.log-lines', args: { count: others } });
+  if (messages.missing > 0) warnings.push({ key: 'warning.log-missing', args: { count: messages.missing } });
   return scenarioOf({
     title,
-    nodes: nodesOf(hosts, new Map()),
+    nodes: nodesOf([...new Set(events.map(({ host }) => host))], new Map()),
     links: [...pairs.values()].map(([a, b]) => linkOf(a, b, STEP / 2)),
     packets,
-    warnings: [{ key: 'warning.log-steps', args: {} }],
+    warnings,
   });
 }

@@ -86,7 +86,6 @@ describe('GML', () => {
     [graph(two) + graph(two), 'Line 6, column 7: a second graph begins; a file can hold only one.'],
     [graph('node [ id 0 ] edge [ source 0 ]'), 'Line 3, column 22: found null; an id is expected, a text or a number.'],
     ['Creator "x"', 'The GML holds no graph; graph [ … ] is expected.'],
-    ['digraph { a -> b }', 'This is a Graphviz file, which is not read; Graphviz writes it as GML with: gv2gml FILE.'],
   ])('%j', (text, sentence) => {
     expect(complaint(() => open(text))).toBe(sentence);
   });

@@ -3,6 +3,9 @@ import type { Attributes } from './attributes.ts';
 /** Under which names tools keep what a node is called (plain names), the best first. */
 const labels = ['label', 'name', 'title', 'displayname', 'sharedname', 'hostname', 'shortname', 'caption'];
 
+/** Further names that say so: JGraphT's `Vertex Label`, `node_name`. */
+const otherLabels = /label$|^(node|vertex|router|switch|device|site|full|long)(name|title)$/;
+
 /** A longer label is cut: it stands in a picture. */
 const LABEL_LENGTH_MAX = 200;
 
@@ -36,7 +39,8 @@ function tellsApart(nodes: readonly Attributes[], name: string): boolean {
  * @param ids of the nodes, for those without any
  */
 export function namesOf(nodes: readonly Attributes[], ids: readonly string[]): readonly NodeNames[] {
-  const known = labels.filter((name) => tellsApart(nodes, name));
+  const names = new Set(nodes.flatMap(({ own }) => [...own.keys()].filter((name) => otherLabels.test(name))));
+  const known = [...labels, ...[...names].slice(0, labels.length)].filter((name) => tellsApart(nodes, name));
   return nodes.map((node, at) => {
     const label = known.map((name) => textOf(node, name)).find((text) => text !== null) ?? ids[at] ?? '';
     const name = textOf(node, 'name');

@@ -9,6 +9,7 @@ import { nearest } from '../text/nearest.ts';
 import { hasDecimalComma, isAmbiguous, plainCharacters, withPoint } from '../text/numeral.ts';
 import { spelledDuration, spelledTime, unitOf, type Spelled } from '../text/spelled-time.ts';
 import { tableIn, type Row } from '../text/table.ts';
+import { isAccessLog, readAccessLog } from './access-log.ts';
 
 const COLUMNS = ['time', 'key', 'work'] as const;
 
@@ -169,14 +170,24 @@ function headerError({ fields, line }: Row): InputError {
   return new InputError('trace.header', { line, found: shown(fields.join(',')) });
 }
 
+function requestsIn(text: string, clock: Clock): Traced[] {
+  if (isAccessLog(text)) {
+    return readAccessLog(text).map(({ at, client, line }) => {
+      const date = new Date(Number(at / 1_000_000n)).toJSON();
+      return request(clock.time({ at, from: '1970' }, date, line), client, null);
+    });
+  }
+  const [header, ...rows] = tableIn(text, isHeader) ?? [];
+  return header ? tabled(header, rows, clock) : listed(text, clock);
+}
+
 /**
  * The requests of a trace, in the order of their times.
  * @throws InputError that names the line
  */
 export function readTrace(text: string): readonly Traced[] {
   const clock = new Clock();
-  const [header, ...rows] = tableIn(text, isHeader) ?? [];
-  const requests = header ? tabled(header, rows, clock) : listed(text, clock);
+  const requests = requestsIn(text, clock);
   const { start } = clock;
   const counted =
     start === 0

@@ -88,9 +88,24 @@ const plain = {
   'file.encoding-broken':
     'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
   'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
-  'file.graphviz': 'This is a Graphviz file, which is not read; Graphviz writes it as GML with: gv2gml FILE.',
   'file.unknown-format':
-    'This file format is not supported. Graphs can be GraphML (.graphml), GEXF (.gexf), GML (.gml) or node-link JSON (.json); scenarios are YAML or JSON, and recordings JSON. Configurations of RabbitMQ, Kafka, nginx, HAProxy and Compose are read too.',
+    'This file format is not supported. Graphs can be GraphML, GEXF, GML, node-link JSON, DOT, Mermaid, an edge list in CSV or a lab of containerlab; scenarios are YAML or JSON, and recordings JSON. Captures, HAR, traces, and configurations of RabbitMQ, Kafka, nginx, HAProxy and Compose are read too.',
+  'file.access-log':
+    'This is an access log. It serves as the setting "trace" of a load-balancing scenario: netsplit run balance --set trace=@FILE, or "From a file…" in the settings.',
+  'file.history': 'This is a history of operations; netsplit check FILE judges it.',
+  'graph.many-edges': 'The graph has more than {maximum} links, which is the limit.',
+  'dot.syntax':
+    'Line {line}, column {column}: this Graphviz file cannot be read from here on. If Graphviz accepts it, gv2gml FILE writes it as GML.',
+  'dot.unread': 'This Graphviz file is too large or nested too deeply; gv2gml FILE writes it as GML.',
+  'mermaid.syntax': 'Line {line} of this Mermaid flowchart: found {found}; a node or a link is expected.',
+  'mermaid.type': 'This Mermaid diagram is of the type {type}; only flowcharts are read as networks.',
+  'mermaid.several': 'The file has {count} Mermaid diagrams; save the one to open as a file of its own.',
+  'edge-list.header':
+    'Line {line}: the columns are {found}; a table is read as a list of edges, with the columns source and target.',
+  'edge-list.end': 'Line {line}: the edge {found} lacks one of its two ends.',
+  'trace.access': 'Line {line} of this access log has no time of a request: {found}.',
+  'warning.history-lines':
+    'Lines of the log that were read as operations of clients: {read}. Other lines, which were left out: {count}, from line {line} on.',
   'config.no-servers': 'The file has no {block} with 1 to {maximum} servers that take requests.',
   'config.nginx-syntax':
     'Line {line}, column {column}: the braces of this nginx configuration do not match, or a semicolon is missing.',
@@ -100,6 +115,20 @@ const plain = {
   'config.no-services': 'This Compose file has no service that serves requests or messages.',
   'warning.imported':
     'The {from} file says nothing about traffic: the clients, their rate, the time of work and the links are assumed.',
+  'warning.compared':
+    '{from} → {to}: recorded {rate} and {latency}; first simulated {simulatedRate} and {simulatedLatency}.',
+  'warning.guessed-workers':
+    'Guessed: each server has enough workers for the recorded load. The load at which it saturates is not known.',
+  'warning.guessed-work': 'Guessed: 1 ms of work where no answer or acknowledgement was recorded.',
+  'warning.guessed-rate': 'Guessed: one request a second from a client that was seen at one instant only.',
+  'warning.guessed-groups':
+    'Guessed from the deliveries: what consumers subscribed to, and which of them share a queue or group.',
+  'warning.guessed-producer':
+    'Guessed: the part "producer", for messages that were delivered and whose publisher was not recorded.',
+  'warning.not-simulated': 'Recorded but not simulated: {names}.',
+  'compared.flow': 'Traffic',
+  'compared.rate': 'Rate: recorded | first simulated',
+  'compared.latency': 'Mean latency: recorded | first simulated',
   'warning.left-out': 'Left out of the {from} file: {names}.',
   'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
   'file.no-graph': 'This is a {kind}, but a graph is expected: GraphML, GML or node-link JSON.',
@@ -110,6 +139,31 @@ const plain = {
 
   'har.entry': 'Entry {number} of the HTTP archive has no "startedDateTime" or no request with a "url".',
   'har.empty': 'The HTTP archive has no entries: there is nothing to show.',
+  'har.too-many':
+    'The HTTP archive has {count} requests and messages; at most {maximum} are shown. Filter the requests before you export them.',
+  'har.no-traffic': 'No entry of the HTTP archive went over the network: all came from a cache or have no host.',
+  'warning.har-read':
+    'Requests read from the HTTP archive: {requests}; WebSocket messages: {messages}. All HTTP is shown as HTTP/1.1. A delay is estimated as half of the fastest connect.',
+  'warning.har-no-traffic': 'Entries that came from a cache or have no host are left out ({count}).',
+  'warning.har-no-delay': 'Hosts to which no connection was opened have a delay of 0 ({count}).',
+  'warning.har-sizes': 'Responses without a transferred size count with the size of their content ({count}).',
+  'shiviz.too-many': 'The log has {count} events; at most {maximum} are shown.',
+  'warning.log-read': 'Events read from the log: {events}; messages inferred from their clocks: {messages}.',
+  'warning.log-executions': 'The log has {count} executions, which are shown one after the other.',
+  'warning.log-lines': 'Lines that belong to no event are left out ({count}).',
+  'warning.log-missing': 'Clocks count events that the log lacks ({count}), so messages may be missing.',
+  'spans.zipkin-1': 'These spans have the format of Zipkin’s API version 1; export them from /api/v2.',
+  'spans.empty': 'This {format} file has no span with a time.',
+  'spans.too-many': 'The file has {count} spans; at most {maximum} are shown. Export fewer traces.',
+  'warning.spans-read':
+    'Read from the {format} file: spans {spans}, traces {traces}, calls and messages between services {calls}. A delay is estimated from the spans of caller and callee, and is 0 without both. Sampled traces show only a part of the load.',
+  'warning.spans-left-out':
+    'Spans that repeat another, have no time or are their own ancestors are left out ({count}).',
+  'warning.spans-orphans': 'Spans whose parent is not in the file begin a trace of their own ({count}).',
+  'warning.spans-skewed': 'Spans that lay outside their caller’s were moved, as their clocks must differ ({count}).',
+  'warning.pauses': 'Pauses of more than a day are shortened to a minute ({count}).',
+  'containerlab.template':
+    'Line {line}: this containerlab file is a Go template; open the topology that containerlab renders from it.',
   'shiviz.clock': 'Line {line}: the clock of {host} is {found}; it has to count the events of {host} itself.',
   'warning.log-steps':
     'A log with vector clocks records only the causal order of events, so the times shown here are step numbers.',

@@ -91,6 +91,7 @@ export const texts = {
   'system.setting.parallel': 'Call in parallel',
   'system.setting.async': 'Call asynchronously',
   'system.setting.blocking': 'Worker blocks in calls',
+  'system.setting.callShares': 'Share of requests for each call',
   'system.setting.fanOut': 'Fan-out',
   'system.setting.policy': 'Policy',
   'system.setting.weights': 'Weights',

@@ -89,6 +89,7 @@ export const texts = {
   'system.setting.parallel': '并行调用',
   'system.setting.async': '异步调用',
   'system.setting.blocking': '调用时占用线程',
+  'system.setting.callShares': '各调用所占的请求比例',
   'system.setting.fanOut': '扇出数',
   'system.setting.policy': '策略',
   'system.setting.weights': '权重',

@@ -15,6 +15,7 @@ import { linksObject, readLinks } from './links.ts';
 import { Names, readNodes, readRegions } from './nodes.ts';
 import { isList, itemsOf, picked, Reader, type Finding, type Path } from './reader.ts';
 import { entriesOfRun, readRun, runnablesOf, type Running } from './run.ts';
+import { recordedKey, recordedWarnings } from './recorded.ts';
 import { readSettings } from './values.ts';
 import { laidOut } from './layout.ts';
 import { PartChanges, partParameters, readPartRegions, readParts, type System } from './parts.ts';
@@ -36,6 +37,7 @@ export const plainKeys = {
     fields: { from: { type: 'text' }, leftOut: { type: 'text', list: true, optional: true } },
     default: null,
   },
+  recorded: recordedKey,
 } as const satisfies Settings;
 
 export const openingKeys = {
@@ -181,6 +183,7 @@ function warningsOf(document: JsonObject, names: Names, { interventions, horizon
   const late = interventions.filter(({ at }) => at.time > horizon).length;
   return [
     ...importWarnings(document),
+    ...recordedWarnings(document['recorded']),
     ...(isObject(links) && 'between' in links && hasOneRegion
       ? [{ key: 'warning.one-region', args: {} } as const]
       : []),

@@ -43,9 +43,26 @@ const request = {
   name: { type: 'text' },
   /** 0 where no response came. */
   status: { type: 'integer', minimum: 0 },
+  /** Shown in place of the status, where a span has none. */
+  outcome: { type: 'text', optional: true },
   start: { type: 'duration', maximum: TIME_MAX },
   /** Queued, DNS, TCP, TLS, sending and waiting, receiving. */
   phases: { type: 'duration', list: true, maximum: TIME_MAX },
+  /** Of an archive or a trace, whose packets have no connections: who asked whom, or gave or got a message. */
+  call: {
+    type: 'object',
+    optional: true,
+    fields: {
+      from: { type: 'node' },
+      arrow: { type: 'text', choices: ['calls', 'publishes', 'consumes'], optional: true },
+      /** The server or the broker, and its kind of part. */
+      to: { type: 'node' },
+      kind: { type: 'text', optional: true },
+      bytes: { type: 'integer', minimum: 0, optional: true },
+      topic: { type: 'text', optional: true },
+      group: { type: 'text', optional: true },
+    },
+  },
 } as const;
 
 /** A sentence of `workers/io/text/`, and what fills its slots. */

@@ -19,7 +19,7 @@ const looks: readonly Pick<Span, 'kind' | 'text'>[] = [
 /** Of a longer list, this many are shown at a time: those among which the playhead is. */
 const ROWS_MAX = 100;
 
-function rowOf({ name, status, start, phases }: Config['requests'][number], number: number): ActivityRow {
+function rowOf({ name, status, outcome, start, phases }: Config['requests'][number], number: number): ActivityRow {
   let until = start;
   const spans = looks.map((appearance, at): Span => {
     const from = until;
@@ -30,7 +30,7 @@ function rowOf({ name, status, start, phases }: Config['requests'][number], numb
   const says = [
     { key: 'capture.activity.took', args: { took: millisecondsOf(until - start) } },
     status > 0
-      ? { key: 'capture.activity.status', args: { status: String(status) } }
+      ? { key: 'capture.activity.status', args: { status: outcome ?? String(status) } }
       : { key: 'capture.activity.failed' },
   ];
   return {

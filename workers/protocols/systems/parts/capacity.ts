@@ -25,7 +25,8 @@ function needsRun(parts: readonly Part[], part: Part): boolean {
 function callsPerRequest(parts: readonly Part[], caller: Part, part: Part): number {
   const instances = instancesOf(part).length;
   if (caller.is === 'balancer') return instances / endsOf(parts, caller, 'calls').flatMap(instancesOf).length;
-  const arrows = (caller.calls ?? []).filter((name) => name === part.name).length;
+  const shares = [settingOf(caller, 'callShares') ?? []].flat();
+  const arrows = sum((caller.calls ?? []).map((name, at) => (name === part.name ? Number(shares[at] ?? 1) : 0)));
   return arrows * (part.is === 'database' ? 1 : Math.min(instances, numberOf(caller, 'fanOut') || 1));
 }
 

@@ -83,7 +83,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       writes: { ...service.writes, unit: 'share' },
       ...calling,
       timeout: { ...service.timeout, default: 10 * SECOND },
-      ...picked(service, ['parallel', 'fanOut']),
+      ...picked(service, ['parallel', 'fanOut', 'callShares']),
     },
     arrows: { calls: called, publishes: brokers },
   },
@@ -107,7 +107,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       count: count(1),
       ...working,
       ...rateLimit,
-      ...picked(service, ['parallel', 'async', 'blocking', 'fanOut']),
+      ...picked(service, ['parallel', 'async', 'blocking', 'fanOut', 'callShares']),
       ...calling,
       /** The consumer group; empty: the part's name. */
       group: { type: 'text', default: '' },

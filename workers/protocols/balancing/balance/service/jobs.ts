@@ -126,12 +126,18 @@ function callFrom(self: Process, instance: Instance, job: Job, first: number): v
   const next = parallel ? calls.length : first + 1;
   const results: (Ended | null)[] = [];
   for (let target = first; target < next; target++) results.push(...callPart(self, instance, job, target, job.id));
+  if (results.length === 0) return callFrom(self, instance, job, next);
   const refused = results.find((result) => result !== null);
   if (refused) return finish(self, instance, job, refused.outcome);
   instance.calling = tableSet(instance.calling, numberKey(job.id), { job, next, open: results.length });
 }
 
+const SHARE_STEPS = 1_000_000;
+
+/** @returns nothing where this request is not among those that make the call */
 function callPart(self: Process, instance: Instance, job: Job, target: number, waiter: number): (Ended | null)[] {
+  const share = self.config.callShares[target] ?? 1;
+  if (share < 1 && self.draw(['call', target, job.id], SHARE_STEPS) >= share * SHARE_STEPS) return [];
   const called = self.config.calls[target]!;
   const scope = scopeFor(self, job.scope, called);
   return fanOutOf(self, called, job.id).map((node) =>

@@ -50,6 +50,8 @@ export const serviceSettings = {
   responseBytes: { type: 'integer', default: 200, minimum: 0, maximum: 100_000_000 },
 
   calls: { type: 'object', list: true, fields: targetFields, default: [], fixed: true },
+  /** For each of `calls`, the share of the requests that make this call; 1 where there is none. */
+  callShares: { type: 'number', list: true, default: [], minimum: 0, maximum: 1 },
   /** All parts are called at once, not one after the other. */
   parallel: { type: 'boolean', default: false },
   /** The request is answered without waiting for its calls. */

@@ -1,11 +1,11 @@
 /** The programs around a broker that speaks AMQP, as a capture shows them. */
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
+import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
 import { distinct, handlingOf, median, rateOf, type Message, type Receipts } from './messages.ts';
-import type { Simulated } from './setting.ts';
+import type { BrokerSetup } from './setting.ts';
 
-const argument = ({ fields }: Message, name: string): Json =>
+export const argument = ({ fields }: Message, name: string): Json =>
   isObject(fields['arguments']) ? (fields['arguments'][name] ?? null) : null;
 const textOf = (value: Json): string => (typeof value === 'string' ? value : '');
 
@@ -27,7 +27,7 @@ function declared(messages: readonly Message[], kind: 'exchange' | 'queue'): rea
   return [...found.values()];
 }
 
-const receipts: Receipts = {
+export const receipts: Receipts = {
   delivery: 'basic.deliver',
   acknowledgements: ['basic.ack'],
   tagOf: (message) => argument(message, 'delivery_tag'),
@@ -37,7 +37,7 @@ const receipts: Receipts = {
 export function amqpSetting(
   messages: readonly Message[],
   latencyOf: (a: NodeId, b: NodeId) => Nanoseconds,
-): Simulated | null {
+): BrokerSetup | null {
   const published = messages.filter(({ name, sender }) => name === 'basic.publish' && sender === 'client');
   const consumed = messages.filter(({ name }) => name === 'basic.consume');
   const [broker] = [...published, ...consumed].map(({ to }) => to);
@@ -83,7 +83,8 @@ export function amqpSetting(
   const heartbeat = settled('connection.tune-ok', 'heartbeat');
   return {
     protocol: 'rabbitmq',
-    nodes: [...producers, broker, ...consumers],
+    brokers: [broker],
+    clients: [...producers, ...consumers],
     config: {
       brokers: [broker],
       producers,
@@ -100,12 +101,13 @@ export function amqpSetting(
       publishRate: rateOf(own.map(({ time }) => time)),
       publishFrom: own[0]!.time,
       messageBytes: median(sizes) ?? 0,
-      handling: consumers.map((consumer) => handlingOf(messages, consumer, latencyOf(broker, consumer), receipts)),
+      handling: consumers.map(
+        (consumer) => handlingOf(messages, consumer, latencyOf(broker, consumer), receipts) ?? MILLISECOND,
+      ),
       prefetch: settled('basic.qos', 'prefetch_count') ?? 0,
       'no-ack': argument(consumed[0]!, 'no_ack') === true,
       confirms: messages.some(({ name, sender }) => name === 'basic.ack' && sender === 'server'),
       ...(heartbeat !== null && { heartbeat: heartbeat * SECOND }),
     },
-    parameters: ['publishRate', 'handling', 'prefetch', 'heartbeat', 'no-ack'],
   };
 }

@@ -2,22 +2,34 @@
  * A cluster of Kafka with one topic and one group, as a capture shows them. How long a consumer works on a record is in
  * no packet.
  */
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { MILLISECOND } from '../../../core/model/time.ts';
-import { kafkaSettings } from '../../../protocols/brokers/kafka/settings.ts';
-import { controllersOn } from '../../../protocols/brokers/public.ts';
-import { bytesOfOctets } from '../../../wire/kinds/octets.ts';
+import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { MILLISECOND } from '../../core/model/time.ts';
+import { kafkaSettings } from '../../protocols/brokers/kafka/settings.ts';
+import { bytesOfOctets } from '../../wire/kinds/octets.ts';
 import { distinct, every, median, rateOf, type Message } from './messages.ts';
-import type { Simulated } from './setting.ts';
+import type { BrokerSetup } from './setting.ts';
 
-/** What a message says of one topic. */
-const about = (topic: Json, { fields }: Message): readonly Json[] =>
-  every(fields, 'Topic').filter((one) => every(one, 'topic_name')[0] === topic);
+/** Newer versions name a topic by its id alone. Only Metadata tells its name. */
+export function topicNames(messages: readonly Message[]): (topic: Json) => string {
+  const field = (topic: Json, name: string): string => {
+    const [value] = every(topic, name);
+    return typeof value === 'string' ? value : '';
+  };
+  const topics = messages.flatMap(({ name, fields }) => (name === 'Metadata' ? every(fields, 'Topic') : []));
+  const names = new Map(topics.map((topic) => [field(topic, 'topic_id'), field(topic, 'topic_name')]));
+  return (topic) => {
+    const id = field(topic, 'topic_id');
+    return field(topic, 'topic_name') || names.get(id) || `topic-${id.replaceAll('-', '').slice(-8)}`;
+  };
+}
 
-function producing(topic: Json, produced: readonly Message[]): JsonObject {
+/** What a message says of the topic that is simulated. */
+type About = (message: Message) => readonly Json[];
+
+function producing(about: About, produced: readonly Message[]): JsonObject {
   const { from, time, fields } = produced[0]!;
   const own = produced.filter((message) => message.from === from);
-  const batches = own.map((message) => about(topic, message));
+  const batches = own.map((message) => about(message));
   const count = Math.max(
     own.length,
     every(batches, 'batch_size').reduce<number>((sum, size) => sum + Number(size), 0),
@@ -53,16 +65,19 @@ function joining({ fields }: Message): JsonObject {
 }
 
 /** @returns null where nobody produces anything */
-export function kafkaSetting(messages: readonly Message[]): Simulated | null {
+export function kafkaSetting(messages: readonly Message[]): BrokerSetup | null {
   const requests = messages.filter(({ fields }) => 'api_version' in fields);
-  const [topic] = every(requests.find(({ name }) => name === 'Produce')?.fields ?? null, 'topic_name');
-  if (topic === undefined) return null;
+  const [first] = every(requests.find(({ name }) => name === 'Produce')?.fields ?? null, 'Topic');
+  if (first === undefined) return null;
+  const nameOf = topicNames(messages);
+  const topic = nameOf(first);
+  const about: About = ({ fields }) => every(fields, 'Topic').filter((one) => nameOf(one) === topic);
   // A follower is asked by nobody, but names itself when it fetches.
   const copying = requests.filter(({ name, fields }) => name === 'Fetch' && Number(fields['replica_id']) >= 0);
   const brokers = distinct([...requests.map(({ to }) => to), ...copying.map(({ from }) => from)]);
   const sent = (kind: string): readonly Message[] =>
     requests.filter(({ name, from }) => name === kind && !brokers.includes(from));
-  const produced = sent('Produce').filter((message) => about(topic, message).length > 0);
+  const produced = sent('Produce').filter((message) => about(message).length > 0);
   if (produced.length === 0) return null;
   const producers = distinct(produced.map(({ from }) => from));
   const joined = sent('JoinGroup').find(({ fields }) => 'session_timeout' in fields);
@@ -70,7 +85,7 @@ export function kafkaSetting(messages: readonly Message[]): Simulated | null {
     (node) => !producers.includes(node),
   );
   const partitions = every(
-    [...messages.filter(({ name }) => name === 'Metadata'), ...produced].map((message) => about(topic, message)),
+    [...messages.filter(({ name }) => name === 'Metadata'), ...produced].map((message) => about(message)),
     'Partition',
   );
   const most = (of: (partition: Json) => number): number =>
@@ -82,9 +97,8 @@ export function kafkaSetting(messages: readonly Message[]): Simulated | null {
       : 1 + followers.length;
   return {
     protocol: 'kafka',
-    nodes: [...producers, ...brokers, ...consumers],
-    hubs: brokers,
-    below: [controllersOn(brokers)],
+    brokers,
+    clients: [...producers, ...consumers],
     config: {
       brokers,
       producers,
@@ -99,9 +113,8 @@ export function kafkaSetting(messages: readonly Message[]): Simulated | null {
       'offsets.topic.replication.factor': Math.min(brokers.length, 3),
       'auto.offset.reset': 'earliest',
       handling: [MILLISECOND],
-      ...producing(topic, produced),
+      ...producing(about, produced),
       ...(joined && joining(joined)),
     },
-    parameters: ['publishRate', 'handling', 'acks', 'linger.ms', 'min.insync.replicas', 'session.timeout.ms'],
   };
 }

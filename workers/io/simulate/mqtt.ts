@@ -1,11 +1,11 @@
 /** The clients of an MQTT broker, as a capture shows them. */
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
-import { mqttSettings } from '../../../protocols/brokers/mqtt/settings.ts';
-import { matches } from '../../../protocols/shared/streams/topics.ts';
+import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { mqttSettings } from '../../protocols/brokers/mqtt/settings.ts';
+import { matches } from '../../protocols/shared/streams/topics.ts';
 import { distinct, every, handlingOf, median, rateOf, type Message, type Receipts } from './messages.ts';
-import type { Simulated } from './setting.ts';
+import type { BrokerSetup } from './setting.ts';
 
 /** A field by its path; of one that occurs several times, the first. */
 function field({ fields }: Message, ...path: readonly string[]): Json {
@@ -15,14 +15,14 @@ function field({ fields }: Message, ...path: readonly string[]): Json {
   }, fields);
 }
 
-const receipts: Receipts = {
+export const receipts: Receipts = {
   delivery: 'Publish Message',
   acknowledgements: ['Publish Ack', 'Publish Complete'],
   tagOf: (message) => field(message, 'msgid'),
 };
 
 /** What is left of a PUBLISH without topic, packet identifier and properties (MQTT 5.0, 3.3.3). */
-function payloadBytes(message: Message): number {
+export function payloadBytes(message: Message): number {
   const properties = field(message, 'properties', 'property_len');
   return (
     Number(field(message, 'len')) -
@@ -62,7 +62,7 @@ function sessionOf(connect: Message): JsonObject {
 export function mqttSetting(
   messages: readonly Message[],
   latencyOf: (a: NodeId, b: NodeId) => Nanoseconds,
-): Simulated | null {
+): BrokerSetup | null {
   const first = messages.find(({ name, sender }) => name === receipts.delivery && sender === 'client');
   if (!first) return null;
   const broker = first.to;
@@ -78,7 +78,8 @@ export function mqttSetting(
   const own = published.filter(({ from }) => from === first.from);
   return {
     protocol: 'mqtt',
-    nodes: [...producers, broker, ...consumers],
+    brokers: [broker],
+    clients: [...producers, ...consumers],
     config: {
       broker,
       producers,
@@ -98,9 +99,10 @@ export function mqttSetting(
       publishRate: rateOf(own.map(({ time }) => time)),
       publishFrom: first.time,
       messageBytes: median(published.map(payloadBytes)) ?? 0,
-      handling: consumers.map((consumer) => handlingOf(messages, consumer, latencyOf(broker, consumer), receipts)),
+      handling: consumers.map(
+        (consumer) => handlingOf(messages, consumer, latencyOf(broker, consumer), receipts) ?? MILLISECOND,
+      ),
       ...(connect && sessionOf(connect)),
     },
-    parameters: ['publishRate', 'handling', 'qos', 'subscriptionQos', 'clean', 'keepalive'],
   };
 }

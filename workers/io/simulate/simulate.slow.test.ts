@@ -1,11 +1,11 @@
 // From the capture of a run whose settings are known back to a run with the same ones.
 import { expect, test } from 'vitest';
-import { readScenario } from '../../scenarios/scenario.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
-import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { builtinScenarios, registry } from '../../../protocols/registry.ts';
-import { readCapture } from '../read.ts';
-import { captured } from '../testing/files.ts';
+import { readScenario } from '../scenarios/scenario.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import { MILLISECOND, SECOND } from '../../core/model/time.ts';
+import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { readCapture } from '../captures/read.ts';
+import { captured } from '../captures/testing/files.ts';
 import { simulated } from './simulate.ts';
 
 function settingOf(
@@ -82,7 +82,5 @@ test('Kafka gets its brokers, partitions, keys and group again', () => {
 });
 
 test('of other protocols, whoever asks goes on asking as often', () => {
-  const config = settingOf('message-page-load', 'patterns');
-  expect(config).toMatchObject({ pattern: 'point-to-point', manner: 'synchronous' });
-  expect(config['senders']).toHaveLength(1);
+  expect(settingOf('message-page-load', 'service')['clients']).toHaveLength(1);
 });

@@ -1,0 +1,45 @@
+/** The topology of a lab of containerlab (`*.clab.yml`). */
+import { isObject, type Json } from '../../core/util/json.ts';
+import { objectOf } from '../scenarios/short/reader.ts';
+import { parseYaml } from '../scenarios/short/yaml.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { placedError } from '../text/placed-error.ts';
+import { graphOf, type FoundNode, type Graph } from '../graphs/graph.ts';
+import type { FoundLink } from '../graphs/links.ts';
+import { attributesOf, isList } from '../graphs/objects.ts';
+
+/** Ends of links that are not listed among the nodes. */
+const OUTSIDE = ['host', 'mgmt-net', 'macvlan', 'vxlan', 'vxlan-stitch'];
+
+/** `r1:eth1`, or `{ node: r1, interface: eth1 }`. */
+function nodeOf(end: Json | undefined): string | undefined {
+  const name = isObject(end) ? end['node'] : end;
+  return typeof name === 'string' || typeof name === 'number' ? String(name).split(':')[0] : undefined;
+}
+
+function linksOf(written: Json, path: string): FoundLink[] {
+  const link = objectOf(written);
+  const { endpoints, endpoint, type } = link;
+  // A dummy interface leads nowhere.
+  if (type === 'dummy') return [];
+  const [source, target] = (isList(endpoints) ? endpoints : [endpoint, type]).map(nodeOf);
+  if (!source || !target) throw placedError('node-link.id', { path }, { found: shown(written) });
+  return [{ source, target, directed: false, attributes: attributesOf(link, ['vars', 'labels']), place: { path } }];
+}
+
+/** @throws InputError with the path of what is wrong */
+export function readContainerlab(text: string, fallbackName: string): Graph {
+  const template = text.split('\n').findIndex((line) => line.trimStart().startsWith('{{'));
+  if (template >= 0) throw new InputError('containerlab.template', { line: template + 1 });
+  const { name, topology } = objectOf(parseYaml(text).value);
+  const { nodes: listed, links: written } = objectOf(topology);
+  const links = (isList(written) ? written : []).flatMap((link, at) => linksOf(link, `topology.links[${at}]`));
+  const ids = new Set([...Object.keys(objectOf(listed)), ...OUTSIDE]);
+  const nodes = [...ids].map((id): FoundNode => ({
+    id,
+    attributes: new Map(),
+    place: { path: `topology.nodes.${id}` },
+    frame: !Object.hasOwn(objectOf(listed), id),
+  }));
+  return graphOf({ name: typeof name === 'string' ? name : fallbackName, nodes, links, downwards: true });
+}

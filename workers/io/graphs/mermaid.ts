@@ -1,0 +1,111 @@
+/** Flowcharts of Mermaid (mermaid.js.org/syntax/flowchart.html). Mermaid's own parser needs a browser's document. */
+import { InputError, shown } from '../text/input-error.ts';
+import { MERMAID_START } from './detect.ts';
+import type { Graph } from './graph.ts';
+import { Mentions } from './mentions.ts';
+
+const QUOTED = String.raw`"[^"]*"`;
+/** The text of a node between the brackets that give its shape. */
+const SHAPE = [
+  String.raw`[[({>]{1,3}[/\\]?\s*${QUOTED}\s*[/\\]?[\])}]{1,3}`,
+  String.raw`[[>][^\]\n]*\]{1,2}`,
+  String.raw`\([^)\n]*\){1,3}`,
+  String.raw`\{[^}\n]*\}{1,2}`,
+].join('|');
+const ID = String.raw`[\p{L}\p{N}_](?:[\p{L}\p{N}_/]|[-.:](?=[\p{L}\p{N}_]))*`;
+const NODE = new RegExp(String.raw`[ \t]*(${ID})(?:[ \t]*(${SHAPE})|@\{((?:${QUOTED}|[^}"])*)\})?(?::::[\w-]+)?`, 'uy');
+const AND = /[ \t]*&/y;
+/** `-->`, `-.-`, `<==>`, `~~~`, with a text inside (`-- 5 -->`) or behind (`-->|5|`). */
+const LINK =
+  /\s*(?:\w+@)?([<ox]?)(?:(?:--|==|-\.)(?![-=.>])([^\n]{1,500}?))??(-{2,}[>ox]|-{3,}|={2,}[>ox]|={3,}|-?\.+-[>ox]?|~{3,})(?:[ \t]*\|([^|]*)\|)?/y;
+const BETWEEN = /(?:[\s;]|%%\{[^]*?\}%%|%%.*)*/y;
+const LOOKS =
+  /(?:(?:style|classDef|class|linkStyle|click|direction)[ \t][^\n;]*|acc(?:Title|Descr)\s*(?::.*|\{[^}]*\})|end(?![\w-])|\w+@\{\s*(?:animat|curve)[^}]*\})/y;
+const SUBGRAPH = /subgraph\b[ \t]*([^\s[;]*)[^\n;]*/y;
+
+function plainText(text: string): string {
+  const inner = /"([^"]*)"/.exec(text)?.[1] ?? text.replace(/^[[({>/\\]+|[\])}/\\]+$/g, '');
+  return inner.replace(/<[^<>]*>|\bfa\w?:fa-[\w-]+|\\n|\*\*|`/g, ' ').trim();
+}
+
+class Flowchart {
+  readonly mentions = new Mentions();
+  readonly subgraphs = new Set<string>();
+  readonly #text: string;
+  #at: number;
+  #line: number;
+
+  constructor(text: string, at: number) {
+    this.#text = text;
+    this.#at = at;
+    this.#line = text.slice(0, at).split('\n').length;
+  }
+
+  read(): void {
+    while (this.#take(BETWEEN) && this.#at < this.#text.length) {
+      const subgraph = this.#take(SUBGRAPH);
+      if (subgraph) this.subgraphs.add(subgraph[1]!);
+      else if (!this.#take(LOOKS)) this.#chain();
+    }
+  }
+
+  #take(pattern: RegExp): RegExpExecArray | null {
+    pattern.lastIndex = this.#at;
+    const found = pattern.exec(this.#text);
+    this.#at += found?.[0].length ?? 0;
+    this.#line += (found?.[0] ?? '').split('\n').length - 1;
+    return found;
+  }
+
+  /** `a & b` */
+  #nodes(): readonly string[] {
+    const ids: string[] = [];
+    do {
+      const [, id, shape, data = ''] = this.#take(NODE) ?? [];
+      if (id === undefined) {
+        const [rest] = this.#text.slice(this.#at).split('\n', 1);
+        throw new InputError('mermaid.syntax', { line: this.#line, found: shown(rest) });
+      }
+      const label = shape ?? /label:\s*("[^"]*"|[^,]*)/.exec(data)?.[1];
+      this.mentions.node(id, { line: this.#line, column: 1 }, label ? [['label', plainText(label)]] : []);
+      ids.push(id);
+    } while (this.#take(AND));
+    return ids;
+  }
+
+  /** `a --> b & c --> d` */
+  #chain(): void {
+    let sources = this.#nodes();
+    for (let link = this.#take(LINK); link; link = this.#take(LINK)) {
+      const [, back, inside, arrow = '', behind] = link;
+      this.#take(BETWEEN);
+      const targets = this.#nodes();
+      const label = inside ?? behind;
+      const attributes = new Map(label === undefined ? [] : [['label', plainText(label)]]);
+      const edge = { directed: arrow.endsWith('>') && !back, attributes, place: { line: this.#line, column: 1 } };
+      // An invisible link only steers the layout.
+      for (const source of arrow.startsWith('~') ? [] : sources) {
+        for (const target of targets) this.mentions.link({ ...edge, source, target });
+      }
+      sources = targets;
+    }
+  }
+}
+
+/**
+ * Reads a flowchart, by itself or as the only diagram of a Markdown file.
+ * @throws InputError that names the line
+ */
+export function readMermaid(written: string, name: string): Graph {
+  const text = written.replace(/\r\n?/g, '\n');
+  const fences = [...text.matchAll(/^```mermaid/gm)];
+  if (fences.length > 1) throw new InputError('mermaid.several', { count: fences.length });
+  const from = fences[0]?.index ?? 0;
+  const start = MERMAID_START.exec(text.slice(from));
+  if (!start?.[1]) throw new InputError('mermaid.type', { type: start?.[2] ?? '?' });
+  const at = from + start.index + start[0].length;
+  const end = text.indexOf('\n```', at);
+  const chart = new Flowchart(end < 0 ? text : text.slice(0, end), at);
+  chart.read();
+  return chart.mentions.graph(name, chart.subgraphs);
+}

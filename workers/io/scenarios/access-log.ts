@@ -1,0 +1,85 @@
+/** The access log of a web server: the common and the combined format, or an object of JSON a line. */
+import { isObject, type Json } from '../../core/util/json.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { spelledTime } from '../text/spelled-time.ts';
+
+/** When a request came (ns since 1970), and from whom. */
+export type Access = { readonly at: bigint; readonly client: string; readonly line: number };
+
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+const LOCAL_TIME = /^\[?(\d\d)\/(\w{3})\/(\d{4})[: ](\d\d:\d\d:\d\d(?:\.\d+)?) ?([+-]\d{4})?\]?$/;
+
+/** The client, two fields about its user, the time and the request. A virtual host or a prefix may stand before. */
+const COMMON = /(?:^|\s)(\S+) \S+ \S+ \[(\d\d\/\w{3}\/\d{4}[^\]]*|\d{4}-\d\d-\d\d[^\]]*)\] (?:\S+ )?"/;
+
+/** As nginx, Caddy, Traefik, Envoy, Elastic's schema and the logs of clouds name them; the best first. */
+const TIME_KEYS = [
+  'start_time',
+  'StartUTC',
+  'msec',
+  'ts',
+  '@timestamp',
+  'timestamp',
+  'time',
+  'time_iso8601',
+  'time_local',
+];
+const CLIENT_KEYS = ['key', 'client_ip', 'clientip', 'remote_addr', 'remote_ip', 'remoteIp', 'ClientHost', 'ip'];
+
+const linesOf = (text: string, most?: number): readonly string[] => text.split(/\r\n?|\n/, most);
+
+/** The first of these keys, at the top of an entry or one level below. */
+function valueOf(entry: Json, keys: readonly string[]): string | undefined {
+  const holders = isObject(entry) ? [entry, ...Object.values(entry).filter(isObject)] : [];
+  const values = keys.flatMap((key) => holders.map((holder) => holder[key]));
+  return values.find((value) => typeof value === 'string' || typeof value === 'number')?.toString();
+}
+
+function fieldsOf(line: string): { readonly time: string | undefined; readonly client: string | undefined } {
+  if (!line.trimStart().startsWith('{')) {
+    const [, client, time] = COMMON.exec(line.slice(0, 1000)) ?? [];
+    return { time, client };
+  }
+  try {
+    const entry = JSON.parse(line) as Json;
+    return { time: valueOf(entry, TIME_KEYS), client: valueOf(entry, CLIENT_KEYS) };
+  } catch {
+    return { time: undefined, client: undefined };
+  }
+}
+
+function instantIn(time: string): bigint | null {
+  const [, day, month = '', year, clock, zone = ''] = LOCAL_TIME.exec(time) ?? [];
+  const number = String(MONTHS.indexOf(month) + 1).padStart(2, '0');
+  return spelledTime(day ? `${year}-${number}-${day}T${clock}${zone}` : time, null)?.at ?? null;
+}
+
+export function isAccessLog(text: string): boolean {
+  return linesOf(text, 5).some((line) => fieldsOf(line).time !== undefined);
+}
+
+const SECOND = 1_000_000_000n;
+
+/** A log in whole seconds would make a burst of each second, so the requests of one second are spread over it. */
+function spread(accesses: readonly Access[]): readonly Access[] {
+  if (accesses.some(({ at }) => at % SECOND !== 0n)) return accesses;
+  const counts = new Map<bigint, bigint>();
+  const places = accesses.map(({ at }) => {
+    const before = counts.get(at) ?? 0n;
+    counts.set(at, before + 1n);
+    return before;
+  });
+  return accesses.map((one, index) => ({ ...one, at: one.at + (places[index]! * SECOND) / counts.get(one.at)! }));
+}
+
+/** @throws InputError that names the line */
+export function readAccessLog(text: string): readonly Access[] {
+  const accesses = linesOf(text).flatMap((written, index) => {
+    if (/^\s*(#|$)/.test(written)) return [];
+    const { time = '', client = '' } = fieldsOf(written);
+    const at = instantIn(time);
+    if (at === null) throw new InputError('trace.access', { line: index + 1, found: shown(written) });
+    return [{ at, client, line: index + 1 }];
+  });
+  return spread(accesses);
+}

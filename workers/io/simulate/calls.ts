@@ -1,0 +1,153 @@
+/** What programs ask of each other, as a capture, an HTTP archive or a trace shows it. */
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { isObject, type Json } from '../../core/util/json.ts';
+import type { Config } from '../../protocols/messaging/capture/state.ts';
+import { kindNames, type KindName } from '../../protocols/systems/parts/kinds.ts';
+import { grouped, sum, type LatencyOf, type Message, type Segment } from './messages.ts';
+
+/** A request, or a message that a program gives to a broker or gets from it. */
+export type Call = {
+  readonly from: NodeId;
+  readonly arrow: 'calls' | 'publishes' | 'consumes';
+  /** The server or the broker, and its kind. */
+  readonly to: NodeId;
+  readonly kind: KindName;
+  readonly time: Nanoseconds;
+  /** Until the caller has its answer, or the consumer has handled the message; null where that was not seen. */
+  readonly latency: Nanoseconds | null;
+  /** Of the answer, or of the message. */
+  readonly bytes: number;
+  readonly failed?: boolean;
+  /** The topic or the routing key. */
+  readonly topic?: string;
+  /** The consumer group or the queue, where the recording names it. */
+  readonly group?: string | undefined;
+};
+
+/** A request, and its answer as far as it has come. */
+type Turn = { readonly request: Segment; answered: Nanoseconds | null; bytes: number; failed: boolean; skip: boolean };
+
+const turnOf = (request: Segment, path = ''): Turn => ({
+  request,
+  answered: null,
+  bytes: 0,
+  failed: false,
+  // A simulated balancer makes health checks of its own.
+  skip: /^\/(health[z-]?(check)?|readyz?|livez)$/.test(path),
+});
+
+const textOf = (value: Json | undefined): string => (typeof value === 'object' ? '' : String(value ?? ''));
+
+/** How a simulated service gives a database its connection back. No answer follows. */
+const isRelease = ({ name, fields }: Message): boolean =>
+  name === 'DELETE' &&
+  textOf(fields['uri']).startsWith('/connections/') &&
+  JSON.stringify(fields).includes('"service"');
+
+/** Simulated services answer in any order, and repeat the id of the request. */
+function requestIdOf({ fields: { headers } }: Message): string {
+  const pairs = Array.isArray(headers) ? (headers as readonly (readonly Json[])[]) : [];
+  return textOf(pairs.find(([name]) => /^x-(request-id|check)$/i.test(textOf(name)))?.[1]);
+}
+
+/** HTTP/1.1 answers in the order of the requests. */
+function http1Turns(segments: readonly Segment[]): readonly Turn[] {
+  const turns: Turn[] = [];
+  const waiting = new Map<Turn, string>();
+  const isEchoed = (id: string): boolean => id !== '' && [...waiting.values()].some((other) => other !== '');
+  for (const segment of segments) {
+    for (const message of segment.messages) {
+      const { method, uri, code } = message.fields;
+      const id = requestIdOf(message);
+      if (method !== undefined && !isRelease(message)) {
+        turns.push(turnOf(segment, textOf(uri)));
+        waiting.set(turns.at(-1)!, id);
+      }
+      if (!(Number(code) >= 200 || Number(code) === 101)) continue;
+      const [turn] = isEchoed(id) ? [...waiting.keys()].filter((one) => waiting.get(one) === id) : waiting.keys();
+      if (!turn) continue;
+      waiting.delete(turn);
+      Object.assign(turn, { answered: segment.time, bytes: message.length, failed: Number(code) >= 500 });
+    }
+  }
+  return turns;
+}
+
+function http2Turns(segments: readonly Segment[]): readonly Turn[] {
+  const turns = new Map<Json | undefined, Turn>();
+  for (const segment of segments) {
+    for (const { name, fields, length } of segment.messages) {
+      const headers = [fields['header']].flat().filter(isObject);
+      const header = (wanted: string): string => textOf(headers.find((one) => one['name'] === wanted)?.['value']);
+      const turn = turns.get(fields['streamid']);
+      if (!turn && name === 'HEADERS' && segment.sender === 'client') {
+        turns.set(fields['streamid'], turnOf(segment, header(':path')));
+      }
+      if (!turn || segment.sender === 'client' || (name !== 'HEADERS' && name !== 'DATA')) continue;
+      turn.answered = segment.time;
+      turn.bytes += length;
+      turn.failed ||= Number(header(':status')) >= 500 || Number(header('grpc-status')) > 0;
+    }
+  }
+  return [...turns.values()];
+}
+
+/** In any other protocol, what the client sends until the server speaks is one request. */
+function alternatingTurns(segments: readonly Segment[]): readonly Turn[] {
+  const turns: Turn[] = [];
+  const isHandshake = ({ format, messages }: Segment): boolean =>
+    format?.startsWith('tls') === true && messages.some(({ name }) => /Hello|Cipher|Exchange|Alert/i.test(name));
+  for (const segment of segments) {
+    const last = turns.at(-1);
+    if (segment.sender === 'client') {
+      if (!last || last.answered !== null || !segment.isStream) turns.push(turnOf(segment));
+      turns.at(-1)!.skip ||= isHandshake(segment);
+    } else if (last) {
+      last.answered ??= segment.time;
+      last.bytes += segment.bytes;
+    }
+  }
+  return turns;
+}
+
+/** SQL Server, Oracle, MySQL, PostgreSQL, Cassandra and MongoDB; Redis and memcached. */
+const DATABASE_PORTS = [1433, 1521, 3306, 5432, 9042, 27_017];
+const CACHE_PORTS = [6379, 11_211];
+
+function kindOf(segments: readonly Segment[]): KindName {
+  const { port } = segments[0]!;
+  if (CACHE_PORTS.includes(port)) return 'cache';
+  return DATABASE_PORTS.includes(port) || segments.some(({ messages }) => messages.some(isRelease))
+    ? 'database'
+    : 'service';
+}
+
+function callsOn(segments: readonly Segment[], latencyOf: LatencyOf): readonly Call[] {
+  const format = segments.findLast((segment) => segment.format !== null)?.format;
+  const pair = format === 'http-1.1' ? http1Turns : /^(http-2|grpc)/.test(format ?? '') ? http2Turns : alternatingTurns;
+  const kind = kindOf(segments);
+  return pair(segments).flatMap(({ request: { from, to, time }, answered, bytes, failed, skip }): Call[] => {
+    const latency = answered === null ? null : answered + latencyOf(from, to) - time;
+    return skip ? [] : [{ from, arrow: 'calls', to, kind, time, latency, bytes, failed }];
+  });
+}
+
+export function callsIn(segments: readonly Segment[], latencyOf: LatencyOf): readonly Call[] {
+  const connections = grouped(segments, ({ connection }) => connection);
+  return [...connections.values()].flatMap((own) => callsOn(own, latencyOf));
+}
+
+/** The requests of an archive or a trace, which name their ends. */
+export function listedCalls(requests: Config['requests']): readonly Call[] {
+  return requests.flatMap(({ call, start, phases, status }): Call[] => {
+    if (!call) return [];
+    const { from, to, arrow = 'calls', bytes = 0, topic = '', group } = call;
+    const kind = kindNames.find((name) => name === call.kind) ?? 'service';
+    const [time, latency] = [
+      start + sum(phases.slice(0, 4)),
+      status === 0 || arrow === 'publishes' ? null : sum(phases.slice(4)),
+    ];
+    return [{ from, arrow, to, kind, time, latency, bytes, topic, group, failed: status === 0 || status >= 500 }];
+  });
+}

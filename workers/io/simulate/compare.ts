@@ -1,0 +1,88 @@
+/** The rates and latencies of a recording beside those of its simulation. */
+import { ipOf } from '../../core/model/address.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { SECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import { captureOf } from '../packets/capture.ts';
+import { InputError } from '../text/input-error.ts';
+import { idOf } from '../captures/hosts.ts';
+import { readCapture } from '../captures/read.ts';
+import type { Call } from './calls.ts';
+import { lengthOf, mean, rounded } from './messages.ts';
+import type { Setting } from './setting.ts';
+import { flowsOf, trafficIn } from './traffic.ts';
+
+/** The events of the simulation that are measured: about a second of computing. */
+const EVENTS = 12_000;
+
+/** The busiest flows are compared. */
+const FLOWS_MAX = 12;
+
+function captureOfStart(scenario: Scenario, registry: Registry): Scenario | null {
+  const steps = captureOf({ scenario, seed: scenario.seed, registry, interventions: [] }, EVENTS, 'pcapng');
+  let step = steps.next();
+  while (!step.done) step = steps.next();
+  try {
+    return readCapture('simulated.pcapng', step.value);
+  } catch (error) {
+    // A simulation without packets has nothing to compare.
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}
+
+/** The calls of the simulation, with the ids of its nodes. */
+function simulatedCalls(scenario: Scenario, registry: Registry): readonly Call[] {
+  const capture = captureOfStart(scenario, registry);
+  if (!capture) return [];
+  const ids = new Map(scenario.topology.nodes.map(({ id }, at) => [idOf(ipOf(at + 1)), id]));
+  return trafficIn(capture).calls.map((call) => ({
+    ...call,
+    from: ids.get(call.from) ?? '',
+    to: ids.get(call.to) ?? '',
+  }));
+}
+
+/** How long the load lasts: the calls of those whom nobody calls. Rates count over this time, not over a burst. */
+function loadLengthOf(calls: readonly Call[]): Nanoseconds {
+  const driven = new Set(calls.flatMap(({ from, arrow, to }) => (arrow === 'consumes' ? from : to)));
+  const flows = [...flowsOf(calls.filter(({ from }) => !driven.has(from))).values()];
+  const [busiest = []] = flows.toSorted((a, b) => b.length - a.length);
+  const times = flows
+    .flat()
+    .map(({ time }) => time)
+    .toSorted((a, b) => a - b);
+  return Math.max(lengthOf(busiest.map(({ time }) => time)), (times.at(-1) ?? 0) - (times[0] ?? 0));
+}
+
+function figuresOf(calls: readonly Call[], length: Nanoseconds): JsonObject {
+  const latency = mean(calls.flatMap((call) => call.latency ?? []));
+  return {
+    ...(length > 0 && { rate: `${rounded((calls.length * SECOND) / length)}/s` }),
+    ...(latency !== null && { latency: writeDuration(Math.round(rounded(latency))) }),
+  };
+}
+
+export function compared({ calls, nodeOf }: Setting, scenario: Scenario, registry: Registry): readonly JsonObject[] {
+  const labels = new Map(scenario.topology.nodes.map(({ id, label }) => [id, label]));
+  const labelOf = (node: NodeId): string => labels.get(node) ?? node;
+  const again = simulatedCalls(scenario, registry);
+  const [length, simulatedLength] = [loadLengthOf(calls), loadLengthOf(again)];
+  const simulated = flowsOf(again);
+  const recorded = [...flowsOf(calls.map((call) => ({ ...call, from: nodeOf(call.from), to: nodeOf(call.to) })))];
+  const busiest = new Set(recorded.toSorted(([, a], [, b]) => b.length - a.length).slice(0, FLOWS_MAX));
+  return recorded
+    .filter((flow) => busiest.has(flow))
+    .map(([key, own]) => {
+      const { from, arrow, to } = own[0]!;
+      const [sender, receiver] = arrow === 'consumes' ? [to, from] : [from, to];
+      return {
+        from: labelOf(sender),
+        to: labelOf(receiver),
+        recorded: figuresOf(own, length),
+        simulated: figuresOf(simulated.get(key) ?? [], simulatedLength),
+      };
+    });
+}

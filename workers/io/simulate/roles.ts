@@ -1,0 +1,107 @@
+/** Which of the recorded calls a system of parts can hold. */
+import type { NodeId } from '../../core/model/topology.ts';
+import type { Call } from './calls.ts';
+import { distinct, grouped } from './messages.ts';
+import type { Guess } from './setting.ts';
+import { flowsOf } from './traffic.ts';
+
+const HOSTS_MAX = 90;
+
+/** More calls of one server for each request are no part of answering it. */
+export const REPEATS_MAX = 100;
+
+export const PRODUCER = 'producer';
+
+/** A system has one broker: the busiest one. The brokers of Kafka are one cluster. */
+function withOneBroker(calls: readonly Call[]): readonly Call[] {
+  const transfers = calls.filter(({ arrow }) => arrow !== 'calls');
+  const brokers = grouped(transfers, ({ kind, to }) => (kind === 'kafka' ? '' : to));
+  const kept = new Set([...brokers.values()].toSorted((a, b) => b.length - a.length)[0]);
+  return calls.filter((call) => call.arrow === 'calls' || kept.has(call));
+}
+
+/** The busiest flows first, except those that close a circle, or bring more hosts than a system has parts. */
+function withoutCircles(calls: readonly Call[]): readonly Call[] {
+  const callees = new Map<NodeId, readonly NodeId[]>();
+  const hosts = new Set<NodeId>();
+  const reaches = (start: NodeId, end: NodeId): boolean => {
+    const reached = new Set([start]);
+    for (const host of reached) for (const next of callees.get(host) ?? []) reached.add(next);
+    return reached.has(end);
+  };
+  const flows = [...flowsOf(calls).values()];
+  // What is called first is nearer to the clients, so the way back is the one that is left out.
+  const busiest = new Set(
+    flows
+      .toSorted((a, b) => b.length - a.length)
+      .filter(([call]) => {
+        const fits = new Set([...hosts, call!.from, call!.to]).size <= HOSTS_MAX;
+        if (fits) hosts.add(call!.from).add(call!.to);
+        return fits;
+      }),
+  );
+  return flows.flatMap((flow) => {
+    const { from, to, arrow } = flow[0]!;
+    if (!busiest.has(flow) || (arrow === 'calls' && reaches(to, from))) return [];
+    if (arrow === 'calls') callees.set(from, [...(callees.get(from) ?? []), to]);
+    return flow;
+  });
+}
+
+/** A host that is asked now and then, and asks all the time, is a client. */
+function withoutStrayRequests(calls: readonly Call[]): readonly Call[] {
+  const asked = grouped(
+    calls.filter(({ arrow }) => arrow === 'calls'),
+    ({ to }) => to,
+  );
+  const clients = [...flowsOf(calls).values()].flatMap((flow) => {
+    const { from, arrow } = flow[0]!;
+    return arrow !== 'consumes' && flow.length > REPEATS_MAX * (asked.get(from)?.length ?? Infinity) ? [from] : [];
+  });
+  return calls.filter(({ arrow, to }) => arrow !== 'calls' || !clients.includes(to));
+}
+
+export const consumerOf = (host: NodeId): NodeId => `${host}-consumer`;
+
+/**
+ * A part that consumed its own messages would publish without end, and programs that only answer each other would never
+ * begin. Such a program's consumer becomes a part of its own.
+ */
+function withOwnConsumers(calls: readonly Call[]): readonly Call[] {
+  const keyOf = ({ from, topic }: Call): string => JSON.stringify([from, topic]);
+  const published = new Set(calls.filter(({ arrow }) => arrow === 'publishes').map(keyOf));
+  const both = new Set(
+    calls.filter((call) => call.arrow === 'consumes' && published.has(keyOf(call))).map(({ from }) => from),
+  );
+  const consumers = new Set(calls.filter(({ arrow }) => arrow === 'consumes').map(({ from }) => from));
+  const first = calls.filter(({ arrow }) => arrow === 'publishes').toSorted((a, b) => a.time - b.time)[0];
+  if (first && calls.every(({ from }) => consumers.has(from)) && unseenPublishes(calls).length === 0) {
+    both.add(first.from);
+  }
+  return calls.map((call) =>
+    call.arrow === 'consumes' && both.has(call.from) ? { ...call, from: consumerOf(call.from) } : call,
+  );
+}
+
+/** Topics that are delivered, and that nobody was seen to publish, get a producer. */
+function unseenPublishes(calls: readonly Call[]): readonly Call[] {
+  const published = distinct(calls.flatMap(({ arrow, topic }) => (arrow === 'publishes' ? [topic] : [])));
+  const unseen = calls.filter(({ arrow, topic }) => arrow === 'consumes' && !published.includes(topic));
+  return [...grouped(unseen, ({ topic }) => topic).values()].flatMap((own) => {
+    const { from, group } = own[0]!;
+    const once = own.filter((call) => (group === undefined ? call.from === from : call.group === group));
+    return once.map((call): Call => ({ ...call, from: PRODUCER, arrow: 'publishes', latency: null }));
+  });
+}
+
+export function fitted(recorded: readonly Call[]): {
+  readonly calls: readonly Call[];
+  readonly guessed: readonly Guess[];
+} {
+  const calls = withoutCircles(withoutStrayRequests(withOwnConsumers(withOneBroker(recorded))));
+  const unseen = unseenPublishes(calls);
+  return {
+    calls: [...unseen, ...calls].toSorted((a, b) => a.time - b.time),
+    guessed: unseen.length > 0 ? ['producer'] : [],
+  };
+}

@@ -1,0 +1,33 @@
+import { MICROSECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import type { GUESSES } from '../scenarios/short/recorded.ts';
+import type { Call } from './calls.ts';
+
+export type Guess = (typeof GUESSES)[number];
+
+/** A scenario that is made of a recording. */
+export type Setting = {
+  /** In the short form, without its texts. */
+  readonly document: JsonObject;
+  /** The calls that it is meant to make, and the hosts that it has. */
+  readonly calls: readonly Call[];
+  readonly hosts: readonly NodeId[];
+  readonly nodeOf: (host: NodeId) => NodeId;
+  readonly guessed: readonly Guess[];
+};
+
+/** A broker's protocol with its settings, as a capture shows them. */
+export type BrokerSetup = {
+  readonly protocol: string;
+  readonly brokers: readonly NodeId[];
+  readonly clients: readonly NodeId[];
+  readonly config: JsonObject;
+};
+
+/** Where nothing tells how far away a host is, its link still needs some time. */
+const LATENCY_MIN = 10 * MICROSECOND;
+
+export function linkOf(a: string, b: string, latency: Nanoseconds): JsonObject {
+  return { ends: [a, b], latency: writeDuration(Math.max(LATENCY_MIN, latency)) };
+}

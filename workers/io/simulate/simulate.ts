@@ -1,0 +1,82 @@
+/** From a capture, an HTTP archive or a trace to a scenario in the short form, which can be cut and changed. */
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import { expandShort } from '../scenarios/short/expand.ts';
+import { InputError } from '../text/input-error.ts';
+import { brokerSetting } from './broker.ts';
+import { compared } from './compare.ts';
+import { grouped } from './messages.ts';
+import { systemSetting } from './parts.ts';
+import { consumerOf } from './roles.ts';
+import type { Setting } from './setting.ts';
+import { flowsOf, trafficIn, type Traffic } from './traffic.ts';
+
+const LEFT_OUT_MAX = 20;
+
+/** A part is called as its host is, without the characters that arrows use. */
+function partNames(hosts: readonly NodeSpec[]): (host: NodeId) => string {
+  const namesakes = grouped(hosts, ({ label }) => label);
+  const labels = new Map<NodeId, string>();
+  for (const { id, label, name = label } of hosts) {
+    const own = namesakes.get(label)!.length > 1 ? name : label;
+    labels.set(id, own).set(consumerOf(id), consumerOf(own));
+  }
+  const names = new Map<NodeId, string>();
+  const taken = new Set(['all', '']);
+  return (host) => {
+    if (names.has(host)) return names.get(host)!;
+    const plain = (labels.get(host) ?? host).replace(/[/#+*\s]+/g, '-').slice(0, 60);
+    let name = plain;
+    for (let number = 2; taken.has(name); number++) name = `${plain}_${number}`;
+    taken.add(name);
+    names.set(host, name);
+    return name;
+  };
+}
+
+/** The hosts that the scenario lacks, and the calls that it lacks between those that it has. */
+function leftOutOf(hosts: readonly NodeSpec[], { calls }: Traffic, setting: Setting): readonly string[] {
+  const has = (host: NodeId): boolean => setting.hosts.includes(host);
+  const kept = flowsOf(setting.calls);
+  const dropped = [...flowsOf(calls)].flatMap(([key, [call]]) => {
+    const { from, arrow, to } = call!;
+    return arrow === 'calls' && !kept.has(key) && has(from) && has(to)
+      ? [`${setting.nodeOf(from)} → ${setting.nodeOf(to)}`]
+      : [];
+  });
+  const names = [...dropped, ...hosts.flatMap(({ id, label }) => (has(id) ? [] : [label]))];
+  return names.length > LEFT_OUT_MAX ? [...names.slice(0, LEFT_OUT_MAX), `… +${names.length - LEFT_OUT_MAX}`] : names;
+}
+
+function textsOf({ id, text: { en, zh } }: Scenario): JsonObject {
+  return {
+    id: `${id.slice(0, 80)}-simulated`,
+    title: { en: `${en.title}, simulated`, zh: `${zh.title}（模拟）` },
+    watch: {
+      en: 'Each host has the role that the recording shows. Rates, sizes and times are estimated from it.',
+      zh: '每台主机的角色与记录中相同，速率、大小和耗时都根据记录估算。',
+    },
+    try: {
+      en: 'Cut a link or crash a host, and see what would have happened.',
+      zh: '切断一条链路，或者让一台主机崩溃，看看当时会发生什么。',
+    },
+  };
+}
+
+/** @throws InputError where the capture has nothing that could be simulated */
+export function simulated(capture: Scenario, registry: Registry): Scenario {
+  const hosts = capture.topology.nodes;
+  const traffic = trafficIn(capture);
+  const setting = brokerSetting(traffic, hosts, registry) ?? systemSetting(traffic, partNames(hosts));
+  if (!setting) throw new InputError('capture.no-setting');
+  const document = { ...textsOf(capture), ...setting.document };
+  const leftOut = leftOutOf(hosts, traffic, setting);
+  const recorded = {
+    compared: compared(setting, expandShort(document, registry).scenario, registry),
+    ...(setting.guessed.length > 0 && { guessed: setting.guessed }),
+    ...(leftOut.length > 0 && { leftOut }),
+  };
+  return expandShort({ ...document, recorded }, registry).scenario;
+}

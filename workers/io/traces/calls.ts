@@ -1,0 +1,119 @@
+/** The calls and messages between services that spans stand for, by OpenTelemetry's semantic conventions. */
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { Span } from './spans.ts';
+import type { Placed } from './tree.ts';
+
+/** Who made the requests with which traces begin. */
+const CLIENTS = 'clients';
+
+export type SpanCall = {
+  readonly from: string;
+  readonly arrow: 'calls' | 'publishes' | 'consumes';
+  readonly to: string;
+  /** The kind of part that `to` is. */
+  readonly kind: string;
+  readonly topic?: string;
+  readonly group?: string;
+  /** The span that covers the call at its caller, or else at its callee. */
+  readonly at: Placed;
+  readonly duration: Nanoseconds;
+  readonly failed: boolean;
+  /** The time that is in the caller's span and not in the callee's; null where there is only one. */
+  readonly roundTrip: Nanoseconds | null;
+};
+
+const NAME_LENGTH_MAX = 80;
+
+function tagOf(span: Span | undefined, ...keys: readonly string[]): string | undefined {
+  return keys
+    .map((key) => span?.tags.get(key))
+    .find(Boolean)
+    ?.slice(0, NAME_LENGTH_MAX);
+}
+
+export const statusOf = (span: Span): string | undefined =>
+  tagOf(span, 'http.response.status_code', 'http.status_code');
+
+const hasFailed = (span: Span): boolean => (statusOf(span) ? Number(statusOf(span)) >= 500 : span.failed);
+
+/** What a client's span calls its callee, where that wrote no span. */
+function peerOf(span: Span): { readonly to: string; readonly kind: string } | null {
+  const store = tagOf(span, 'db.system.name', 'db.system', 'db.type');
+  const host = /^\w+:\/\/(?:[^@/]*@)?([^/?#]{1,80})/.exec(
+    span.tags.get('url.full') ?? span.tags.get('http.url') ?? '',
+  )?.[1];
+  const to =
+    tagOf(span, 'peer.service') ??
+    store ??
+    tagOf(span, 'server.address', 'net.peer.name') ??
+    host ??
+    tagOf(span, 'network.peer.address', 'net.peer.ip');
+  if (to === undefined) return null;
+  if (/^(redis|valkey|memcache)/i.test(store ?? to)) return { to, kind: 'cache' };
+  const isDatabase = store !== undefined || span.tags.has('sql.query') || /^(mysql|postgres|mongo|cassandra)/i.test(to);
+  return { to, kind: isDatabase ? 'database' : 'service' };
+}
+
+const TOPIC_TAGS = [
+  'messaging.destination.name',
+  'messaging.destination',
+  'kafka.topic',
+  'rabbit.routing_key',
+  'jms.queue',
+  'channel',
+];
+
+function transferOf(at: Placed): SpanCall {
+  const { span, parent, children } = at;
+  const isConsumer = span.kind === 'consumer';
+  const source = isConsumer && parent?.span.kind === 'producer' ? parent.span : span;
+  const consumer = children.find((child) => child.span.kind === 'consumer')?.span;
+  const to = tagOf(source, 'messaging.system', 'peer.service') ?? tagOf(span, 'messaging.system') ?? 'broker';
+  const group = tagOf(span, 'messaging.consumer.group.name', 'messaging.kafka.consumer.group') ?? span.service;
+  // Some libraries end the consumer's span when the message has come, and handle the message in a child.
+  const ends = children.map((child) =>
+    isConsumer && child.span.service === span.service ? child.start - at.start + child.span.duration : 0,
+  );
+  return {
+    from: span.service,
+    arrow: isConsumer ? 'consumes' : 'publishes',
+    to,
+    kind: /kafka|mqtt/i.exec(to)?.[0].toLowerCase() ?? 'rabbitmq',
+    topic: [source, span, consumer].map((one) => tagOf(one, ...TOPIC_TAGS)).find(Boolean) ?? 'messages',
+    ...(isConsumer && { group }),
+    at,
+    duration: ends.reduce((most, end) => Math.max(most, end), span.duration),
+    failed: span.failed,
+    roundTrip: null,
+  };
+}
+
+function callOf(at: Placed): SpanCall | null {
+  const { span, parent, children } = at;
+  const own = {
+    arrow: 'calls',
+    kind: 'service',
+    at,
+    duration: span.duration,
+    failed: hasFailed(span),
+    roundTrip: null,
+  } as const;
+  const isNested = parent?.span.service === span.service;
+  if (span.kind === 'producer' || span.kind === 'consumer') {
+    return isNested && parent.span.kind === span.kind ? null : transferOf(at);
+  }
+  if (parent && !isNested) {
+    const call = { ...own, from: parent.span.service, to: span.service };
+    if (parent.span.kind !== 'client' || parent.children.length > 1) return call;
+    const { duration } = parent.span;
+    return { ...call, at: parent, duration, roundTrip: duration >= span.duration ? duration - span.duration : null };
+  }
+  if (span.kind !== 'client') return parent ? null : { ...own, from: CLIENTS, to: span.service };
+  const isInnermost = children.every((child) => child.span.service === span.service && child.span.kind === 'internal');
+  const peer = isInnermost ? peerOf(span) : null;
+  return peer && { ...own, from: span.service, ...peer };
+}
+
+export function callsOf(spans: readonly Placed[]): readonly SpanCall[] {
+  return spans.flatMap((span) => callOf(span) ?? []).filter(({ from, to }) => from !== to);
+}

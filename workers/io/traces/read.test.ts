@@ -1,0 +1,127 @@
+// One trace in three formats: a shop is asked, and asks a stock service, which queries a database.
+import { expect, test } from 'vitest';
+import { MILLISECOND } from '../../core/model/time.ts';
+import type { Config } from '../../protocols/messaging/capture/state.ts';
+import { registry } from '../../protocols/registry.ts';
+import { simulated } from '../simulate/simulate.ts';
+import { asScenario } from '../file.ts';
+import { warningsOf } from '../scenarios/warnings.ts';
+import { loaded } from '../testing/load.ts';
+
+const START = 1_706_702_400_000;
+const spans = [
+  { id: 'a', parent: '', service: 'shop', kind: 'server', name: 'GET /', at: 0, took: 50, tags: {} },
+  { id: 'b', parent: 'a', service: 'shop', kind: 'client', name: 'count', at: 10, took: 34, tags: {} },
+  { id: 'c', parent: 'b', service: 'stock', kind: 'server', name: 'count', at: 12, took: 30, tags: {} },
+  {
+    id: 'd',
+    parent: 'c',
+    service: 'stock',
+    kind: 'client',
+    name: 'SELECT',
+    at: 15,
+    took: 20,
+    tags: { 'db.system': 'mysql' },
+  },
+];
+
+const otlp = spans.map(({ id, parent, service, kind, name, at, took, tags }) => {
+  const attributes = (values: object) =>
+    Object.entries(values).map(([key, value]) => ({ key, value: { stringValue: String(value) } }));
+  const times = { startTimeUnixNano: `${START + at}000000`, endTimeUnixNano: `${START + at + took}000000` };
+  const span = {
+    traceId: '1',
+    spanId: id,
+    parentSpanId: parent,
+    name,
+    kind: kind === 'server' ? 2 : 3,
+    ...times,
+    attributes: attributes(tags),
+  };
+  return JSON.stringify({
+    resourceSpans: [
+      { resource: { attributes: attributes({ 'service.name': service }) }, scopeSpans: [{ spans: [span] }] },
+    ],
+  });
+});
+
+const jaeger = {
+  traceID: '1',
+  processes: { shop: { serviceName: 'shop' }, stock: { serviceName: 'stock' } },
+  spans: spans.map(({ id, parent, service, kind, name, at, took, tags }) => ({
+    traceID: '1',
+    spanID: id,
+    operationName: name,
+    processID: service,
+    startTime: (START + at) * 1000,
+    duration: took * 1000,
+    references: parent ? [{ refType: 'CHILD_OF', spanID: parent }] : [],
+    tags: Object.entries({ ...tags, 'span.kind': kind }).map(([key, value]) => ({ key, value })),
+  })),
+};
+
+/** Client and server share one id. @param skew of the clock of the stock service (ms) */
+function zipkin(skew: number): string {
+  const shared: { readonly [id: string]: object } = {
+    c: { id: 'b', parentId: 'a', shared: true },
+    d: { parentId: 'b' },
+  };
+  return JSON.stringify(
+    spans.map(({ id, parent, service, kind, name, at, took, tags }) => ({
+      traceId: '1',
+      id,
+      parentId: parent,
+      name,
+      kind: kind.toUpperCase(),
+      localEndpoint: { serviceName: service },
+      timestamp: (START + at + (service === 'stock' ? skew : 0)) * 1000,
+      duration: took * 1000,
+      tags,
+      ...shared[id],
+    })),
+  );
+}
+
+const opened = async (text: string) => asScenario(await loaded('trace.json', text));
+
+test.each([
+  ['OTLP, a request a line', otlp.join('\n')],
+  ['Jaeger', JSON.stringify({ data: [jaeger] })],
+  ['Zipkin', zipkin(0)],
+  ['Zipkin, with a clock that is behind', zipkin(-500)],
+])('%s: each call is a request and its answer', async (_format, text) => {
+  const packets = (await opened(text)).processes[0]!.config['packets'] as Config['packets'];
+  expect(
+    packets.map(({ time, from, to, name }) => `${Math.round(time / MILLISECOND)} ${from} ${to[0]} ${name}`),
+  ).toEqual([
+    '0 clients shop GET /',
+    '10 shop stock count',
+    '15 stock mysql SELECT',
+    '35 mysql stock OK',
+    '42 stock shop OK',
+    '50 shop clients OK',
+  ]);
+});
+
+test('a span that was moved is reported', async () => {
+  expect(warningsOf(await opened(zipkin(-500)), registry)).toContainEqual({
+    key: 'warning.spans-skewed',
+    args: { count: 1 },
+  });
+});
+
+test('the services become parts, each with its own time of work', async () => {
+  expect(simulated(await opened(zipkin(0)), registry).source!.document).toMatchObject({
+    parts: {
+      clients: { is: 'clients', calls: ['shop'] },
+      shop: { is: 'service', work: '16ms', calls: ['stock'] },
+      stock: { is: 'service', work: '10ms', calls: ['mysql'] },
+      mysql: { is: 'database', work: '20ms' },
+    },
+    recorded: { guessed: ['rate', 'workers'] },
+  });
+});
+
+test('a file without spans is refused by the name of its format', async () => {
+  await expect(opened('{"resourceSpans": []}')).rejects.toThrow('This OpenTelemetry file has no span');
+});
