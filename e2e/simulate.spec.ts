@@ -1,5 +1,5 @@
 // From a capture to a system that can be changed.
-import { button, node } from './support/person.ts';
+import { button } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('a capture is simulated with each host in its role, beside its own rates and latencies', async ({ page }) => {
@@ -11,5 +11,10 @@ test('a capture is simulated with each host in its role, beside its own rates an
   await open.click();
   await button(page, 'Simulate this setting').click();
   await expect(page.getByRole('row', { name: /10\.1\.0\.2 → 10\.1\.0\.4/ })).toContainText('22ms | 22ms');
-  await expect(node(page, '10.1.0.3')).toBeVisible();
+  await expect(
+    page
+      .getByRole('region', { name: 'System', exact: true })
+      .getByRole('button', { name: /^10\.1\.0\.3/ })
+      .first(),
+  ).toBeVisible();
 });

@@ -22,7 +22,7 @@ export function Warnings({ warnings }: { readonly warnings: readonly Problem[] }
     <div className="trouble" role="alert">
       <Icon name="warning" />
       {flows.length > 0 ? (
-        <div className="compared">
+        <div className="flows">
           <Comparison flows={flows} />
           {sentences}
         </div>

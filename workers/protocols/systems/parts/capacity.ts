@@ -2,7 +2,7 @@
 import { SECOND } from '../../../core/model/time.ts';
 import type { LinkSpec } from '../../../core/model/topology.ts';
 import { slotsOf } from './brokers.ts';
-import { endOf, endsOf, groupOf, instancesOf, isReplicated, numberOf, settingOf, type Part } from './part.ts';
+import { endOf, endsOf, groupOf, instancesOf, isReplicated, numberOf, settingOf, shareOf, type Part } from './part.ts';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -25,8 +25,7 @@ function needsRun(parts: readonly Part[], part: Part): boolean {
 function callsPerRequest(parts: readonly Part[], caller: Part, part: Part): number {
   const instances = instancesOf(part).length;
   if (caller.is === 'balancer') return instances / endsOf(parts, caller, 'calls').flatMap(instancesOf).length;
-  const shares = [settingOf(caller, 'callShares') ?? []].flat();
-  const arrows = sum((caller.calls ?? []).map((name, at) => (name === part.name ? Number(shares[at] ?? 1) : 0)));
+  const arrows = sum((caller.calls ?? []).map((name, at) => (name === part.name ? shareOf(caller, at) : 0)));
   return arrows * (part.is === 'database' ? 1 : Math.min(instances, numberOf(caller, 'fanOut') || 1));
 }
 

@@ -45,6 +45,8 @@ const called: readonly KindName[] = ['balancer', 'service', 'cache', 'database',
 const brokers: readonly KindName[] = ['kafka', 'rabbitmq', 'mqtt'];
 
 const retryBudget = { type: 'number', default: 0, minimum: 0, maximum: 100, unit: 'share' } as const;
+/** For each of `calls`, the share of the requests that make this call; 1 where there is none. */
+const callShares = { type: 'number', list: true, default: [], minimum: 0, maximum: 1 } as const;
 const rateLimit = { rateLimit: { ...service.rateLimit, unit: 'rate' }, rateBurst: service.rateBurst } as const;
 
 const working = {
@@ -83,7 +85,8 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       writes: { ...service.writes, unit: 'share' },
       ...calling,
       timeout: { ...service.timeout, default: 10 * SECOND },
-      ...picked(service, ['parallel', 'fanOut', 'callShares']),
+      ...picked(service, ['parallel', 'fanOut']),
+      callShares,
     },
     arrows: { calls: called, publishes: brokers },
   },
@@ -107,7 +110,8 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       count: count(1),
       ...working,
       ...rateLimit,
-      ...picked(service, ['parallel', 'async', 'blocking', 'fanOut', 'callShares']),
+      ...picked(service, ['parallel', 'async', 'blocking', 'fanOut']),
+      callShares,
       ...calling,
       /** The consumer group; empty: the part's name. */
       group: { type: 'text', default: '' },

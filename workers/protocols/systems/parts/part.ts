@@ -26,6 +26,11 @@ export function numberOf(part: Part, name: string): number {
   return Number(settingOf(part, name));
 }
 
+/** The share of a part's requests that make the call at this place of its `calls`. */
+export function shareOf(part: Part, at: number): number {
+  return Number([settingOf(part, 'callShares')].flat()[at] ?? 1);
+}
+
 /** The part's settings with its kind's defaults, as far as a protocol has settings of these names. */
 export function settingsFor(part: Part, declared: { readonly [name: string]: { readonly default: Json } }): JsonObject {
   const names = Object.keys(partKinds[part.is].settings).sort();

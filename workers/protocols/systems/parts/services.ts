@@ -14,6 +14,7 @@ import {
   numberOf,
   settingOf,
   settingsFor,
+  shareOf,
   type Part,
 } from './part.ts';
 
@@ -49,7 +50,10 @@ function instanceConfig(parts: readonly Part[], part: Part): JsonObject {
   const { keys: _keys, replication: _mode, ...own } = settingsFor(part, serviceSettings);
   const common = {
     ...own,
-    calls: (part.calls ?? []).map((name) => targetOf(parts.find((other) => other.name === name)!)),
+    calls: (part.calls ?? []).map((name, at) => ({
+      ...targetOf(parts.find((other) => other.name === name)!),
+      ...(shareOf(part, at) < 1 && { share: shareOf(part, at) }),
+    })),
     ...(broker && {
       broker: broker.is,
       publishes: publishedBy(broker, part),

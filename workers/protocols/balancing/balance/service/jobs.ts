@@ -136,9 +136,9 @@ const SHARE_STEPS = 1_000_000;
 
 /** @returns nothing where this request is not among those that make the call */
 function callPart(self: Process, instance: Instance, job: Job, target: number, waiter: number): (Ended | null)[] {
-  const share = self.config.callShares[target] ?? 1;
-  if (share < 1 && self.draw(['call', target, job.id], SHARE_STEPS) >= share * SHARE_STEPS) return [];
   const called = self.config.calls[target]!;
+  const { share = 1 } = called;
+  if (share < 1 && self.draw(['call', target, job.id], SHARE_STEPS) >= share * SHARE_STEPS) return [];
   const scope = scopeFor(self, job.scope, called);
   return fanOutOf(self, called, job.id).map((node) =>
     attempt(self, instance, { job: waiter, scope, target, node, isPinned: node !== null, attempt: 1, at: null }),

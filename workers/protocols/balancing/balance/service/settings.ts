@@ -18,6 +18,8 @@ const targetFields = {
   /** The call's key is drawn from so many, with Zipf's exponent `skew`. Absent: the request keeps its key. */
   keys: { type: 'integer', minimum: 1, maximum: 1_000_000_000, optional: true },
   skew: { type: 'number', minimum: 0, maximum: 5, optional: true },
+  /** The share of the requests that make this call. Absent: all. */
+  share: { type: 'number', minimum: 0, maximum: 1, optional: true },
 } as const;
 
 /** One process is one instance of a part. A balancer reads the settings of `balance`, and none of the others. */
@@ -50,8 +52,6 @@ export const serviceSettings = {
   responseBytes: { type: 'integer', default: 200, minimum: 0, maximum: 100_000_000 },
 
   calls: { type: 'object', list: true, fields: targetFields, default: [], fixed: true },
-  /** For each of `calls`, the share of the requests that make this call; 1 where there is none. */
-  callShares: { type: 'number', list: true, default: [], minimum: 0, maximum: 1 },
   /** All parts are called at once, not one after the other. */
   parallel: { type: 'boolean', default: false },
   /** The request is answered without waiting for its calls. */
