@@ -99,6 +99,18 @@ export function program(
   return root;
 }
 
+function withCaptureFlags(command: Command): Command {
+  return command
+    .option(
+      '--decode-as <port=protocol>',
+      'of a capture: the protocol on a port, such as 29092=kafka; may repeat',
+      repeated,
+    )
+    .option('--from <time>', 'of a capture: only the packets from this time on, counted from the first packet')
+    .option('--to <time>', 'of a capture: only the packets up to this time')
+    .option('--filter <filter>', 'of a capture: only the packets that match, such as "tcp.port == 9092"');
+}
+
 function addRunning({ command, terminal, catalog, finished }: Adding): void {
   command('list', 'lists the built-in scenarios; with --json also their protocols and bug switches')
     .option('--search <words>', 'only the scenarios that these words find, the best first; in English or Chinese')
@@ -107,7 +119,7 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
       const { list } = await import('./commands/list.ts');
       finished(await list(options, terminal, catalog));
     });
-  command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own')
+  withCaptureFlags(command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own'))
     .option('--simulate', 'of a capture, HAR file or trace: a scenario with each host in its role')
     .option('--short', 'in the short form, as YAML')
     .option('--json', 'with --short: as JSON. The full form is JSON in any case')
@@ -115,9 +127,11 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
       const { show } = await import('./commands/show.ts');
       finished(await show(scenario, options, terminal, catalog));
     });
-  command(
-    'run <scenario>',
-    'runs a scenario (a built-in id or a file), or a recording (a file or the text of a share link) to its end',
+  withCaptureFlags(
+    command(
+      'run <scenario>',
+      'runs a scenario (a built-in id or a file), or a recording (a file or the text of a share link) to its end',
+    ),
   )
     .option('--seed <n>', 'another seed')
     .option('--until <time>', 'run up to this virtual time, such as 10s')

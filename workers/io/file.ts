@@ -1,4 +1,4 @@
-import type { Recording } from '../core/contract/types.ts';
+import type { CaptureOptions, Recording } from '../core/contract/types.ts';
 import { isHar, readHar } from './captures/har.ts';
 import { readCapture } from './captures/read.ts';
 import { readShiViz } from './captures/shiviz.ts';
@@ -107,12 +107,13 @@ const SAVED_START = /^\s*\{\s*"(netsplit|\$schema|version)"/;
 /** `[12:00:00.001] INFO`: no list of JSON has text behind it. */
 const LOG_START = /^\[[^\]\n{["]+\](?!\s*$)/;
 
-function parseFile(fileName: string, bytes: Uint8Array): Parsed {
+function parseFile(fileName: string, bytes: Uint8Array, options: CaptureOptions = {}): Parsed {
   const head = new TextDecoder().decode(bytes.subarray(0, 100));
   if (head.startsWith('{"netsplitRuns"')) throw new InputError('file.runs');
   const saved = SAVED_START.test(head);
-  const captured = saved ? null : readCapture(fileName, bytes);
+  const captured = saved ? null : readCapture(fileName, bytes, options);
   if (captured) return { kind: 'capture', scenario: captured };
+  if (Object.keys(options).length > 0) throw new InputError('capture.options');
   const text = decodeText(bytes, saved ? SAVED_BYTES_MAX : BYTES_MAX);
   if (isCodeFile(fileName)) return { kind: 'code', text };
   const start = text.slice(0, 10_000).trimStart();
@@ -160,8 +161,9 @@ export async function loadFile(
   bytes: Uint8Array,
   catalog: Catalog,
   readBeside?: (name: string) => Promise<string>,
+  options?: CaptureOptions,
 ): Promise<Opened> {
-  const parsed = parseFile(fileName, bytes);
+  const parsed = parseFile(fileName, bytes, options);
   if (parsed.kind === 'short') {
     const { loadShort } = await import('./scenarios/short/yaml.ts');
     return { kind: 'scenario', scenario: (await loadShort(composed(parsed.text), catalog, readBeside)).scenario };

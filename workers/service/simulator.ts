@@ -159,7 +159,9 @@ class Service implements Simulator {
 
   async summarize(name: string, bytes: Uint8Array): Promise<Answer<FileSummary>> {
     return answered(async (): Promise<FileSummary> => {
-      const { loadFile, summaryOf } = await loadFiles();
+      const { loadFile, summarizeCapture, summaryOf } = await loadFiles();
+      const packets = summarizeCapture(bytes);
+      if (packets) return packets;
       const opened = await loadFile(name, bytes, this.#catalog);
       if (opened.kind === 'graph') return summaryOf(opened.graph, graphProtocolsOf(await this.#catalog.registry()));
       const scenario = opened.kind === 'recording' ? opened.recording.scenario : opened.scenario;
@@ -172,7 +174,7 @@ class Service implements Simulator {
     const track = this.#tasks.stoppable('run');
     return answered(async () => {
       const { loadFile, scenarioOf } = await loadFiles();
-      const opened = await loadFile(request.name, request.bytes, this.#catalog);
+      const opened = await loadFile(request.name, request.bytes, this.#catalog, undefined, request.capture);
       if (opened.kind === 'recording') return this.#reopen(opened.recording, track);
       const scenario =
         opened.kind === 'graph' ? scenarioOf(opened.graph, request, await this.#catalog.registry()) : opened.scenario;

@@ -11,6 +11,8 @@ export interface Codec<Conversation = Json> {
   readonly begin: Conversation;
   /** Names the fields of the next message. */
   message(wire: Wire<Conversation>): void;
+  /** What can still be relied on when messages of a sender were missed. Default: all. */
+  afterGap?(conversation: Conversation, sender: Sender): Conversation;
 }
 
 /** What was said, and what the conversation has become by it. */
@@ -35,6 +37,29 @@ export function decode<Conversation>(
   codec.message(wire);
   wire.finish();
   return { fields: wire.fields, conversation: wire.conversation };
+}
+
+/**
+ * The fields of one message, as far as they can be read.
+ * @param isCut whether the bytes are only its beginning
+ */
+export function decodeBeginning<Conversation>(
+  codec: Codec<Conversation>,
+  bytes: Uint8Array,
+  sender: Sender,
+  conversation: Conversation,
+  isCut: boolean,
+): Decoded<Conversation> & { readonly isMalformed: boolean } {
+  const wire = new Decoder(bytes, sender, conversation, isCut);
+  let isMalformed = false;
+  try {
+    codec.message(wire);
+    wire.finish();
+  } catch (error) {
+    if (!(error instanceof WireError)) throw error;
+    isMalformed = !isCut;
+  }
+  return { fields: wire.fieldsSoFar, conversation: wire.conversation, isMalformed };
 }
 
 /** The first message of a stream, and how many bytes it takes. */

@@ -3,7 +3,7 @@ import { bgp } from './codecs/internet/bgp.ts';
 import { bittorrentPeer } from './codecs/services/bittorrent.ts';
 import { cbor } from './codecs/encodings/cbor.ts';
 import { data } from './codecs/encodings/data.ts';
-import { dns } from './codecs/internet/dns.ts';
+import { dns, dnsOverTcp } from './codecs/internet/dns.ts';
 import { grpc } from './codecs/web/grpc.ts';
 import { http1 } from './codecs/web/http1.ts';
 import { http2 } from './codecs/web/http2.ts';
@@ -17,6 +17,7 @@ import { reading } from './codecs/encodings/reading.ts';
 import { ripv2 } from './codecs/internet/ripv2.ts';
 import { serf } from './codecs/services/serf.ts';
 import { tls12, tls13 } from './codecs/web/tls.ts';
+import { websocket } from './codecs/web/websocket.ts';
 import { zmtp } from './codecs/brokers/zmtp.ts';
 import { zookeeper } from './codecs/services/zookeeper.ts';
 import { zookeeperElection, zookeeperQuorum } from './codecs/services/zookeeper-quorum.ts';
@@ -30,6 +31,7 @@ const byName: { readonly [name in (typeof codecNames)[number]]: Codec } = {
   cbor,
   data,
   dns,
+  'dns-tcp': dnsOverTcp,
   'http-1.1': http1,
   'http-2': http2,
   grpc,
@@ -45,6 +47,7 @@ const byName: { readonly [name in (typeof codecNames)[number]]: Codec } = {
   serf,
   'tls-1.2': tls12,
   'tls-1.3': tls13,
+  websocket,
   'zmtp-3.1': zmtp,
   zookeeper,
   'zookeeper-election': zookeeperElection,

@@ -5,7 +5,6 @@ import { fieldOf, type Field } from './field.ts';
 import { hexOf } from './kinds/hex.ts';
 import type { Input, Kind, ValueNames } from './kinds/kind.ts';
 import type { Octets } from './kinds/octets.ts';
-import { bytesOf } from './kinds/utf8.ts';
 import type { Bits, Packing, Sender, Wire } from './wire.ts';
 import { WireError } from './wire-error.ts';
 
@@ -13,6 +12,9 @@ import { WireError } from './wire-error.ts';
 const DEPTH_MAX = 64;
 
 type Found = { -readonly [Key in keyof Field]: Field[Key] };
+
+/** Made once: the end of a message that is known to be cut off is no surprise, and needs no place. */
+const CUT = new WireError('wire.short', { offset: 0, field: '', missing: 1 });
 
 /** A wire that reads: it finds the fields in the bytes. */
 export class Decoder<Conversation> implements Wire<Conversation>, Input {
@@ -33,7 +35,13 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   /** The names of the groups around, and of the field that is being read. */
   #path: string[] = [];
 
-  constructor(bytes: Uint8Array, sender: Sender, conversation: Conversation) {
+  /** The groups that are being read, the outermost first, each with the fields around it. */
+  #groups: { readonly name: string; readonly offset: number; readonly around: Found[] }[] = [];
+  /** The bytes that are only the beginning of a message; null where the message is whole. */
+  readonly #cut: Uint8Array | null;
+
+  constructor(bytes: Uint8Array, sender: Sender, conversation: Conversation, isCut = false) {
+    this.#cut = isCut ? bytes : null;
     this.#bytes = bytes;
     this.#end = bytes.length;
     this.sender = sender;
@@ -57,8 +65,23 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     return at < this.left ? this.#bytes[this.position + at] : undefined;
   }
 
+  /** Whether what is being read ends where the message was cut off. */
+  get #isAtCut(): boolean {
+    return this.#bytes === this.#cut && this.#end === this.#bytes.length;
+  }
+
+  /** What was found before the reading failed. */
+  get fieldsSoFar(): readonly Field[] {
+    return this.#groups.reduceRight(
+      (fields, { name, offset, around }) =>
+        fields.length === 0 ? around : [...around, { name, offset, length: this.#place - offset, fields }],
+      this.fields,
+    );
+  }
+
   #need(count: number): void {
     if (count > this.left) {
+      if (this.#isAtCut) throw CUT;
       throw new WireError('wire.short', {
         offset: this.#place,
         field: this.#path.join('.'),
@@ -176,7 +199,9 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     const fields: Found[] = [];
     this.fields = fields;
     const offset = this.#enter(name);
+    this.#groups.push({ name, offset, around });
     const result = body();
+    this.#groups.pop();
     this.#path.pop();
     this.fields = around;
     around.push({ name, offset, length: this.position - offset, fields });
@@ -210,6 +235,10 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
     if (size < 0) this.refuse(size + besides, `${besides} …`);
     const around = this.#end;
     if (size > this.left) {
+      if (this.#isAtCut) {
+        body();
+        throw CUT;
+      }
       throw new WireError('wire.short', {
         offset: this.#place,
         field: [...this.#path, ...(name === null ? [] : [name])].join('.'),
@@ -240,7 +269,7 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   counted(name: string | null, kind: Kind<number>, first: string, body: () => void): void {
     const count = name === null ? kind.read(this) : this.field(name, kind);
     // Everything that is counted has at least a byte, so a count from random bytes ends here.
-    if (count > this.left) {
+    if (count > this.left && !this.#isAtCut) {
       throw new WireError('wire.short', {
         offset: this.#place,
         field: [...this.#path, first].join('.'),
@@ -251,8 +280,8 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
   }
 
   begins(bytes: string): boolean {
-    const { ahead } = this;
-    return bytesOf(bytes).every((byte, at) => ahead[at] === byte);
+    for (let at = 0; at < bytes.length; at++) if (this.peek(at) !== bytes.charCodeAt(at)) return false;
+    return true;
   }
 
   again(start: number, body: () => void): void {
@@ -271,11 +300,13 @@ export class Decoder<Conversation> implements Wire<Conversation>, Input {
       [...this.#path],
       fields.length,
     ];
+    const depth = this.#groups.length;
     try {
       body();
       return true;
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
+      this.#groups.length = depth;
       [this.position, this.fields, this.conversation] = [position, fields, conversation];
       [this.#bytes, this.#end, this.#packedAt, this.#path] = [bytes, end, packedAt, path];
       fields.splice(found);

@@ -216,7 +216,8 @@ export class Encoder<Conversation> implements Wire<Conversation>, Output {
     return true;
   }
 
-  packed({ pack }: Packing, body: () => void): void {
+  packed({ pack, name }: Packing, body: () => void): void {
+    if (!pack) throw new Error(`Nothing is written as ${name}`);
     const start = this.position;
     body();
     const packed = pack(this.since(start));

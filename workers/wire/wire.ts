@@ -9,7 +9,8 @@ export type Sender = 'client' | 'server';
 export interface Packing {
   /** Null where these bytes are not packed so. */
   readonly unpack: (bytes: Uint8Array) => Uint8Array | null;
-  readonly pack: (bytes: Uint8Array) => Uint8Array;
+  /** Absent where the form is only read. */
+  readonly pack?: (bytes: Uint8Array) => Uint8Array;
   /** What it is called in a refusal. */
   readonly name: string;
 }
@@ -72,7 +73,7 @@ export interface Wire<Conversation = unknown> {
   sized<Result>(name: string | null, kind: Kind<number>, body: () => Result, besides?: number): Result;
   /** The body, which ends so many bytes before the end of what is around it. */
   before(count: number, body: () => void): void;
-  /** Whether the message goes on with these bytes. Never on a wire that writes. */
+  /** Whether the message goes on with these ASCII characters. Never on a wire that writes. */
   begins(bytes: string): boolean;
   /** The bytes up to the end of what is being read, which stay where they are. None on a wire that writes. */
   readonly ahead: Uint8Array;

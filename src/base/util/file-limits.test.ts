@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CAPTURE_BYTES_MAX, PACKETS_MAX } from '../../../workers/io/captures/file.ts';
+import { CAPTURE_BYTES_MAX, CAPTURE_FILE_BYTES_MAX, PACKETS_MAX } from '../../../workers/io/captures/file.ts';
 import { BYTES_MAX, SAVED_BYTES_MAX } from '../../../workers/io/text/decode.ts';
 import { LINKS_MAX, NODES_MAX } from '../../../workers/io/graphs/graph.ts';
 import { limits } from './file-limits.ts';
@@ -10,6 +10,7 @@ test('the limits that are said are those that are kept', () => {
     bytes: BYTES_MAX,
     savedBytes: SAVED_BYTES_MAX,
     captureBytes: CAPTURE_BYTES_MAX,
+    captureFileBytes: CAPTURE_FILE_BYTES_MAX,
     packets: PACKETS_MAX,
     nodes: NODES_MAX,
     links: LINKS_MAX,

@@ -6,6 +6,7 @@ export const limits = {
   bytes: 20_000_000,
   savedBytes: 400_000_000,
   captureBytes: 64_000_000,
+  captureFileBytes: 750_000_000,
   packets: 100_000,
   nodes: 5_000,
   links: 20_000,

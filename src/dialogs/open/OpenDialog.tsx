@@ -6,6 +6,7 @@ import { loadProtocols, useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { countOfRuns } from '../../run/persistence/runs-file.ts';
+import { CaptureChoices, captureOptionsIn } from './CaptureChoices.tsx';
 import { defaultGraphOptions, GraphChoices, type GraphOptions } from './GraphChoices.tsx';
 import { ImportRuns } from './ImportRuns.tsx';
 import { limits } from '../../base/util/file-limits.ts';
@@ -83,24 +84,34 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
 }
 
 function limitTexts(): { readonly [slot: string]: string } {
-  const { bytes, savedBytes, nodes, links, captureBytes, packets } = limits;
+  const { bytes, savedBytes, nodes, links, captureBytes, captureFileBytes, packets } = limits;
   return {
     megabytes: formatCount(bytes / 1_000_000),
     saved: formatCount(savedBytes / 1_000_000),
     most: formatCount(nodes),
     mostLinks: formatCount(links),
     captured: formatCount(captureBytes / 1_000_000),
+    captureFile: formatCount(captureFileBytes / 1_000_000),
     mostPackets: formatCount(packets),
   };
 }
 
+/** How pcap, in its byte orders and units, and pcapng begin. */
+const magics = new Set([0xa1b2c3d4, 0xd4c3b2a1, 0xa1b23c4d, 0x4d3cb2a1, 0xa1b2cd34, 0x34cdb2a1, 0x0a0d0d0a]);
+const isPackets = (head: ArrayBuffer): boolean => head.byteLength >= 4 && magics.has(new DataView(head).getUint32(0));
+
 async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promise<Stage> {
   try {
-    const start = await file.slice(0, 100).text();
+    const head = await file.slice(0, 100).arrayBuffer();
+    const start = new TextDecoder().decode(head);
     const count = countOfRuns(start);
     if (count !== null) return { kind: 'runs', count };
     // Refused before it is read: a film that was dropped by mistake must not fill the memory.
-    const maximum = start.trimStart().startsWith('{') ? limits.savedBytes : limits.captureBytes;
+    const maximum = start.trimStart().startsWith('{')
+      ? limits.savedBytes
+      : isPackets(head)
+        ? limits.captureFileBytes
+        : limits.captureBytes;
     if (file.size > maximum) {
       return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum } } };
     }
@@ -160,11 +171,13 @@ function Choices({ summary, problem, opening, run }: ChoicesProps): ReactNode {
       className="filechoices"
       onSubmit={(event) => {
         event.preventDefault();
-        void run(choice);
+        void run(summary.kind === 'packets' ? { capture: captureOptionsIn(event.currentTarget) } : choice);
       }}
     >
       {summary.kind === 'graph' ? (
         <GraphChoices summary={summary} choice={choice} choose={setChoice} />
+      ) : summary.kind === 'packets' ? (
+        <CaptureChoices summary={summary} />
       ) : (
         <p>{text(`open.${summary.kind}`, { title: summary.title })}</p>
       )}

@@ -17,6 +17,7 @@ import { checkOutputs } from '../system/output.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
+import { captureOptionsOf, type CaptureFlags } from './capture-options.ts';
 import { checkHeap, warn } from './warnings.ts';
 import { outputsOf, RunFiles } from './run-files.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
@@ -24,7 +25,7 @@ import type { Registry } from '../../core/model/protocol.ts';
 import type { Recording } from '../../service/contract.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 
-export type RunOptions = {
+export type RunOptions = CaptureFlags & {
   readonly seed?: string;
   readonly until?: string;
   readonly events?: string;
@@ -141,7 +142,7 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
     throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
   }
   checkOutputs(outputsOf(options), await inputsOf(name, options, catalog));
-  const { recording, ...found } = await findRun(name, catalog);
+  const { recording, ...found } = await findRun(name, catalog, captureOptionsOf(options));
   const { scenario, registry } = prepared(found, options);
   const end = endOf(options, scenario, recording);
   const interventions = interventionsOf(scenario, addedInterventions(options.with, scenario, registry));

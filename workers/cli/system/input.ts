@@ -1,9 +1,10 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { isCodeFile } from '../../io/scenarios/short/detect.ts';
-import type { Recording } from '../../service/contract.ts';
+import type { CaptureOptions, Recording } from '../../service/contract.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
 import { asRecording, asScenario, loadFile, type Opened } from '../../io/file.ts';
+import { CAPTURE_FILE_BYTES_MAX } from '../../io/captures/file.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import { recordedScenario } from '../../io/recordings/recording.ts';
@@ -64,7 +65,8 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
   return inFile(file, () => {
     const { size } = statSync(file);
     // Whoever reads it may take less.
-    if (size > SAVED_BYTES_MAX) throw new InputError('file.too-large', { bytes: size, maximum: SAVED_BYTES_MAX });
+    const maximum = /\.(pcapng|pcap|cap)\d*$/i.test(file) ? CAPTURE_FILE_BYTES_MAX : SAVED_BYTES_MAX;
+    if (size > maximum) throw new InputError('file.too-large', { bytes: size, maximum });
     return read(file, readFileSync(file));
   });
 }
@@ -72,14 +74,19 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
 const readSource = (file: string): string => readFile(file, (_name, bytes) => decodeText(bytes));
 
 /** Reads a file of any kind, and loads the protocols that it names. @throws CommandError */
-export async function load<Value>(file: string, catalog: Catalog, take: (opened: Opened) => Value): Promise<Value> {
+export async function load<Value>(
+  file: string,
+  catalog: Catalog,
+  take: (opened: Opened) => Value,
+  options?: CaptureOptions,
+): Promise<Value> {
   const readBeside = async (name: string): Promise<string> => {
     const source = readSource(path.resolve(path.dirname(file), name));
     (await import('../../io/code/sources.ts')).declareOrigin(source, { file: path.basename(name) });
     return source;
   };
   if (isCodeFile(file)) (await import('./algorithm.ts')).trust(file, readSource(file));
-  const loading = readFile(file, (name, bytes) => loadFile(name, bytes, catalog, readBeside));
+  const loading = readFile(file, (name, bytes) => loadFile(name, bytes, catalog, readBeside, options));
   return loading.then(take).catch((error: unknown) => Promise.reject(inFileError(file, error)));
 }
 
@@ -99,8 +106,12 @@ export async function inputsOf(
  * A scenario by its id, or from a file.
  * @throws CommandError
  */
-export async function findScenario(name: string, catalog: Catalog): Promise<LoadedScenario> {
-  const scenario = (await findBuiltin(name, catalog)) ?? (await load(name, catalog, asScenario));
+export async function findScenario(
+  name: string,
+  catalog: Catalog,
+  options: CaptureOptions = {},
+): Promise<LoadedScenario> {
+  const scenario = (await findBuiltin(name, catalog, options)) ?? (await load(name, catalog, asScenario, options));
   return { scenario, registry: await registryFor(scenario, catalog) };
 }
 
@@ -124,24 +135,32 @@ export async function findRecording(name: string, catalog: Catalog): Promise<Rec
 export async function findRun(
   name: string,
   catalog: Catalog,
+  options: CaptureOptions = {},
 ): Promise<LoadedScenario & { readonly recording?: Recording }> {
   const take = (opened: Opened) => (opened.kind === 'recording' ? opened.recording : asScenario(opened));
   // A file with the name of a built-in scenario is not looked at.
   const link = existsSync(name) && (await catalog.scenario(name)) ? undefined : linkOf(name);
+  if (link) refuseOptions(options);
   const found = link
     ? await readLink(link, catalog)
-    : ((await findBuiltin(name, catalog)) ?? (await load(name, catalog, take)));
+    : ((await findBuiltin(name, catalog, options)) ?? (await load(name, catalog, take, options)));
   const registry = await registryFor(found, catalog);
   if (!('netsplit' in found)) return { scenario: found, registry };
   return { scenario: recordedScenario(found, registry), registry, recording: found };
+}
+
+/** For what is no file. @throws InputError */
+function refuseOptions(options: CaptureOptions): void {
+  if (Object.keys(options).length > 0) throw new InputError('capture.options');
 }
 
 /**
  * @returns undefined for the name of a file
  * @throws CommandError for a name that is neither an id nor a file
  */
-async function findBuiltin(name: string, catalog: Catalog): Promise<Scenario | undefined> {
+async function findBuiltin(name: string, catalog: Catalog, options: CaptureOptions): Promise<Scenario | undefined> {
   const builtin = await catalog.scenario(name);
+  if (builtin) refuseOptions(options);
   if (builtin || existsSync(name) || /[/\\]|\.(json|ya?ml|m?[jt]s)$/i.test(name)) return builtin;
   const ids = (await catalog.scenarios()).map(({ id }) => id);
   const meant = nearest(name, ids);

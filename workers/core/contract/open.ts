@@ -31,6 +31,26 @@ export type OpenFileRequest = {
   readonly cost?: string;
   /** Costs are divided by this and rounded, to at least 1. */
   readonly costDivide?: number;
+  readonly capture?: CaptureOptions;
+};
+
+/** How a file of packets (pcap, pcapng) is opened. */
+export type CaptureOptions = {
+  /** Each is `PORT=PROTOCOL`. */
+  readonly decodeAs?: readonly string[];
+  /** Only the packets in this range of nanoseconds since the first packet. */
+  readonly from?: number;
+  readonly to?: number;
+  /** Only the packets that match this display filter. */
+  readonly filter?: string;
+};
+
+/** A file of packets, and whether all of them fit into a run. */
+export type PacketsSummary = {
+  readonly kind: 'packets';
+  readonly packets: number;
+  readonly seconds: number;
+  readonly fits: boolean;
 };
 
 /** A protocol that computes the routes of any graph. */
@@ -75,4 +95,5 @@ export type Offer = PlacementText & {
 /** What the file dialog shows of a file before opening it. */
 export type FileSummary =
   | GraphSummary
+  | PacketsSummary
   | { readonly kind: 'scenario' | 'recording' | 'capture'; readonly title: string };

@@ -85,6 +85,16 @@ export interface StreamBytes<Message> {
   readonly parts: (message: Message) => readonly StreamPart[];
 }
 
+/** What only a whole capture, or its user, knows of a packet. */
+export type Hints = {
+  /** So many bytes before its segment are in no packet of the capture. */
+  readonly missed?: number;
+  /** Of a connection whose handshake is not in the capture. */
+  readonly sender?: 'client' | 'server';
+  /** The codec that "Decode as" names. */
+  readonly format?: string;
+};
+
 /** The encoding of a protocol whose messages are whole captured packets. */
 export interface CapturedBytes<Message, Config = JsonObject> {
   readonly captured: true;
@@ -95,7 +105,7 @@ export interface CapturedBytes<Message, Config = JsonObject> {
   readonly packetOf: (
     message: Message,
     config: Config,
-  ) => { readonly link: number; readonly bytes: string; readonly length: number } | null;
+  ) => ({ readonly link: number; readonly bytes: string; readonly length: number } & Hints) | null;
 }
 
 /** The three ways in which a protocol's messages become bytes. */
@@ -107,7 +117,7 @@ export type ProtocolBytes<Message, State, Config> =
 export type AnyMessageBytes = ProtocolBytes<Json, Json, JsonObject>;
 
 /** A codec's name without the version, as a display filter spells the protocol: `mqtt` for `mqtt-3.1.1`. */
-export const prefixOf = (format: string): string => format.replace(/[-v]?\d.*$/, '');
+export const prefixOf = (format: string): string => format.replace(/[-v]?\d.*$|-tcp$/, '');
 
 /** The carried messages whose last byte is in a segment. */
 export function carriedIn(bytes: AnyMessageBytes | undefined, message: Json): readonly CarriedMessage[] {

@@ -42,7 +42,11 @@ export type Passing = {
   readonly header: Header;
   readonly sender: Sender;
   readonly format: string | null;
-  readonly messages: readonly { readonly fields?: JsonObject; readonly length?: number }[];
+  readonly messages: readonly {
+    readonly fields?: JsonObject;
+    readonly length?: number;
+    readonly unanswered?: number;
+  }[];
 };
 
 type Connection = {
@@ -112,7 +116,8 @@ export class Exchanges {
     if (format === 'http-1.1' && sender === 'server' && header.length > 0 && connection.waiting[0]) {
       connection.waiting[0].first ??= time;
     }
-    for (const { fields, length = 0 } of messages) {
+    for (const { fields, length = 0, unanswered = 0 } of messages) {
+      for (const skipped of connection.waiting.splice(0, unanswered)) skipped.first = null;
       if (fields && format === 'http-1.1') this.#message(packet, connection, firstVersion(fields, length));
       else if (fields && isHttp(format)) this.#frame(packet, connection, fields, length);
     }

@@ -23,7 +23,13 @@ export type CaptureFile = {
   readonly isCutOff: boolean;
 };
 
-/** The largest file of packets, unpacked: as many as below, of usual lengths. */
+/** Whether a packet is kept. A reader asks this of each packet, in the order of the file. */
+export type Keep = (packet: CapturedPacket) => boolean;
+
+/** The largest file of which a part can be opened. It stays in memory while its packets are chosen. */
+export const CAPTURE_FILE_BYTES_MAX = 750_000_000;
+
+/** The most bytes of packets in a run, and of a file that is unpacked: as many packets as below, of usual lengths. */
 export const CAPTURE_BYTES_MAX = 64_000_000;
 
 /** More packets than anybody steps through, and few enough for a phone. */

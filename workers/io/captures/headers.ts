@@ -4,6 +4,8 @@
  * them.
  */
 import { ipv6Text } from '../../wire/kinds/addresses.ts';
+import { u16At, u32At } from './bytes.ts';
+import { behindLink, IPV4, ipTunnels, udpTunnels, upToIp, type Next } from './transport/encapsulation.ts';
 
 export const [TCP, UDP] = [6, 17] as const;
 /** In the place of such a number where nothing is known of what carried a message. */
@@ -17,6 +19,7 @@ export type Flags = {
   readonly push: boolean;
 };
 
+/** Of a packet in a tunnel: the innermost headers. */
 export type Header = {
   readonly src: string;
   readonly dst: string;
@@ -25,171 +28,148 @@ export type Header = {
   readonly srcPort: number;
   readonly dstPort: number;
   readonly tcp: { readonly seq: number; readonly ack: number; readonly flags: Flags } | null;
+  /** Where the header of IP begins, and that of TCP or UDP. */
+  readonly ip: number;
+  readonly transport: number;
   /** Where the payload begins, and where it ends: short frames of Ethernet are filled up. */
   readonly start: number;
   readonly end: number;
   /** Bytes of the payload on the wire; more than are here where only the beginning was captured. */
   readonly length: number;
-  /** What tells a packet from others with the same ends: the identification and checksum of its header. */
-  readonly identity: number;
+  /** The identification of IPv4, or of a fragment of IPv6. */
+  readonly id: number;
+  /** The payload of a fragment is all that follows IP. */
+  readonly fragment: { readonly offset: number; readonly more: boolean } | null;
+  /** The outermost tunnel. */
+  readonly tunnel: string | null;
 };
 
-const [IPV4, IPV6] = [0x0800, 0x86dd] as const;
-const vlans = [0x8100, 0x88a8, 0x9100];
+type Draft = { -readonly [Key in keyof Header]: Header[Key] };
 
-export function ipText(address: Uint8Array): string {
-  return address.length === 4 ? address.join('.') : ipv6Text(address);
+export function ipText(bytes: Uint8Array): string {
+  return bytes.length === 4 ? bytes.join('.') : ipv6Text(bytes);
 }
 
-/** Where the header of IP begins behind that of a link, and which version it has; null where something else follows. */
-function behindLink(link: number, view: DataView): { readonly start: number; readonly type: number } | null {
-  const has = (length: number): boolean => view.byteLength >= length;
-  switch (link) {
-    case 1: {
-      let start = 14;
-      while (has(start + 4) && vlans.includes(view.getUint16(start - 2))) start += 4;
-      return has(start) ? { start, type: view.getUint16(start - 2) } : null;
-    }
-    // BSD's loopback writes the family of addresses in the order of its machine; OpenBSD's in that of the network.
-    case 0:
-    case 108:
-      return has(5) ? { start: 4, type: view.getUint8(4) >> 4 === 6 ? IPV6 : IPV4 } : null;
-    case 12:
-    case 14:
-    case 101:
-    case 228:
-    case 229:
-      return has(1) ? { start: 0, type: view.getUint8(0) >> 4 === 6 ? IPV6 : IPV4 } : null;
-    // Linux's "any" interface, in its two versions.
-    case 113:
-      return has(16) ? { start: 16, type: view.getUint16(14) } : null;
-    case 276:
-      return has(20) ? { start: 20, type: view.getUint16(0) } : null;
-    default:
-      return null;
-  }
-}
+const ipv4At = (bytes: Uint8Array, at: number): string =>
+  `${bytes[at]}.${bytes[at + 1]}.${bytes[at + 2]}.${bytes[at + 3]}`;
 
-/** Whether packets of this kind of link can be read. */
-export const isKnownLink = (link: number): boolean => [0, 1, 12, 14, 101, 108, 113, 228, 229, 276].includes(link);
-
-type Above = Pick<Header, 'src' | 'dst' | 'protocol' | 'start' | 'end' | 'identity'> & {
-  /** The end on the wire. */
-  readonly whole: number;
-  readonly isFirst: boolean;
-};
-
-function ip4(bytes: Uint8Array, view: DataView, at: number): Above | null {
-  if (view.byteLength < at + 20 || view.getUint8(at) >> 4 !== 4) return null;
-  const said = view.getUint16(at + 2);
-  // What the network card cuts into packets has no length yet.
-  const whole = said === 0 ? bytes.length : at + said;
+function draftOf(src: string, dst: string, protocol: number, ip: number): Draft {
   return {
-    src: ipText(bytes.subarray(at + 12, at + 16)),
-    dst: ipText(bytes.subarray(at + 16, at + 20)),
-    protocol: view.getUint8(at + 9),
-    start: at + 4 * (view.getUint8(at) & 0x0f),
-    end: Math.min(bytes.length, whole),
-    whole,
-    identity: view.getUint16(at + 4),
-    isFirst: (view.getUint16(at + 6) & 0x1fff) === 0,
+    src,
+    dst,
+    protocol,
+    srcPort: 0,
+    dstPort: 0,
+    tcp: null,
+    ip,
+    transport: 0,
+    start: 0,
+    end: 0,
+    length: 0,
+    id: 0,
+    fragment: null,
+    tunnel: null,
   };
+}
+
+/** @param whole where the packet ends on the wire */
+function setPayload(header: Draft, bytes: Uint8Array, start: number, whole: number): Draft {
+  header.end = Math.min(bytes.length, whole);
+  header.start = Math.min(start, header.end);
+  header.length = Math.max(0, whole - start);
+  return header;
+}
+
+/** @param wire the length of the frame on the wire: what a network card will cut into packets has no length yet */
+function ip4(bytes: Uint8Array, at: number, wire: number): Draft | null {
+  if (bytes.length < at + 20 || bytes[at]! >> 4 !== 4) return null;
+  const header = draftOf(ipv4At(bytes, at + 12), ipv4At(bytes, at + 16), bytes[at + 9]!, at);
+  const [length, fragment] = [u16At(bytes, at + 2), u16At(bytes, at + 6) & 0x3fff];
+  header.id = u16At(bytes, at + 4);
+  if (fragment !== 0) header.fragment = { offset: 8 * (fragment & 0x1fff), more: fragment >= 0x2000 };
+  return setPayload(header, bytes, at + 4 * (bytes[at]! & 0x0f), length === 0 ? wire : at + length);
 }
 
 /** Headers that may stand between that of IPv6 and what it carries (RFC 8200, section 4). */
-const between = [0, 43, 60];
 const FRAGMENT = 44;
+const extensions = new Set([0, 43, FRAGMENT, 60]);
 
-function ip6(bytes: Uint8Array, view: DataView, at: number): Above | null {
-  if (view.byteLength < at + 40 || view.getUint8(at) >> 4 !== 6) return null;
-  const whole = at + 40 + view.getUint16(at + 4);
-  let [protocol, start, isFirst] = [view.getUint8(at + 6), at + 40, true];
-  while ((between.includes(protocol) || protocol === FRAGMENT) && view.byteLength >= start + 8) {
-    if (protocol === FRAGMENT) isFirst = view.getUint16(start + 2) >> 3 === 0;
-    const length = protocol === FRAGMENT ? 8 : 8 * (1 + view.getUint8(start + 1));
-    [protocol, start] = [view.getUint8(start), start + length];
+function ip6(bytes: Uint8Array, at: number, wire: number): Draft | null {
+  if (bytes.length < at + 40 || bytes[at]! >> 4 !== 6) return null;
+  const [src, dst] = [ipv6Text(bytes.subarray(at + 8, at + 24)), ipv6Text(bytes.subarray(at + 24, at + 40))];
+  const header = draftOf(src, dst, bytes[at + 6]!, at);
+  let start = at + 40;
+  while (extensions.has(header.protocol) && !header.fragment && bytes.length >= start + 8) {
+    const isFragment = header.protocol === FRAGMENT;
+    const place = isFragment ? u16At(bytes, start + 2) & 0xfff9 : 0;
+    if (place !== 0) {
+      header.fragment = { offset: place & 0xfff8, more: (place & 1) === 1 };
+      header.id = u32At(bytes, start + 4);
+    }
+    header.protocol = bytes[start]!;
+    start += isFragment ? 8 : 8 * (1 + bytes[start + 1]!);
   }
-  return {
-    src: ipText(bytes.subarray(at + 8, at + 24)),
-    dst: ipText(bytes.subarray(at + 24, at + 40)),
-    protocol,
-    start,
-    end: Math.min(bytes.length, whole),
-    whole,
-    identity: 0,
-    isFirst,
-  };
+  const length = u16At(bytes, at + 4);
+  return setPayload(header, bytes, start, length === 0 ? wire : at + 40 + length);
+}
+
+const allFlags = Array.from({ length: 32 }, (_, bits): Flags => ({
+  fin: (bits & 1) > 0,
+  syn: (bits & 2) > 0,
+  reset: (bits & 4) > 0,
+  push: (bits & 8) > 0,
+  ack: (bits & 16) > 0,
+}));
+
+/** Up to the flags: the rest of TCP's header may be cut off. */
+const TCP_NEEDED = 14;
+
+function withTransport(header: Draft, bytes: Uint8Array): Draft {
+  const { protocol, start: at, end, length } = header;
+  header.transport = at;
+  if (protocol === UDP ? end < at + 8 : protocol !== TCP || end < at + TCP_NEEDED) return header;
+  header.srcPort = u16At(bytes, at);
+  header.dstPort = u16At(bytes, at + 2);
+  if (protocol === UDP) return setPayload(header, bytes, at + 8, at + length);
+  header.tcp = { seq: u32At(bytes, at + 4), ack: u32At(bytes, at + 8), flags: allFlags[bytes[at + 13]! & 31]! };
+  return setPayload(header, bytes, at + 4 * (bytes[at + 12]! >> 4), at + length);
+}
+
+const TUNNELS_MAX = 8;
+
+/** A tunnel that carries something else than IP stays closed. */
+function above(ip: Draft, bytes: Uint8Array, depth: number): Draft {
+  if (ip.fragment) return ip;
+  const header = withTransport(ip, bytes);
+  const open = header.protocol === UDP ? udpTunnels[header.dstPort] : ipTunnels[header.protocol];
+  if (!open || depth === TUNNELS_MAX) return header;
+  return from(open(bytes, header.start), bytes, header.start + header.length, depth + 1) ?? header;
+}
+
+function from(first: Next | null, bytes: Uint8Array, wire: number, depth: number): Draft | null {
+  const next = upToIp(bytes, first);
+  const ip = next && (next.type === IPV4 ? ip4 : ip6)(bytes, next.at, wire);
+  if (!next || !ip) return null;
+  const header = above(ip, bytes, depth);
+  header.tunnel = next.tunnel ?? header.tunnel;
+  return header;
+}
+
+/** The headers in the payload that fragments have together. @param length with what was not captured */
+export function reassembledHeader(last: Header, payload: Uint8Array, length: number): Header {
+  return above(setPayload({ ...last, fragment: null }, payload, 0, length), payload, 0);
 }
 
 /** A message alone, without what carried it (LINKTYPE_WIRESHARK_UPPER_PDU): tags with their lengths come before it. */
 export const MESSAGE_LINK = 252;
 
-function aloneOf(bytes: Uint8Array, view: DataView): Header {
+function aloneOf(bytes: Uint8Array): Header {
   let start = 0;
-  while (start + 4 <= bytes.length && view.getUint16(start) !== 0) start += 4 + view.getUint16(start + 2);
-  start = Math.min(bytes.length, start + 4);
-  return {
-    src: '',
-    dst: '',
-    protocol: ALONE,
-    srcPort: 0,
-    dstPort: 0,
-    tcp: null,
-    start,
-    end: bytes.length,
-    length: bytes.length - start,
-    identity: 0,
-  };
+  while (start + 4 <= bytes.length && u16At(bytes, start) !== 0) start += 4 + u16At(bytes, start + 2);
+  return setPayload(draftOf('', '', ALONE, 0), bytes, start + 4, bytes.length);
 }
 
-/** @returns null where it is no packet of IP, or ends within its headers */
-export function headerOf(link: number, bytes: Uint8Array): Header | null {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  if (link === MESSAGE_LINK) return aloneOf(bytes, view);
-  const below = behindLink(link, view);
-  const above =
-    below?.type === IPV4 ? ip4(bytes, view, below.start) : below?.type === IPV6 ? ip6(bytes, view, below.start) : null;
-  if (!above) return null;
-  const { start: at, whole, isFirst, ...way } = above;
-  const plain = {
-    ...way,
-    srcPort: 0,
-    dstPort: 0,
-    tcp: null,
-    start: Math.min(at, way.end),
-    length: Math.max(0, whole - at),
-  };
-  if (!isFirst) return plain;
-  if (way.protocol === UDP && way.end >= at + 8) {
-    return {
-      ...plain,
-      srcPort: view.getUint16(at),
-      dstPort: view.getUint16(at + 2),
-      start: at + 8,
-      length: whole - at - 8,
-      identity: way.identity * 65_536 + view.getUint16(at + 6),
-    };
-  }
-  if (way.protocol !== TCP || way.end < at + 20) return plain;
-  const flags = view.getUint8(at + 13);
-  const start = at + 4 * (view.getUint8(at + 12) >> 4);
-  return {
-    ...plain,
-    srcPort: view.getUint16(at),
-    dstPort: view.getUint16(at + 2),
-    tcp: {
-      seq: view.getUint32(at + 4),
-      ack: view.getUint32(at + 8),
-      flags: {
-        fin: (flags & 1) > 0,
-        syn: (flags & 2) > 0,
-        reset: (flags & 4) > 0,
-        push: (flags & 8) > 0,
-        ack: (flags & 16) > 0,
-      },
-    },
-    start: Math.min(start, way.end),
-    length: Math.max(0, whole - start),
-    identity: way.identity * 65_536 + view.getUint16(at + 16),
-  };
+/** @returns null where it is no packet of IP, or ends within the header of IP */
+export function headerOf(link: number, bytes: Uint8Array, wire = bytes.length): Header | null {
+  return link === MESSAGE_LINK ? aloneOf(bytes) : from(behindLink(link, bytes), bytes, wire, 0);
 }

@@ -2,27 +2,40 @@
  * How far away hosts are from where a capture was taken. Whoever is asked answers after a whole way there and back, so
  * the shortest answer tells the way: TCP acknowledges each segment, and a service answers the port that asked it.
  */
-import type { Nanoseconds } from '../../core/model/time.ts';
-import { TCP, UDP, type Header } from './headers.ts';
-import { ahead } from './streams.ts';
-
-const SEQUENCES = 0x1_0000_0000;
+import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { Connection, Place } from './transport/connections.ts';
+import { UDP, type Header } from './headers.ts';
+import { ahead, SEQUENCES } from './transport/sequence.ts';
 
 type Sent = {
   readonly at: Nanoseconds;
   readonly index: number;
-  readonly from: number;
   readonly end: number;
-  repeats: number | null;
+  readonly repeats: number | null;
 };
 
-/** Packets that wait for an answer, of one sender to one receiver. */
-type Waiting = Sent[];
+/** One direction of a connection. */
+type Direction = {
+  /** Segments that wait for their acknowledgement, and the last acknowledgement. */
+  waiting: Sent[];
+  acknowledged: number | null;
+  /** The packet that last carried a segment, by its sequence number. */
+  readonly packets: Map<number, number>;
+  /** The segment that reaches farthest. */
+  highest: Sent | null;
+};
+
+const direction = (): Direction => ({ waiting: [], acknowledged: null, packets: new Map(), highest: null });
+
+/** Where no round trip is known, what comes so soon after a later segment was overtaken by it. Wireshark's value. */
+const OVERTAKEN_WITHIN = 3 * MILLISECOND;
 
 export class Ways {
   /** The shortest way to a host and back, from where the packets between two were seen: by `SRC DST`. */
   readonly #shortest = new Map<string, Nanoseconds>();
-  readonly #waiting = new Map<string, Waiting>();
+  /** When a datagram was sent that has no answer yet, by its addresses and ports. */
+  readonly #asked = new Map<string, Nanoseconds>();
+  readonly #directions = new Map<Connection, readonly [Direction, Direction]>();
   /** What was sent twice: the first and the second time, and when it was acknowledged. */
   readonly #twice: {
     readonly first: number;
@@ -31,20 +44,18 @@ export class Ways {
     readonly acknowledged: Nanoseconds;
     readonly hosts: string;
   }[] = [];
-  readonly #highest = new Map<string, number>();
 
   /** @returns the packet that this one sends again, or null */
-  take(index: number, at: Nanoseconds, header: Header): number | null {
-    const { src, dst, srcPort, dstPort, protocol } = header;
-    const own = `${src} ${srcPort} ${dst} ${dstPort}`;
+  take(index: number, at: Nanoseconds, header: Header, place: Place | null): number | null {
+    if (place) return this.#segment(index, at, header, place);
+    const { src, dst, srcPort, dstPort, protocol, fragment } = header;
+    if (protocol !== UDP || fragment) return null;
     const other = `${dst} ${dstPort} ${src} ${srcPort}`;
-    if (protocol === UDP) {
-      const asked = this.#waiting.get(other)?.shift();
-      if (asked) this.#answered(dst, src, at - asked.at);
-      else this.#waiting.set(own, [{ at, index, from: 0, end: 0, repeats: null }]);
-      return null;
-    }
-    return protocol === TCP && header.tcp ? this.#segment(index, at, header, header.tcp, own, other) : null;
+    const asked = this.#asked.get(other);
+    if (asked === undefined) this.#asked.set(`${src} ${srcPort} ${dst} ${dstPort}`, at);
+    else this.#answered(dst, src, at - asked);
+    this.#asked.delete(other);
+    return null;
   }
 
   #answered(asker: string, answerer: string, time: Nanoseconds): void {
@@ -52,37 +63,37 @@ export class Ways {
     this.#shortest.set(key, Math.min(time, this.#shortest.get(key) ?? Infinity));
   }
 
-  #segment(
-    index: number,
-    at: Nanoseconds,
-    { src, dst, length }: Header,
-    { seq, ack, flags }: NonNullable<Header['tcp']>,
-    own: string,
-    other: string,
-  ): number | null {
-    if (flags.ack) this.#acknowledge(other, ack, at, dst, src);
-    const size = length + Number(flags.syn) + Number(flags.fin);
+  #segment(index: number, at: Nanoseconds, { src, dst, length, tcp }: Header, place: Place): number | null {
+    const { seq, ack, flags } = tcp!;
+    if (!this.#directions.has(place.connection)) this.#directions.set(place.connection, [direction(), direction()]);
+    const directions = this.#directions.get(place.connection)!;
+    const own = directions[place.side];
+    if (flags.ack) this.#acknowledge(directions[1 - place.side]!, ack, at, dst, src);
+    const size = flags.reset ? 0 : length + Number(flags.syn) + Number(flags.fin);
     if (size === 0) return null;
     const end = (seq + size) % SEQUENCES;
-    const waiting = this.#waiting.get(own) ?? [];
-    const before = waiting.findLast((one) => one.from === seq);
-    const highest = this.#highest.get(own);
-    const isOld = highest !== undefined && !(flags.syn && !flags.ack && !before) && ahead(end, highest) <= 0;
-    if (!isOld) this.#highest.set(own, end);
-    waiting.push({ at, index, from: seq, end, repeats: before?.index ?? null });
-    this.#waiting.set(own, waiting);
-    return isOld ? (before?.index ?? index) : null;
+    const { highest, acknowledged } = own;
+    const isKeepAlive = length === 1 && end === acknowledged && end === highest?.end;
+    if (isKeepAlive) return null;
+    const before = own.packets.get(seq) ?? null;
+    const isOld = highest !== null && ahead(end, highest.end) <= 0;
+    const sent = { at, index, end, repeats: before };
+    own.packets.set(seq, index);
+    // What had arrived already was not lost.
+    if (acknowledged === null || ahead(end, acknowledged) > 0) own.waiting.push(sent);
+    if (!isOld) own.highest = sent;
+    if (!isOld || before !== null) return isOld ? before : null;
+    // Its sender cannot have learnt of a loss in less than a round trip.
+    const roundTrip = 2 * (this.to(src, dst) + this.to(dst, src));
+    return at - highest.at < (roundTrip || OVERTAKEN_WITHIN) ? null : index;
   }
 
-  #acknowledge(key: string, ack: number, at: Nanoseconds, asker: string, answerer: string): void {
-    const waiting = this.#waiting.get(key);
-    if (!waiting || waiting.length === 0) return;
-    const done = waiting.filter(({ end }) => ahead(ack, end) >= 0);
+  #acknowledge(own: Direction, ack: number, at: Nanoseconds, asker: string, answerer: string): void {
+    if (own.acknowledged !== null && ahead(ack, own.acknowledged) <= 0) return;
+    own.acknowledged = ack;
+    const done = own.waiting.filter(({ end }) => ahead(ack, end) >= 0);
     if (done.length === 0) return;
-    this.#waiting.set(
-      key,
-      waiting.filter(({ end }) => ahead(ack, end) < 0),
-    );
+    own.waiting = own.waiting.filter(({ end }) => ahead(ack, end) < 0);
     for (const { index: second, at: sentAt, repeats: first } of done) {
       if (first !== null) {
         this.#twice.push({ first, second, at: sentAt, acknowledged: at, hosts: `${asker} ${answerer}` });

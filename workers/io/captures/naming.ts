@@ -18,22 +18,21 @@ const textAt = (value: Json | undefined, ...path: readonly string[]): string => 
   return typeof found === 'string' || typeof found === 'number' ? String(found) : '';
 };
 
+const listAt = (value: Json | undefined, name: string): readonly Json[] =>
+  isObject(value) ? [value[name] ?? []].flat() : [];
+
 const words = (...parts: readonly string[]): string => parts.filter((part) => part !== '').join(' ');
 
 /** The first value under one of these names, however deep. */
 function within(value: Json | undefined, names: readonly string[]): string {
-  if (Array.isArray(value)) {
-    return (value as readonly Json[]).map((one) => within(one, names)).find((found) => found !== '') ?? '';
+  if (typeof value !== 'object' || value === null) return '';
+  const here = isObject(value) ? names.map((name) => textAt(value, name)).find((found) => found !== '') : undefined;
+  if (here !== undefined) return here;
+  for (const one of Object.values(value)) {
+    const found = within(one, names);
+    if (found !== '') return found;
   }
-  if (!isObject(value)) return '';
-  const here = names.map((name) => textAt(value, name)).find((found) => found !== '');
-  return (
-    here ??
-    Object.values(value)
-      .map((one) => within(one, names))
-      .find((found) => found !== '') ??
-    ''
-  );
+  return '';
 }
 
 function amqp(fields: JsonObject): Named {
@@ -87,7 +86,7 @@ function mqtt(fields: JsonObject): Named {
 
 function kafka(fields: JsonObject): Named {
   return {
-    name: textAt(fields, 'api_key (name)'),
+    name: textAt(fields, 'api_key (name)') || ('api_key' in fields ? `API ${textAt(fields, 'api_key')}` : 'answer'),
     about: words('version' in fields ? 'answer' : '', within(fields, ['topic_name', 'consumer_group'])),
   };
 }
@@ -95,7 +94,9 @@ function kafka(fields: JsonObject): Named {
 function tls(fields: JsonObject): Named {
   return {
     name:
-      textAt(fields, 'handshake', 'type (name)') ||
+      listAt(fields, 'handshake')
+        .map((one) => textAt(one, 'type (name)'))
+        .join(', ') ||
       textAt(fields, 'opaque_type (name)') ||
       textAt(fields, 'content_type (name)'),
     about: within(fields, ['server_name', 'extensions_server_name']),
@@ -121,6 +122,23 @@ function dns(fields: JsonObject): Named {
   };
 }
 
+function bgp(fields: JsonObject): Named {
+  const segments = listAt(fields, 'path_attribute').flatMap((one) =>
+    isObject(one) && one['type_code'] === 2 ? listAt(one, 'as_path_segment') : [],
+  );
+  const path = segments.flatMap((segment) => [...listAt(segment, 'as2'), ...listAt(segment, 'as4')]);
+  const list = (title: string, values: readonly Json[]): string =>
+    values.length === 0 ? '' : words(title, ...values.map((value) => textAt(value)));
+  return {
+    name: textAt(fields, 'type (name)'),
+    about: words(
+      list('', listAt(fields, 'nlri_prefix')),
+      list('path', path),
+      list('withdrawn', listAt(fields, 'withdrawn_prefix')),
+    ),
+  };
+}
+
 /** By the names of their descriptions; a name that ends in a hyphen stands for all versions. */
 const namings: readonly (readonly [string, (fields: JsonObject) => Named])[] = [
   ['amqp', amqp],
@@ -138,7 +156,8 @@ const namings: readonly (readonly [string, (fields: JsonObject) => Named])[] = [
     (fields) => ({ name: textAt(fields, 'header', 'msg (name)'), about: textAt(fields, 'header', 'srcrouter') }),
   ],
   ['rip', (fields) => ({ name: textAt(fields, 'command (name)'), about: '' })],
-  ['bgp', (fields) => ({ name: within(fields, ['type (name)']), about: '' })],
+  ['bgp', bgp],
+  ['websocket', (fields) => ({ name: textAt(fields, 'opcode (name)'), about: textAt(fields, 'payload') })],
   ['serf', (fields) => ({ name: textAt(fields, 'type (name)'), about: '' })],
 ];
 

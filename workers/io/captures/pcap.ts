@@ -1,6 +1,6 @@
 /** The classic format of captures (IETF draft-ietf-opsawg-pcap). */
 import { InputError } from '../text/input-error.ts';
-import { PACKET_BYTES_MAX, PACKETS_MAX, type CapturedPacket, type CaptureFile } from './file.ts';
+import { PACKET_BYTES_MAX, type CapturedPacket, type CaptureFile, type Keep } from './file.ts';
 
 const FILE_HEAD = 24;
 
@@ -25,7 +25,7 @@ export function isPcap(bytes: Uint8Array): boolean {
 }
 
 /** @throws InputError where it is damaged */
-export function readPcap(bytes: Uint8Array): CaptureFile {
+export function readPcap(bytes: Uint8Array, keep: Keep = () => true): CaptureFile {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const { little, unit, head } = forms[view.getUint32(0)]!;
   if (bytes.length < FILE_HEAD) return { packets: [], names: new Map(), isCutOff: true };
@@ -33,27 +33,22 @@ export function readPcap(bytes: Uint8Array): CaptureFile {
   const link = view.getUint32(20, little) & 0xffff;
   const packets: CapturedPacket[] = [];
   let at = FILE_HEAD;
-  while (at + head <= bytes.length) {
-    const [seconds, fraction, captured, length] = [0, 4, 8, 12].map((place) => view.getUint32(at + place, little)) as [
-      number,
-      number,
-      number,
-      number,
-    ];
+  for (let number = 1; at + head <= bytes.length; number++) {
+    const [fraction, captured] = [view.getUint32(at + 4, little), view.getUint32(at + 8, little)];
     if (captured > PACKET_BYTES_MAX || fraction * unit >= 1e9) {
-      throw new InputError('capture.damaged', { packet: packets.length + 1, offset: at });
+      throw new InputError('capture.damaged', { packet: number, offset: at });
     }
-    if (packets.length === PACKETS_MAX) throw new InputError('capture.too-many', { maximum: PACKETS_MAX });
     const start = at + head;
     if (start + captured > bytes.length) break;
-    packets.push({
-      at: BigInt(seconds) * 1_000_000_000n + BigInt(fraction * unit),
+    const packet = {
+      at: BigInt(view.getUint32(at, little)) * 1_000_000_000n + BigInt(fraction * unit),
       link,
       place: 0,
       bytes: bytes.subarray(start, start + captured),
-      length: Math.max(length, captured),
+      length: Math.max(view.getUint32(at + 12, little), captured),
       offset: at,
-    });
+    };
+    if (keep(packet)) packets.push(packet);
     at = start + captured;
   }
   return { packets, names: new Map(), isCutOff: at < bytes.length };

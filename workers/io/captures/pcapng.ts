@@ -1,7 +1,7 @@
 /** The newer format of captures, in blocks (IETF draft-ietf-opsawg-pcapng). */
 import { InputError } from '../text/input-error.ts';
 import { textOf } from '../../wire/kinds/utf8.ts';
-import { PACKET_BYTES_MAX, PACKETS_MAX, type CapturedPacket, type CaptureFile } from './file.ts';
+import { PACKET_BYTES_MAX, type CapturedPacket, type CaptureFile, type Keep } from './file.ts';
 import { ipText } from './headers.ts';
 
 /** Types of blocks (section 4), and codes of options. */
@@ -30,9 +30,14 @@ class Reader {
   #interfaces: Interface[] = [];
   /** How many came in earlier sections. */
   #before = 0;
+  readonly #keep: Keep;
+  /** How many packets were read, and the time of the last. */
+  #count = 0;
+  #last = 0n;
   isCutOff = false;
 
-  constructor(bytes: Uint8Array) {
+  constructor(bytes: Uint8Array, keep: Keep) {
+    this.#keep = keep;
     this.#bytes = bytes;
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   }
@@ -46,7 +51,7 @@ class Reader {
   }
 
   #damaged(offset: number): InputError {
-    return new InputError('capture.damaged', { packet: this.packets.length + 1, offset });
+    return new InputError('capture.damaged', { packet: this.#count + 1, offset });
   }
 
   read(): void {
@@ -99,16 +104,17 @@ class Reader {
   ): void {
     const where = this.#interfaces[place];
     if (!where || captured > PACKET_BYTES_MAX || start + captured > end) throw this.#damaged(block);
-    if (this.packets.length === PACKETS_MAX) throw new InputError('capture.too-many', { maximum: PACKETS_MAX });
     const at = where.offset * 1_000_000_000n + (units * 1_000_000_000n) / where.of;
-    this.packets.push({
+    [this.#count, this.#last] = [this.#count + 1, at];
+    const packet = {
       at,
       link: where.link,
       place: this.#before + place,
       bytes: this.#bytes.subarray(start, start + captured),
       length: Math.max(length, captured),
       offset: block,
-    });
+    };
+    if (this.#keep(packet)) this.packets.push(packet);
   }
 
   #packet(block: number, start: number, end: number): void {
@@ -120,8 +126,7 @@ class Reader {
   /** Without a time: it stands where the one before it does. */
   #simple(block: number, start: number, end: number): void {
     const [length, where] = [this.#u32(start), this.#interfaces[0]];
-    const before = this.packets.at(-1)?.at ?? 0n;
-    const units = where ? ((before - where.offset * 1_000_000_000n) * where.of) / 1_000_000_000n : 0n;
+    const units = where ? ((this.#last - where.offset * 1_000_000_000n) * where.of) / 1_000_000_000n : 0n;
     this.#add(block, 0, Math.min(length, end - start - 4), length, start + 4, end, units);
   }
 
@@ -141,8 +146,8 @@ class Reader {
 }
 
 /** @throws InputError where it is damaged */
-export function readPcapng(bytes: Uint8Array): CaptureFile {
-  const reader = new Reader(bytes);
+export function readPcapng(bytes: Uint8Array, keep: Keep = () => true): CaptureFile {
+  const reader = new Reader(bytes, keep);
   reader.read();
   return reader;
 }

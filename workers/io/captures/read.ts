@@ -2,18 +2,21 @@
 import { Gunzip } from 'fflate';
 import { InputError } from '../text/input-error.ts';
 import type { Warning } from '../scenarios/warnings.ts';
+import type { CaptureOptions, PacketsSummary } from '../../core/contract/types.ts';
+import { MILLISECOND } from '../../core/model/time.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
 import { joined } from '../../wire/joined.ts';
 import { hexOf } from '../../wire/kinds/hex.ts';
+import { isKnownLink } from './transport/encapsulation.ts';
 import { headerIn } from './exchanges.ts';
-import { CAPTURE_BYTES_MAX, type CaptureFile } from './file.ts';
-import { isKnownLink } from './headers.ts';
+import { CAPTURE_BYTES_MAX, PACKETS_MAX, type CapturedPacket, type CaptureFile, type Keep } from './file.ts';
 import { idOf, introduced, linkOf, nodesOf, receiversOf, withPrograms } from './hosts.ts';
 import { nameOfRequest } from './naming.ts';
 import { isPcap, readPcap } from './pcap.ts';
 import { isPcapng, readPcapng } from './pcapng.ts';
 import { scenarioOf } from './scenario.ts';
+import { decodeAsOf, selectorOf } from './selection.ts';
 import { sightingsOf, type Seen, type Sightings } from './sightings.ts';
 
 const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
@@ -39,20 +42,72 @@ function unpacked(bytes: Uint8Array): Uint8Array {
   return joined(pieces);
 }
 
-function fileIn(packed: Uint8Array): CaptureFile | null {
-  const bytes = isGzip(packed) ? unpacked(packed) : packed;
-  if (bytes.length > CAPTURE_BYTES_MAX) {
-    throw new InputError('file.too-large', { bytes: bytes.length, maximum: CAPTURE_BYTES_MAX });
+/** How many packets a file has, or a selection of them, their captured bytes, and the time between first and last. */
+class Extent {
+  packets = 0;
+  bytes = 0;
+  #first = 0n;
+  #last = 0n;
+
+  get fits(): boolean {
+    return this.packets <= PACKETS_MAX && this.bytes <= CAPTURE_BYTES_MAX;
   }
-  return isPcap(bytes) ? readPcap(bytes) : isPcapng(bytes) ? readPcapng(bytes) : null;
+
+  get seconds(): number {
+    return Math.ceil(Number(this.#last - this.#first) / MILLISECOND) / 1000;
+  }
+
+  add({ at, bytes }: CapturedPacket): void {
+    if (this.packets === 0 || at < this.#first) this.#first = at;
+    if (this.packets === 0 || at > this.#last) this.#last = at;
+    this.packets += 1;
+    this.bytes += bytes.length;
+  }
 }
 
-function reportOf({ isCutOff }: CaptureFile, { others, copies }: Sightings): readonly Warning[] {
-  const warnings: Warning[] = [];
+function fileIn(packed: Uint8Array, keep: Keep): CaptureFile | null {
+  // The parts of a Node buffer are slower to make than those of a plain array.
+  const bytes = isGzip(packed) ? unpacked(packed) : new Uint8Array(packed.buffer, packed.byteOffset, packed.length);
+  return isPcap(bytes) ? readPcap(bytes, keep) : isPcapng(bytes) ? readPcapng(bytes, keep) : null;
+}
+
+/**
+ * What is in a capture, without reading any packet; null where the file is none.
+ * @throws InputError where it is damaged
+ */
+export function summarizeCapture(bytes: Uint8Array): PacketsSummary | null {
+  const all = new Extent();
+  const file = fileIn(bytes, (packet) => {
+    all.add(packet);
+    return false;
+  });
+  return file && { kind: 'packets', packets: all.packets, seconds: all.seconds, fits: all.fits };
+}
+
+/** The packets that are asked for. Nothing is kept of the others, so the file may be far larger than a run. */
+function selectedIn(bytes: Uint8Array, options: CaptureOptions): { file: CaptureFile; all: number } | null {
+  const [isWanted, wanted] = [selectorOf(options), new Extent()];
+  let all = 0;
+  const file = fileIn(bytes, (packet) => {
+    all += 1;
+    if (!isWanted(packet)) return false;
+    wanted.add(packet);
+    return wanted.fits;
+  });
+  if (!wanted.fits) {
+    const { packets, seconds } = wanted;
+    const sizes = { megabytes: Math.ceil(wanted.bytes / 1e6), maximumMegabytes: CAPTURE_BYTES_MAX / 1e6 };
+    throw new InputError('capture.select', { packets, seconds, maximum: PACKETS_MAX, ...sizes });
+  }
+  if (all > 0 && wanted.packets === 0) throw new InputError('capture.none-selected', { all });
+  return file && { file, all };
+}
+
+function reportOf({ packets, isCutOff }: CaptureFile, all: number, { report }: Sightings): readonly Warning[] {
+  const warnings = [...report.warnings];
+  if (packets.length < all) warnings.push({ key: 'warning.capture-selected', args: { count: packets.length, all } });
   if (isCutOff) warnings.push({ key: 'warning.capture-cut-off', args: {} });
-  if (others > 0) warnings.push({ key: 'warning.capture-not-ip', args: { count: others } });
-  if (copies > 0) warnings.push({ key: 'warning.capture-duplicates', args: { count: copies } });
-  return warnings;
+  return [...warnings, { key: 'warning.capture-estimated', args: {} }];
 }
 
 /** Packets in the order in which they left. */
@@ -62,10 +117,11 @@ function packetsOf({ seen, ways }: Sightings): readonly Sighting[] {
   const leaves = seen.map(({ at, header: { src, dst } }) => at - ways.to(src, dst));
   const order = seen.map((_, at) => at).toSorted((a, b) => leaves[a]! - leaves[b]! || a - b);
   const first = leaves[order[0]!]!;
-  const numbers = new Map(order.map((at, place) => [at, place + 1]));
+  const numbers = new Int32Array(order.length);
+  order.forEach((at, place) => (numbers[at] = place + 1));
   return order.map((at): Sighting => {
     const one = seen[at]!;
-    const { packet, header, protocol, named, repeats } = one;
+    const { packet, header, protocol, named, repeats, hints } = one;
     return {
       time: leaves[at]! - first,
       from: idOf(header.src),
@@ -74,9 +130,10 @@ function packetsOf({ seen, ways }: Sightings): readonly Sighting[] {
       name: named.name,
       ...(named.about !== '' && { about: named.about }),
       length: packet.length,
-      ...(repeats !== null && { repeats: numbers.get(repeats)! }),
+      ...(repeats !== null && { repeats: numbers[repeats]! }),
       ...(lost.has(at) && { lost: true }),
       ...(one.moves.length > 0 && { moves: one.moves }),
+      ...(Object.keys(hints).length > 0 && { hints }),
       link: packet.link,
       bytes: hexOf(packet.bytes),
     };
@@ -120,11 +177,13 @@ function pairsOf(seen: readonly Seen[]): readonly (readonly [string, string])[] 
  * The run that a capture tells; null where the file is none.
  * @throws InputError where it is damaged, or larger than can be shown
  */
-export function readCapture(name: string, bytes: Uint8Array): Scenario | null {
-  const file = fileIn(bytes);
-  if (!file) return null;
+export function readCapture(name: string, bytes: Uint8Array, options: CaptureOptions = {}): Scenario | null {
+  const decodeAs = decodeAsOf(options);
+  const selected = selectedIn(bytes, options);
+  if (!selected) return null;
+  const { file, all } = selected;
   const unknown = file.packets.find(({ link }) => !isKnownLink(link));
-  const sightings = sightingsOf(file.packets);
+  const sightings = sightingsOf(file.packets, decodeAs);
   const { ways } = sightings;
   const seen = withPrograms(sightings.seen);
   if (seen.length === 0) {
@@ -141,6 +200,6 @@ export function readCapture(name: string, bytes: Uint8Array): Scenario | null {
     links: pairs.map(([a, b]) => linkOf(a, b, ways.to(a, b) + ways.to(b, a))),
     packets: packetsOf({ ...sightings, seen }),
     ...(sightings.exchanges.length > 0 && { requests: requestsOf(sightings) }),
-    warnings: reportOf(file, sightings),
+    warnings: reportOf(file, all, sightings),
   });
 }

@@ -1,23 +1,19 @@
-/** Which protocol a conversation is in: by how it begins, or by the port where it is at home. */
-import { hexOf } from '../../wire/kinds/hex.ts';
+/** Which protocol a conversation is in: by its bytes, or by the port where it is at home. */
+import type { Sender } from '../../wire/wire.ts';
+import { hasAt, isPrintable, u16At, u32At } from './bytes.ts';
+import { amqp, isKafkaRequest, kafka, mqtt, mqttBody } from './framing/brokers.ts';
+import { chainOf } from './framing/framing.ts';
+import { isHttpStart } from './framing/http1.ts';
+import { bgp, FRAME_HEAD, HEADERS, http2, isGrpcData, isTlsHello, tls } from './framing/internet.ts';
 import { TCP, UDP } from './headers.ts';
 
-/** The first bytes of a connection, in hexadecimal digits. */
-const beginnings: readonly (readonly [format: string, pattern: RegExp])[] = [
-  ['amqp-0-9-1', /^414d5150/],
-  ['http-2', /^505249202a20485454502f32/],
-  ['mqtt-3.1.1', /^10(..){1,4}00044d51545404/],
-  ['mqtt-5', /^10(..){1,4}00044d51545405/],
-  // Clients of Kafka begin with ApiVersions (18), at whatever port a container has given the broker.
-  ['kafka', /^000000..0012000[0-9]/],
-  ['bgp', /^f{32}/],
-  ['zmtp-3.1', /^ff.{16}7f/],
-  ['tls-1.3', /^1[4-7]030[0-4]/],
-];
-const http = /^([A-Z]{3,7} \S+ HTTP\/1\.|HTTP\/1\.)/;
+/** The name of a codec in `workers/wire/codecs.ts`, and who sends such bytes, where they tell that. */
+export type Recognized = { readonly format: string; readonly sender?: Sender };
 
 /** Where services listen (IANA, and what their programs do unless told otherwise). */
 const tcpPorts: { readonly [port: number]: string } = {
+  53: 'dns-tcp',
+  80: 'http-1.1',
   179: 'bgp',
   443: 'tls-1.3',
   1883: 'mqtt-3.1.1',
@@ -29,36 +25,106 @@ const tcpPorts: { readonly [port: number]: string } = {
   9093: 'kafka',
   9094: 'kafka',
 };
-const udpPorts: { readonly [port: number]: string } = { 53: 'dns', 520: 'ripv2', 5353: 'dns', 7946: 'serf' };
+const udpPorts: { readonly [port: number]: string } = {
+  53: 'dns',
+  520: 'ripv2',
+  5353: 'dns',
+  5355: 'dns',
+  7946: 'serf',
+};
 const OSPF = 89;
 
 export function isServicePort(port: number): boolean {
   return port < 1024 || port in tcpPorts || port in udpPorts;
 }
 
-/** @returns the name of its description in `workers/wire/codecs.ts`, or null */
-export function formatOfStream(start: Uint8Array, ports: readonly number[]): string | null {
-  const first = start.subarray(0, 2000);
-  if (http.test(String.fromCharCode(...first))) return 'http-1.1';
-  const digits = hexOf(first.subarray(0, 40));
-  const known = beginnings.find(([, pattern]) => pattern.test(digits))?.[0];
-  return known ?? ports.map((port) => tcpPorts[port]).find((format) => format !== undefined) ?? null;
+function mqttConnect(bytes: Uint8Array): Recognized | null {
+  if (bytes[0] !== 0x10 || !mqtt.isStart!(bytes, 0, 'client', null)) return null;
+  return { format: bytes[mqttBody(bytes, 0) + 6] === 5 ? 'mqtt-5' : 'mqtt-3.1.1', sender: 'client' };
 }
 
-export function formatOfPacket(protocol: number, ports: readonly number[]): string | null {
-  if (protocol === OSPF) return 'ospfv2';
-  return protocol === UDP ? (ports.map((port) => udpPorts[port]).find((format) => format !== undefined) ?? null) : null;
+/** What only the first bytes of a conversation look like. They may follow others, as after STARTTLS or SOCKS. */
+export function byOpening(bytes: Uint8Array): Recognized | null {
+  if (hasAt(bytes, 0, 'PRI * HTTP/2')) return { format: 'http-2', sender: 'client' };
+  if (isHttpStart(bytes, 0)) return { format: 'http-1.1', sender: hasAt(bytes, 0, 'HTTP/') ? 'server' : 'client' };
+  // AMQP 1.0 is another protocol.
+  if (hasAt(bytes, 0, 'AMQP\0\0\t')) return { format: 'amqp-0-9-1', sender: 'client' };
+  if (isTlsHello(bytes)) return { format: 'tls-1.3', sender: bytes[5] === 1 ? 'client' : 'server' };
+  if (bgp.isStart!(bytes, 0, 'client', null)) return { format: 'bgp' };
+  return mqttConnect(bytes);
 }
+
+/** What a connection begins with, and is too short a sign at any later place. */
+export function byFirstBytes(bytes: Uint8Array): Recognized | null {
+  if (bytes[0] === 0xff && bytes[9] === 0x7f) return { format: 'zmtp-3.1' };
+  // ApiVersions (18) may have no client id.
+  const isApiVersions = u32At(bytes, 0) === bytes.length - 4 && u16At(bytes, 4) === 18 && u16At(bytes, 6) < 10;
+  if (isApiVersions || isKafkaRequest(bytes, 0)) return { format: 'kafka', sender: 'client' };
+  // A client of HTTP/2 may be slower than its server's SETTINGS.
+  return bytes[3] === 4 && http2.isStart!(bytes, 0, 'server', null) ? { format: 'http-2' } : null;
+}
+
+/** Class and method, as one number. */
+const amqpSenders: { readonly [method: number]: Sender } = { 0x3c_0028: 'client', 0x3c_003c: 'server' };
+/** By the first byte of a header block: `:method` and `:status` of HPACK's static table. */
+const hpackSenders: { readonly [byte: number]: Sender } = { 0x82: 'client', 0x83: 'client', 0x88: 'server' };
+/** SUBSCRIBE, PINGREQ and PINGRESP. */
+const mqttSenders: { readonly [byte: number]: Sender } = { 0x82: 'client', 0xc0: 'client', 0xd0: 'server' };
+
+const sentBy = (format: string, sender: Sender | undefined): Recognized => ({ format, ...(sender && { sender }) });
+
+function runningHttp2(bytes: Uint8Array): Recognized {
+  let format = 'http-2';
+  let sender: Sender | undefined;
+  for (let at = 0; at + FRAME_HEAD <= bytes.length; at += http2.length(bytes, at, 'client')) {
+    if (isGrpcData(bytes, at)) format = 'grpc';
+    if (bytes[at + 3] === HEADERS) sender ??= hpackSenders[bytes[at + FRAME_HEAD]!];
+  }
+  return sentBy(format, sender);
+}
+
+function isRunningMqtt(bytes: Uint8Array): boolean {
+  const isPing = bytes.length === 2 && (bytes[0] === 0xc0 || bytes[0] === 0xd0) && bytes[1] === 0;
+  const isAck = bytes.length === 4 && u16At(bytes, 0) === 0x4002;
+  return isPing || isAck || mqtt.isStart!(bytes, 0, 'client', null);
+}
+
+/** A segment of a connection whose beginning was not captured. */
+export function byRunning(bytes: Uint8Array): Recognized | null {
+  if (tls.isStart!(bytes, 0, 'client', null)) return { format: 'tls-1.3' };
+  if (bytes[0] !== 0x41 && amqp.isStart!(bytes, 0, 'client', null)) {
+    return sentBy('amqp-0-9-1', bytes[0] === 1 ? amqpSenders[u32At(bytes, 7)] : undefined);
+  }
+  if (isKafkaRequest(bytes, 0) && chainOf(kafka, bytes, 0, 'client')) return { format: 'kafka', sender: 'client' };
+  if (http2.isStart!(bytes, 0, 'client', null)) return runningHttp2(bytes);
+  return isRunningMqtt(bytes) ? sentBy('mqtt-3.1.1', mqttSenders[bytes[0]!]) : null;
+}
+
+export const byTcpPort = (srcPort: number, dstPort: number): string | null =>
+  tcpPorts[Math.min(srcPort, dstPort)] ?? tcpPorts[Math.max(srcPort, dstPort)] ?? null;
+
+/** NetBIOS has the format of DNS. */
+const NETBIOS = 137;
+
+/** A standard query or its answer, with one question. Whether it is one, shows when it is decoded. */
+function isDnsLike(port: number, bytes: Uint8Array): boolean {
+  const hasName = bytes[12]! > 0 && bytes[12]! < 64 && isPrintable(bytes, 13, bytes[12]!);
+  return port !== NETBIOS && (bytes[2]! & 0x78) === 0 && u16At(bytes, 4) === 1 && hasName;
+}
+
+export function formatOfPacket(protocol: number, srcPort: number, dstPort: number, payload: Uint8Array): string | null {
+  if (protocol === OSPF) return payload[0] === 2 ? 'ospfv2' : null;
+  if (protocol !== UDP) return null;
+  return udpPorts[srcPort] ?? udpPorts[dstPort] ?? (isDnsLike(srcPort, payload) ? 'dns' : null);
+}
+
+const transportNames: { readonly [protocol: number]: string } = {
+  [TCP]: 'tcp',
+  [UDP]: 'udp',
+  1: 'icmp',
+  58: 'icmp',
+  [OSPF]: 'ospf',
+};
 
 /** What an analyser calls what stands above IP. */
-export function transportName(protocol: number): string {
-  return protocol === TCP
-    ? 'tcp'
-    : protocol === UDP
-      ? 'udp'
-      : protocol === 1 || protocol === 58
-        ? 'icmp'
-        : protocol === OSPF
-          ? 'ospf'
-          : 'ip';
-}
+export const transportName = (protocol: number): string => transportNames[protocol] ?? 'ip';

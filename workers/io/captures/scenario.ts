@@ -72,7 +72,7 @@ function partsOf(nodes: readonly NodeId[], packets: readonly Sighting[]): JsonOb
 }
 
 /** Virtual time ends after 104 days. A machine that sets its clock while it captures makes a capture of decades. */
-const DAYS_MAX = 100;
+export const DAYS_MAX = 100;
 
 /** @throws InputError where there are more hosts or days than can be shown */
 export function scenarioOf(story: CapturedRun): Scenario {

@@ -1,15 +1,22 @@
 /** What the packets of a capture say, who sent them to whom, and when they left. */
-import { prefixOf } from '../../core/model/bytes.ts';
-import type { Nanoseconds } from '../../core/model/time.ts';
+import { prefixOf, type Hints } from '../../core/model/bytes.ts';
+import { DAY, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { Sender } from '../../wire/wire.ts';
+import { beganBefore, Connections, senderOf, type Place } from './transport/connections.ts';
+import type { Message } from './transport/conversation.ts';
+import { Duplicates } from './transport/duplicates.ts';
 import { Exchanges, type Exchange } from './exchanges.ts';
 import type { CapturedPacket } from './file.ts';
-import { headerOf, TCP, type Header } from './headers.ts';
+import { Fragments, type Datagram } from './transport/fragments.ts';
+import { gapsIn } from './transport/gaps.ts';
+import { headerOf, type Header } from './headers.ts';
+import { Ways } from './latencies.ts';
 import type { Named } from './naming.ts';
 import { Queues, type Move } from './queues.ts';
 import { transportName } from './recognition.ts';
-import type { Sender } from '../../wire/wire.ts';
-import { payloadOf, Streams } from './streams.ts';
-import { Ways } from './latencies.ts';
+import { Report } from './report.ts';
+import { DAYS_MAX } from './scenario.ts';
+import { payloadOf, Streams, type Heard } from './streams.ts';
 
 /** A packet as one event of a run; addresses stand for nodes. */
 export type Seen = {
@@ -26,6 +33,7 @@ export type Seen = {
   readonly repeats: number | null;
   /** What it does to a broker's queues. */
   readonly moves: readonly Move[];
+  readonly hints: Hints;
 };
 
 export type Sightings = {
@@ -33,62 +41,35 @@ export type Sightings = {
   readonly ways: Ways;
   /** Requests of HTTP, with their times at the place of the capture. */
   readonly exchanges: readonly Exchange[];
-  /** Packets of other networks than IP, and packets that were seen at several places, which count once. */
-  readonly others: number;
-  readonly copies: number;
+  readonly report: Report;
 };
 
-/** How an analyser calls a segment without data. */
-function nameOfSegment({ tcp }: Header): string {
-  if (!tcp) return '';
+/** The names of codecs by port. */
+export type DecodeAs = ReadonlyMap<number, string>;
+
+/** A packet of IP. The last fragment of a datagram has the headers and the payload of the whole. */
+type Passed = Datagram & Pick<Seen, 'packet' | 'at' | 'machine'> & { readonly place: Place | null };
+
+const SHORTENED_PAUSE = 60 * SECOND;
+
+/** How an analyser calls a packet in which no message ends. */
+function nameOfSegment({ tcp, fragment, length }: Header): string {
+  if (fragment) return 'fragment';
+  if (!tcp || length > 0) return 'part';
   const { syn, fin, reset, ack } = tcp.flags;
-  return (
-    [...(syn ? ['SYN'] : []), ...(fin ? ['FIN'] : []), ...(reset ? ['RST'] : []), ...(ack ? ['ACK'] : [])].join(', ') ||
-    'segment'
-  );
+  if (!syn && !fin && !reset) return ack ? 'ACK' : 'segment';
+  return [syn && 'SYN', fin && 'FIN', reset && 'RST', ack && 'ACK'].filter(Boolean).join(', ');
 }
 
 /** What a packet says in a few words: its first message, and how many more there are. */
-function together(header: Header, messages: readonly Named[], payload: number): Named {
+function together(header: Header, all: readonly Message[]): Named {
+  const messages = all.length > 1 && all[0]!.name === 'data' ? [...all.slice(1), all[0]!] : all;
   const [first] = messages;
-  if (!first) return payload > 0 ? { name: 'part', about: '' } : { name: nameOfSegment(header), about: '' };
-  const others = messages.slice(1).map(({ name }) => name);
-  const more = others.length === 0 ? '' : ` + ${others.slice(0, 3).join(', ')}${others.length > 3 ? ' …' : ''}`;
-  return {
-    name: first.name,
-    about: `${first.about}${more}`.trim(),
-    ...(first.speaker !== undefined && { speaker: first.speaker }),
-  };
-}
-
-/** Copies of a packet that were seen at other places come within this time. */
-const COPIES_WITHIN = 10_000_000_000;
-
-/**
- * Tells which packets were seen before at another place: a router passed them on, or two interfaces were captured at
- * once.
- */
-class Copies {
-  readonly #first = new Map<string, { readonly at: Nanoseconds; readonly place: number; readonly data: Uint8Array }>();
-
-  has(
-    at: Nanoseconds,
-    { place, bytes }: CapturedPacket,
-    { src, dst, protocol, identity, start, end }: Header,
-  ): boolean {
-    if (identity === 0) return false;
-    const key = `${src} ${dst} ${protocol} ${identity}`;
-    const data = bytes.subarray(start, end);
-    const before = this.#first.get(key);
-    const isCopy =
-      before !== undefined &&
-      before.place !== place &&
-      at - before.at < COPIES_WITHIN &&
-      before.data.length === data.length &&
-      data.every((byte, index) => byte === before.data[index]);
-    if (!isCopy) this.#first.set(key, { at, place, data });
-    return isCopy;
-  }
+  if (!first) return { name: nameOfSegment(header), about: '' };
+  const others = messages.slice(1, 4).map(({ name }) => name);
+  const more = others.length === 0 ? '' : ` + ${others.join(', ')}${messages.length > 4 ? ' …' : ''}`;
+  const named = { name: first.name, about: `${first.about}${first.flaw ? ` [${first.flaw}]` : ''}${more}`.trim() };
+  return first.speaker === undefined ? named : { ...named, speaker: first.speaker };
 }
 
 /** Programs on one machine that speak with each other share its address: their ports tell them apart. */
@@ -99,50 +80,94 @@ function apart(header: Header): Header {
   return { ...header, src: end(srcPort), dst: end(dstPort) };
 }
 
-export function sightingsOf(packets: readonly CapturedPacket[]): Sightings {
+/**
+ * The time of each packet since the first. Files that were put together, and clocks that were set, make captures of
+ * years, which virtual time cannot hold: their long pauses are shortened.
+ */
+function timesOf(ordered: readonly CapturedPacket[], report: Report): readonly Nanoseconds[] {
+  const isTooLong = ordered.length > 0 && ordered.at(-1)!.at - ordered[0]!.at > DAYS_MAX * DAY;
+  let time = 0;
+  return ordered.map(({ at }, index) => {
+    const pause = Number(at - (ordered[index - 1]?.at ?? at));
+    const isShortened = isTooLong && pause > DAY;
+    if (isShortened) report.count('pauses');
+    return (time += isShortened ? SHORTENED_PAUSE : pause);
+  });
+}
+
+/** The packets of IP in the order of their times, each once. */
+function passedIn(packets: readonly CapturedPacket[], report: Report): readonly Passed[] {
   const ordered = packets.toSorted((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));
-  const first = ordered[0]?.at ?? 0n;
-  const [streams, ways, copies, queues, exchanges] = [
-    new Streams(),
-    new Ways(),
-    new Copies(),
-    new Queues(),
-    new Exchanges(),
-  ];
-  const seen: Seen[] = [];
-  let [others, twice] = [0, 0];
-  for (const packet of ordered) {
-    const at = Number(packet.at - first);
-    const found = headerOf(packet.link, packet.bytes);
-    if (!found) {
-      others += 1;
-      continue;
-    }
-    const header = apart(found);
-    if (copies.has(at, packet, header)) twice += 1;
+  const [duplicates, fragments, connections] = [new Duplicates(), new Fragments(), new Connections()];
+  const passed: Passed[] = [];
+  const times = timesOf(ordered, report);
+  for (const [index, packet] of ordered.entries()) {
+    const at = times[index]!;
+    const own = headerOf(packet.link, packet.bytes, packet.length);
+    if (!own) report.count('not-ip');
+    else if (duplicates.has({ at, packet, header: own })) report.count('duplicates');
     else {
-      const heard = streams.take(header, payloadOf(packet.bytes, header));
-      exchanges.take({ ...heard, time: at, from: header.src, to: header.dst, header });
-      const repeats = ways.take(seen.length, at, header);
-      const isData = header.length > 0;
-      const protocol = heard.format !== null && isData ? prefixOf(heard.format) : transportName(header.protocol);
-      // What was heard before says nothing new: it is called as it was then.
-      const before = repeats === null ? undefined : seen[repeats];
-      seen.push({
-        packet,
-        at,
-        header,
-        machine: found.src === found.dst ? found.src : null,
-        sender: heard.sender,
-        protocol,
-        named:
-          before && heard.messages.length === 0 && isData
-            ? before.named
-            : together(header, heard.messages, header.protocol === TCP ? header.length : 0),
-        repeats,
-        moves: queues.take(header, heard),
-      });
+      const captured = payloadOf(packet.bytes, own);
+      if (captured.length < own.length) report.count('truncated');
+      const { header, payload } = fragments.take(own, captured) ?? { header: own, payload: captured };
+      const [machine, place] = [
+        header.src === header.dst ? header.src : null,
+        header.tcp && connections.placeOf(header),
+      ];
+      passed.push({ packet, at, header: apart(header), payload, machine, place });
     }
   }
-  return { seen, ways, exchanges: exchanges.all, others, copies: twice };
+  report.count('fragments', fragments.incomplete);
+  connections.findServers();
+  return passed;
+}
+
+function hintsOf({ header: { srcPort, dstPort }, place }: Passed, missed: number | undefined, as: DecodeAs): Hints {
+  const format = as.get(dstPort) ?? as.get(srcPort);
+  const isGuess = place !== null && beganBefore(place.connection);
+  return {
+    ...(missed !== undefined && { missed }),
+    ...(format !== undefined && { format }),
+    ...(format !== undefined && isGuess && { sender: as.has(dstPort) ? 'client' : 'server' }),
+  };
+}
+
+const unheard: Heard = { messages: [], format: null, sender: 'client', position: 0 };
+
+/** Which end of a connection is its client may show only in a later packet. */
+function withFinalSender(one: Seen, place: Place | null): Seen {
+  if (!place || !beganBefore(place.connection)) return one;
+  const sender = senderOf(place);
+  return { ...one, sender, hints: { ...one.hints, sender } };
+}
+
+export function sightingsOf(packets: readonly CapturedPacket[], decodeAs: DecodeAs = new Map()): Sightings {
+  const report = new Report();
+  const passed = passedIn(packets, report);
+  const gaps = gapsIn(passed);
+  const [streams, ways, queues, exchanges] = [new Streams('brief'), new Ways(), new Queues(), new Exchanges()];
+  const seen: Seen[] = [];
+  for (const [index, one] of passed.entries()) {
+    const { packet, at, header, payload, machine, place } = one;
+    const hints = hintsOf(one, gaps.get(index), decodeAs);
+    const heard = place
+      ? streams.takeSegment(place, header, payload, hints)
+      : header.fragment
+        ? unheard
+        : streams.take(header, payload, hints);
+    const { messages, format, sender } = heard;
+    report.take(header, place, heard, hints);
+    exchanges.take({ messages, format, sender, time: at, from: header.src, to: header.dst, header });
+    const repeats = ways.take(index, at, header, place);
+    const isData = header.length > 0 || messages.length > 0;
+    const protocol = format !== null && isData ? prefixOf(format) : transportName(header.protocol);
+    // What was heard before says nothing new: it is called as it was then.
+    const before = repeats !== null && messages.length === 0 && isData ? seen[repeats] : undefined;
+    const named = before?.named ?? together(header, messages);
+    const moves = queues.take(header, heard);
+    seen.push({ packet, at, header, machine, sender, protocol, named, repeats, moves, hints });
+  }
+  report.count('incomplete', streams.unfinished);
+  const final = seen.map((one, index) => withFinalSender(one, passed[index]!.place));
+  return { seen: final, ways, exchanges: exchanges.all, report };
 }

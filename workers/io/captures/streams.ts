@@ -1,233 +1,110 @@
 /** Follows the connections of a capture: puts segments in their order, and reads the messages in them. */
-import type { Json } from '../../core/util/json.ts';
-import { valuesOf } from '../../wire/field.ts';
-import { joined } from '../../wire/joined.ts';
-import { decode, decodeNext } from '../../wire/codec.ts';
+import type { Hints } from '../../core/model/bytes.ts';
+import { decodeBeginning } from '../../wire/codec.ts';
 import { codecs } from '../../wire/codecs.ts';
+import { valuesOf } from '../../wire/field.ts';
 import type { Sender } from '../../wire/wire.ts';
-import { WireError } from '../../wire/wire-error.ts';
-import { ALONE, TCP, type Header } from './headers.ts';
-import { nameOf, nameOfData, type Named } from './naming.ts';
-import { formatOfPacket, formatOfStream, isServicePort, transportName } from './recognition.ts';
+import { Connections, senderOf, setSender, type Place } from './transport/connections.ts';
+import { Conversation, type Message } from './transport/conversation.ts';
+import { Fragments } from './transport/fragments.ts';
+import { ALONE, type Header } from './headers.ts';
+import { nameOf, nameOfData } from './naming.ts';
+import { byOpening, byTcpPort, formatOfPacket, isServicePort, transportName } from './recognition.ts';
+import { Reassembly } from './transport/reassembly.ts';
 
 /** What a packet has of a conversation. */
 export type Heard = {
   /** The messages that end in it; none where it has only a part of one, or nothing. */
-  readonly messages: readonly Named[];
+  readonly messages: readonly Message[];
   /** How its payload is written; null where nobody knows. */
   readonly format: string | null;
   readonly sender: Sender;
-  /** What the conversation was before the first of its messages. */
-  readonly conversation: Json;
-  /** What came in earlier packets of the first of them. */
-  readonly begun: Uint8Array;
+  /** Where its payload begins in the stream of these messages. */
+  readonly position: number;
 };
 
-const SEQUENCES = 0x1_0000_0000;
-/** How far one sequence number is ahead of another; below 0 where it is behind (RFC 9293, section 3.4). */
-export const ahead = (a: number, b: number): number => ((a - b + 1.5 * SEQUENCES) % SEQUENCES) - SEQUENCES / 2;
+export const payloadOf = (bytes: Uint8Array, { start, end }: Header): Uint8Array => bytes.subarray(start, end);
 
-const nothing = new Uint8Array();
-/** What says that it is longer is no message. */
-const MESSAGE_BYTES_MAX = 1 << 26;
-
-/** One direction of a connection. */
-class Direction {
-  /** The first byte that has not come. */
-  next: number | null = null;
-  /** Segments behind a gap. */
-  later: { readonly seq: number; readonly bytes: Uint8Array }[] = [];
-  /** The beginning of a message, and how many bytes it needs at least. */
-  held: Uint8Array[] = [];
-  needs = 0;
-
-  /** The bytes that can be read now, in their order. */
-  take(seq: number, bytes: Uint8Array): Uint8Array {
-    this.next ??= seq;
-    const place = ahead(seq, this.next);
-    if (place > 0) {
-      this.later.push({ seq, bytes });
-      return nothing;
-    }
-    if (place + bytes.length <= 0) return nothing;
-    const parts = [bytes.subarray(-place)];
-    this.next = (seq + bytes.length) % SEQUENCES;
-    for (let found = this.#following(); found; found = this.#following()) parts.push(found);
-    return joined(parts);
-  }
-
-  #following(): Uint8Array | null {
-    const at = this.later.findIndex(({ seq }) => ahead(seq, this.next!) <= 0);
-    const found = this.later[at];
-    if (!found) return null;
-    this.later.splice(at, 1);
-    const place = ahead(found.seq, this.next!);
-    if (place + found.bytes.length <= 0) return nothing;
-    this.next = (found.seq + found.bytes.length) % SEQUENCES;
-    return found.bytes.subarray(-place);
-  }
-
-  /** The other end has these bytes although the capture does not: nobody will send them again. */
-  skipTo(acknowledged: number): void {
-    if (this.next === null || this.later.length === 0 || ahead(acknowledged, this.next) <= 0) return;
-    this.next = this.later.reduce((first, { seq }) => (ahead(seq, first) < 0 ? seq : first), this.later[0]!.seq);
-    [this.held, this.needs] = [[], 0];
-  }
-}
-
-/** What was not captured of a payload counts as zeros, so that what follows keeps its place. */
-export function payloadOf(bytes: Uint8Array, { start, end, length }: Header): Uint8Array {
-  const captured = bytes.subarray(start, end);
-  if (captured.length >= length || length > 65_535) return captured;
-  const whole = new Uint8Array(length);
-  whole.set(captured);
-  return whole;
-}
-
-class Connection {
-  /** Connections are counted from 0, in the order of their first segments. */
-  readonly number: number;
-  readonly client: string;
-  readonly opened: number | null;
-  format: string | null = null;
-  conversation: Json = null;
-  readonly directions: { readonly [sender in Sender]: Direction } = {
-    client: new Direction(),
-    server: new Direction(),
-  };
-
-  constructor(number: number, client: string, opened: number | null) {
-    this.number = number;
-    this.client = client;
-    this.opened = opened;
-  }
-
-  /** The messages that are whole with these bytes. What cannot be read is passed over, up to the next segment. */
-  read(sender: Sender, bytes: Uint8Array): Pick<Heard, 'messages' | 'conversation' | 'begun'> {
-    const direction = this.directions[sender];
-    const { conversation } = this;
-    const before = direction.held;
-    direction.held = [...before, bytes];
-    direction.needs -= bytes.length;
-    if (direction.needs > 0) return { messages: [], conversation, begun: nothing };
-    const begun = joined(before.length === 0 ? [nothing] : before);
-    let rest = joined(direction.held);
-    const messages: Named[] = [];
-    [direction.held, direction.needs] = [[], 0];
-    while (rest.length > 0) {
-      const found = this.#first(rest, sender);
-      if (found === null) {
-        messages.push(nameOfData(rest));
-        break;
-      }
-      if ('missing' in found) {
-        [direction.held, direction.needs] = [[rest], found.missing];
-        break;
-      }
-      messages.push({ ...found.named, length: found.length });
-      rest = rest.subarray(found.length);
-    }
-    return { messages, conversation, begun };
-  }
-
-  #first(
-    bytes: Uint8Array,
-    sender: Sender,
-  ): { readonly named: Named; readonly length: number } | { readonly missing: number } | null {
-    const protocol = this.format === null ? undefined : codecs.get(this.format);
-    if (!protocol) return null;
-    try {
-      const found = decodeNext(protocol, bytes, sender, this.conversation ?? protocol.begin);
-      if ('missing' in found) return found.missing > MESSAGE_BYTES_MAX ? null : found;
-      if (found.length === 0) return null;
-      this.conversation = found.conversation;
-      const values = valuesOf(found.fields);
-      const named = nameOf(this.format!, values);
-      // gRPC says what it is in the headers of its first request.
-      if (this.format === 'http-2' && JSON.stringify(values['header'] ?? null).includes('"application/grpc')) {
-        this.format = 'grpc';
-      }
-      return { named, length: found.length };
-    } catch (error) {
-      if (error instanceof WireError) return null;
-      throw error;
-    }
-  }
-}
+type Stream = { readonly conversation: Conversation; readonly directions: readonly [Reassembly, Reassembly] };
 
 export class Streams {
-  readonly #connections = new Map<string, Connection>();
-  #count = 0;
+  readonly #connections = new Connections();
+  readonly #fragments = new Fragments();
+  readonly #streams: Stream[] = [];
+  readonly #isBrief: boolean;
 
-  /** @param payload what stands behind the headers */
-  take(header: Header, payload: Uint8Array): Heard {
-    return header.protocol === TCP && header.tcp ? this.#segment(header, header.tcp, payload) : packet(header, payload);
+  /** @param detail `brief` leaves out the bodies of messages, which their names do not need */
+  constructor(detail: 'whole' | 'brief' = 'whole') {
+    this.#isBrief = detail === 'brief';
+  }
+
+  /** The number of messages that have begun and not ended. */
+  get unfinished(): number {
+    return this.#streams.flatMap(({ conversation }) => conversation.splitters).filter((one) => one.isWaiting).length;
+  }
+
+  /** @param payload what was captured behind the headers */
+  take(header: Header, payload: Uint8Array, hints: Hints = {}): Heard {
+    if (!header.fragment) {
+      if (header.tcp) return this.takeSegment(this.#connections.placeOf(header), header, payload, hints);
+      return datagram(header, payload, hints);
+    }
+    const whole = this.#fragments.take(header, payload);
+    if (!whole) return { messages: [], format: null, sender: 'client', position: 0 };
+    const heard = this.take(whole.header, whole.payload, hints);
+    return { ...heard, position: heard.position + header.fragment.offset - whole.header.start };
   }
 
   /** Which connection a segment belongs to; null where it is none of TCP. */
   numberOf(header: Header): number | null {
-    return header.tcp ? this.#connectionOf(header, header.tcp).connection.number : null;
+    return header.tcp ? this.#connections.placeOf(header).connection.number : null;
   }
 
-  #connectionOf(
-    { src, dst, srcPort, dstPort }: Header,
-    { seq, flags }: NonNullable<Header['tcp']>,
-  ): { readonly connection: Connection; readonly sender: Sender } {
-    const [from, to] = [`${src} ${srcPort}`, `${dst} ${dstPort}`];
-    const key = from < to ? `${from} ${to}` : `${to} ${from}`;
-    const opens = flags.syn && !flags.ack;
-    let connection = this.#connections.get(key);
-    // The same ports serve again for another connection.
-    if (!connection || (opens && connection.opened !== seq)) {
-      const asks =
-        opens ||
-        (!(flags.syn && flags.ack) &&
-          (isServicePort(dstPort) === isServicePort(srcPort) ? srcPort > dstPort : isServicePort(dstPort)));
-      connection = new Connection(this.#count++, asks ? from : to, opens ? seq : null);
-      this.#connections.set(key, connection);
+  /** `take`, for a caller that has found the connections itself. */
+  takeSegment(place: Place, header: Header, payload: Uint8Array, hints: Hints): Heard {
+    const { conversation, directions } = (this.#streams[place.connection.number] ??= this.#open(place, hints));
+    const { side } = place;
+    const splitter = conversation.splitters[side];
+    const { seq, flags } = header.tcp!;
+    const direction = directions[side];
+    if (flags.syn && !direction.hasBegun) splitter.isInStep = true;
+    const before = conversation.format;
+    const ofPort = byTcpPort(header.srcPort, header.dstPort);
+    // The payload of a reset is no part of the stream.
+    const segment = { seq: seq + Number(flags.syn), payload, length: flags.reset ? 0 : header.length };
+    const position = splitter.position + direction.distanceTo(segment.seq);
+    for (const piece of direction.take(segment, hints.missed ?? 0, flags.syn)) {
+      if (typeof piece === 'number') splitter.miss(piece);
+      else conversation.take(side, piece, ofPort);
     }
-    return { connection, sender: connection.client === from ? 'client' : 'server' };
+    if ((flags.fin || flags.reset) && !direction.isWaiting) splitter.end();
+    const messages = conversation.drain();
+    const format = messages.find(({ source }) => source)?.source?.format ?? conversation.format ?? before;
+    return { messages, format, sender: senderOf(place), position };
   }
 
-  #segment(header: Header, tcp: NonNullable<Header['tcp']>, payload: Uint8Array): Heard {
-    const { connection, sender } = this.#connectionOf(header, tcp);
-    const { [sender]: own, [sender === 'client' ? 'server' : 'client']: other } = connection.directions;
-    if (tcp.flags.ack) other.skipTo(tcp.ack);
-    if (tcp.flags.syn) own.next = (tcp.seq + 1) % SEQUENCES;
-    const fresh = payload.length === 0 ? nothing : own.take(tcp.seq, payload);
-    if (fresh.length > 0) connection.format ??= formatOfStream(fresh, [header.srcPort, header.dstPort]);
-    const told =
-      fresh.length === 0
-        ? { messages: [], conversation: connection.conversation, begun: nothing }
-        : connection.read(sender, fresh);
-    return { ...told, format: connection.format, sender };
+  #open(place: Place, { sender, format }: Hints): Stream {
+    if (sender) setSender(place, sender);
+    const conversation = new Conversation(place.connection, this.#isBrief);
+    if (format !== undefined) conversation.decodeAs(format === 'dns' ? 'dns-tcp' : format);
+    return { conversation, directions: [new Reassembly(), new Reassembly()] };
   }
 }
 
-function packet({ protocol: above, srcPort, dstPort }: Header, payload: Uint8Array): Heard {
-  const format = above === ALONE ? formatOfStream(payload, []) : formatOfPacket(above, [srcPort, dstPort]);
+function datagram({ protocol, srcPort, dstPort, length }: Header, payload: Uint8Array, hints: Hints): Heard {
+  const usual = protocol === ALONE ? byOpening(payload)?.format : formatOfPacket(protocol, srcPort, dstPort, payload);
+  const format = hints.format ?? usual ?? '';
   const sender: Sender = isServicePort(srcPort) && !isServicePort(dstPort) ? 'server' : 'client';
-  const told = { format, sender, conversation: null, begun: nothing };
-  const protocol = format === null ? undefined : codecs.get(format);
-  try {
-    if (protocol) {
-      return {
-        ...told,
-        conversation: protocol.begin,
-        messages: [nameOf(format!, valuesOf(decode(protocol, payload, sender).fields))],
-      };
-    }
-  } catch (error) {
-    if (!(error instanceof WireError)) throw error;
+  const codec = format === 'data' ? undefined : codecs.get(format);
+  const isCut = payload.length < length;
+  const found = codec && decodeBeginning(codec, payload, sender, codec.begin, isCut);
+  // Other protocols use these ports too, so what does not decode is data.
+  if (codec && found && !found.isMalformed && found.fields.length > 0) {
+    const source = { format, conversation: codec.begin, pieces: [payload], length, position: 0 };
+    const message: Message = { ...nameOf(format, valuesOf(found.fields)), source };
+    return { messages: [isCut ? { ...message, flaw: 'incomplete' } : message], format, sender, position: 0 };
   }
-  return {
-    ...told,
-    format: null,
-    messages: [
-      {
-        ...nameOfData(payload),
-        ...(transportName(above) === 'udp' ? {} : { name: transportName(above).toUpperCase() }),
-      },
-    ],
-  };
+  const transport = transportName(protocol);
+  const data = { ...nameOfData(payload), ...(transport !== 'udp' && { name: transport.toUpperCase() }) };
+  return { messages: [data], format: null, sender, position: 0 };
 }

@@ -1,5 +1,11 @@
 /** Follows the events of a run, and makes of each packet the bytes in which it would stand on its link. */
-import { carriedIn, type CapturedBytes, type MessageBytes, type StreamBytes } from '../../core/model/bytes.ts';
+import {
+  carriedIn,
+  type CapturedBytes,
+  type Hints,
+  type MessageBytes,
+  type StreamBytes,
+} from '../../core/model/bytes.ts';
 import type { Effect, TapeEvent } from '../../core/model/event.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { joinNames } from '../../core/util/names.ts';
@@ -11,7 +17,9 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import type { LinkId, NodeId } from '../../core/model/topology.ts';
 import { headerOf, MESSAGE_LINK } from '../captures/headers.ts';
 import { NODES_MAX } from '../graphs/graph.ts';
-import { payloadOf, Streams } from '../captures/streams.ts';
+import type { Source } from '../captures/transport/conversation.ts';
+import { payloadOf, Streams, type Heard } from '../captures/streams.ts';
+import { joined } from '../../wire/joined.ts';
 import { bytesOfHex } from '../../wire/kinds/hex.ts';
 import type { Sender } from '../../wire/wire.ts';
 import { WireError } from '../../wire/wire-error.ts';
@@ -28,9 +36,25 @@ export type Payload = {
   readonly format: string | null;
   readonly sender: Sender;
   readonly conversation: Json;
-  /** What earlier packets have of its first message. */
+  /** Of a packet that was read as part of a stream: the messages that end in it. */
+  readonly read?: { readonly sources: readonly Source[]; readonly position: number };
+  /** Of an altered packet: what earlier packets have of its first message. */
   readonly begun?: Uint8Array;
 };
+
+function payloadIn({ format, sender, messages, position }: Heard): Payload {
+  const sources = messages.flatMap(({ source }) => source ?? []);
+  return { format, sender, conversation: null, read: { sources, position } };
+}
+
+/** The messages of an altered packet are those of its new bytes. */
+function toReadAgain(payload: Payload): Payload {
+  const { read, ...rest } = payload;
+  const first = read?.sources[0];
+  if (!read || !first) return payload;
+  const begun = joined(first.pieces).subarray(0, Math.max(0, read.position - first.position));
+  return { ...rest, conversation: first.conversation, begun };
+}
 
 /** A packet on a link. */
 export type Frame = {
@@ -53,6 +77,8 @@ export type Frame = {
   readonly captured: number | null;
   /** Messages of other protocols that end in it. */
   readonly carried?: readonly CarriedMessage[];
+  /** Of a captured packet. */
+  readonly hints?: Hints;
   /** A person has put `message` in the place of the one that was sent. */
   readonly changed?: true;
   /** Made on the way from another packet, by a person or by a link that duplicates. */
@@ -96,7 +122,7 @@ export class Framer {
    * written as zeros.
    */
   #isTampered = false;
-  readonly #streams = new Streams();
+  readonly #streams = new Streams('brief');
   readonly #carriedMessages = new CarriedMessages();
 
   /** @param reads whether somebody wants to know what the streams of the run's own connections say */
@@ -144,7 +170,8 @@ export class Framer {
     const underway = this.#underway.get(alteration.packet);
     if (alteration.kind === 'change') this.#isTampered = true;
     if (!underway) return;
-    const { ttl, frame } = underway;
+    const { ttl } = underway;
+    const frame = { ...underway.frame, payload: toReadAgain(underway.frame.payload) };
     if (alteration.kind === 'damage') {
       const damaged = {
         ...frame,
@@ -196,10 +223,9 @@ export class Framer {
   #read(frame: Frame): Frame {
     const header = headerOf(ETHERNET, frame.bytes);
     if (!header) return frame;
-    const { format, sender, conversation, begun } = this.#streams.take(header, payloadOf(frame.bytes, header));
     return {
       ...frame,
-      payload: { format, sender, conversation, begun },
+      payload: payloadIn(this.#streams.take(header, payloadOf(frame.bytes, header))),
       carried: this.#carriedIn(frame.process, frame.message),
     };
   }
@@ -220,11 +246,11 @@ export class Framer {
       (this.#reads ? { link: MESSAGE_LINK, bytes: '', length: 0 } : null);
     const bytes = found && (bytesOfHex(found.bytes) ?? new Uint8Array());
     if (!found || !bytes || flight === null) return [];
-    const { link: captured, length } = found;
-    const header = headerOf(captured, bytes);
-    const { format, sender, conversation, begun } = header
-      ? this.#streams.take(header, payloadOf(bytes, header))
-      : { format: null, sender: 'client' as const, conversation: null, begun: new Uint8Array() };
+    const { link: captured, length, bytes: _digits, ...hints } = found;
+    const header = headerOf(captured, bytes, length);
+    const payload: Payload = header
+      ? payloadIn(this.#streams.take(header, payloadOf(bytes, header), hints))
+      : { format: null, sender: 'client', conversation: null };
     return [
       {
         event,
@@ -238,8 +264,9 @@ export class Framer {
         bytes,
         length,
         isChecked: false,
-        payload: { format, sender, conversation, begun },
+        payload,
         captured,
+        hints,
       },
     ];
   }

@@ -67,7 +67,7 @@ export class Archive implements FileWriter {
     const isSegment = header.tcp && (captured !== null || carried !== undefined);
     // Only a connection tells a copy from a new message.
     if (frame.copied && !isSegment) return;
-    const heard = isSegment ? this.#streams.take(header, payloadOf(bytes, header)) : wholeIn(frame);
+    const heard = isSegment ? this.#streams.take(header, payloadOf(bytes, header), frame.hints) : wholeIn(frame);
     this.#exchanges.take({ ...heard, time, from, to, header });
   }
 }

@@ -1,10 +1,11 @@
 /** What stands in a packet, layer by layer. */
+import type { Source } from '../captures/transport/conversation.ts';
 import { headerOf, MESSAGE_LINK } from '../captures/headers.ts';
 import type { Layer } from '../../core/contract/types.ts';
 import { prefixOf } from '../../core/model/bytes.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { Field } from '../../wire/field.ts';
-import { decode, decodeFirst, type Codec } from '../../wire/codec.ts';
+import { decode, decodeBeginning, decodeFirst, type Codec } from '../../wire/codec.ts';
 import { codecs } from '../../wire/codecs.ts';
 import { ethernet } from '../../wire/codecs/internet/ethernet.ts';
 import { ipv4 } from '../../wire/codecs/internet/ipv4.ts';
@@ -12,6 +13,8 @@ import { ipv6 } from '../../wire/codecs/internet/ipv6.ts';
 import { cooked, cooked2, loopback, vlan } from '../../wire/codecs/internet/link-headers.ts';
 import { tcp } from '../../wire/codecs/internet/tcp.ts';
 import { udp } from '../../wire/codecs/internet/udp.ts';
+import { joined } from '../../wire/joined.ts';
+import type { Sender } from '../../wire/wire.ts';
 import { WireError } from '../../wire/wire-error.ts';
 import { sumBehind, TCP, UDP } from './frame.ts';
 import type { Payload } from './framer.ts';
@@ -58,25 +61,43 @@ function header<Conversation>(
 
 /** The messages in the rest of a packet. What cannot be read, such as the middle of a long one, is data. */
 export function payloadLayers(bytes: Uint8Array, start: number, end: number, payload: Payload): readonly Layer[] {
-  const { begun } = payload;
-  if (!begun || begun.length === 0) return layersBehind(bytes, start, end, payload);
-  const whole = new Uint8Array(begun.length + end - start);
-  whole.set(begun);
-  whole.set(bytes.subarray(start, end), begun.length);
-  return layersBehind(whole, 0, whole.length, payload).map((layer) => broughtTo(start, layer, start - begun.length));
+  if (payload.begun) {
+    const whole = joined([payload.begun, bytes.subarray(start, end)]);
+    const by = start - payload.begun.length;
+    return layersBehind(whole, 0, whole.length, payload).map((layer) => broughtTo(start, end, layer, by));
+  }
+  if (!payload.read) return layersBehind(bytes, start, end, payload);
+  const { sources, position } = payload.read;
+  const layers = sources.map((source) =>
+    broughtTo(start, end, layerOf(source, payload.sender), start + source.position - position),
+  );
+  const last = layers.at(-1);
+  const data = (from: number, to: number): readonly Layer[] => (from < to ? [dataLayer(bytes, from, to)] : []);
+  return [...data(start, layers[0]?.offset ?? end), ...layers, ...data(last ? last.offset + last.length : end, end)];
 }
 
-/** Of what began in earlier packets, only the rest stands in this one. */
+function layerOf({ format, conversation, pieces, length }: Source, sender: Sender): Layer {
+  const bytes = joined(pieces);
+  const { fields } = decodeBeginning(codecs.get(format)!, bytes, sender, conversation, bytes.length < length);
+  return { name: prefixOf(format), offset: 0, length, fields };
+}
+
+function dataLayer(bytes: Uint8Array, start: number, end: number, name = 'data'): Layer {
+  const { fields } = decode(codecs.get('data')!, bytes.subarray(start, end), 'client');
+  return { name, offset: start, length: end - start, fields: moved(fields, start) };
+}
+
+/** Of a message in several packets, only a part stands in this one. */
 function broughtTo<
   Place extends { readonly offset: number; readonly length: number; readonly fields?: readonly Field[] },
->(start: number, place: Place, by: number): Place {
-  const offset = Math.max(start, place.offset + by);
-  const length = Math.max(0, place.offset + by + place.length - offset);
+>(start: number, end: number, place: Place, by: number): Place {
+  const offset = Math.min(end, Math.max(start, place.offset + by));
+  const length = Math.max(0, Math.min(end, place.offset + by + place.length) - offset);
   return {
     ...place,
     offset,
     length,
-    ...(place.fields && { fields: place.fields.map((field) => broughtTo(start, field, by)) }),
+    ...(place.fields && { fields: place.fields.map((field) => broughtTo(start, end, field, by)) }),
   };
 }
 
@@ -104,14 +125,7 @@ function layersBehind(
       throw error;
     }
   }
-  if (at < end) {
-    layers.push({
-      name: 'data',
-      offset: at,
-      length: end - at,
-      fields: moved(decode(codecs.get('data')!, bytes.subarray(at, end), 'client').fields, at),
-    });
-  }
+  if (at < end) layers.push(dataLayer(bytes, at, end));
   return layers;
 }
 
@@ -150,30 +164,43 @@ function transportLayer(bytes: Uint8Array, at: number, protocol: number, ip: Lay
   return found && !ip ? { ...found, fields: found.fields.map(({ expected: _unknown, ...field }) => field) } : found;
 }
 
+type HeaderLayers = { readonly layers: readonly Layer[]; readonly start: number; readonly end: number };
+
+const ipLayer = (bytes: Uint8Array, at: number): Layer | null =>
+  bytes[at]! >> 4 === 6 ? header('ipv6', ipv6, bytes, at, null) : header('ip', ipv4, bytes, at, { length: 0 });
+
+/** All headers of a tunnel are one layer. Checksums are not judged: a network card may write them after the capture. */
+function capturedLayers(bytes: Uint8Array, link: number): HeaderLayers {
+  const found = headerOf(link, bytes);
+  if (link === MESSAGE_LINK) return { layers: [], start: found?.start ?? 0, end: bytes.length };
+  const { layers: lower, at } = lowerLayers(bytes, link);
+  if (!found) return { layers: lower, start: at, end: bytes.length };
+  const { ip, transport, protocol, tunnel, fragment, start, end } = found;
+  const hasPorts = !fragment && (protocol === TCP || protocol === UDP);
+  const layers = [
+    ...lower,
+    at < ip ? dataLayer(bytes, at, ip, tunnel ?? 'data') : null,
+    ipLayer(bytes, ip),
+    hasPorts ? transportLayer(bytes.subarray(0, end), transport, protocol, null) : null,
+  ];
+  return { layers: layers.filter((layer) => layer !== null), start, end };
+}
+
 /**
- * @param link the type of the link on which the packet was captured; null for one that was simulated, whose checksums
- *   can be judged: of a real one, a network card may write them when the capture has been made
+ * @param link the type of the link on which the packet was captured; null for one that was simulated
  * @returns the headers up to the payload, and where that begins and ends
  */
-export function headerLayers(
-  bytes: Uint8Array,
-  link: number | null = null,
-): { readonly layers: readonly Layer[]; readonly start: number; readonly end: number } {
-  if (link === MESSAGE_LINK) return { layers: [], start: headerOf(link, bytes)?.start ?? 0, end: bytes.length };
-  const { layers: lower, at: inner, type } = lowerLayers(bytes, link ?? 1);
-  const ip =
-    type === IPV4
-      ? header('ip', ipv4, bytes, inner, { length: 0 })
-      : type === IPV6
-        ? header('ipv6', ipv6, bytes, inner, null)
-        : null;
+export function headerLayers(bytes: Uint8Array, link: number | null = null): HeaderLayers {
+  if (link !== null) return capturedLayers(bytes, link);
+  const { layers: lower, at: inner, type } = lowerLayers(bytes, 1);
+  const ip = type === IPV4 || type === IPV6 ? ipLayer(bytes, inner) : null;
   if (!ip) return { layers: lower, start: inner, end: bytes.length };
   const at = ip.offset + ip.length;
   const said = type === IPV4 ? inner + Number(valueOf(ip.fields, 'len')) : at + Number(valueOf(ip.fields, 'plen'));
   const end = said === inner ? bytes.length : Math.min(bytes.length, said);
   const protocol = Number(valueOf(ip.fields, type === IPV4 ? 'proto' : 'nxt'));
   if (protocol !== TCP && protocol !== UDP) return { layers: [...lower, ip], start: at, end };
-  const transport = transportLayer(bytes.subarray(0, end), at, protocol, link === null ? ip : null);
+  const transport = transportLayer(bytes.subarray(0, end), at, protocol, ip);
   return transport
     ? { layers: [...lower, ip, transport], start: at + transport.length, end }
     : { layers: [...lower, ip], start: at, end };

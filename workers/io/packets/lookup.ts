@@ -28,8 +28,10 @@ export const usualNames: readonly string[] = [
 /** What can be typed as one word. */
 const plainName = /^[\w.-]+$/;
 
+const tunnels = ['erspan', 'geneve', 'gre', 'gtp', 'ipip', 'mpls', 'pppoe', 'vxlan'];
+
 /** Layers that are read without reading the messages behind them. */
-const headers: readonly string[] = ['eth', 'null', 'sll', 'vlan', 'ip', 'ipv6', 'tcp', 'udp'];
+const headers: readonly string[] = ['eth', 'null', 'sll', 'vlan', 'ip', 'ipv6', 'tcp', 'udp', ...tunnels];
 
 /** What a packet says: its own message, and those that it carries for others. */
 export function saidIn({

@@ -33,11 +33,11 @@ export type Segment = Sent & {
 
 export function segmentsIn(packets: readonly Sighting[]): readonly Segment[] {
   const streams = new Streams();
-  return packets.flatMap(({ time, from, to: [to], link, bytes: digits, repeats }): Segment[] => {
+  return packets.flatMap(({ time, from, to: [to], link, bytes: digits, length: wire, repeats, hints }): Segment[] => {
     const bytes = link === undefined || digits === undefined ? null : bytesOfHex(digits);
-    const header = bytes && headerOf(link!, bytes);
+    const header = bytes && headerOf(link!, bytes, wire);
     if (!header || to === undefined) return [];
-    const heard = streams.take(header, payloadOf(bytes, header));
+    const heard = streams.take(header, payloadOf(bytes, header), hints);
     if (header.length === 0 || (repeats !== undefined && heard.messages.length === 0)) return [];
     const { sender, format } = heard;
     const connection = [`${from} ${header.srcPort}`, `${to} ${header.dstPort}`].toSorted().join(' ');

@@ -176,12 +176,36 @@ const plain = {
     'The first and the last packet of the capture are {days} days apart, and at most {maximum} are shown; Wireshark or editcap -A can leave out packets with a wrong time.',
   'capture.no-packets': 'The capture has no IP packets: there is nothing to show.',
   'capture.link':
-    'The capture has an unsupported link type ({link}); Ethernet, Linux cooked, loopback and raw IP are supported.',
+    'The capture has an unsupported link type ({link}); Ethernet, Linux cooked, loopback, raw IP, PPP, Cisco HDLC and NFLOG are supported.',
   'capture.hosts':
     'The capture has {count} hosts and {links} communicating pairs; at most {maximum} and {maximumLinks} are shown. A filter in Wireshark can save a part of it.',
   'warning.capture-cut-off': 'The file ends in the middle of a packet, and was read up to there.',
-  'warning.capture-not-ip': 'Packets that are not IP are not shown ({count}).',
+  'warning.capture-read': 'Messages read: {names}.',
+  'warning.capture-data':
+    'Bytes left as data: {count} ({names}); “Decode as” or --decode-as names the protocol of a port.',
+  'warning.capture-guessed': 'Connections began before the capture, so their protocols are inferred: {names}.',
+  'warning.capture-gaps': 'Bytes of TCP streams that the capture missed: {count}.',
+  'warning.capture-truncated': 'Packets that are cut short, because only their beginning was captured: {count}.',
+  'warning.capture-incomplete':
+    'Messages of which only the beginning could be read, because bytes are missing: {count}.',
+  'warning.capture-malformed':
+    'Messages that are malformed or of a form that is not supported, and were read only in part: {count} ({names}).',
+  'warning.capture-fragments': 'IP datagrams that lack a fragment, and were not read: {count}.',
+  'warning.capture-tunnels': 'Packets in tunnels ({names}) are shown between their inner addresses.',
   'warning.capture-duplicates': 'Packets that were captured in several places count once ({count}).',
+  'warning.capture-not-ip': 'Packets that are not IP are not shown ({count}).',
+  'warning.capture-pauses': 'Pauses of more than a day are shortened to a minute ({count}).',
+  'warning.capture-selected': 'Of the {all} packets of the file, {count} were selected.',
+  'warning.capture-estimated': 'Delays and losses are estimated from the answers.',
+  'capture.select':
+    'There are {packets} packets ({megabytes} MB) in {seconds} s, and a run holds at most {maximum} ({maximumMegabytes} MB). Select a range of time or a filter: on the command line --from, --to or --filter.',
+  'capture.none-selected': 'None of the {all} packets of the capture is in this range of time and matches the filter.',
+  'capture.decode-as':
+    '“Decode as” is {found}; PORT=PROTOCOL is expected, such as 29092=kafka, with one of {protocols}.',
+  'capture.filter-field':
+    'Packets are selected before their messages are read, so the filter cannot use {name}; it can use {names}.',
+  'capture.options':
+    '--decode-as, --from, --to and --filter are for files of packets (pcap, pcapng), and this is none.',
   'capture.fixed': 'This was recorded: what happened then cannot be changed.',
 
   'xml.broken': 'Line {line}, column {column}: the XML is broken. {detail}',

@@ -5,7 +5,7 @@ import type { Config, Recorded } from './state.ts';
 export const captureBytes: CapturedBytes<Recorded, Config> = {
   captured: true,
   packetOf({ number }, { packets }) {
-    const { link, bytes, length = 0 } = packets[number - 1] ?? {};
-    return link === undefined || bytes === undefined ? null : { link, bytes, length };
+    const { link, bytes, length = 0, hints } = packets[number - 1] ?? {};
+    return link === undefined || bytes === undefined ? null : { link, bytes, length, ...hints };
   },
 };

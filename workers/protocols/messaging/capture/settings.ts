@@ -33,6 +33,16 @@ const sighting = {
       does: { type: 'text', choices: ['put', 'hand', 'take', 'done'] },
     },
   },
+  /** What is needed to read its messages again, and no packet says (`Hints`). */
+  hints: {
+    type: 'object',
+    optional: true,
+    fields: {
+      missed: { type: 'integer', minimum: 1, optional: true },
+      sender: { type: 'text', choices: ['client', 'server'], optional: true },
+      format: { type: 'text', optional: true },
+    },
+  },
   /** How its bytes begin (tcpdump.org/linktypes.html), and what was captured of them, in hexadecimal digits. */
   link: { type: 'integer', minimum: 0, optional: true },
   bytes: { type: 'text', optional: true },

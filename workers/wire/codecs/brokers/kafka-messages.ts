@@ -4,21 +4,21 @@
  * stand the last version that is described here, and the first flexible one.
  */
 const text = `
-0 Produce 12 9
+0 Produce 13 9
 > transactional_id:text?@3+, required_acks:acks, timeout:i32
 > Topic[]
->  topic_name:text
+>  topic_name:text@0-12, topic_id:uuid@13+
 >  Partition[]
 >   partition_id:i32, Message Set:records
 < Topic[]
-<  topic_name:text
+<  topic_name:text@0-12, topic_id:uuid@13+
 <  Partition[]
 <   partition_id:i32, error:error, offset:i64, offset_time:i64@2+, log_start_offset:i64@5+
 <   Record Error[]@8+
 <    batch_index:i32, batch_index_error_message:text?
 <   error_message:text?@8+
 < throttle_time:i32@1+
-1 Fetch 17 12
+1 Fetch 18 12
 > replica_id:i32@0-14, max_wait_time:i32, min_bytes:i32, max_bytes:i32@3+, isolation_level:isolation@4+, fetch_session_id:i32@7+, fetch_session_epoch:i32@7+
 > Topic[]
 >  topic_name:text@0-12, topic_id:uuid@13+

@@ -4,12 +4,15 @@ import type { Kind } from '../../kinds/kind.ts';
 import { bigOf, i16, i32, i64, i8, longOf, varlong, type Long } from '../../kinds/numbers.ts';
 import { asOctets, bytesOfOctets, hex, octetsOf, raw, type Octets } from '../../kinds/octets.ts';
 import { dateText, parseDate } from '../../kinds/timestamp.ts';
-import type { Wire } from '../../wire.ts';
+import type { Packing, Wire } from '../../wire.ts';
+import { lz4, snappy, zstd } from '../encodings/compression.ts';
 import { crc32 } from '../encodings/crc32.ts';
 import { gzip } from '../encodings/gzip.ts';
 import { codecs } from './kafka-names.ts';
 
 const GZIP = 1;
+/** By the number of a batch's codec. */
+const packings: readonly (Packing | undefined)[] = [undefined, gzip, snappy, lz4, zstd];
 /** Offset and size of a batch. */
 const HEAD_BYTES = 12;
 
@@ -102,18 +105,19 @@ function record(wire: Wire, offset: Long, time: Long): void {
  */
 function packedRecords(wire: Wire, codec: number, records: () => void): void {
   const name = `records (${codecs[codec] ?? codec})`;
+  const packing = packings[codec];
   if (wire.writing && !wire.more(name) && codec === GZIP) return wire.packed(gzip, records);
   const start = wire.position;
   wire.field(name, raw);
   const packed = wire.position - start;
-  if (codec !== GZIP) return;
-  wire.again(start, () =>
-    wire.packed(gzip, () => {
+  if (!packing) return;
+  const unpacked = (): void =>
+    wire.packed(packing, () => {
       const size = wire.ahead.length;
       wire.derived('message_compression_reduction', () => String(Number((packed / size).toPrecision(6))));
       records();
-    }),
-  );
+    });
+  wire.again(start, unpacked);
 }
 
 function batch(wire: Wire): void {

@@ -3,7 +3,7 @@ import { gunzipSync, gzipSync } from 'fflate';
 import type { Packing } from '../../wire.ts';
 
 /** More than any message unpacks to. What was made to grow without an end is refused. */
-const BYTES_MAX = 1 << 24;
+export const BYTES_MAX = 1 << 24;
 
 function unpacked(bytes: Uint8Array): Uint8Array | null {
   // The last four bytes say how long the text is, so nobody has to unpack what is too long.

@@ -22,6 +22,8 @@ const POINTERS_MAX = 0x4000;
 interface Names {
   /** The message from its start, on a wire that reads. */
   readonly bytes: Uint8Array;
+  /** The position of that start. */
+  readonly start: number;
   readonly seen: Map<string, number>;
 }
 
@@ -91,8 +93,9 @@ function nameKind(wire: Wire, names: Names, owner: boolean): Kind<string> {
     expected: 'example.org',
     read(input) {
       const found =
-        labelsAt(names.bytes, wire.position) ?? input.refuse({ hex: hexOf(input.ahead.subarray(0, 8)) }, this.expected);
-      input.take(found.end - wire.position);
+        labelsAt(names.bytes, wire.position - names.start) ??
+        input.refuse({ hex: hexOf(input.ahead.subarray(0, 8)) }, this.expected);
+      input.take(names.start + found.end - wire.position);
       return nameText(found.labels);
     },
     accept: (given) => (typeof given === 'string' && plainName(given) ? given : undefined),
@@ -123,7 +126,7 @@ function domain(wire: Wire, names: Names, field: string, owner = false, { shown,
   );
   const unusual = unusualBytes(wire.since(start), usualName(names, value, owner));
   wire.derived(flag, () => (unusual === null ? undefined : { hex: unusual }), start);
-  if (!names.seen.has(value) && start < POINTERS_MAX) names.seen.set(value, start);
+  if (!names.seen.has(value) && start - names.start < POINTERS_MAX) names.seen.set(value, start - names.start);
   return value;
 }
 
@@ -183,7 +186,7 @@ function serviceName(name: string): { readonly part: Part; readonly service: str
 
 function record(wire: Wire, names: Names, key: string): void {
   // The type stands behind the name, and decides how the name is shown.
-  const end = labelsAt(names.bytes, wire.position)?.end ?? 0;
+  const end = labelsAt(names.bytes, wire.position - names.start)?.end ?? 0;
   const ahead = wire.given('type') ?? readFrom(u16, names.bytes.subarray(end));
   const { part, service, proto } = serviceName(key);
   const start = wire.position;
@@ -194,10 +197,11 @@ function record(wire: Wire, names: Names, key: string): void {
   }
   const type = wire.field('type', u16, types);
   if (type === OPT) return options(wire);
-  wire.field('class', hex(2), classes);
+  const recordClass = wire.field('class', hex(2), classes);
   wire.field('ttl', u32);
   wire.sized('len', u16, () => {
-    const body = data[type];
+    // An update names records of the classes NONE and ANY, mostly without their data (RFC 2136, section 2.4).
+    const body = recordClass === '0x00fe' || recordClass === '0x00ff' ? undefined : data[type];
     if (body) body(wire, names);
     else if (wire.more('data')) wire.field('data', raw);
   });
@@ -215,7 +219,7 @@ function section(
   wire.group(title, () => {
     for (const key of wire.names()) while (wire.more(key)) wire.group(key, () => body(wire, names, key));
     for (let left = wire.writing ? 0 : count; left > 0; left--) {
-      const key = nameText(labelsAt(names.bytes, wire.position)?.labels ?? []);
+      const key = nameText(labelsAt(names.bytes, wire.position - names.start)?.labels ?? []);
       wire.group(key, () => body(wire, names, key));
     }
   });
@@ -251,7 +255,7 @@ function recordsIn(given: Json | undefined): number {
 }
 
 function message(wire: Wire): void {
-  const names: Names = { bytes: wire.ahead, seen: new Map() };
+  const names: Names = { bytes: wire.ahead, start: wire.position, seen: new Map() };
   wire.field('id', hex(2));
   wire.bits('flags', 2, flags);
   const counts = sections.map(([count, title]) => wire.follows(count, u16, () => recordsIn(wire.given(title))));
@@ -259,3 +263,6 @@ function message(wire: Wire): void {
 }
 
 export const dns: Codec = { begin: null, message };
+
+/** Pointers count from the start of the message, which stands behind its length (section 4.2.2). */
+export const dnsOverTcp: Codec = { begin: null, message: (wire) => wire.sized('length', u16, () => message(wire)) };

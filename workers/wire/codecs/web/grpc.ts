@@ -1,5 +1,5 @@
 /** gRPC over HTTP/2 (grpc.io, "PROTOCOL-HTTP2"). */
-import { emptyConversation, frame, type Http2Conversation, type Http2Wire } from './http2.ts';
+import { afterGap, emptyConversation, frame, type Http2Conversation, type Http2Wire } from './http2.ts';
 import { readFrom } from '../../kinds/kind.ts';
 import { u32, u8 } from '../../kinds/numbers.ts';
 import { octets, octetsOfSize, plain } from '../../kinds/octets.ts';
@@ -57,4 +57,8 @@ function data(wire: Http2Wire, stream: number): void {
   wire.again(start, () => void wire.attempt(() => pieces(wire, stream)));
 }
 
-export const grpc: Codec<Http2Conversation> = { begin: emptyConversation, message: (wire) => frame(wire, data) };
+export const grpc: Codec<Http2Conversation> = {
+  begin: emptyConversation,
+  afterGap,
+  message: (wire) => frame(wire, data),
+};

@@ -4,7 +4,15 @@ import { bytesOfOctets, type Octets } from '../../kinds/octets.ts';
 export type Header = readonly [name: Octets, value: Octets];
 
 /** What one side has said, newest first, and how many bytes of it may be kept. */
-export type HeaderTable = { readonly headers: readonly Header[]; readonly maximum: number };
+export type HeaderTable = {
+  readonly headers: readonly Header[];
+  readonly maximum: number;
+  /** It may have older headers than these, which were not captured. */
+  readonly isPartial?: true;
+};
+
+/** As Wireshark shows a header that was learnt before the capture. */
+const unknown: Header = ['<unknown>', '<unknown>'];
 
 /** SETTINGS_HEADER_TABLE_SIZE is 4,096 where nobody says otherwise (RFC 9113, section 6.5.2). */
 export const emptyTable: HeaderTable = { headers: [], maximum: 4096 };
@@ -86,19 +94,20 @@ const bytesIn = (text: Octets): number => bytesOfOctets(text)?.length ?? 0;
 const sizeOf = ([name, value]: Header): number => bytesIn(name) + bytesIn(value) + 32;
 
 /** The header of a number, counted from 1: first the fixed ones, then the newest. */
-export function headerAt({ headers }: HeaderTable, index: number): Header | undefined {
-  return index <= fixed.length ? fixed[index - 1] : headers[index - fixed.length - 1];
+export function headerAt({ headers, isPartial }: HeaderTable, index: number): Header | undefined {
+  if (index <= fixed.length) return fixed[index - 1];
+  return headers[index - fixed.length - 1] ?? (isPartial && unknown);
 }
 
 /** Drops the oldest until the rest fits (sections 4.3 and 4.4). */
-export function resized(headers: readonly Header[], maximum: number): HeaderTable {
+export function resized(table: HeaderTable, headers: readonly Header[], maximum: number): HeaderTable {
   let size = 0;
   const kept = headers.findIndex((header) => (size += sizeOf(header)) > maximum);
-  return { headers: kept < 0 ? headers : headers.slice(0, kept), maximum };
+  return { ...table, headers: kept < 0 ? headers : headers.slice(0, kept), maximum };
 }
 
-export function withHeader({ headers, maximum }: HeaderTable, header: Header): HeaderTable {
-  return resized([header, ...headers], maximum);
+export function withHeader(table: HeaderTable, header: Header): HeaderTable {
+  return resized(table, [header, ...table.headers], table.maximum);
 }
 
 const same = (one: Octets, other: Octets): boolean =>

@@ -188,7 +188,7 @@ export function headerList(
   const headers: Header[] = [];
   while ((wire.peek() ?? 0) >> 5 === 1 || wire.given('header_table_size_update') !== undefined) {
     const maximum = wire.group('header_table_size_update', () => wire.field('header_table_size', integer(5, 0x20)));
-    table = resized(table.headers, maximum);
+    table = resized(table, table.headers, maximum);
   }
   wire.repeat('header', () => {
     const [one, after] = wire.group('header', () => header(wire, table));

@@ -151,7 +151,7 @@ function isPiece(wire: Wire<Conversation>): boolean {
 function message(wire: Wire<Conversation>): void {
   const { later } = wire.conversation;
   if (isPiece(wire) && later === null) return bodyOf(wire, null);
-  if (wire.begins('HTTP/') || wire.given('code') !== undefined) answer(wire);
+  if (wire.begins('HTTP/') || wire.begins('http/') || wire.given('code') !== undefined) answer(wire);
   else if (later === null || wire.sender === 'server') request(wire);
   else {
     wire.conversation = { ...wire.conversation, later: null };

@@ -241,7 +241,14 @@ export const emptyConversation: Http2Conversation = {
   unfinished: {},
 };
 
+/** Missed headers have moved all others in the table of their sender. */
+export function afterGap(conversation: Http2Conversation, sender: Sender): Http2Conversation {
+  const table: HeaderTable = { ...conversation.tables[sender], headers: [], isPartial: true };
+  return { ...conversation, tables: { ...conversation.tables, [sender]: table }, begun: '', unfinished: {} };
+}
+
 export const http2: Codec<Http2Conversation> = {
   begin: emptyConversation,
+  afterGap,
   message: (wire) => frame(wire, () => void wire.field('data', octets)),
 };

@@ -1,0 +1,20 @@
+import type { CaptureOptions } from '../../service/contract.ts';
+import { duration } from '../system/input.ts';
+
+/** The flags of `run` and `show` for a file of packets. */
+export type CaptureFlags = {
+  readonly decodeAs?: readonly string[];
+  readonly from?: string;
+  readonly to?: string;
+  readonly filter?: string;
+};
+
+/** @throws CommandError */
+export function captureOptionsOf({ decodeAs, from, to, filter }: CaptureFlags): CaptureOptions {
+  return {
+    ...(decodeAs && { decodeAs }),
+    ...(from !== undefined && { from: duration('--from', from) }),
+    ...(to !== undefined && { to: duration('--to', to) }),
+    ...(filter !== undefined && { filter }),
+  };
+}

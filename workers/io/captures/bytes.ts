@@ -1,0 +1,21 @@
+/** Numbers and texts in packets, without a `DataView` for each packet. Bytes beyond the end count as 0. */
+
+export const u16At = (bytes: Uint8Array, at: number): number => (bytes[at]! << 8) | bytes[at + 1]!;
+
+export const u32At = (bytes: Uint8Array, at: number): number => u16At(bytes, at) * 0x1_0000 + u16At(bytes, at + 2);
+
+export function hasAt(bytes: Uint8Array, at: number, text: string): boolean {
+  for (let index = 0; index < text.length; index++) if (bytes[at + index] !== text.charCodeAt(index)) return false;
+  return true;
+}
+
+/** Whether those of the bytes that are there are printable ASCII. */
+export function isPrintable(bytes: Uint8Array, at: number, length: number): boolean {
+  return bytes.subarray(at, at + length).every((byte) => byte >= 0x20 && byte < 0x7f);
+}
+
+const decoder = new TextDecoder();
+
+export const textAt = (bytes: Uint8Array, at: number, end: number): string => decoder.decode(bytes.subarray(at, end));
+
+export const nothing: Uint8Array = new Uint8Array();

@@ -1,0 +1,41 @@
+/** A framer tells, for one connection, where each message ends. */
+import type { Json } from '../../../core/util/json.ts';
+import type { Sender } from '../../../wire/wire.ts';
+import { chainOf, MORE, NONE, type Framing } from './framing.ts';
+
+/** A message, or a part of one whose length is known: the head of HTTP/1.1, its body, a chunk. */
+export type Part = {
+  readonly length: number;
+  readonly isLast: boolean;
+  /** Of a first part: as `Framing.head`. */
+  readonly head?: number;
+  /** Of a first part: what the codec must know to read the message, where the framer keeps that. */
+  readonly conversation?: Json;
+  /** Of a response: so many requests before its own got theirs in a gap. */
+  readonly unanswered?: number;
+  /** It continues a message that has been told already. */
+  readonly isTail?: true;
+};
+
+export interface Framer {
+  /** The part that begins at `at`. */
+  next(bytes: Uint8Array, at: number, sender: Sender): Part | typeof MORE | typeof NONE;
+  /** Whether a message begins at `at` of a segment, when the place in the stream is not known. */
+  isStart(bytes: Uint8Array, at: number, sender: Sender, conversation: Json): boolean;
+  /** Forgets the message that is being read. @param begun bytes that were too few to tell a length */
+  abandon?(sender: Sender, begun: Uint8Array): void;
+}
+
+export function framerOf(framing: Framing): Framer {
+  return {
+    next(bytes, at, sender) {
+      const length = framing.length(bytes, at, sender);
+      if (length === MORE || length === NONE) return length;
+      return { length, isLast: true, head: framing.head?.(bytes, at, sender) ?? Infinity };
+    },
+    // Most segments hold whole messages.
+    isStart: (bytes, at, sender, conversation) =>
+      (at === 0 && chainOf(framing, bytes, 0, sender)?.isExact === true) ||
+      (framing.isStart?.(bytes, at, sender, conversation) ?? false),
+  };
+}

@@ -1,0 +1,68 @@
+/** The report of a capture: what was understood, what was left as data, and what was guessed. */
+import { prefixOf, type Hints } from '../../core/model/bytes.ts';
+import { spellingOf } from '../../wire/spellings.ts';
+import type { Warning } from '../scenarios/warnings.ts';
+import { beganBefore, type Place } from './transport/connections.ts';
+import type { Header } from './headers.ts';
+import { transportName } from './recognition.ts';
+import type { Heard } from './streams.ts';
+
+/** Each has a sentence `warning.capture-KIND`, in this order. */
+const kinds = [
+  'read',
+  'data',
+  'guessed',
+  'gaps',
+  'truncated',
+  'incomplete',
+  'malformed',
+  'fragments',
+  'tunnels',
+  'duplicates',
+  'not-ip',
+  'pauses',
+] as const;
+type Kind = (typeof kinds)[number];
+
+/** Names that a sentence lists. */
+const NAMES_MAX = 6;
+
+export class Report {
+  /** By kind, and by the name of what is counted. */
+  readonly #counts = new Map<Kind, Map<string, number>>(kinds.map((kind) => [kind, new Map()]));
+
+  count(kind: Kind, count = 1, name = ''): void {
+    const counts = this.#counts.get(kind)!;
+    if (count > 0) counts.set(name, (counts.get(name) ?? 0) + count);
+  }
+
+  take(header: Header, place: Place | null, { messages, sender }: Heard, hints: Hints): void {
+    const { protocol, srcPort, dstPort, tunnel, length } = header;
+    const port = place ? (sender === 'client' ? dstPort : srcPort) : Math.min(srcPort, dstPort);
+    if (tunnel !== null) this.count('tunnels', 1, spellingOf(tunnel));
+    this.count('gaps', hints.missed ?? 0);
+    for (const { name: message, source, flaw, length: own = length } of messages) {
+      if (!source) {
+        this.count('data', own, `${transportName(protocol).toUpperCase()}${port > 0 ? ` ${port}` : ''}`);
+        continue;
+      }
+      const name = spellingOf(prefixOf(source.format));
+      // A body that waited for "100 Continue" belongs to its request.
+      if (message !== 'body') this.count('read', 1, name);
+      if (flaw) this.count(flaw, 1, name);
+      const isGuessed = place && beganBefore(place.connection) && hints.format === undefined;
+      if (isGuessed) this.count('guessed', 1, `${port}=${source.format}`);
+    }
+  }
+
+  get warnings(): readonly Warning[] {
+    return kinds.flatMap((kind): Warning[] => {
+      const counts = [...this.#counts.get(kind)!].toSorted(([, a], [, b]) => b - a);
+      if (counts.length === 0) return [];
+      const names = counts.map(([name, count]) => (kind === 'read' ? `${name} ${count}` : name));
+      const listed = names.length > NAMES_MAX && kind !== 'read' ? [...names.slice(0, NAMES_MAX), '…'] : names;
+      const count = counts.reduce((sum, [, one]) => sum + one, 0);
+      return [{ key: `warning.capture-${kind}`, args: { count, names: listed.filter((name) => name !== '') } }];
+    });
+  }
+}

@@ -1,0 +1,72 @@
+/**
+ * Tells which packets were seen before: a bridge or a router passed them on, a tunnel unpacked them, or a switch
+ * mirrored two of its ports.
+ */
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { CapturedPacket } from '../file.ts';
+import type { Header } from '../headers.ts';
+
+type Sighted = { readonly at: Nanoseconds; readonly packet: CapturedPacket; readonly header: Header };
+
+const ELSEWHERE_WITHIN = 10 * SECOND;
+const MIRRORED_WITHIN = MILLISECOND;
+
+/** The bytes of a link's header that tell interface, direction, neighbours and VLAN, by the type of the link. */
+const placeBytes: { readonly [link: number]: number } = { 1: 16, 113: 16, 276: 20 };
+
+function areEqual(a: Uint8Array, aAt: number, b: Uint8Array, bAt: number, length: number): boolean {
+  for (let index = 0; index < length; index++) if (a[aAt + index] !== b[bAt + index]) return false;
+  return true;
+}
+
+function isSamePlace({ packet: a, header }: Sighted, { packet: b, header: other }: Sighted): boolean {
+  return a.place === b.place && header.ip === other.ip && areEqual(a.bytes, 0, b.bytes, 0, placeBytes[a.link] ?? 0);
+}
+
+/** Checksums are not compared: a network card may write them between two places. */
+function isSamePacket({ packet, header: a }: Sighted, { packet: other, header: b }: Sighted): boolean {
+  return (
+    a.src === b.src &&
+    a.dst === b.dst &&
+    a.protocol === b.protocol &&
+    a.srcPort === b.srcPort &&
+    a.dstPort === b.dstPort &&
+    a.id === b.id &&
+    a.length === b.length &&
+    a.fragment?.offset === b.fragment?.offset &&
+    a.tcp?.seq === b.tcp?.seq &&
+    a.tcp?.ack === b.tcp?.ack &&
+    a.tcp?.flags === b.tcp?.flags &&
+    areEqual(packet.bytes, a.start, other.bytes, b.start, Math.min(a.end - a.start, b.end - b.start))
+  );
+}
+
+/** Bytes of the payload that tell datagrams apart which have no identification. */
+const HASHED_BYTES = 16;
+
+function hashOf({ packet, header: { id, srcPort, dstPort, length, tcp, fragment, start, end } }: Sighted): number {
+  let hash = 0;
+  const mix = (value: number): void => void (hash = Math.imul(hash ^ value, 0x9e37_79b1) ^ (hash >>> 15));
+  for (const value of [id, srcPort, dstPort, length, tcp?.seq ?? 0, tcp?.ack ?? 0, fragment?.offset ?? 0]) mix(value);
+  if (!tcp) for (let at = start; at < Math.min(end, start + HASHED_BYTES); at++) mix(packet.bytes[at]!);
+  return hash >> 1;
+}
+
+/** In one place, a packet without an identification may as well have been sent twice. */
+function isDuplicate(before: Sighted, now: Sighted): boolean {
+  if (!isSamePacket(before, now)) return false;
+  const waited = now.at - before.at;
+  return isSamePlace(before, now) ? now.header.id !== 0 && waited < MIRRORED_WITHIN : waited < ELSEWHERE_WITHIN;
+}
+
+export class Duplicates {
+  readonly #first = new Map<number, Sighted>();
+
+  has(now: Sighted): boolean {
+    const hash = hashOf(now);
+    const before = this.#first.get(hash);
+    if (before && isDuplicate(before, now)) return true;
+    this.#first.set(hash, now);
+    return false;
+  }
+}
