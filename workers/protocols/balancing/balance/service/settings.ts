@@ -22,9 +22,23 @@ const targetFields = {
   share: { type: 'number', minimum: 0, maximum: 1, optional: true },
 } as const;
 
+/**
+ * A live control of `balance` tells every node of the protocol, and here each part has values of its own. A part's
+ * settings change during a run by the event `configure: PART`.
+ */
+function withoutControls<S extends Settings>(settings: S): S {
+  const entries = Object.keys(settings)
+    .sort()
+    .map((name) => {
+      const { live: _live, ...setting } = settings[name]!;
+      return [name, setting];
+    });
+  return Object.fromEntries(entries) as S;
+}
+
 /** One process is one instance of a part. A balancer reads the settings of `balance`, and none of the others. */
 export const serviceSettings = {
-  ...balancerSettings,
+  ...withoutControls(balancerSettings),
   /** The name of the part; empty: the node's own. */
   part: { type: 'text', default: '', fixed: true },
   /** The role of each node; a node in none of these lists, and not among the balancers, is a service. */
@@ -32,7 +46,7 @@ export const serviceSettings = {
   caches: { type: 'node', list: true, default: [], fixed: true },
   databases: { type: 'node', list: true, default: [], fixed: true },
 
-  ...picked(balanceSettings, ['rate', 'burst', 'requests']),
+  ...withoutControls(picked(balanceSettings, ['rate', 'burst', 'requests'])),
   arrivals: { type: 'text', choices: ['poisson', 'constant', 'bursty'], default: 'poisson' },
   start: { type: 'duration', default: 0, maximum: DAY },
   /** The share of the clients' requests that write. */
