@@ -19,6 +19,8 @@ export type Call = {
   /** Of the answer, or of the message. */
   readonly bytes: number;
   readonly failed?: boolean;
+  /** The latency is the time since the consumer was done with the message before. */
+  readonly isSerial?: boolean;
   /** The topic or the routing key. */
   readonly topic?: string;
   /** The consumer group or the queue, where the recording names it. */

@@ -14,6 +14,8 @@ const RESPONSE_BYTES_MAX = 100_000_000;
 const COUNT_MAX = 1_000_000;
 /** Below this coefficient of variation, times count as constant; an exponential distribution has 1. */
 const STEADY = 0.4;
+/** Fewer arrivals tell nothing about their distribution. */
+const SAMPLE_MIN = 10;
 /** Where one request tells no rate, so many come, one a second. */
 const REQUESTS_GUESSED = 10;
 
@@ -106,6 +108,7 @@ function serverOf(host: Host, nameOf: (host: NodeId) => string): JsonObject {
   return {
     is,
     ...(requests.length > 0 && { [is === 'database' ? 'connections' : 'workers']: workers }),
+    ...(inputs.every(({ isSerial }) => isSerial) && { workers: 1 }),
     work: duration(whole - waiting),
     ...(variation(latenciesOf(inputs)) < STEADY && { distribution: 'constant' }),
     ...(errors > 0 && { errors }),
@@ -147,7 +150,8 @@ class System {
     const isKnown = times.at(-1)! > times[0]!;
     if (!isKnown) this.guessed.add('rate');
     const requests = isKnown || count > 1 ? count : REQUESTS_GUESSED;
-    const isSteady = variation(times.slice(1).map((time, at) => time - times[at]!)) < STEADY;
+    const isSteady =
+      times.length < SAMPLE_MIN || variation(times.slice(1).map((time, at) => time - times[at]!)) < STEADY;
     const slowest = latenciesOf(host.callees.flat()).reduce((most, latency) => Math.max(most, latency), 0);
     this.length = Math.max(
       this.length,

@@ -10,7 +10,7 @@ const HOSTS_MAX = 90;
 /** More calls of one server for each request are no part of answering it. */
 export const REPEATS_MAX = 100;
 
-export const PRODUCER = 'producer';
+const PRODUCER = 'producer';
 
 /** A system has one broker: the busiest one. The brokers of Kafka are one cluster. */
 function withOneBroker(calls: readonly Call[]): readonly Call[] {
@@ -61,25 +61,37 @@ function withoutStrayRequests(calls: readonly Call[]): readonly Call[] {
   return calls.filter(({ arrow, to }) => arrow !== 'calls' || !clients.includes(to));
 }
 
-export const consumerOf = (host: NodeId): NodeId => `${host}-consumer`;
+export const producerOf = (host: NodeId): NodeId => `${host}-producer`;
 
-/**
- * A part that consumed its own messages would publish without end, and programs that only answer each other would never
- * begin. Such a program's consumer becomes a part of its own.
- */
-function withOwnConsumers(calls: readonly Call[]): readonly Call[] {
-  const keyOf = ({ from, topic }: Call): string => JSON.stringify([from, topic]);
-  const published = new Set(calls.filter(({ arrow }) => arrow === 'publishes').map(keyOf));
-  const both = new Set(
-    calls.filter((call) => call.arrow === 'consumes' && published.has(keyOf(call))).map(({ from }) => from),
+/** Whether a host publishes as a service does: to each of its topics for each input, and never to itself. */
+function publishesInTurn(published: readonly Call[], inputs: readonly Call[]): boolean {
+  const topics = distinct(published.map(({ topic }) => topic));
+  const consumed = distinct(inputs.flatMap(({ arrow, topic }) => (arrow === 'consumes' ? [topic] : [])));
+  // Several topics of MQTT need a wildcard, which may match any.
+  const hearsItself =
+    topics.some((topic) => consumed.includes(topic)) || (published[0]!.kind === 'mqtt' && consumed.length > 1);
+  return !hearsItself && Math.abs(published.length / topics.length - inputs.length) <= 1 + 0.2 * inputs.length;
+}
+
+/** Where a host publishes at a pace of its own, its producer becomes a part of its own. */
+function withOwnProducers(calls: readonly Call[]): readonly Call[] {
+  const published = grouped(
+    calls.filter(({ arrow }) => arrow === 'publishes').toSorted((a, b) => a.time - b.time),
+    ({ from }) => from,
   );
-  const consumers = new Set(calls.filter(({ arrow }) => arrow === 'consumes').map(({ from }) => from));
-  const first = calls.filter(({ arrow }) => arrow === 'publishes').toSorted((a, b) => a.time - b.time)[0];
-  if (first && calls.every(({ from }) => consumers.has(from)) && unseenPublishes(calls).length === 0) {
-    both.add(first.from);
-  }
+  const inputs = grouped(
+    calls.filter(({ arrow }) => arrow !== 'publishes'),
+    ({ from, arrow, to }) => (arrow === 'calls' ? to : from),
+  );
+  const apart = [...published].flatMap(([host, own]) =>
+    inputs.has(host) && !publishesInTurn(own, inputs.get(host)!) ? [host] : [],
+  );
+  // Of programs that only answer each other, one has to begin.
+  const isClosed =
+    apart.length === 0 && calls.every(({ from }) => inputs.has(from)) && unseenPublishes(calls).length === 0;
+  const hosts = new Set(isClosed ? [...published.keys()].slice(0, 1) : apart);
   return calls.map((call) =>
-    call.arrow === 'consumes' && both.has(call.from) ? { ...call, from: consumerOf(call.from) } : call,
+    call.arrow === 'publishes' && hosts.has(call.from) ? { ...call, from: producerOf(call.from) } : call,
   );
 }
 
@@ -98,7 +110,7 @@ export function fitted(recorded: readonly Call[]): {
   readonly calls: readonly Call[];
   readonly guessed: readonly Guess[];
 } {
-  const calls = withoutCircles(withoutStrayRequests(withOwnConsumers(withOneBroker(recorded))));
+  const calls = withoutCircles(withoutStrayRequests(withOwnProducers(withOneBroker(recorded))));
   const unseen = unseenPublishes(calls);
   return {
     calls: [...unseen, ...calls].toSorted((a, b) => a.time - b.time),

@@ -9,7 +9,7 @@ import { brokerSetting } from './broker.ts';
 import { compared } from './compare.ts';
 import { grouped } from './messages.ts';
 import { systemSetting } from './parts.ts';
-import { consumerOf } from './roles.ts';
+import { producerOf } from './roles.ts';
 import type { Setting } from './setting.ts';
 import { flowsOf, trafficIn, type Traffic } from './traffic.ts';
 
@@ -21,7 +21,7 @@ function partNames(hosts: readonly NodeSpec[]): (host: NodeId) => string {
   const labels = new Map<NodeId, string>();
   for (const { id, label, name = label } of hosts) {
     const own = namesakes.get(label)!.length > 1 ? name : label;
-    labels.set(id, own).set(consumerOf(id), consumerOf(own));
+    labels.set(id, own).set(producerOf(id), producerOf(own));
   }
   const names = new Map<NodeId, string>();
   const taken = new Set(['all', '']);

@@ -20,7 +20,7 @@ function withHandling(calls: readonly Call[], messages: readonly Message[], late
   return [...grouped(calls, ({ from, arrow }) => `${from} ${arrow}`).values()].flatMap((own) => {
     const { from, to, arrow } = own[0]!;
     const latency = arrow === 'consumes' ? handlingOf(messages, from, latencyOf(from, to), receipts) : null;
-    return own.map((call) => ({ ...call, latency }));
+    return own.map((call) => ({ ...call, latency, isSerial: true }));
   });
 }
 

@@ -49,6 +49,8 @@ const plain = {
   'warning.parts-workers':
     'Each instance of {part} can use only {slots} of its {workers} workers: it handles one message at a time of a Kafka partition or an MQTT subscription, and no more than RabbitMQ’s prefetch.',
   'warning.parts-fan-out': '{part} has a fan-out of {fanOut}, but can call only {instances} instances at once.',
+  'warning.parts-shares':
+    '{part} has {shares} callShares for {calls} calls. They are matched in their order, and a call without one is always made.',
   'warning.parts-unread': '{part} consumes the topic {topic}, to which nobody publishes.',
   'warning.parts-setting': '{part}.{name} has no effect without “{needs}”.',
   'code.syntax': '{place}: {what}.',
@@ -126,9 +128,9 @@ const plain = {
   'warning.guessed-producer':
     'Guessed: the part "producer", for messages that were delivered and whose publisher was not recorded.',
   'warning.not-simulated': 'Recorded but not simulated: {names}.',
-  'compared.flow': 'Traffic',
-  'compared.rate': 'Rate: recorded | first simulated',
-  'compared.latency': 'Mean latency: recorded | first simulated',
+  'compared.flow': 'Traffic, before any change',
+  'compared.rate': 'Rate: recorded | simulated',
+  'compared.latency': 'Latency: recorded | simulated',
   'warning.left-out': 'Left out of the {from} file: {names}.',
   'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
   'file.no-graph': 'This is a {kind}, but a graph is expected: GraphML, GML or node-link JSON.',

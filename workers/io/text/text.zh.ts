@@ -45,6 +45,8 @@ const plain: Plain = {
   'warning.parts-workers':
     '{part} 的每个实例只用得上 {workers} 个工作线程中的 {slots} 个：每个 Kafka 分区或 MQTT 订阅同时只处理一条消息，RabbitMQ 则不超过 prefetch。',
   'warning.parts-fan-out': '{part} 的扇出是 {fanOut}，但最多只能同时调用 {instances} 个实例。',
+  'warning.parts-shares':
+    '{part} 有 {calls} 个调用，callShares 却有 {shares} 项。两者按顺序对应，没有对应项的调用每次都会发出。',
   'warning.parts-unread': '{part} 消费主题 {topic}，但没有组件向它发布消息。',
   'warning.parts-setting': '没有“{needs}”，{part}.{name} 不起作用。',
   'code.syntax': '{place}：语法错误：{what}。',
@@ -109,9 +111,9 @@ const plain: Plain = {
   'warning.guessed-groups': '根据投递情况推测：消费者订阅了什么，以及哪些消费者共用一个队列或消费组。',
   'warning.guessed-producer': '推测：有些消息只记录到投递、没有记录到发布者，因此补上了组件 "producer"。',
   'warning.not-simulated': '记录中有、但没有模拟的：{names}。',
-  'compared.flow': '流量',
-  'compared.rate': '速率：记录 | 最初的模拟',
-  'compared.latency': '平均延迟：记录 | 最初的模拟',
+  'compared.flow': '流量（未修改时）',
+  'compared.rate': '速率：记录 | 模拟',
+  'compared.latency': '延迟：记录 | 模拟',
   'warning.left-out': '{from} 文件里的这些内容没有采用：{names}。',
   'file.runs': '这个文件包含从场景总览导出的全部运行；请在页面里打开它，再单独保存需要的那一次。',
   'file.no-graph': '这个文件的类型是 {kind}，这里需要的是图文件：GraphML、GML 或 node-link JSON。',

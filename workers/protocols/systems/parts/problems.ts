@@ -28,7 +28,7 @@ export type Problem = Remark<`parts.${
   | 'weights'
   | 'node-twice'}`>;
 export type PartWarning =
-  Remark<`warning.parts-${'idle' | 'unused' | 'nothing' | 'workers' | 'fan-out' | 'unread' | 'setting'}`>;
+  Remark<`warning.parts-${'idle' | 'unused' | 'nothing' | 'workers' | 'fan-out' | 'unread' | 'setting' | 'shares'}`>;
 
 const arrows: readonly Arrow[] = ['calls', 'publishes', 'consumes', 'connects'];
 
@@ -119,6 +119,7 @@ export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {
         .map((end) => instancesOf(end).length),
     );
     const fanOut = numberOf(part, 'fanOut');
+    const [calls, shares] = [(part.calls ?? []).length, [settingOf(part, 'callShares') ?? []].flat().length];
     return [
       ...remarkIf(part.is === 'clients' && !sends, part, null, 'warning.parts-nothing'),
       ...remarkIf(
@@ -132,6 +133,7 @@ export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {
         slots,
       }),
       ...remarkIf(fanOut > widest, part, 'fanOut', 'warning.parts-fan-out', { fanOut, instances: widest }),
+      ...remarkIf(shares > 0 && shares !== calls, part, 'callShares', 'warning.parts-shares', { shares, calls }),
       ...unwritten(parts, part).flatMap((topic) => remarkIf(true, part, 'consumes', 'warning.parts-unread', { topic })),
       ...ineffective(part, endsOf(parts, part, 'calls').flatMap(instancesOf).length).flatMap(([name, needs]) =>
         remarkIf(true, part, name, 'warning.parts-setting', { name, needs }),
