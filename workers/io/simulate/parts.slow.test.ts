@@ -37,12 +37,13 @@ test('a broker whose consumer subscribed earlier gets its queue and its messages
   expect(runOf(scenario).headline.delivered).toBe(5);
 });
 
-test.each([['kafka-plain-control.pcap', { messageKeys: ['red', 'green'], messageBytes: 600 }]])(
-  '%s becomes Kafka',
-  async (name, config) => {
-    expect((await ofFile(name)).processes.find(({ protocol }) => protocol === 'kafka')?.config).toMatchObject(config);
-  },
-);
+test.each([
+  ['kafka-packed.pcap', { messageKeys: ['red', 'green'], messageBytes: 600 }],
+  ['kafka-4.pcap', { messages: 3 }],
+  ['kafka-plain-control.pcap', { messageKeys: ['red', 'green'], messageBytes: 600 }],
+])('%s becomes Kafka', async (name, config) => {
+  expect((await ofFile(name)).processes.find(({ protocol }) => protocol === 'kafka')?.config).toMatchObject(config);
+});
 
 /** Simulates, exports, cuts off the first third, and reads back. Hosts are 10.0.0.1, … in the order of the parts. */
 function readBack(parts: Parts): Scenario {
