@@ -1,5 +1,12 @@
 /** The families of algorithms, in the order of the gallery. A new family is its folder and its entry here. */
+import type { ProtocolDefinition } from './algorithms/own/interface.ts';
 import type { FamilyLoader } from './catalog.ts';
+
+/** An algorithm that is written with the public interface. */
+async function example<State, Message>(loading: Promise<{ readonly default: ProtocolDefinition<State, Message> }>) {
+  const [{ builtinOf }, module] = await Promise.all([import('./algorithms/own/builtin.ts'), loading]);
+  return builtinOf(module);
+}
 
 export const familyLoaders: readonly FamilyLoader[] = [
   {
@@ -95,6 +102,29 @@ export const familyLoaders: readonly FamilyLoader[] = [
     protocols: {
       // Services share the balancer's code, so their folder is in its family.
       service: async () => (await import('./balancing/balance/service/definition.ts')).serviceDefinition,
+    },
+  },
+  {
+    id: 'algorithm',
+    scenarios: () => import('./algorithms/scenarios.ts'),
+    protocols: {
+      flooding: () => example(import('./algorithms/examples/flooding.ts')),
+      echo: () => example(import('./algorithms/examples/echo.ts')),
+      'ring-election': () => example(import('./algorithms/examples/ring-election.ts')),
+      bully: () => example(import('./algorithms/examples/bully.ts')),
+      'lamport-clocks': () => example(import('./algorithms/examples/lamport-clocks.ts')),
+      'vector-clocks': () => example(import('./algorithms/examples/vector-clocks.ts')),
+      'ricart-agrawala': () => example(import('./algorithms/examples/ricart-agrawala.ts')),
+      'chandy-lamport': () => example(import('./algorithms/examples/chandy-lamport.ts')),
+      'bellman-ford': () => example(import('./algorithms/examples/bellman-ford.ts')),
+      'go-back-n': () => example(import('./algorithms/examples/go-back-n.ts')),
+      'selective-repeat': () => example(import('./algorithms/examples/selective-repeat.ts')),
+      quorums: () => example(import('./algorithms/examples/quorums.ts')),
+      'chain-replication': () => example(import('./algorithms/examples/chain-replication.ts')),
+      chord: () => example(import('./algorithms/examples/chord.ts')),
+      'crdt-counter': () => example(import('./algorithms/examples/crdt-counter.ts')),
+      'crdt-set': () => example(import('./algorithms/examples/crdt-set.ts')),
+      pbft: () => example(import('./algorithms/examples/pbft.ts')),
     },
   },
 ];

@@ -66,9 +66,10 @@ describe('the notes of all protocols', () => {
   });
 
   test('are at most 110 characters long, and not so short as to say nothing', () => {
-    const lengths = notes.map(
-      ([key]) => [key, plain(english[`${key}.sentence`] ?? '').replace(/\{\w+\}/g, '').length] as const,
-    );
+    // The note of an algorithm with the public interface is its author's sentence and nothing else.
+    const lengths = notes
+      .filter(([key]) => key !== 'own.note')
+      .map(([key]) => [key, plain(english[`${key}.sentence`] ?? '').replace(/\{\w+\}/g, '').length] as const);
     expect(lengths.filter(([, length]) => length > 110 || length <= 15)).toEqual([]);
   });
 
@@ -139,7 +140,8 @@ describe('there are words for', () => {
       ...Object.keys(view.roles ?? {}).map((role) => `role.${role}`),
       ...(view.asks ?? []).flatMap(({ id, fields }) => [`ask.${id}`, ...fields.map(({ name }) => `ask.field.${name}`)]),
     ]);
-    expect(keys.filter((key) => !has(key))).toEqual([]);
+    const inDefinitions = new Set(registry.flatMap(({ texts }) => Object.keys(texts?.zh ?? {})));
+    expect(keys.filter((key) => !has(key) && !inDefinitions.has(key))).toEqual([]);
   });
 
   test('every parameter of a scenario: a setting in a group is called by its name, any other also by its protocol', () => {

@@ -137,9 +137,16 @@ function bugsTable(scenarios: readonly Scenario[]): string {
   );
 }
 
+/** The scenarios of these families are in the short form, and declare no settings of their own. */
+const SHORT_FORM_SETTINGS: { readonly [family: string]: string } = {
+  system: '`PART.SETTING` sets any setting of a part: see [Systems of parts](../systems.md).\n',
+  algorithm:
+    '`ALGORITHM.SETTING` sets a setting that the code declares, and `nodes` the number of nodes: see [Your own algorithm](../algorithms.md).\n',
+};
+
 /** @param texts what the page says in English, by its keys */
 export function familyPage(
-  { name: title, question, scenarios }: Family,
+  { id, name: title, question, scenarios }: Family,
   texts: { readonly [key: string]: string },
 ): string {
   const meaningOf = ({ name, sets: [goes] }: Parameter): string => {
@@ -154,9 +161,7 @@ export function familyPage(
   return [
     `# Scenarios: ${title.en}\n\n${question.en} [Scenarios](../scenarios.md) says how to open and change them.\n`,
     ...scenarios.map(scenarioSection),
-    scenarios.every(({ source }) => source)
-      ? '## Settings\n\n`PART.SETTING` sets any setting of a part: see [Systems of parts](../systems.md).\n'
-      : `## Settings\n\n${settingsTable(scenarios, meaningOf)}`,
+    `## Settings\n\n${SHORT_FORM_SETTINGS[id] ?? settingsTable(scenarios, meaningOf)}`,
     `## Bug switches\n\n${bugsTable(scenarios)}`,
   ].join('\n');
 }

@@ -59,8 +59,15 @@ function warningsOf(scenario: Scenario, registry: Registry, origin: Origin): rea
   return isImpure(scenario, registry) ? [{ key: 'warning.code-impure', args: {} }, ...unportable] : unportable;
 }
 
+/** The algorithm comes last, and an example of its name is left out. */
+export const withOwn = (builtin: Registry, own: ProtocolEntry): Registry => [
+  ...builtin.filter(({ protocol }) => protocol.name !== own.protocol.name),
+  own,
+];
+
 /**
- * @param builtin the protocols beside which the algorithm runs; a name of theirs gets the prefix `my-`
+ * @param builtin the protocols beside which the algorithm runs; a name of theirs gets the prefix `my-`, but for an
+ * example's, whose place the algorithm takes
  * @throws InputError where the definition is wrong
  */
 export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: Registry): ProtocolEntry {
@@ -71,7 +78,9 @@ export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: R
   const declared = runner.describe();
   const description = 'mistake' in declared ? declared.mistake : descriptionOf(declared.value);
   if ('kind' in description) throw failed(description);
-  const taken = builtin.flatMap(({ protocol, placements = [] }) => [protocol, ...placements].map(({ name }) => name));
+  const taken = builtin
+    .filter(({ code }) => !code)
+    .flatMap(({ protocol, placements = [] }) => [protocol, ...placements].map(({ name }) => name));
   const name = [...taken, 'link', 'own', 'config'].includes(description.name)
     ? `my-${description.name}`
     : description.name;
@@ -81,7 +90,7 @@ export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: R
       keys: Object.fromEntries(origin?.keys ?? []),
       scenario: { title: description.name, ...description.scenario },
     },
-    warnings: (scenario) => warningsOf(scenario, [...builtin, entry], origin),
+    warnings: (scenario) => warningsOf(scenario, withOwn(builtin, entry), origin),
   };
   return entry;
 }

@@ -1,12 +1,9 @@
 /** A runner that calls an algorithm directly, with all the rights of the program: for the user's own file or definition. */
-import type { Json } from '../../core/util/json.ts';
 import type { ProtocolDefinition } from '../../protocols/algorithms/own/interface.ts';
 import { createRunner, guardOf, type Runner, type Trace } from '../../protocols/algorithms/own/runner.ts';
 
 export const guarded = guardOf(globalThis);
 
 export function directRunner<State, Message>(definition: ProtocolDefinition<State, Message>, trace?: Trace): Runner {
-  // The runner checks that states and messages are JSON.
-  const untyped: object = definition;
-  return createRunner(untyped as ProtocolDefinition<Json, Json>, trace, guarded);
+  return createRunner(definition, trace, guarded);
 }

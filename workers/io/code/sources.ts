@@ -3,7 +3,7 @@ import type { ProtocolEntry, Registry } from '../../core/model/protocol.ts';
 import type { Result, Runner } from '../../protocols/algorithms/own/runner.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { compile, type Compiled } from './compile.ts';
-import { ownProtocolOf } from './load.ts';
+import { ownProtocolOf, withOwn } from './load.ts';
 
 /** What errors call a source that is no file. */
 const UNNAMED = 'code';
@@ -43,5 +43,5 @@ export async function registryWith(source: string, catalog: Catalog): Promise<Re
   kept.set(source, entry);
   for (const old of [...kept.keys()].slice(0, -KEPT_MAX)) kept.delete(old);
   entry.catch(() => kept.delete(source));
-  return [...builtin, await entry];
+  return withOwn(builtin, await entry);
 }

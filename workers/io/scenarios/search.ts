@@ -108,7 +108,8 @@ export function searchOf(families: readonly Family[]): (query: string) => Found 
   };
   return (typed) => {
     const query = typed.slice(0, QUERY_MAX);
-    const name = squeezed(query.replace(/(\s(algorithm|protocol)|算法|协议)\s*$/i, ''));
+    const words = query.replace(/(算法|协议)\s*$/, '').split(/\s+/);
+    const name = squeezed(words.filter((word) => !fillers.has(folded(word))).join(''));
     const named = topics
       .filter(({ topic }) => namesOf(topic).some((other) => [name, squeezed(query)].includes(squeezed(other))))
       // A topic's own name counts more than another one's alias.

@@ -1,11 +1,7 @@
 import type { Family } from '../../core/model/presentation/family.ts';
-import type { Scenario } from '../../core/model/scenario.ts';
-import type { Json } from '../../core/util/json.ts';
+import { scenariosIn } from '../shared/scenarios/expanded.ts';
 import expanded from './scenarios/expanded.json' with { type: 'json' };
 import { topics } from './topics.ts';
-
-/** Written in the short form beside this file; `workers/dev/systems.test.ts` expands and validates them. */
-const scenarios: Json = expanded;
 
 export const family: Family = {
   id: 'system',
@@ -13,5 +9,5 @@ export const family: Family = {
   order: 10,
   name: { en: 'Whole systems', zh: '完整的系统' },
   question: { en: 'What happens to my system under load?', zh: '负载上来之后，我的系统会怎样？' },
-  scenarios: scenarios as readonly Scenario[],
+  scenarios: scenariosIn(expanded),
 };

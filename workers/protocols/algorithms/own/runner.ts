@@ -168,7 +168,8 @@ function selfOf(input: Input, known: Known, random: (below: number) => number, t
 
 /** @param guarded runs a function of the algorithm, with whatever the environment needs around it */
 export function createRunner(
-  definition: ProtocolDefinition<Json, Json>,
+  // oxlint-disable-next-line typescript/no-explicit-any -- states and messages are checked as the handlers return them
+  definition: ProtocolDefinition<any, any>,
   trace: Trace = { line: 0, loops: 0 },
   guarded: <Value>(run: () => Value, self?: Self) => Value = (run) => run(),
 ): Runner {

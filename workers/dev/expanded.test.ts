@@ -1,5 +1,5 @@
-// The scenarios of whole systems are written in the short form. The page loads them expanded, without a YAML reader:
-// `npx vitest run workers/dev/systems -u` writes that file.
+// The scenarios of systems and of the examples are written in the short form. The page loads them expanded:
+// `npx vitest run workers/dev/expanded -u` writes those files.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -25,4 +25,12 @@ test('the built-in systems are what their short forms expand to, without a warni
   expect(all.flatMap(({ warnings }) => warnings)).toEqual([]);
   const lines = all.map(({ scenario }) => JSON.stringify(scenario));
   await expect(`[\n${lines.join(',\n')}\n]\n`).toMatchFileSnapshot(`../../${FOLDER}/expanded.json`);
+});
+
+test('so are the scenarios that the examples declare', async () => {
+  const lines = registry.flatMap(({ protocol: { name }, code }) => {
+    const document = { id: `algorithm-${name}`, ...code?.scenario, run: name };
+    return code ? [JSON.stringify(expandShort(document, registry).scenario)] : [];
+  });
+  await expect(`[\n${lines.join(',\n')}\n]\n`).toMatchFileSnapshot('../protocols/algorithms/scenarios/expanded.json');
 });

@@ -1,0 +1,72 @@
+/** The bully election (Garcia-Molina 1982). It trusts its timeouts, so it needs a network that does not split. */
+import { defineProtocol, type Self } from '../own/interface.ts';
+
+type State = { readonly id: string; readonly leader: string | null; readonly electing: boolean };
+type Message = 'Election' | 'Answer' | 'Coordinator' | 'Alive';
+
+const rank = ({ peers }: Self, id: string): number => peers.indexOf(id);
+
+function elect(self: Self<Message>): State {
+  for (const peer of self.peers) if (rank(self, peer) > rank(self, self.id)) self.send(peer, 'Election');
+  self.clearTimer('silence');
+  self.setTimer('answers', self.config['timeout']);
+  return { id: self.id, leader: null, electing: true };
+}
+
+function tellOthers(self: Self<Message>, message: Message): void {
+  for (const peer of self.peers) if (peer !== self.id) self.send(peer, message, undefined, message === 'Alive');
+}
+
+export default defineProtocol<State, Message>({
+  name: 'bully',
+  settings: { timeout: '200ms' },
+  start: elect,
+  receive(self, state, from, message) {
+    if (message === 'Election') {
+      self.send(from, 'Answer');
+      return state.electing ? state : elect(self);
+    }
+    if (rank(self, from) < rank(self, self.id)) return state.electing ? state : elect(self);
+    if (message === 'Answer' && (!state.electing || self.bug('ignores-answers'))) return state;
+    self.clearTimer('answers');
+    self.clearTimer('heartbeat');
+    self.setTimer('silence', 3 * self.config['timeout'], true);
+    return message === 'Answer' ? state : { ...state, leader: from, electing: false };
+  },
+  expire(self, state, timer) {
+    if (timer === 'silence') return elect(self);
+    if (timer === 'answers') self.note('won');
+    tellOthers(self, timer === 'answers' ? 'Coordinator' : 'Alive');
+    self.setTimer('heartbeat', self.config['timeout'], true);
+    return { ...state, leader: self.id, electing: false };
+  },
+  label: ({ leader }) => leader,
+  role: ({ id, leader, electing }) => (leader === id ? 'leader' : electing ? 'candidate' : null),
+  invariants: { 'one leader': (states) => Object.values(states).filter(({ id, leader }) => leader === id).length <= 1 },
+  bugs: {
+    'ignores-answers': {
+      en: 'A node that a higher one has answered gives up',
+      zh: '收到更大编号节点的应答后，节点要退出竞选',
+    },
+  },
+  texts: {
+    won: {
+      en: 'No higher node has answered, so {node} declares itself the leader.',
+      zh: '没有编号更大的节点应答，{node} 宣布自己是领导者。',
+    },
+    'one leader': { en: 'One leader', zh: '只有一个领导者' },
+    timeout: { en: 'Timeout', zh: '超时' },
+  },
+  scenario: {
+    title: { en: 'Bully election: the highest node that is alive wins', zh: 'Bully 选举：活着的节点里编号最大的获胜' },
+    watch: {
+      en: 'A node that misses the leader challenges all higher nodes, and wins if none answers in time. n5 crashes at 1 s, and n4 takes over.',
+      zh: '发现领导者失联的节点向所有编号更大的节点发起选举，超时无人应答就自己当选。n5 在 1 s 时崩溃，n4 接任。',
+    },
+    try: { en: 'Partition the network in two. How many leaders are there?', zh: '把网络分成两半。会有几个领导者？' },
+    nodes: 5,
+    links: { latency: '20ms' },
+    events: [{ at: '1s', crash: 'n5' }],
+    until: '5s',
+  },
+});

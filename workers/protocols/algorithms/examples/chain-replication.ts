@@ -1,0 +1,76 @@
+/** Chain replication (van Renesse and Schneider 2004). The first node is the client, and the others are the chain. Links must lose nothing. */
+import { defineProtocol, type Self } from '../own/interface.ts';
+
+/** At the client `last` is the last write that was confirmed; at a server, the last one that it has applied. */
+type State = { readonly isClient: boolean; readonly last: number };
+type Message = { readonly kind: 'Write' | 'Done'; readonly number: number };
+
+/** The servers that a node can reach. This stands for the paper's master, which knows who has crashed. */
+function chainOf({ id, peers, links }: Self): readonly string[] {
+  return peers.slice(1).filter((peer) => peer === id || links.some(({ neighbour, up }) => neighbour === peer && up));
+}
+
+function write(self: Self<Message>, state: State): State {
+  const [head] = chainOf(self);
+  if (head === undefined || state.last >= self.config['writes']) {
+    self.clearTimer('again');
+    return state;
+  }
+  self.send(head, { kind: 'Write', number: state.last + 1 });
+  self.setTimer('again', '300ms');
+  return state;
+}
+
+export default defineProtocol<State, Message>({
+  name: 'chain-replication',
+  settings: { writes: 10 },
+  start(self, _config, disk) {
+    const state = { isClient: self.id === self.peers[0], last: disk ?? 0 };
+    return state.isClient ? write(self, state) : state;
+  },
+  receive(self, state, _from, { kind, number }) {
+    const last = Math.max(state.last, number);
+    self.persist(last);
+    if (kind === 'Done') return number > state.last ? write(self, { ...state, last }) : state;
+    const chain = chainOf(self);
+    const successor = chain[chain.indexOf(self.id) + 1];
+    if (successor !== undefined) self.send(successor, { kind, number });
+    else self.note('tail', { number });
+    if (successor === undefined || self.bug('head-confirms')) self.send(self.peers[0]!, { kind: 'Done', number });
+    return { ...state, last };
+  },
+  expire: write,
+  label: ({ last }) => last,
+  invariants: {
+    'a confirmed write is on every server'(states) {
+      const all = Object.values(states);
+      return all.every(({ last }) => last >= (all.find(({ isClient }) => isClient)?.last ?? 0));
+    },
+  },
+  bugs: { 'head-confirms': { en: 'Only the tail confirms a write', zh: '只有链尾才能确认写入' } },
+  texts: {
+    tail: {
+      en: '{node} is the tail: every server has write {number}, so it is confirmed.',
+      zh: '{node} 是链尾：所有服务器都有了写入 {number}，可以确认。',
+    },
+    'a confirmed write is on every server': {
+      en: 'A confirmed write is on every server',
+      zh: '已确认的写入存在于每台服务器上',
+    },
+    writes: { en: 'Writes', zh: '写入次数' },
+  },
+  scenario: {
+    title: { en: 'Chain replication: in at the head, confirmed by the tail', zh: '链式复制：链头写入，链尾确认' },
+    watch: {
+      en: 'A write passes down the chain, so whatever the tail has, all servers have. s2 crashes at 500 ms; s1 then sends to s3, and the client repeats the write that was under way.',
+      zh: '写入沿着链逐台传递，所以链尾有的数据，每台服务器都有。s2 在 500 ms 时崩溃，s1 改发给 s3，客户端重发途中丢失的那次写入。',
+    },
+    try: {
+      en: 'Restart s2. Why must a real chain copy its data to a server before that joins?',
+      zh: '重启 s2。真实系统为什么要先给它补齐数据，才让它回到链上？',
+    },
+    nodes: ['client', 's1', 's2', 's3', 's4'],
+    links: { latency: '20ms' },
+    events: [{ at: '500ms', crash: 's2' }],
+  },
+});

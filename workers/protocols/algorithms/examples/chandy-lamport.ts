@@ -1,0 +1,84 @@
+/** Snapshots (Chandy and Lamport 1985) of banks that transfer money. Channels must keep their order and lose nothing. */
+import { defineProtocol, MILLISECOND, type Self } from '../own/interface.ts';
+
+type Snapshot = { readonly balance: number; readonly inTransit: number; readonly open: readonly string[] };
+type State = { readonly balance: number; readonly transfers: number; readonly snapshot: Snapshot | null };
+type Message = { readonly kind: 'Transfer' | 'Marker'; readonly amount: number };
+
+const START = 100;
+const othersOf = ({ id, peers }: Self) => peers.filter((peer) => peer !== id);
+
+/** Records the own balance, and sends a marker on every channel before anything else. */
+function record(self: Self<Message>, { balance }: State): Snapshot {
+  self.note('records', { balance });
+  for (const peer of othersOf(self)) self.send(peer, { kind: 'Marker', amount: 0 });
+  return { balance, inTransit: 0, open: othersOf(self) };
+}
+
+export default defineProtocol<State, Message>({
+  name: 'chandy-lamport',
+  start(self) {
+    self.setTimer('transfer', (5 + self.random(30)) * MILLISECOND);
+    if (self.id === self.peers[0]) self.setTimer('snapshot', '100ms');
+    return { balance: START, transfers: 0, snapshot: null };
+  },
+  expire(self, state, timer) {
+    if (timer === 'snapshot') return { ...state, snapshot: record(self, state) };
+    const [others, amount] = [othersOf(self), Math.min(state.balance, 1 + self.random(20))];
+    self.send(others[self.random(others.length)]!, { kind: 'Transfer', amount });
+    if (state.transfers < 7) self.setTimer('transfer', (10 + self.random(40)) * MILLISECOND);
+    return { ...state, balance: state.balance - amount, transfers: state.transfers + 1 };
+  },
+  receive(self, state, from, { kind, amount }) {
+    if (kind === 'Marker') {
+      const snapshot = state.snapshot ?? record(self, state);
+      return { ...state, snapshot: { ...snapshot, open: snapshot.open.filter((peer) => peer !== from) } };
+    }
+    const [{ snapshot }, balance] = [state, state.balance + amount];
+    if (!snapshot?.open.includes(from) || self.bug('ignores-channels')) return { ...state, balance };
+    self.note('in transit', { from, amount });
+    return { ...state, balance, snapshot: { ...snapshot, inTransit: snapshot.inTransit + amount } };
+  },
+  label: ({ balance, snapshot }) => (snapshot ? `${balance} (${snapshot.balance} + ${snapshot.inTransit})` : balance),
+  role: ({ snapshot }) => (snapshot ? (snapshot.open.length > 0 ? 'active' : 'done') : null),
+  invariants: {
+    'the snapshot has all the money'(states) {
+      const snapshots = Object.values(states).map(({ snapshot }) => snapshot);
+      if (snapshots.some((snapshot) => snapshot?.open.length !== 0)) return true;
+      return (
+        snapshots.reduce((sum, snapshot) => sum + snapshot!.balance + snapshot!.inTransit, 0) ===
+        START * snapshots.length
+      );
+    },
+  },
+  bugs: {
+    'ignores-channels': {
+      en: 'What arrives between the own snapshot and a channel’s marker is recorded',
+      zh: '记录本地状态之后、收到该通道的标记之前到达的消息也要记下',
+    },
+  },
+  texts: {
+    records: {
+      en: '{node} records its balance of {balance}, and sends markers.',
+      zh: '{node} 记下余额 {balance}，并发出标记。',
+    },
+    'in transit': {
+      en: 'The {amount} from {from} were under way at the snapshot, so {node} adds them.',
+      zh: '{from} 转来的 {amount} 在快照时还在途中，{node} 把它计入快照。',
+    },
+    'the snapshot has all the money': { en: 'The snapshot has all the money', zh: '快照里的钱一分不少' },
+  },
+  scenario: {
+    title: { en: 'Chandy–Lamport: a snapshot while money moves', zh: 'Chandy–Lamport：转账不停，照样拍快照' },
+    watch: {
+      en: 'Three banks with 100 each keep transferring. A marker on each channel divides before from after; the balances and what was under way add up to 300.',
+      zh: '三家银行各有 100，不停地互相转账。每条通道上的标记把消息分成快照之前和之后；各家余额加上在途的金额，正好是 300。',
+    },
+    try: {
+      en: 'Turn on the bug ignores-channels: how much money is missing?',
+      zh: '打开缺陷开关 ignores-channels：少了多少钱？',
+    },
+    nodes: 3,
+    links: { latency: '40ms' },
+  },
+});

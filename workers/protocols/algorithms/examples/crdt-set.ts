@@ -1,0 +1,80 @@
+/** A state-based set in which adding wins (Shapiro and others, "A comprehensive study of CRDTs", 2011, OR-Set). */
+import { defineProtocol, MILLISECOND, type Self } from '../own/interface.ts';
+
+/** Each addition has a tag of its own: `milk n1.2`. A removal names the tags that its node has seen. */
+type Tags = { readonly added: readonly string[]; readonly removed: readonly string[] };
+type State = Tags & { readonly changes: number };
+type Message = Tags & { readonly kind: 'State' };
+
+const ITEMS = ['milk', 'eggs', 'tea'];
+const union = (a: readonly string[], b: readonly string[]) => [...new Set([...a, ...b])].sort();
+const tagsOf = ({ added, removed }: Tags, item: string) =>
+  added.filter((tag) => tag.startsWith(item) && !removed.includes(tag));
+const itemsOf = (tags: Tags): string => ITEMS.filter((item) => tagsOf(tags, item).length > 0).join(' ');
+
+function gossip(self: Self<Message>, message: Message): void {
+  const others = self.peers.filter((peer) => peer !== self.id);
+  for (const peer of others) self.send(peer, message, undefined, true);
+  self.setTimer('gossip', '200ms', true);
+}
+
+export default defineProtocol<State, Message>({
+  name: 'crdt-set',
+  settings: { changes: 9 },
+  start(self, _config, disk) {
+    self.setTimer('change', (20 + self.random(50)) * MILLISECOND);
+    self.setTimer('gossip', (50 + self.random(150)) * MILLISECOND, true);
+    return disk ?? { added: [], removed: [], changes: 0 };
+  },
+  expire(self, state, timer) {
+    const { added, removed, changes } = state;
+    if (timer === 'gossip') gossip(self, { kind: 'State', added, removed });
+    if (timer === 'gossip' || changes >= self.config['changes']) return state;
+    const item = ITEMS[self.random(ITEMS.length)]!;
+    const seen = tagsOf(state, item);
+    self.note(seen.length > 0 ? 'removes' : 'adds', { item });
+    const tag = seen.length > 0 ? [] : [`${item} ${self.id}.${changes}`];
+    const next = { added: union(added, tag), removed: union(removed, seen), changes: changes + 1 };
+    self.persist(next);
+    self.setTimer('change', (50 + self.random(200)) * MILLISECOND);
+    return next;
+  },
+  receive: (self, state, _from, { added, removed }) => ({
+    ...state,
+    added: union(state.added, added),
+    removed: self.bug('no-tombstones') ? state.removed : union(state.removed, removed),
+  }),
+  label: itemsOf,
+  eventually: { 'all replicas have the same items': (states) => new Set(Object.values(states).map(itemsOf)).size <= 1 },
+  bugs: { 'no-tombstones': { en: 'Removals are passed on like additions', zh: '删除和添加一样要传给其他副本' } },
+  texts: {
+    adds: { en: '{node} adds {item}, with a new tag.', zh: '{node} 添加 {item}，并给它一个新标签。' },
+    removes: {
+      en: '{node} removes {item}, but only the additions that it has seen.',
+      zh: '{node} 删除 {item}，但只删除自己见过的那几次添加。',
+    },
+    'all replicas have the same items': { en: 'All replicas have the same items', zh: '所有副本的元素相同' },
+    changes: { en: 'Changes', zh: '每个节点的修改次数' },
+  },
+  scenario: {
+    title: {
+      en: 'CRDT set: a shopping list that is edited on both sides of a partition',
+      zh: 'CRDT 集合：分区两边同时修改购物清单',
+    },
+    watch: {
+      en: 'A removal cancels only the additions that it has seen. If one side removes milk while the other adds it, milk stays, and all replicas agree on that.',
+      zh: '删除只抵消它见过的添加。一边删掉 milk、另一边同时添加 milk，结果 milk 会保留，而且所有副本的结论一致。',
+    },
+    try: {
+      en: 'Turn on the bug no-tombstones: which replica keeps an item that was removed?',
+      zh: '打开缺陷开关 no-tombstones：哪个副本还留着已经删掉的元素？',
+    },
+    seed: 2,
+    nodes: 3,
+    links: { latency: '20ms' },
+    events: [
+      { at: '100ms', partition: 'n1' },
+      { at: '1s', heal: 'all' },
+    ],
+  },
+});

@@ -1,0 +1,137 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { registryWith } from '../../../io/code/sources.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { expandShort } from '../../../io/scenarios/short/expand.ts';
+import { catalog, registry } from '../../registry.ts';
+import { family } from '../scenarios.ts';
+
+// oxlint-disable-next-line typescript/no-explicit-any -- each example has fields of its own
+type Fields = Record<string, any>;
+
+function runOf(scenario: Scenario, protocols = registry) {
+  const kernel = new Kernel({
+    scenario,
+    seed: scenario.seed,
+    registry: protocols,
+    interventions: scenario.interventions,
+    folds: 'metrics',
+  });
+  const events: TapeEvent[] = [];
+  for (let event = kernel.step(scenario.horizon); event; event = kernel.step(scenario.horizon)) events.push(event);
+  expect(kernel.halt).toBeNull();
+  const name = scenario.processes.at(-1)!.protocol;
+  const messages = events.flatMap(({ input, process, node, time }) =>
+    input.kind === 'receive' && process === name
+      ? [{ from: input.from, to: node, time, message: input.message as Fields }]
+      : [],
+  );
+  return {
+    messages,
+    violations: kernel.world.violations,
+    state: (node: string) => kernel.worldView.state(node, name) as Fields,
+  };
+}
+
+const example = (name: string, settings = {}) =>
+  runOf(
+    applySettings(
+      family.scenarios.find(({ id }) => id === `algorithm-${name}`)!,
+      settings,
+      registry,
+    ),
+  );
+const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
+
+describe.each(registry.filter(({ code }) => code).map((entry) => [entry.protocol.name, entry] as const))(
+  '%s',
+  (name, { bugs }) => {
+    test('keeps its invariants', () => {
+      expect(seeds.flatMap((seed) => example(name, { seed }).violations)).toEqual([]);
+    });
+
+    test('breaks one with its bug, in the scenario as it opens', () => {
+      expect(example(name, { bugs: [bugs[0]!.name] }).violations).not.toEqual([]);
+    });
+
+    test('runs alike as a text in the sandbox', async () => {
+      const code = readFileSync(new URL(`${name}.ts`, import.meta.url), 'utf8').replace(
+        '../own/interface.ts',
+        'netsplit',
+      );
+      const protocols = await registryWith(code, catalog);
+      const { messages, violations } = runOf(expandShort({ code }, protocols).scenario, protocols);
+      expect([messages.length > 0, violations]).toEqual([true, []]);
+    });
+  },
+);
+
+test('the echo algorithm sends two messages over each link, and counts all nodes (Chang)', () => {
+  const { messages, state } = example('echo');
+  expect([messages.length, state('n1')['size']]).toEqual([2 * 12, 9]);
+});
+
+test('a ring in ascending order takes 2n − 1 messages to elect (Chang and Roberts, best case)', () => {
+  expect(example('ring-election').messages.filter(({ message }) => message['kind'] === 'Elect')).toHaveLength(
+    2 * 6 - 1,
+  );
+});
+
+test('the highest node that is alive is the bully', () => {
+  expect(['n1', 'n2', 'n3', 'n4'].map((node) => example('bully').state(node)['leader'])).toEqual([
+    'n4',
+    'n4',
+    'n4',
+    'n4',
+  ]);
+});
+
+test('an entry takes 2(N − 1) messages (Ricart and Agrawala)', () => {
+  expect(example('ricart-agrawala').messages).toHaveLength(3 * 2 * 2 * (3 - 1));
+});
+
+test('after a cost has risen from 4 to 60, the loop between y and z lasts 44 exchanges (Kurose and Ross)', () => {
+  const told = (settings: object) =>
+    example('bellman-ford', settings).messages.flatMap(({ from, to, time, message }) =>
+      time > 200e6 && from !== 'x' && to !== 'x' ? [message['distance'].x] : [],
+    );
+  // y begins with 6; each exchange adds one, until z takes its own link at 50.
+  expect([...new Set(told({}))].filter((distance) => distance > 6 && distance <= 50)).toHaveLength(44);
+  expect(example('bellman-ford').state('y')['distance']).toEqual({ x: 51, y: 0, z: 1 });
+  expect(told({ set: { poisonedReverse: true } }).length).toBeLessThan(5);
+});
+
+test('both sliding windows deliver everything, and selective repeat needs fewer messages', () => {
+  const [back, selective] = ['go-back-n', 'selective-repeat'].map((name) =>
+    seeds.map((seed) => example(name, { seed })),
+  );
+  expect([...back!, ...selective!].map(({ state }) => state('receiver')['delivered'].length)).toEqual(
+    Array(16).fill(16),
+  );
+  expect(selective!.flatMap(({ messages }) => messages).length).toBeLessThan(
+    back!.flatMap(({ messages }) => messages).length,
+  );
+});
+
+test('with R + W ≤ N a read can miss a write (Gifford)', () => {
+  expect(example('quorums', { set: { R: 1, W: 1 } }).violations).not.toEqual([]);
+});
+
+test('N8 has the fingers of figure 4, and finds key 54 by N42 and N51 (Stoica and others, 2003)', () => {
+  const { messages, state } = example('chord');
+  expect(state('N8')['fingers']).toEqual([14, 14, 14, 21, 32, 42]);
+  expect(messages.filter(({ message }) => message['key'] === 54).map(({ to }) => to)).toEqual(['N42', 'N51', 'N8']);
+  expect(state('N8')['answers'][0].owner).toBe(56);
+});
+
+test('PBFT commits at all honest nodes if a backup lies, and at two if the primary does', () => {
+  const committed = (liar: string) =>
+    ['n1', 'n2', 'n3', 'n4'].filter((node) => example('pbft', { set: { liar } }).state(node)['committed']);
+  expect([committed('n4'), committed('n1')]).toEqual([
+    ['n1', 'n2', 'n3'],
+    ['n3', 'n4'],
+  ]);
+});

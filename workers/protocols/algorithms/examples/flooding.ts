@@ -1,0 +1,47 @@
+/** Flooding (Lynch, Distributed Algorithms, section 15.3): a node passes a message on when it first gets it. */
+import { defineProtocol } from '../own/interface.ts';
+
+type State = { readonly from: string | null; readonly forwarded: number };
+
+export default defineProtocol<State, 'Flood'>({
+  name: 'flooding',
+  start(self) {
+    const isSource = self.id === self.peers[0];
+    if (isSource) for (const { neighbour, link } of self.links) self.send(neighbour, 'Flood', link);
+    return { from: isSource ? self.id : null, forwarded: isSource ? 1 : 0 };
+  },
+  receive(self, state, from, message) {
+    // With the bug a node forwards a second time; more often would bury the network.
+    if (state.forwarded > (self.bug('forgets') ? 1 : 0)) {
+      self.note('duplicate', { from });
+      return state;
+    }
+    for (const { neighbour, link } of self.links) if (neighbour !== from) self.send(neighbour, message, link);
+    return { from, forwarded: state.forwarded + 1 };
+  },
+  role: ({ from }) => (from === null ? null : 'done'),
+  invariants: { 'each node forwards once': (states) => Object.values(states).every(({ forwarded }) => forwarded <= 1) },
+  eventually: { 'all have the message': (states) => Object.values(states).every(({ from }) => from !== null) },
+  bugs: { forgets: { en: 'A node remembers that it has seen the message', zh: '节点要记住自己见过这条消息' } },
+  texts: {
+    duplicate: {
+      en: '{node} has the message already, and drops the copy from {from}.',
+      zh: '{node} 已经有这条消息，丢弃 {from} 发来的副本。',
+    },
+    'each node forwards once': { en: 'Each node forwards once', zh: '每个节点只转发一次' },
+    'all have the message': { en: 'All have the message', zh: '所有节点都收到消息' },
+  },
+  scenario: {
+    title: { en: 'Flooding: tell every neighbour, once', zh: '洪泛：告诉每个邻居，只说一次' },
+    watch: {
+      en: 'Each node forwards the message to all other neighbours when it first gets it, and drops later copies. The first copies form a spanning tree.',
+      zh: '每个节点第一次收到消息时转发给其余所有邻居，之后的副本直接丢弃。最先到达的那些副本连成一棵生成树。',
+    },
+    try: {
+      en: 'Cut a link while the message spreads. Does every node still get it?',
+      zh: '在消息扩散时切断一条链路。每个节点还收得到吗？',
+    },
+    nodes: 9,
+    links: { shape: 'grid', latency: '20ms', jitter: '30ms' },
+  },
+});

@@ -1,0 +1,77 @@
+/** Go-Back-N (Kurose and Ross, Computer Networking, section 3.4.3). The first node sends, the second receives. */
+import { defineProtocol, type Self } from '../own/interface.ts';
+
+/** The sender has sent all below `next`, and all below `base` are acknowledged. */
+type State = { readonly base: number; readonly next: number; readonly delivered: readonly number[] };
+type Message = { readonly kind: 'Data' | 'Ack'; readonly number: number };
+
+/** Sends from `first` to the end of the window. */
+function fill(self: Self<Message>, state: State, first: number): State {
+  const { window, packets, timeout } = self.config;
+  const next = Math.min(state.base + window, packets);
+  for (let number = first; number < next; number++) self.send(self.peers[1]!, { kind: 'Data', number });
+  if (state.base < next) self.setTimer('timeout', timeout);
+  else self.clearTimer('timeout');
+  return { ...state, next };
+}
+
+export default defineProtocol<State, Message>({
+  name: 'go-back-n',
+  settings: { window: 4, packets: 16, timeout: '250ms' },
+  start(self) {
+    const state = { base: 0, next: 0, delivered: [] };
+    return self.id === self.peers[0] ? fill(self, state, 0) : state;
+  },
+  receive(self, state, from, { kind, number }) {
+    // An acknowledgement is cumulative: it names the next packet that is expected.
+    if (kind === 'Ack') return number > state.base ? fill(self, { ...state, base: number }, state.next) : state;
+    const expected = state.delivered.length;
+    const isTaken = number === expected || (self.bug('accepts-gaps') && number > expected);
+    if (!isTaken) self.note('discards', { number, expected });
+    self.send(from, { kind: 'Ack', number: expected + (isTaken ? 1 : 0) });
+    return isTaken ? { ...state, delivered: [...state.delivered, number] } : state;
+  },
+  expire(self, state) {
+    self.note('goes back', { base: state.base, count: state.next - state.base });
+    return fill(self, state, state.base);
+  },
+  label: ({ base, next, delivered }) => (next > 0 ? `[${base}, ${next})` : delivered.length),
+  invariants: {
+    'packets are delivered in order, each once': (states) =>
+      Object.values(states).every(({ delivered }) => delivered.every((number, at) => number === at)),
+  },
+  bugs: {
+    'accepts-gaps': { en: 'The receiver takes only the packet that it expects', zh: '接收方只接收它正在等的那个分组' },
+  },
+  texts: {
+    discards: {
+      en: '{node} expects packet {expected}, and discards {number}.',
+      zh: '{node} 在等分组 {expected}，丢弃分组 {number}。',
+    },
+    'goes back': {
+      en: 'Timeout: {node} sends all {count} packets from {base} on again.',
+      zh: '超时：{node} 从分组 {base} 起重发全部 {count} 个分组。',
+    },
+    'packets are delivered in order, each once': {
+      en: 'Packets are delivered in order, each once',
+      zh: '分组按序交付，不重不漏',
+    },
+    window: { en: 'Window', zh: '窗口' },
+    packets: { en: 'Packets', zh: '分组数' },
+    timeout: { en: 'Timeout', zh: '超时' },
+  },
+  scenario: {
+    title: { en: 'Go-Back-N: one loss repeats the whole window', zh: '回退 N 步：丢一个分组，重发整个窗口' },
+    watch: {
+      en: 'The receiver discards every packet after a gap. So after a timeout the sender sends everything again that is not acknowledged.',
+      zh: '出现缺口之后，接收方把后续分组全部丢弃。所以一旦超时，发送方就要重发所有未确认的分组。',
+    },
+    try: {
+      en: 'Set the window to 8. Compare the messages sent with those of selective repeat.',
+      zh: '把窗口设为 8，再和选择重传比较发送的消息数。',
+    },
+    nodes: ['sender', 'receiver'],
+    links: { latency: '50ms', loss: '15%' },
+    until: '60s',
+  },
+});

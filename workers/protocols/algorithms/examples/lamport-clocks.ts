@@ -1,0 +1,66 @@
+/** Logical clocks (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978). */
+import { defineProtocol, MILLISECOND, type Self } from '../own/interface.ts';
+
+/** `sentAt` is the clock of the last message received, at its sending. */
+type State = { readonly clock: number; readonly events: number; readonly sentAt: number };
+type Message = { readonly kind: 'Message'; readonly clock: number };
+
+function planEvent(self: Self, events: number): void {
+  if (events < self.config['events']) self.setTimer('event', (20 + self.random(100)) * MILLISECOND);
+}
+
+const otherThan = ({ id, peers }: Self, draw: number): string => peers[(peers.indexOf(id) + 1 + draw) % peers.length]!;
+
+export default defineProtocol<State, Message>({
+  name: 'lamport-clocks',
+  settings: { events: 6 },
+  start(self) {
+    planEvent(self, 0);
+    return { clock: 0, events: 0, sentAt: -1 };
+  },
+  expire(self, state) {
+    const [clock, events] = [state.clock + 1, state.events + 1];
+    if (self.random(3) > 0) {
+      self.send(otherThan(self, self.random(Math.max(1, self.peers.length - 1))), { kind: 'Message', clock });
+    }
+    planEvent(self, events);
+    return { ...state, clock, events };
+  },
+  receive(self, state, from, message) {
+    const clock = (self.bug('no-maximum') ? state.clock : Math.max(state.clock, message.clock)) + 1;
+    self.note('received', { from, own: state.clock, theirs: message.clock, clock });
+    return { ...state, clock, sentAt: message.clock };
+  },
+  label: ({ clock }) => clock,
+  invariants: {
+    'a message is received after it was sent': (states) =>
+      Object.values(states).every(({ clock, sentAt }) => clock > sentAt),
+  },
+  bugs: {
+    'no-maximum': { en: 'A receiver moves its clock past the message’s', zh: '接收方要把时钟拨到消息的时间戳之后' },
+  },
+  texts: {
+    received: {
+      en: '{node} receives from {from}, and sets its clock to max({own}, {theirs}) + 1 = {clock}.',
+      zh: '{node} 收到 {from} 的消息，把时钟设为 max({own}, {theirs}) + 1 = {clock}。',
+    },
+    'a message is received after it was sent': {
+      en: 'A message is received after it was sent',
+      zh: '消息的接收晚于发送',
+    },
+    events: { en: 'Events', zh: '每个节点的事件数' },
+  },
+  scenario: {
+    title: { en: 'Lamport clocks: a cause always has the smaller number', zh: 'Lamport 时钟：原因的时间戳总是更小' },
+    watch: {
+      en: 'Each event adds one to a node’s clock, and a message pulls the receiver’s clock past its own. A smaller number does not prove a cause, though: unrelated events are numbered too.',
+      zh: '每发生一个事件，节点的时钟加一；收到消息时，时钟要拨到消息的时间戳之后。不过时间戳更小并不代表有因果关系：互不相干的事件也有先后编号。',
+    },
+    try: {
+      en: 'Turn on the bug no-maximum: find a message that arrives before it was sent.',
+      zh: '打开缺陷开关 no-maximum：找一条“还没发出就已到达”的消息。',
+    },
+    nodes: 3,
+    links: { latency: '10ms' },
+  },
+});

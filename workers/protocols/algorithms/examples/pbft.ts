@@ -1,0 +1,88 @@
+/** The normal case of PBFT (Castro and Liskov 1999, section 4.2), for one request. The first node is the primary; there is no view change. */
+import { defineProtocol, type Self } from '../own/interface.ts';
+
+type Vote = { readonly kind: 'Prepare' | 'Commit'; readonly from: string; readonly value: string };
+type State = {
+  readonly lies: boolean;
+  readonly value: string | null;
+  readonly votes: readonly Vote[];
+  readonly prepared: boolean;
+  readonly committed: boolean;
+};
+type Message = { readonly kind: 'PrePrepare' | Vote['kind']; readonly value: string };
+
+/** The liar tells the first half of the nodes A and the second half B, and votes for what it has told each. */
+function lie(self: Self<Message>, kinds: readonly Message['kind'][]): void {
+  for (const [at, peer] of self.peers.entries()) {
+    const value = 2 * at < self.peers.length ? 'A' : 'B';
+    if (peer !== self.id) for (const kind of kinds) self.send(peer, { kind, value });
+  }
+}
+
+function tellAll(self: Self<Message>, message: Message): void {
+  for (const peer of self.peers) self.send(peer, message);
+}
+
+/** Of 3f + 1 nodes any two sets of 2f + 1 share an honest one. The primary's proposal counts as its Prepare. */
+function advanced(self: Self<Message>, state: State): State {
+  const { value, votes } = state;
+  const faulty = Math.floor((self.peers.length - 1) / 3);
+  const quorum = self.bug('small-quorum') ? faulty + 1 : Math.ceil((self.peers.length + faulty + 1) / 2);
+  const voters = (kind: Vote['kind']) =>
+    new Set(votes.filter((vote) => vote.kind === kind && vote.value === value).map(({ from }) => from)).size;
+  const prepared = value !== null && voters('Prepare') >= quorum;
+  const committed = prepared && voters('Commit') >= quorum;
+  if (prepared && !state.prepared) tellAll(self, { kind: 'Commit', value });
+  if (committed && !state.committed) self.note('commits', { value, quorum });
+  return { ...state, prepared, committed };
+}
+
+export default defineProtocol<State, Message>({
+  name: 'pbft',
+  settings: { liar: 'n1' },
+  start(self, { liar }) {
+    const [lies, isPrimary] = [self.id === liar, self.id === self.peers[0]];
+    if (lies) lie(self, [isPrimary ? 'PrePrepare' : 'Prepare', 'Commit']);
+    else if (isPrimary) tellAll(self, { kind: 'PrePrepare', value: 'A' });
+    return { lies, value: null, votes: [], prepared: false, committed: false };
+  },
+  receive(self, state, from, { kind, value }) {
+    if (state.lies) return state;
+    if (kind !== 'PrePrepare') return advanced(self, { ...state, votes: [...state.votes, { kind, from, value }] });
+    if (state.value !== null || from !== self.peers[0]) return state;
+    if (from !== self.id) tellAll(self, { kind: 'Prepare', value });
+    return advanced(self, { ...state, value, votes: [...state.votes, { kind: 'Prepare', from, value }] });
+  },
+  label: ({ lies, value }) => (lies ? 'A / B' : value),
+  role: ({ prepared, committed }) => (committed ? 'done' : prepared ? 'active' : null),
+  invariants: {
+    'honest nodes commit the same value': (states) =>
+      new Set(
+        Object.values(states)
+          .filter(({ committed }) => committed)
+          .map(({ value }) => value),
+      ).size <= 1,
+  },
+  bugs: { 'small-quorum': { en: 'A quorum has 2f + 1 of 3f + 1 nodes', zh: '法定人数是 3f + 1 个节点中的 2f + 1 个' } },
+  texts: {
+    commits: {
+      en: '{node} has {quorum} commits for {value}, and executes it.',
+      zh: '{node} 收到 {quorum} 个对 {value} 的提交，开始执行。',
+    },
+    'honest nodes commit the same value': { en: 'Honest nodes commit the same value', zh: '诚实节点提交相同的值' },
+    liar: { en: 'The node that lies', zh: '说谎的节点' },
+  },
+  scenario: {
+    title: { en: 'PBFT: agreement although one node lies', zh: 'PBFT：有节点说谎，照样达成一致' },
+    watch: {
+      en: 'The primary n1 proposes A to n2, and B to n3 and n4. A value needs three of four votes twice, so only B can be committed, and n2 commits nothing.',
+      zh: '主节点 n1 向 n2 提议 A，向 n3 和 n4 提议 B。一个值要两轮都拿到四票中的三票，所以只有 B 能提交，n2 什么也不提交。',
+    },
+    try: {
+      en: 'Turn on the bug small-quorum: what do n2 and n3 commit?',
+      zh: '打开缺陷开关 small-quorum：n2 和 n3 各提交了什么？',
+    },
+    nodes: 4,
+    links: { latency: '20ms', jitter: '30ms' },
+  },
+});

@@ -1,0 +1,99 @@
+/** Quorums with read repair (Gifford 1979; DeCandia and others, "Dynamo", 2007). The first node is the client, the others are the N replicas. */
+import { defineProtocol, type Self } from '../own/interface.ts';
+
+type Reply = { readonly from: string; readonly version: number };
+type State = {
+  /** At a replica, the version that it stores. At the client, the last one whose write has completed. */
+  readonly version: number;
+  /** The client writes in odd rounds, and reads in even ones. */
+  readonly round: number;
+  readonly replies: readonly Reply[];
+  readonly stale: number;
+};
+type Message = {
+  readonly kind: 'Write' | 'Read' | 'Repair' | 'Reply';
+  readonly round: number;
+  readonly version: number;
+};
+
+/** Asks all replicas, and again after a while if too few answer. */
+function ask(self: Self<Message>, state: State): State {
+  const { round, version } = state;
+  if (round > 2 * self.config['writes']) {
+    self.clearTimer('again');
+    return state;
+  }
+  const message: Message =
+    round % 2 === 1 ? { kind: 'Write', round, version: version + 1 } : { kind: 'Read', round, version: 0 };
+  for (const replica of self.peers.slice(1)) self.send(replica, message);
+  self.setTimer('again', '300ms');
+  return state;
+}
+
+function replied(self: Self<Message>, state: State, reply: Reply): State {
+  const replies = [...state.replies.filter(({ from }) => from !== reply.from), reply];
+  const isWrite = state.round % 2 === 1;
+  if (replies.length < self.config[isWrite ? 'W' : 'R']) return { ...state, replies };
+  const next = { ...state, round: state.round + 1, replies: [] };
+  if (isWrite) return ask(self, { ...next, version: state.version + 1 });
+  const version = self.bug('first-answer') ? replies[0]!.version : Math.max(...replies.map((each) => each.version));
+  self.note('reads', { version, seen: replies.map((each) => each.version) });
+  for (const { from } of replies.filter((each) => each.version < version)) {
+    self.send(from, { kind: 'Repair', round: 0, version });
+  }
+  return ask(self, { ...next, stale: state.stale + (version < state.version ? 1 : 0) });
+}
+
+export default defineProtocol<State, Message>({
+  name: 'quorums',
+  settings: { R: 2, W: 2, writes: 12 },
+  start(self, _config, disk) {
+    const state = { version: disk ?? 0, round: 1, replies: [], stale: 0 };
+    return self.id === self.peers[0] ? ask(self, state) : state;
+  },
+  receive(self, state, from, { kind, round, version }) {
+    if (kind === 'Reply') return round === state.round ? replied(self, state, { from, version }) : state;
+    const newest = Math.max(state.version, version);
+    self.persist(newest);
+    if (kind === 'Repair') self.note('repaired', { version });
+    else self.send(from, { kind: 'Reply', round, version: newest });
+    return { ...state, version: newest };
+  },
+  expire: ask,
+  label: ({ version }) => `v${version}`,
+  invariants: { 'a read sees the last write': (states) => Object.values(states).every(({ stale }) => stale === 0) },
+  bugs: {
+    'first-answer': {
+      en: 'A read takes the newest version among its R answers',
+      zh: '读操作要取 R 个回复中最新的版本',
+    },
+  },
+  texts: {
+    reads: {
+      en: '{node} has the answers {seen}, and reads version {version}.',
+      zh: '{node} 收到的回复是 {seen}，读到版本 {version}。',
+    },
+    repaired: {
+      en: 'Read repair: {node} had missed a write, and gets version {version}.',
+      zh: '读修复：{node} 漏了一次写入，现在补上版本 {version}。',
+    },
+    'a read sees the last write': { en: 'A read sees the last write', zh: '读操作能看到最近一次写入' },
+    R: { en: 'Answers for a read (R)', zh: '读操作需要的回复数（R）' },
+    W: { en: 'Answers for a write (W)', zh: '写操作需要的确认数（W）' },
+    writes: { en: 'Writes', zh: '写入次数' },
+  },
+  scenario: {
+    title: {
+      en: 'Quorums (N, R, W): every read meets the last write',
+      zh: 'Quorum（N、R、W）：每次读都能碰到最近的写',
+    },
+    watch: {
+      en: 'A write waits for two of three replicas, and so does a read. Since R + W > N, one of them has the newest version, although messages are lost. The read repairs the other.',
+      zh: '写操作等三个副本中的两个确认，读操作也等两个。因为 R + W > N，即使有消息丢失，其中也必有一个存着最新版本；读操作顺便修复另一个。',
+    },
+    try: { en: 'Set R and W to 1. When does a read miss a write?', zh: '把 R 和 W 都设为 1。什么时候会读到旧值？' },
+    nodes: ['client', 'r1', 'r2', 'r3'],
+    links: { shape: 'star', latency: '20ms', jitter: '30ms', loss: '20%' },
+    until: '60s',
+  },
+});

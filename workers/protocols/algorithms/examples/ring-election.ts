@@ -1,0 +1,60 @@
+/** Election on a ring (Chang and Roberts 1979): only the highest id gets all the way round. */
+import { defineProtocol, type Self } from '../own/interface.ts';
+
+type State = { readonly id: string; readonly leader: string | null };
+type Message = { readonly kind: 'Elect' | 'Won'; readonly id: string };
+
+const next = ({ id, peers }: Self): string => peers[(peers.indexOf(id) + 1) % peers.length]!;
+
+export default defineProtocol<State, Message>({
+  name: 'ring-election',
+  start(self) {
+    self.send(next(self), { kind: 'Elect', id: self.id });
+    return { id: self.id, leader: null };
+  },
+  receive(self, state, _from, { kind, id }) {
+    if (kind === 'Won') {
+      if (id !== self.id) self.send(next(self), { kind, id });
+      return { ...state, leader: id };
+    }
+    if (id === self.id) {
+      self.note('won');
+      self.send(next(self), { kind: 'Won', id });
+      return { ...state, leader: id };
+    }
+    if (self.peers.indexOf(id) > self.peers.indexOf(self.id) || self.bug('forwards-all')) {
+      self.send(next(self), { kind, id });
+    } else self.note('swallowed', { id });
+    return state;
+  },
+  label: ({ leader }) => leader,
+  role: ({ id, leader }) => (leader === id ? 'leader' : null),
+  invariants: { 'one leader': (states) => Object.values(states).filter(({ id, leader }) => leader === id).length <= 1 },
+  eventually: { 'all know the leader': (states) => Object.values(states).every(({ leader }) => leader !== null) },
+  bugs: { 'forwards-all': { en: 'A node drops ids that are lower than its own', zh: '节点要丢弃比自己小的编号' } },
+  texts: {
+    won: {
+      en: '{node} gets its own id back, so no id is higher: it is the leader.',
+      zh: '{node} 收回了自己的编号，说明没有更大的：它当选领导者。',
+    },
+    swallowed: {
+      en: '{node} drops {id}, which is lower than its own id.',
+      zh: '{id} 比自己的编号小，{node} 把它丢弃。',
+    },
+    'one leader': { en: 'One leader', zh: '只有一个领导者' },
+    'all know the leader': { en: 'All know the leader', zh: '所有节点都知道领导者' },
+  },
+  scenario: {
+    title: { en: 'Ring election: the highest id goes all the way round', zh: '环形选举：只有最大的编号能绕完一圈' },
+    watch: {
+      en: 'Each node sends its id to the next one, and passes on only higher ids. Whoever gets its own id back is the leader, and says so in a second round.',
+      zh: '每个节点把自己的编号发给下一个节点，并且只转发更大的编号。谁收回了自己的编号，谁就是领导者，再绕一圈通知大家。',
+    },
+    try: {
+      en: 'Crash a node before the second round. Who learns the result?',
+      zh: '在第二圈之前让一个节点崩溃。谁还能知道结果？',
+    },
+    nodes: 6,
+    links: { shape: 'ring', latency: '20ms' },
+  },
+});

@@ -1,0 +1,94 @@
+/** Selective repeat (Kurose and Ross, Computer Networking, section 3.4.4). The first node sends, the second receives. */
+import { defineProtocol, type Self } from '../own/interface.ts';
+
+/** `ahead` has the packets beyond a gap: acknowledged ones at the sender, buffered ones at the receiver. */
+type State = {
+  readonly base: number;
+  readonly next: number;
+  readonly ahead: readonly number[];
+  readonly delivered: readonly number[];
+};
+type Message = { readonly kind: 'Data' | 'Ack'; readonly number: number };
+
+function transmit(self: Self<Message>, number: number): void {
+  self.send(self.peers[1]!, { kind: 'Data', number });
+  self.setTimer(String(number), self.config['timeout']);
+}
+
+function fill(self: Self<Message>, state: State): State {
+  const next = Math.min(state.base + self.config['window'], self.config['packets']);
+  for (let number = state.next; number < next; number++) transmit(self, number);
+  return { ...state, next };
+}
+
+/** Notes a packet, and moves the window over all that have no gap before them. */
+function slid(state: State, number: number): State {
+  const have = new Set([...state.ahead, number]);
+  let { base } = state;
+  while (have.has(base)) base++;
+  return { ...state, base, ahead: [...have].filter((other) => other > base) };
+}
+
+export default defineProtocol<State, Message>({
+  name: 'selective-repeat',
+  settings: { window: 4, packets: 16, timeout: '250ms' },
+  start(self) {
+    const state = { base: 0, next: 0, ahead: [], delivered: [] };
+    return self.id === self.peers[0] ? fill(self, state) : state;
+  },
+  receive(self, state, from, { kind, number }) {
+    const after = slid(state, number);
+    if (kind === 'Ack') {
+      self.clearTimer(String(number));
+      return fill(self, after);
+    }
+    // Also an old packet is acknowledged: its first acknowledgement may have been lost.
+    self.send(from, { kind: 'Ack', number });
+    if (number > state.base) self.note('buffers', { number, base: state.base });
+    const ready = self.bug('no-buffer')
+      ? [number]
+      : Array.from({ length: after.base - state.base }, (_packet, at) => state.base + at);
+    return { ...after, delivered: [...state.delivered, ...ready] };
+  },
+  expire(self, state, timer) {
+    self.note('repeats', { number: timer });
+    transmit(self, Number(timer));
+    return state;
+  },
+  label: ({ base, next, ahead }) => (next > 0 ? `[${base}, ${next})` : [base, ...ahead].join(' + ')),
+  invariants: {
+    'packets are delivered in order, each once': (states) =>
+      Object.values(states).every(({ delivered }) => delivered.every((number, at) => number === at)),
+  },
+  bugs: {
+    'no-buffer': { en: 'A packet beyond a gap waits until the gap is closed', zh: '缺口之后的分组要等缺口补上才交付' },
+  },
+  texts: {
+    buffers: {
+      en: '{node} still lacks packet {base}, and buffers {number}.',
+      zh: '{node} 还缺分组 {base}，先缓存分组 {number}。',
+    },
+    repeats: { en: 'Timeout: {node} sends only packet {number} again.', zh: '超时：{node} 只重发分组 {number}。' },
+    'packets are delivered in order, each once': {
+      en: 'Packets are delivered in order, each once',
+      zh: '分组按序交付，不重不漏',
+    },
+    window: { en: 'Window', zh: '窗口' },
+    packets: { en: 'Packets', zh: '分组数' },
+    timeout: { en: 'Timeout', zh: '超时' },
+  },
+  scenario: {
+    title: { en: 'Selective repeat: only the lost packet is sent again', zh: '选择重传：只重发丢失的分组' },
+    watch: {
+      en: 'Each packet has its own timer and its own acknowledgement. The receiver buffers what comes after a gap, and delivers it when the gap is closed.',
+      zh: '每个分组有自己的定时器和确认。接收方缓存缺口之后的分组，等缺口补上再一并交付。',
+    },
+    try: {
+      en: 'Drop the first packet of a window. What waits at the receiver?',
+      zh: '丢掉窗口里的第一个分组。接收方缓存了哪些分组？',
+    },
+    nodes: ['sender', 'receiver'],
+    links: { latency: '50ms', loss: '15%' },
+    until: '60s',
+  },
+});

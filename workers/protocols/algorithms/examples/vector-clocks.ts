@@ -1,0 +1,77 @@
+/** Vector clocks (Fidge 1988; Mattern 1989): a node counts the events that it knows of, for every node. */
+import { defineProtocol, MILLISECOND, type Self } from '../own/interface.ts';
+
+/** `last` is the clock of the last message received. */
+type State = { readonly clock: readonly number[]; readonly last: readonly number[]; readonly events: number };
+type Message = { readonly kind: 'Message'; readonly clock: readonly number[] };
+
+const ticked = ({ id, peers }: Self, clock: readonly number[]) =>
+  clock.map((count, at) => count + (peers[at] === id ? 1 : 0));
+const covers = (a: readonly number[], b: readonly number[]): boolean => b.every((count, at) => a[at]! >= count);
+
+function planEvent(self: Self, events: number): void {
+  if (events < self.config['events']) self.setTimer('event', (20 + self.random(100)) * MILLISECOND);
+}
+
+const otherThan = ({ id, peers }: Self, draw: number): string => peers[(peers.indexOf(id) + 1 + draw) % peers.length]!;
+
+export default defineProtocol<State, Message>({
+  name: 'vector-clocks',
+  settings: { events: 6 },
+  start(self) {
+    planEvent(self, 0);
+    return { clock: self.peers.map(() => 0), last: [], events: 0 };
+  },
+  expire(self, state) {
+    const [clock, events] = [ticked(self, state.clock), state.events + 1];
+    if (self.random(3) > 0) {
+      self.send(otherThan(self, self.random(Math.max(1, self.peers.length - 1))), { kind: 'Message', clock });
+    }
+    planEvent(self, events);
+    return { ...state, clock, events };
+  },
+  receive(self, state, from, { clock: theirs }) {
+    const own = state.clock;
+    const isHeeded = (at: number): boolean => !self.bug('only-the-sender') || self.peers[at] === from;
+    const clock = ticked(
+      self,
+      own.map((count, at) => (isHeeded(at) ? Math.max(count, theirs[at] ?? 0) : count)),
+    );
+    self.note(covers(theirs, own) ? 'after' : 'concurrent', { from, own, theirs });
+    return { ...state, clock, last: theirs };
+  },
+  label: ({ clock }) => clock.join(' '),
+  invariants: {
+    'a receiver knows all that the sender knew': (states) =>
+      Object.values(states).every(({ clock, last }) => covers(clock, last)),
+  },
+  bugs: { 'only-the-sender': { en: 'A receiver takes the maximum of every entry', zh: '接收方要对每一项都取最大值' } },
+  texts: {
+    after: {
+      en: '{from} sent {theirs} after {node}’s last event, {own}: no entry is smaller.',
+      zh: '{from} 发出的 {theirs} 晚于 {node} 的上一个事件 {own}：没有哪一项更小。',
+    },
+    concurrent: {
+      en: '{from}’s {theirs} and {node}’s {own} are concurrent: each has a larger entry.',
+      zh: '{from} 的 {theirs} 与 {node} 的 {own} 并发：各有一项比对方大。',
+    },
+    'a receiver knows all that the sender knew': {
+      en: 'A receiver knows all that the sender knew',
+      zh: '发送方知道的，接收方也都知道',
+    },
+    events: { en: 'Events', zh: '每个节点的事件数' },
+  },
+  scenario: {
+    title: { en: 'Vector clocks: before, after, or concurrent?', zh: '向量时钟：在先、在后，还是并发？' },
+    watch: {
+      en: 'A node counts its own events, and takes the larger entry of each pair from a message. One event caused another exactly if no entry of its vector is larger.',
+      zh: '节点给自己的事件计数，收到消息时逐项取较大值。一个事件是另一个事件的原因，当且仅当它的向量没有哪一项更大。',
+    },
+    try: {
+      en: 'Turn on the bug only-the-sender: which knowledge is lost?',
+      zh: '打开缺陷开关 only-the-sender：哪些信息丢了？',
+    },
+    nodes: 3,
+    links: { latency: '10ms' },
+  },
+});
