@@ -63,6 +63,8 @@ function http1Turns(segments: readonly Segment[]): readonly Turn[] {
       const { method, uri, code } = message.fields;
       const id = requestIdOf(message);
       if (method !== undefined && !isRelease(message)) {
+        // Hardly a client pipelines: where the next request comes, the capture has missed the answer before it.
+        if (id === '' && turns.at(-1)?.request !== segment) waiting.clear();
         turns.push(turnOf(segment, textOf(uri)));
         waiting.set(turns.at(-1)!, id);
       }

@@ -27,6 +27,10 @@ test('one client asks two servers, five times each', async () => {
   expect(calls.toSorted()).toEqual(['10.1.0.3', '10.1.0.4'].flatMap((to) => Array<string>(5).fill(`10.1.0.2 ${to}`)));
 });
 
+test('an answer that the capture missed does not delay the others', async () => {
+  expect(warningsOf(await ofFile('gap.pcap'), registry)[0]!.args['latency']).toBe('4ms');
+});
+
 test('a broker whose consumer subscribed earlier gets its queue and its messages', async () => {
   const scenario = await ofFile('running-broker.pcap');
   expect(Object.values(partsOf(scenario))).toMatchObject([

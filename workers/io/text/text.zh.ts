@@ -50,7 +50,7 @@ const plain: Plain = {
   'warning.parts-unread': '{part} 消费主题 {topic}，但没有组件向它发布消息。',
   'warning.parts-setting': '没有“{needs}”，{part}.{name} 不起作用。',
   'code.syntax': '{place}：语法错误：{what}。',
-  'code.error': '{place}：{what}。',
+  'code.error': '{place} 出错：{what}。',
   'code.changed': '{place}：这里修改了旧状态、消息或常量；请返回一个新的状态，例如 { ...state, count: 1 }。',
   'code.not-json': '{place}：状态和消息必须是 JSON，却出现了 {what}；请改用对象、数组、数字、字符串和 null。',
   'code.no-return': '{place}：{what} 没有返回值；每条路径都要返回下一个状态，哪怕只是“return state”。',
