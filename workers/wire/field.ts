@@ -39,17 +39,23 @@ function valueOf(field: Field): Json {
  * times in a group is an array. An encoder takes the same form.
  */
 export function valuesOf(fields: readonly Field[]): JsonObject {
-  const found = new Map<string, Json[]>();
+  const values: { [name: string]: Json } = {};
+  let repeated: Map<string, Json[]> | undefined;
   const add = (name: string, value: Json): void => {
-    const before = found.get(name);
-    if (before) before.push(value);
-    else found.set(name, [value]);
+    if (Object.hasOwn(values, name)) {
+      repeated ??= new Map();
+      if (!repeated.has(name)) repeated.set(name, (values[name] = [values[name]!]));
+      repeated.get(name)!.push(value);
+    } else if (name === '__proto__') {
+      // A name from a packet is never the prototype.
+      Object.defineProperty(values, name, { value, enumerable: true, writable: true, configurable: true });
+    } else values[name] = value;
   };
   for (const field of fields) {
     add(field.name, valueOf(field));
     if (field.meaning !== undefined) add(meaningOf(field.name), field.meaning);
   }
-  return Object.fromEntries(Array.from(found, ([name, values]) => [name, values.length === 1 ? values[0]! : values]));
+  return values;
 }
 
 /** Where a value of `valuesOf` stands in the bytes: `path` leads to it, key by key. */

@@ -33,7 +33,7 @@ function byTshark(file: Uint8Array): number | null {
   const name = path.join(folder, 'run.pcapng');
   writeFileSync(name, file);
   let found = true;
-  const took = time(() => void (found = spawnSync('tshark', ['-r', name], { stdio: 'ignore' }).status === 0));
+  const took = time(() => void (found = spawnSync('tshark', ['-n', '-r', name], { stdio: 'ignore' }).status === 0));
   rmSync(folder, { recursive: true });
   return found ? took : null;
 }
@@ -51,7 +51,7 @@ export function benchCaptures(): string {
     [
       ['written with its run', file.length / MEGABYTE, rate(writing)],
       ['read', file.length / MEGABYTE, rate(reading)],
-      ['read by tshark', file.length / MEGABYTE, rate(theirs)],
+      ['read by tshark -n -r', file.length / MEGABYTE, rate(theirs)],
     ],
   );
 }

@@ -21,7 +21,8 @@ export interface Suite<Case extends Json = Json, Result extends Json = Json> {
   generate(random: Random): Case;
   /** Starts the real system, runs one case, and stops the system. @param slot differs between concurrent calls */
   runReal(given: Case, slot: number): Promise<Result>;
-  simulate(given: Case): Simulated<Result>;
+  /** @param real only for a suite whose real system makes Netsplit's input, such as a capture */
+  simulate(given: Case, real: Result): Simulated<Result>;
   /** One sentence for each difference beyond the tolerances. */
   differences(given: Case, real: Result, simulated: Result): readonly string[];
 }
@@ -37,7 +38,7 @@ export type Verdict = {
 };
 
 export function judge(suite: Suite, { seed, case: given, real }: Observation): Verdict {
-  const { result, warnings } = suite.simulate(given);
+  const { result, warnings } = suite.simulate(given, real);
   const differences = suite.differences(given, real, result);
   const isWarned = warnings.some((code) => Object.hasOwn(suite.departures, code));
   return { seed, differences, isUnexplained: differences.length > 0 && !isWarned };

@@ -8,6 +8,7 @@ import { rabbitmqSuite } from './rabbitmq/suite.ts';
 import { routingSuite } from './routing/suite.ts';
 import type { Suite } from './suite.ts';
 import { tcpSuite } from './tcp/suite.ts';
+import { tsharkSuite } from './tshark/suite.ts';
 import { zeromqSuite } from './zeromq/suite.ts';
 import { zookeeperSuite } from './zookeeper/suite.ts';
 
@@ -24,4 +25,5 @@ export const suites: readonly Suite[] = [
   rabbitmqSuite,
   zookeeperSuite,
   consulSuite,
+  tsharkSuite,
 ];

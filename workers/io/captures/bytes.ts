@@ -1,4 +1,6 @@
 /** Numbers and texts in packets, without a `DataView` for each packet. Bytes beyond the end count as 0. */
+import { hexOf } from '../../wire/kinds/hex.ts';
+import { PACKET_BYTES_MAX } from './file.ts';
 
 export const u16At = (bytes: Uint8Array, at: number): number => (bytes[at]! << 8) | bytes[at + 1]!;
 
@@ -17,5 +19,17 @@ export function isPrintable(bytes: Uint8Array, at: number, length: number): bool
 const decoder = new TextDecoder();
 
 export const textAt = (bytes: Uint8Array, at: number, end: number): string => decoder.decode(bytes.subarray(at, end));
+
+/** The two characters of each byte, as one number in the byte order of this machine. */
+const digitPairs = new Uint16Array(
+  new TextEncoder().encode(hexOf(Uint8Array.from({ length: 256 }, (_, byte) => byte))).buffer,
+);
+const digits = new Uint16Array(PACKET_BYTES_MAX);
+
+/** `hexOf` for the bytes of a packet. It is several times as fast, with a decoder that the pure core does not have. */
+export function hexOfPacket(bytes: Uint8Array): string {
+  for (let at = 0; at < bytes.length; at++) digits[at] = digitPairs[bytes[at]!]!;
+  return decoder.decode(digits.subarray(0, bytes.length));
+}
 
 export const nothing: Uint8Array = new Uint8Array();

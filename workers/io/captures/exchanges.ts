@@ -111,7 +111,7 @@ export class Exchanges {
 
   take(packet: Passing): void {
     const { time, header, sender, format, messages } = packet;
-    if (!header.tcp?.flags.syn && !isHttp(format)) return;
+    if (!header.tcp?.flags.syn && (!isHttp(format) || header.length + messages.length === 0)) return;
     const connection = this.#connectionOf(packet);
     if (format === 'http-1.1' && sender === 'server' && header.length > 0 && connection.waiting[0]) {
       connection.waiting[0].first ??= time;
@@ -124,7 +124,8 @@ export class Exchanges {
   }
 
   #connectionOf({ time, from, to, header: { srcPort, dstPort, tcp } }: Passing): Connection {
-    const key = [`${from} ${srcPort}`, `${to} ${dstPort}`].toSorted().join(' ');
+    const isFirst = from === to ? srcPort < dstPort : from < to;
+    const key = isFirst ? `${from} ${srcPort} ${to} ${dstPort}` : `${to} ${dstPort} ${from} ${srcPort}`;
     const { syn = false, ack = false } = tcp?.flags ?? {};
     let connection = this.#connections.get(key);
     // A SYN that is sent again belongs to the handshake; after that, the ports serve for another connection.

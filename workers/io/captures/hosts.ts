@@ -12,9 +12,11 @@ export function receiversOf(seen: readonly Seen[]): (one: Seen) => readonly stri
   const members = new Map<string, Set<string>>();
   const keyOf = ({ header: { dst, dstPort }, packet: { place } }: Seen): string => `${dst} ${dstPort} ${place}`;
   for (const one of seen) {
-    if (isGroup(one.header.dst)) members.set(keyOf(one), (members.get(keyOf(one)) ?? new Set()).add(one.header.src));
+    if (!one.header.tcp && isGroup(one.header.dst))
+      members.set(keyOf(one), (members.get(keyOf(one)) ?? new Set()).add(one.header.src));
   }
   return (one) => {
+    if (one.header.tcp || members.size === 0) return [one.header.dst];
     const others = [...(members.get(keyOf(one)) ?? [])].filter((address) => address !== one.header.src);
     return others.length > 0 ? others : [one.header.dst];
   };
@@ -46,6 +48,7 @@ export function introduced(seen: readonly Seen[]): ReadonlyMap<string, string> {
  * all that give no name, except subscribers.
  */
 export function withPrograms(seen: readonly Seen[]): readonly Seen[] {
+  if (seen.every(({ machine }) => machine === null)) return seen;
   const names = introduced(seen);
   const subscribers = new Set(
     seen.filter(({ named }) => /Subscribe Request|basic\.consume/.test(named.name)).map(({ header }) => header.src),

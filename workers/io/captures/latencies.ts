@@ -31,8 +31,8 @@ const direction = (): Direction => ({ waiting: [], acknowledged: null, packets: 
 const OVERTAKEN_WITHIN = 3 * MILLISECOND;
 
 export class Ways {
-  /** The shortest way to a host and back, from where the packets between two were seen: by `SRC DST`. */
-  readonly #shortest = new Map<string, Nanoseconds>();
+  /** The shortest way to a host and back, from where the packets between two were seen: by asker and answerer. */
+  readonly #shortest = new Map<string, Map<string, Nanoseconds>>();
   /** When a datagram was sent that has no answer yet, by its addresses and ports. */
   readonly #asked = new Map<string, Nanoseconds>();
   readonly #directions = new Map<Connection, readonly [Direction, Direction]>();
@@ -42,7 +42,8 @@ export class Ways {
     readonly second: number;
     readonly at: Nanoseconds;
     readonly acknowledged: Nanoseconds;
-    readonly hosts: string;
+    readonly asker: string;
+    readonly answerer: string;
   }[] = [];
 
   /** @returns the packet that this one sends again, or null */
@@ -59,8 +60,8 @@ export class Ways {
   }
 
   #answered(asker: string, answerer: string, time: Nanoseconds): void {
-    const key = `${asker} ${answerer}`;
-    this.#shortest.set(key, Math.min(time, this.#shortest.get(key) ?? Infinity));
+    const times = this.#shortest.get(asker) ?? this.#shortest.set(asker, new Map()).get(asker)!;
+    times.set(answerer, Math.min(time, times.get(answerer) ?? Infinity));
   }
 
   #segment(index: number, at: Nanoseconds, { src, dst, length, tcp }: Header, place: Place): number | null {
@@ -96,7 +97,7 @@ export class Ways {
     own.waiting = own.waiting.filter(({ end }) => ahead(ack, end) < 0);
     for (const { index: second, at: sentAt, repeats: first } of done) {
       if (first !== null) {
-        this.#twice.push({ first, second, at: sentAt, acknowledged: at, hosts: `${asker} ${answerer}` });
+        this.#twice.push({ first, second, at: sentAt, acknowledged: at, asker, answerer });
       }
     }
     // Of what was sent twice nobody knows which one is answered (Karn's algorithm).
@@ -106,7 +107,7 @@ export class Ways {
 
   /** From where the packets between two hosts were seen to one of them; 0 where nothing tells it. */
   to(host: string, from: string): Nanoseconds {
-    return Math.floor((this.#shortest.get(`${from} ${host}`) ?? 0) / 2);
+    return Math.floor((this.#shortest.get(from)?.get(host) ?? 0) / 2);
   }
 
   /**
@@ -115,8 +116,8 @@ export class Ways {
    */
   get lost(): ReadonlySet<number> {
     return new Set(
-      this.#twice.flatMap(({ first, at, acknowledged, hosts }) =>
-        acknowledged - at >= (this.#shortest.get(hosts) ?? 0) ? [first] : [],
+      this.#twice.flatMap(({ first, at, acknowledged, asker, answerer }) =>
+        acknowledged - at >= (this.#shortest.get(asker)?.get(answerer) ?? 0) ? [first] : [],
       ),
     );
   }

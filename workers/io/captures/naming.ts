@@ -1,6 +1,7 @@
 /** What a message is called, and a few words on what it is about, as its protocol's people say it. */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
-import { octetsOf } from '../../wire/kinds/octets.ts';
+import { isReadable } from '../../wire/kinds/octets.ts';
+import { textOf } from '../../wire/kinds/utf8.ts';
 
 export type Named = {
   readonly name: string;
@@ -175,13 +176,14 @@ export function nameOf(format: string, fields: JsonObject): Named {
   const naming = namings.find(([start]) => format.startsWith(start))?.[1];
   const { name, about } = naming?.(fields) ?? { name: '', about: '' };
   const speaker = speakerOf(format, fields);
-  return { name: name || format, about: about.slice(0, ABOUT_MAX), fields, ...(speaker !== '' && { speaker }) };
+  const named = { name: name || format, about: about.slice(0, ABOUT_MAX), fields };
+  return speaker === '' ? named : { ...named, speaker };
 }
 
 /** Bytes that belong to no protocol that is known: their beginning, where that is text. */
 export function nameOfData(bytes: Uint8Array): Named {
-  const text = octetsOf(bytes.subarray(0, ABOUT_MAX));
-  return { name: 'data', about: typeof text === 'string' ? text.split(/\r?\n/)[0]! : '' };
+  const text = textOf(bytes.subarray(0, ABOUT_MAX));
+  return { name: 'data', about: text !== null && isReadable(text) ? text.split(/\r?\n/)[0]! : '' };
 }
 
 /** As browsers name a request: by the end of its path. */

@@ -7,7 +7,7 @@ import { MILLISECOND } from '../../core/model/time.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
 import { joined } from '../../wire/joined.ts';
-import { hexOf } from '../../wire/kinds/hex.ts';
+import { hexOfPacket } from './bytes.ts';
 import { isKnownLink } from './transport/encapsulation.ts';
 import { headerIn } from './exchanges.ts';
 import { CAPTURE_BYTES_MAX, PACKETS_MAX, type CapturedPacket, type CaptureFile, type Keep } from './file.ts';
@@ -17,7 +17,7 @@ import { isPcap, readPcap } from './pcap.ts';
 import { isPcapng, readPcapng } from './pcapng.ts';
 import { scenarioOf } from './scenario.ts';
 import { decodeAsOf, selectorOf } from './selection.ts';
-import { sightingsOf, type Seen, type Sightings } from './sightings.ts';
+import { noHints, sightingsOf, type Seen, type Sightings } from './sightings.ts';
 
 const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
@@ -110,7 +110,9 @@ function reportOf({ packets, isCutOff }: CaptureFile, all: number, { report }: S
   return [...warnings, { key: 'warning.capture-estimated', args: {} }];
 }
 
-/** Packets in the order in which they left. */
+type Draft = { -readonly [Key in keyof Sighting]: Sighting[Key] };
+
+/** Packets in the order in which they left. No spreads: they would take a fifth of the time of opening. */
 function packetsOf({ seen, ways }: Sightings): readonly Sighting[] {
   const receivers = receiversOf(seen);
   const { lost } = ways;
@@ -119,24 +121,27 @@ function packetsOf({ seen, ways }: Sightings): readonly Sighting[] {
   const first = leaves[order[0]!]!;
   const numbers = new Int32Array(order.length);
   order.forEach((at, place) => (numbers[at] = place + 1));
+  const ids = new Map<string, string>();
+  const id = (address: string): string => ids.get(address) ?? ids.set(address, idOf(address)).get(address)!;
   return order.map((at): Sighting => {
     const one = seen[at]!;
-    const { packet, header, protocol, named, repeats, hints } = one;
-    return {
+    const { packet, header, protocol, named, repeats, moves, hints } = one;
+    const sighting: Draft = {
       time: leaves[at]! - first,
-      from: idOf(header.src),
-      to: receivers(one).map(idOf),
+      from: id(header.src),
+      to: receivers(one).map(id),
       protocol,
       name: named.name,
-      ...(named.about !== '' && { about: named.about }),
       length: packet.length,
-      ...(repeats !== null && { repeats: numbers[repeats]! }),
-      ...(lost.has(at) && { lost: true }),
-      ...(one.moves.length > 0 && { moves: one.moves }),
-      ...(Object.keys(hints).length > 0 && { hints }),
       link: packet.link,
-      bytes: hexOf(packet.bytes),
+      bytes: hexOfPacket(packet.bytes),
     };
+    if (named.about !== '') sighting.about = named.about;
+    if (repeats !== null) sighting.repeats = numbers[repeats]!;
+    if (lost.has(at)) sighting.lost = true;
+    if (moves.length > 0) sighting.moves = moves;
+    if (hints !== noHints) sighting.hints = hints;
+    return sighting;
   });
 }
 
@@ -165,12 +170,17 @@ function requestsOf({ seen, ways, exchanges }: Sightings): Config['requests'] {
 
 function pairsOf(seen: readonly Seen[]): readonly (readonly [string, string])[] {
   const receivers = receiversOf(seen);
-  const pairs = new Map<string, readonly [string, string]>();
+  const peers = new Map<string, Set<string>>();
+  const pairs: (readonly [string, string])[] = [];
   for (const one of seen) {
     const { src } = one.header;
-    for (const to of receivers(one)) if (to !== src && !pairs.has(`${to} ${src}`)) pairs.set(`${src} ${to}`, [src, to]);
+    const own = peers.get(src) ?? peers.set(src, new Set()).get(src)!;
+    for (const to of receivers(one)) {
+      if (to !== src && !own.has(to) && !peers.get(to)?.has(src)) pairs.push([src, to]);
+      own.add(to);
+    }
   }
-  return [...pairs.values()];
+  return pairs;
 }
 
 /**

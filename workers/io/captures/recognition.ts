@@ -4,7 +4,7 @@ import { hasAt, isPrintable, u16At, u32At } from './bytes.ts';
 import { amqp, isKafkaRequest, kafka, mqtt, mqttBody } from './framing/brokers.ts';
 import { chainOf } from './framing/framing.ts';
 import { isHttpStart } from './framing/http1.ts';
-import { bgp, FRAME_HEAD, HEADERS, http2, isGrpcData, isTlsHello, tls } from './framing/internet.ts';
+import { areFrames, bgp, FRAME_HEAD, HEADERS, http2, isGrpcData, isTlsHello, tls } from './framing/internet.ts';
 import { TCP, UDP } from './headers.ts';
 
 /** The name of a codec in `workers/wire/codecs.ts`, and who sends such bytes, where they tell that. */
@@ -61,7 +61,7 @@ export function byFirstBytes(bytes: Uint8Array): Recognized | null {
   const isApiVersions = u32At(bytes, 0) === bytes.length - 4 && u16At(bytes, 4) === 18 && u16At(bytes, 6) < 10;
   if (isApiVersions || isKafkaRequest(bytes, 0)) return { format: 'kafka', sender: 'client' };
   // A client of HTTP/2 may be slower than its server's SETTINGS.
-  return bytes[3] === 4 && http2.isStart!(bytes, 0, 'server', null) ? { format: 'http-2' } : null;
+  return bytes[3] === 4 && areFrames(bytes, 0) ? { format: 'http-2' } : null;
 }
 
 /** Class and method, as one number. */
@@ -85,7 +85,8 @@ function runningHttp2(bytes: Uint8Array): Recognized {
 
 function isRunningMqtt(bytes: Uint8Array): boolean {
   const isPing = bytes.length === 2 && (bytes[0] === 0xc0 || bytes[0] === 0xd0) && bytes[1] === 0;
-  const isAck = bytes.length === 4 && u16At(bytes, 0) === 0x4002;
+  // PUBACK, or the CONNACK of a session that was accepted.
+  const isAck = bytes.length === 4 && (u16At(bytes, 0) === 0x4002 || u32At(bytes, 0) === 0x2002_0000);
   return isPing || isAck || mqtt.isStart!(bytes, 0, 'client', null);
 }
 
@@ -96,7 +97,8 @@ export function byRunning(bytes: Uint8Array): Recognized | null {
     return sentBy('amqp-0-9-1', bytes[0] === 1 ? amqpSenders[u32At(bytes, 7)] : undefined);
   }
   if (isKafkaRequest(bytes, 0) && chainOf(kafka, bytes, 0, 'client')) return { format: 'kafka', sender: 'client' };
-  if (http2.isStart!(bytes, 0, 'client', null)) return runningHttp2(bytes);
+  const isHeaders = bytes[3] === HEADERS && bytes[FRAME_HEAD]! in hpackSenders;
+  if (isHeaders ? http2.isStart!(bytes, 0, 'client', null) : areFrames(bytes, 0)) return runningHttp2(bytes);
   return isRunningMqtt(bytes) ? sentBy('mqtt-3.1.1', mqttSenders[bytes[0]!]) : null;
 }
 

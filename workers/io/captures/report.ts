@@ -1,5 +1,6 @@
 /** The report of a capture: what was understood, what was left as data, and what was guessed. */
 import { prefixOf, type Hints } from '../../core/model/bytes.ts';
+import { codecs } from '../../wire/codecs.ts';
 import { spellingOf } from '../../wire/spellings.ts';
 import type { Warning } from '../scenarios/warnings.ts';
 import { beganBefore, type Place } from './transport/connections.ts';
@@ -27,6 +28,16 @@ type Kind = (typeof kinds)[number];
 /** Names that a sentence lists. */
 const NAMES_MAX = 6;
 
+/** Codecs as people call their protocols, and the versions of one together. */
+function spelled(counts: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
+  const sums = new Map<string, number>();
+  for (const [key, count] of counts) {
+    const name = codecs.has(key) ? spellingOf(prefixOf(key)) : key;
+    sums.set(name, (sums.get(name) ?? 0) + count);
+  }
+  return sums;
+}
+
 export class Report {
   /** By kind, and by the name of what is counted. */
   readonly #counts = new Map<Kind, Map<string, number>>(kinds.map((kind) => [kind, new Map()]));
@@ -46,7 +57,7 @@ export class Report {
         this.count('data', own, `${transportName(protocol).toUpperCase()}${port > 0 ? ` ${port}` : ''}`);
         continue;
       }
-      const name = spellingOf(prefixOf(source.format));
+      const name = source.format;
       // A body that waited for "100 Continue" belongs to its request.
       if (message !== 'body') this.count('read', 1, name);
       if (flaw) this.count(flaw, 1, name);
@@ -57,7 +68,7 @@ export class Report {
 
   get warnings(): readonly Warning[] {
     return kinds.flatMap((kind): Warning[] => {
-      const counts = [...this.#counts.get(kind)!].toSorted(([, a], [, b]) => b - a);
+      const counts = [...spelled(this.#counts.get(kind)!)].toSorted(([, a], [, b]) => b - a);
       if (counts.length === 0) return [];
       const names = counts.map(([name, count]) => (kind === 'read' ? `${name} ${count}` : name));
       const listed = names.length > NAMES_MAX && kind !== 'read' ? [...names.slice(0, NAMES_MAX), '…'] : names;

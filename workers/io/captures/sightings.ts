@@ -122,23 +122,29 @@ function passedIn(packets: readonly CapturedPacket[], report: Report): readonly 
   return passed;
 }
 
+export const noHints: Hints = {};
+const senderHints = { client: { sender: 'client' }, server: { sender: 'server' } } as const;
+
 function hintsOf({ header: { srcPort, dstPort }, place }: Passed, missed: number | undefined, as: DecodeAs): Hints {
   const format = as.get(dstPort) ?? as.get(srcPort);
+  if (format === undefined) return missed === undefined ? noHints : { missed };
   const isGuess = place !== null && beganBefore(place.connection);
   return {
     ...(missed !== undefined && { missed }),
-    ...(format !== undefined && { format }),
-    ...(format !== undefined && isGuess && { sender: as.has(dstPort) ? 'client' : 'server' }),
+    format,
+    ...(isGuess && { sender: as.has(dstPort) ? 'client' : 'server' }),
   };
 }
+
+type Draft = { -readonly [Key in keyof Seen]: Seen[Key] };
 
 const unheard: Heard = { messages: [], format: null, sender: 'client', position: 0 };
 
 /** Which end of a connection is its client may show only in a later packet. */
-function withFinalSender(one: Seen, place: Place | null): Seen {
-  if (!place || !beganBefore(place.connection)) return one;
-  const sender = senderOf(place);
-  return { ...one, sender, hints: { ...one.hints, sender } };
+function settleSender(one: Draft, place: Place | null): void {
+  if (!place || !beganBefore(place.connection)) return;
+  one.sender = senderOf(place);
+  one.hints = one.hints === noHints ? senderHints[one.sender] : { ...one.hints, sender: one.sender };
 }
 
 export function sightingsOf(packets: readonly CapturedPacket[], decodeAs: DecodeAs = new Map()): Sightings {
@@ -146,7 +152,7 @@ export function sightingsOf(packets: readonly CapturedPacket[], decodeAs: Decode
   const passed = passedIn(packets, report);
   const gaps = gapsIn(passed);
   const [streams, ways, queues, exchanges] = [new Streams('brief'), new Ways(), new Queues(), new Exchanges()];
-  const seen: Seen[] = [];
+  const seen: Draft[] = [];
   for (const [index, one] of passed.entries()) {
     const { packet, at, header, payload, machine, place } = one;
     const hints = hintsOf(one, gaps.get(index), decodeAs);
@@ -168,6 +174,6 @@ export function sightingsOf(packets: readonly CapturedPacket[], decodeAs: Decode
     seen.push({ packet, at, header, machine, sender, protocol, named, repeats, moves, hints });
   }
   report.count('incomplete', streams.unfinished);
-  const final = seen.map((one, index) => withFinalSender(one, passed[index]!.place));
-  return { seen: final, ways, exchanges: exchanges.all, report };
+  seen.forEach((one, index) => settleSender(one, passed[index]!.place));
+  return { seen, ways, exchanges: exchanges.all, report };
 }

@@ -1,3 +1,5 @@
+import { AT_ONCE } from './utf8.ts';
+
 const [ZERO, LETTERS] = [0x30, 0x57];
 /** The codes of the digits, from `0` to `f`. */
 const codes = Uint8Array.from({ length: 16 }, (_, value) => value + (value < 10 ? ZERO : LETTERS));
@@ -5,9 +7,6 @@ const codes = Uint8Array.from({ length: 16 }, (_, value) => value + (value < 10 
 const values = Uint8Array.from({ length: 128 }, (_, code) =>
   code <= 0x39 ? code - ZERO : code <= 0x40 || code === 0x60 ? 16 : (code | 0x20) - LETTERS,
 );
-
-/** As many characters as a function takes at once everywhere. */
-const AT_ONCE = 8192;
 
 /** Up to so many bytes, joining texts is faster than making a buffer. */
 const FEW = 32;

@@ -10,11 +10,10 @@ export type Octets = string | { readonly hex: string };
 /** A control character other than tabs and line ends: where one stands, nobody wrote a text. */
 const control = /[^\P{Cc}\t\n\r]/u;
 
+export const isReadable = (text: string): boolean => !control.test(text);
+
 /** The form in which JSON holds bytes. */
-export function octetsOf(
-  bytes: Uint8Array,
-  readable: (text: string) => boolean = (text) => !control.test(text),
-): Octets {
+export function octetsOf(bytes: Uint8Array, readable: (text: string) => boolean = isReadable): Octets {
   const text = textOf(bytes);
   return text !== null && readable(text) ? text : { hex: hexOf(bytes) };
 }

@@ -22,11 +22,14 @@ function codePointAt(bytes: Uint8Array, at: number, length: number): number {
   return surrogate || point > 0x10ffff || point < smallest[length]! ? -1 : point;
 }
 
+/** As many characters as a function takes at once everywhere. */
+export const AT_ONCE = 8192;
+
 /** The text that the bytes are, or null where they are none. */
 export function textOf(bytes: Uint8Array): string | null {
-  let text = '';
   let at = 0;
-  for (; at < bytes.length && bytes[at]! < 0x80; at++) text += String.fromCharCode(bytes[at]!);
+  while (at < bytes.length && at < AT_ONCE && bytes[at]! < 0x80) at++;
+  let text: string = Reflect.apply(String.fromCharCode, null, at === bytes.length ? bytes : bytes.subarray(0, at));
   while (at < bytes.length) {
     const length = sequenceLength(bytes[at]!);
     const point = length === 0 ? -1 : codePointAt(bytes, at, length);

@@ -79,16 +79,21 @@ function usualFrame(bytes: Uint8Array, at: number): number {
   return hasStream && frame[2](length) && !isEmpty ? FRAME_HEAD + length : NONE;
 }
 
+/** Whether frames follow each other from `at` on: the head of one alone may be chance. */
+export function areFrames(bytes: Uint8Array, at: number): boolean {
+  const chain = chainOf({ length: usualFrame }, bytes, at, 'client');
+  return chain !== null && (chain.isExact || chain.count > 1);
+}
+
 export const http2: Framing = {
   length(bytes, at) {
     if (bytes.length < at + FRAME_HEAD) return MORE;
     if (hasAt(bytes, at, 'PRI * ')) return 24;
     return bytes[at + 3]! > 0x20 ? NONE : FRAME_HEAD + frameLength(bytes, at);
   },
-  isStart(bytes, at, sender) {
+  isStart(bytes, at) {
     if (bytes[at] !== 0) return hasAt(bytes, at, 'PRI * HTTP/2');
-    const chain = chainOf({ length: usualFrame }, bytes, at, sender);
-    return chain !== null && (chain.isExact || chain.count > 1);
+    return at === 0 ? usualFrame(bytes, 0) > 0 : areFrames(bytes, at);
   },
   head: (bytes, at) => (bytes[at + 3] === DATA ? FRAME_HEAD : Infinity),
 };

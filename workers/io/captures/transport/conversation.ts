@@ -42,6 +42,8 @@ const upgrades: { readonly [protocol: string]: string } = { websocket: 'websocke
 /** Segments in which a protocol is looked for. Each further one is another chance to mistake data for a message. */
 const RECOGNITIONS_MAX = 100;
 
+const dataOf = (bytes: Uint8Array): Message => ({ name: 'data', about: nameOfData(bytes).about, length: bytes.length });
+
 /** The first so many bytes. */
 function headOf(pieces: readonly Uint8Array[], length: number): Uint8Array {
   let size = 0;
@@ -89,7 +91,7 @@ export class Conversation {
     if (this.#framer) return splitter.take(bytes);
     splitter.position += bytes.length;
     splitter.isInStep = false;
-    this.#messages.push({ ...nameOfData(bytes), length: bytes.length });
+    this.#messages.push(dataOf(bytes));
   }
 
   #recognize(side: Side, bytes: Uint8Array, ofPort: string | null): void {
@@ -141,7 +143,7 @@ export class Conversation {
         this.#forget(side);
       },
       message: (span) => this.#read(span, side),
-      data: (bytes) => void this.#messages.push({ ...nameOfData(bytes), length: bytes.length }),
+      data: (bytes) => void this.#messages.push(dataOf(bytes)),
     };
   }
 
@@ -158,7 +160,7 @@ export class Conversation {
     const flaw = isWhole ? found.isMalformed && 'malformed' : 'incomplete';
     const source = { format, conversation, pieces, length, position };
     const named = first === null && format !== 'http-1.1' ? nameOfData(bytes) : nameOf(format, fields);
-    this.#messages.push({ ...named, length, source, unanswered, ...(flaw && { flaw }) });
+    this.#messages.push(Object.assign(named, { length, source, unanswered }, flaw && { flaw }));
     if (!flaw) this.#isByPort = false;
     this.#follow(fields);
   }
