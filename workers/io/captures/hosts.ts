@@ -12,8 +12,8 @@ export function receiversOf(seen: readonly Seen[]): (one: Seen) => readonly stri
   const members = new Map<string, Set<string>>();
   const keyOf = ({ header: { dst, dstPort }, packet: { place } }: Seen): string => `${dst} ${dstPort} ${place}`;
   for (const one of seen) {
-    if (!one.header.tcp && isGroup(one.header.dst))
-      members.set(keyOf(one), (members.get(keyOf(one)) ?? new Set()).add(one.header.src));
+    const { tcp, src, dst } = one.header;
+    if (!tcp && isGroup(dst)) members.set(keyOf(one), (members.get(keyOf(one)) ?? new Set()).add(src));
   }
   return (one) => {
     if (one.header.tcp || members.size === 0) return [one.header.dst];

@@ -97,7 +97,7 @@ export function byRunning(bytes: Uint8Array): Recognized | null {
     return sentBy('amqp-0-9-1', bytes[0] === 1 ? amqpSenders[u32At(bytes, 7)] : undefined);
   }
   if (isKafkaRequest(bytes, 0) && chainOf(kafka, bytes, 0, 'client')) return { format: 'kafka', sender: 'client' };
-  const isHeaders = bytes[3] === HEADERS && bytes[FRAME_HEAD]! in hpackSenders;
+  const isHeaders = bytes[3] === HEADERS && hpackSenders[bytes[FRAME_HEAD]!] !== undefined;
   if (isHeaders ? http2.isStart!(bytes, 0, 'client', null) : areFrames(bytes, 0)) return runningHttp2(bytes);
   return isRunningMqtt(bytes) ? sentBy('mqtt-3.1.1', mqttSenders[bytes[0]!]) : null;
 }

@@ -157,10 +157,11 @@ export class Conversation {
     if (format !== 'http-1.1') this.#state = found.conversation;
     if (found.isMalformed || (!isWhole && head === Infinity)) this.#forget(side);
     const fields = valuesOf(found.fields);
-    const flaw = isWhole ? found.isMalformed && 'malformed' : 'incomplete';
+    const flaw: Message['flaw'] | false = isWhole ? found.isMalformed && 'malformed' : 'incomplete';
     const source = { format, conversation, pieces, length, position };
     const named = first === null && format !== 'http-1.1' ? nameOfData(bytes) : nameOf(format, fields);
-    this.#messages.push(Object.assign(named, { length, source, unanswered }, flaw && { flaw }));
+    const message: Message = Object.assign(named, { length, source, unanswered });
+    this.#messages.push(flaw ? { ...message, flaw } : message);
     if (!flaw) this.#isByPort = false;
     this.#follow(fields);
   }
