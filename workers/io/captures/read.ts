@@ -200,13 +200,11 @@ export function readCapture(name: string, bytes: Uint8Array, options: CaptureOpt
     throw unknown ? new InputError('capture.link', { link: unknown.link }) : new InputError('capture.no-packets');
   }
   const pairs = pairsOf(seen);
-  const addresses = [...new Set(pairs.flat())];
+  // A host may speak only to itself.
+  const addresses = [...new Set([...pairs.flat(), ...seen.map(({ header }) => header.src)])];
   return scenarioOf({
     title: name.replace(/^.*[/\\]/, ''),
-    nodes: nodesOf(
-      addresses.length > 0 ? addresses : [seen[0]!.header.src],
-      new Map([...introduced(seen), ...file.names]),
-    ),
+    nodes: nodesOf(addresses, new Map([...introduced(seen), ...file.names])),
     links: pairs.map(([a, b]) => linkOf(a, b, ways.to(a, b) + ways.to(b, a))),
     packets: packetsOf({ ...sightings, seen }),
     ...(sightings.exchanges.length > 0 && { requests: requestsOf(sightings) }),

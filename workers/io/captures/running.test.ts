@@ -206,6 +206,13 @@ test('fragments are put together in any order, and a missing one is reported', (
   expect(read(pcapOf([first])).report).toHaveProperty('fragments');
 });
 
+test('a host that speaks only to itself is a node, so that the run can be saved', () => {
+  const toItself = ip(1, hex('0800 0000 0001 0001')).toSpliced(12, 8, 127, 0, 0, 1, 127, 0, 0, 1);
+  const { scenario } = read(pcapOf([asked, toItself]));
+  expect(scenario.topology.nodes.map(({ label }) => label)).toContain('127.0.0.1');
+  expect(openFile('saved.json', savedFile(scenario, registry), registry).kind).toBe('scenario');
+});
+
 describe('"Decode as"', () => {
   const file = pcapOf(segments(50_123, [['>', hex('00000008 fffffffe 0000000b')]]));
 
