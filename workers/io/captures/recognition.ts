@@ -109,15 +109,15 @@ export const byTcpPort = (srcPort: number, dstPort: number): string | null =>
 const NETBIOS = 137;
 
 /** A standard query or its answer, with one question. Whether it is one, shows when it is decoded. */
-function isDnsLike(port: number, bytes: Uint8Array): boolean {
+function isDnsLike(ports: readonly number[], bytes: Uint8Array): boolean {
   const hasName = bytes[12]! > 0 && bytes[12]! < 64 && isPrintable(bytes, 13, bytes[12]!);
-  return port !== NETBIOS && (bytes[2]! & 0x78) === 0 && u16At(bytes, 4) === 1 && hasName;
+  return !ports.includes(NETBIOS) && (bytes[2]! & 0x78) === 0 && u16At(bytes, 4) === 1 && hasName;
 }
 
 export function formatOfPacket(protocol: number, srcPort: number, dstPort: number, payload: Uint8Array): string | null {
   if (protocol === OSPF) return payload[0] === 2 ? 'ospfv2' : null;
   if (protocol !== UDP) return null;
-  return udpPorts[srcPort] ?? udpPorts[dstPort] ?? (isDnsLike(srcPort, payload) ? 'dns' : null);
+  return udpPorts[srcPort] ?? udpPorts[dstPort] ?? (isDnsLike([srcPort, dstPort], payload) ? 'dns' : null);
 }
 
 const transportNames: { readonly [protocol: number]: string } = {

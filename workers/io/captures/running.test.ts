@@ -206,6 +206,13 @@ test('fragments are put together in any order, and a missing one is reported', (
   expect(read(pcapOf([first])).report).toHaveProperty('fragments');
 });
 
+test('DNS is recognised on any port but that of NetBIOS', () => {
+  expect(read(pcapOf([ip(17, udp(8053, query)), ip(17, udp(137, query))])).said).toEqual([
+    'query shop.example',
+    'data',
+  ]);
+});
+
 test('a host that speaks only to itself is a node, so that the run can be saved', () => {
   const toItself = ip(1, hex('0800 0000 0001 0001')).toSpliced(12, 8, 127, 0, 0, 1, 127, 0, 0, 1);
   const { scenario } = read(pcapOf([asked, toItself]));
