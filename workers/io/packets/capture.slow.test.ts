@@ -77,9 +77,10 @@ const complaints =
   '_ws.malformed || ip.checksum.status == 0 || tcp.checksum.status == 0 || udp.checksum.status == 0 || _ws.expert.severity >= "Warning"';
 const undeserved = `(${complaints}) && !(${deserved} || ${unknown})`;
 
-/** One scenario of each set of protocols. Dijkstra's algorithm alone sends nothing. */
+/** One scenario of each set of protocols. Dijkstra's sends nothing, and algorithms in code have no wire format. */
 const kinds = new Map(
   builtinScenarios
+    .filter(({ id }) => !id.startsWith('algorithm-'))
     .toReversed()
     .map((scenario) => [[...new Set(scenario.processes.map(({ protocol }) => protocol))].toSorted().join(), scenario]),
 );
