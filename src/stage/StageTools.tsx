@@ -8,7 +8,7 @@ import { lazyComponent } from '../base/ui/lazy-component.tsx';
 import type { Session, Tool } from '../run/state/types.ts';
 import { preferences } from '../base/preferences/preferences.ts';
 import { classes } from './scene/classes.ts';
-import { useIsSheet } from './useIsSheet.ts';
+import { exampleIn, useIsSheet } from './useIsSheet.ts';
 import type { PartitionDialog } from './PartitionDialog.tsx';
 import { useRuns } from '../run/state/runs.ts';
 
@@ -47,7 +47,10 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
   const enlarged = useStore(session.store, (state) => state.enlarged ?? false);
   const drawing = useIsSheet(session);
   const fixed = useStore(session.store, (state) => state.info.fixed ?? false);
-  const hasSource = useStore(session.store, (state) => state.info.scenario.source !== undefined);
+  const hasSource = useStore(
+    session.store,
+    (state) => state.info.scenario.source !== undefined || exampleIn(state) !== undefined,
+  );
   const isAlone = useRuns(session).length < 2;
   useEffect(() => {
     const listen = (event: KeyboardEvent): void => {

@@ -9,6 +9,15 @@ export function useIsSheet({ store }: Session): boolean {
 
 export const hasParts = ({ info }: SessionState): boolean => info.scenario.source?.document['parts'] !== undefined;
 
+export const hasCode = ({ info }: SessionState): boolean => info.codeLines !== undefined;
+
+export const isWriting = (state: SessionState): boolean => state.writing ?? hasCode(state);
+
+/** The protocol of a built-in scenario that is written with the public interface, so that its code can be edited. */
+export function exampleIn({ info }: SessionState): string | undefined {
+  return info.texts && !info.codeLines ? info.scenario.processes.at(-1)?.protocol : undefined;
+}
+
 /** Whether the stage shows parts instead of nodes. A built-in scenario opens on its nodes, of which its texts speak. */
 export function useShowsParts(session: Session): boolean {
   const isAlone = useRuns(session).length < 2;

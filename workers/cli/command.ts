@@ -57,7 +57,7 @@ export const examples: { readonly [command: string]: readonly string[] } = {
   replay: ['replay failure.json'],
   check: ['check tape.jsonl'],
   decode: ['decode mqtt-5 320a0005706c616e74000100', 'decode mqtt-3.1.1 messages.txt --again'],
-  serve: ['serve', 'serve --port 8080 --no-open'],
+  serve: ['serve', 'serve --port 8080 --no-open', 'serve election.js'],
   bench: ['bench kernel'],
 };
 
@@ -257,7 +257,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     });
 }
 
-function addTools({ command, terminal, finished }: Adding): void {
+function addTools({ command, terminal, catalog, finished }: Adding): void {
   command(
     'decode <protocol> <bytes>',
     `prints the fields of messages and the bytes in which each stands. PROTOCOL is one of ${codecNames.join(', ')}; BYTES is hexadecimal, or a file with a line a message in the order of the conversation, > or < and then the bytes`,
@@ -268,12 +268,12 @@ function addTools({ command, terminal, finished }: Adding): void {
       const { decode } = await import('./commands/decode.ts');
       finished(await decode(protocol, bytes, options, terminal));
     });
-  command('serve', 'serves the page on this machine and opens it')
+  command('serve [file]', 'serves the page on this machine and opens it; runs a file again whenever it is saved')
     .option('--port <n>', `another port than ${USUAL_PORT}, or than the next one that is free`)
     .option('--no-open', 'only print the address')
-    .action(async (options: ServeOptions) => {
+    .action(async (file: string | undefined, options: ServeOptions) => {
       const { serve } = await import('./commands/serve.ts');
-      finished(await serve(options, terminal));
+      finished(await serve(file, options, terminal, catalog));
     });
   command('bench [parts...]', 'runs the benchmarks, or some of them, and prints their tables').action(
     async (parts: readonly string[]) => {

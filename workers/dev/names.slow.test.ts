@@ -11,6 +11,7 @@ import type { Json, JsonObject } from '../core/util/json.ts';
 import { lookUp } from '../core/util/names.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { builtinScenarios, registry } from '../protocols/registry.ts';
+import { recordRun } from '../service/record-run.ts';
 import { Run } from '../service/run.ts';
 import { renamed, type Named } from './testing/renaming.ts';
 import { actions, eventsOf, finish, setupOf } from './testing/small.ts';
@@ -288,7 +289,7 @@ describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, 
     expect(run.scenario).toEqual(written);
     const branch = run.branches[0]!;
     const last = eventsOf(new Kernel(branch.tape.setup), Infinity, 200).length - 1;
-    const saved = finish(run.record(branch, last));
+    const saved = finish(recordRun(run, branch, last));
     const opened = readRecording(JSON.parse(JSON.stringify(saved)) as Json, registry);
     expect(
       finish(new Run('again', opened.scenario, registry, undefined, opened).branches[0]!.tape.digest(last + 1)),

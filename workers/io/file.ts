@@ -19,7 +19,7 @@ import { readRecording } from './recordings/recording.ts';
 import { readScenario } from './scenarios/scenario.ts';
 import { parseXml } from './text/xml.ts';
 import type { Catalog } from '../protocols/catalog.ts';
-import { registryFor } from './scenarios/needs.ts';
+import { registryFor, secondRegistryFor } from './scenarios/needs.ts';
 import { isCompose, isDefinitions, textFormatOf, type ConfigFormat } from './configs/detect.ts';
 import { networkFormatOf, type NetworkFormat } from './graphs/detect.ts';
 import { isAccessLog } from './scenarios/access-log.ts';
@@ -136,11 +136,11 @@ function parseFile(fileName: string, bytes: Uint8Array, options: CaptureOptions 
   throw refusal(text, 'file.unknown-format');
 }
 
-function validatedFile(parsed: Parsed, registry: Registry): Opened {
+function validatedFile(parsed: Parsed, registry: Registry, second?: Registry): Opened {
   if (parsed.kind === 'graph' || parsed.kind === 'capture') return parsed;
   if (!('document' in parsed)) throw new InputError('file.unknown-format');
   if (parsed.kind === 'scenario') return { kind: 'scenario', scenario: readScenario(parsed.document, registry) };
-  return { kind: 'recording', recording: readRecording(parsed.document, registry) };
+  return { kind: 'recording', recording: readRecording(parsed.document, registry, true, second) };
 }
 
 /**
@@ -187,7 +187,9 @@ export async function loadFile(
     const [{ readConfig }, registry] = await Promise.all([import('./configs/read.ts'), catalog.registry()]);
     return { kind: 'scenario', scenario: readConfig(parsed.format, parsed.text, fileName, registry) };
   }
-  return validatedFile(parsed, 'document' in parsed ? await registryFor(parsed.document, catalog) : []);
+  if (!('document' in parsed)) return validatedFile(parsed, []);
+  const { document } = parsed;
+  return validatedFile(parsed, await registryFor(document, catalog), await secondRegistryFor(document, catalog));
 }
 
 /** Characters of JSON beyond which nobody edits a file by hand: indentation would only multiply its size. */
@@ -206,11 +208,11 @@ function compactJson(document: Json): string {
  * A scenario or a recording as a file. The file is read back, so that whatever is saved can be opened.
  * @throws InputError that says why it could not be opened
  */
-export function savedFile(document: Json, registry: Registry): Uint8Array<ArrayBuffer> {
+export function savedFile(document: Json, registry: Registry, second?: Registry): Uint8Array<ArrayBuffer> {
   const compact = compactJson(document);
   const text = compact.length > INDENTED_MAX ? compact : JSON.stringify(document, null, 2);
   const bytes = new TextEncoder().encode(`${text}\n`);
-  openFile('saved.json', bytes, registry);
+  validatedFile(parseFile('saved.json', bytes), registry, second);
   return bytes;
 }
 

@@ -29,6 +29,8 @@ export interface Catalog {
   /** All built-in scenarios, in the order of the gallery. */
   scenarios(): Promise<readonly Scenario[]>;
   families(): Promise<readonly FamilyDefinition[]>;
+  /** Whether an algorithm's source may be loaded. Absent: any may. */
+  mayRun?(code: string): Promise<boolean>;
 }
 
 export function createCatalog(loaders: readonly FamilyLoader[]): Catalog {

@@ -23,13 +23,15 @@ import type {
 import type { Measurement, SweepMethod, SweepPlan, SweepRequest, Variable } from '../core/contract/sweep.ts';
 import type { Trial, Why } from '../core/contract/why.ts';
 import type { Missing, Violation } from '../core/model/invariant.ts';
-import type { Json } from '../core/util/json.ts';
+import type { Json, JsonObject } from '../core/util/json.ts';
 import type { PacketId } from '../core/model/packet.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
 import type { LinkId, NodeId } from '../core/model/topology.ts';
 import type { ShortForm } from '../core/contract/short.ts';
 
 export type * from '../core/contract/types.ts';
+export { recordedBranches } from '../core/contract/recorded-branches.ts';
+export type { ProtocolDefinition, Self } from '../protocols/algorithms/own/interface.ts';
 
 /** The version of this interface. Raised with every change that an older page or worker would misunderstand. */
 export const CONTRACT_VERSION = 1;
@@ -41,12 +43,18 @@ export const CONTRACT_VERSION = 1;
 export type Alive = { readonly lock: string };
 
 /**
+ * Asked before an algorithm's source is compiled or evaluated. After a no, the call that needed the source answers with
+ * the problem `code.consent`, whose argument `code` is the source.
+ */
+export type MayRun = (code: string) => Promise<boolean>;
+
+/**
  * The worker's service. Long work runs in slices of about 10 ms, the newest chunk request first. Errors in the user's
  * input come back as answers, never as exceptions.
  */
 export interface Simulator {
   /** The handshake. Answers at once with the worker's `CONTRACT_VERSION`. */
-  hello(version: number): Promise<{ readonly version: number }>;
+  hello(version: number, mayRun?: MayRun): Promise<{ readonly version: number }>;
   open(request: OpenRequest): Promise<Answer<RunInfo>>;
   /** The placements that can run on a drawn network. */
   offers(): Promise<readonly Offer[]>;
@@ -54,6 +62,8 @@ export interface Simulator {
   shortForm(run: RunId, branch: BranchId): Promise<ShortForm>;
   /** Reads the text of a short form. The problem has each error with its place. */
   readShort(text: string): Promise<Answer<Scenario>>;
+  /** Expands a document in the short form. */
+  expand(document: JsonObject): Promise<Answer<Scenario>>;
   /** Decodes a text file in any supported encoding. */
   readText(bytes: Uint8Array): Promise<Answer<string>>;
   summarize(name: string, bytes: Uint8Array): Promise<Answer<FileSummary>>;

@@ -1,3 +1,4 @@
 /** What the service loads with the first recording or link that is read or written. */
-export { fromLastSource, readRecording } from '../io/recordings/recording.ts';
+export { fromLastSource, loadRecording } from '../io/recordings/recording.ts';
 export { readLink, writeLink } from '../io/recordings/share.ts';
+export { recordRun } from './record-run.ts';

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { BranchEdit } from './contract.ts';
 import type { Intervention } from '../core/model/intervention.ts';
 import { MILLISECOND, SECOND } from '../core/model/time.ts';
+import { recordRun } from './record-run.ts';
 import { Run } from './run.ts';
 import { chatterRegistry, chatterScenario } from '../dev/testing/chatter.ts';
 import { actions, digestOf, eventsOf, finish, lineOf, setupOf } from '../dev/testing/small.ts';
@@ -91,7 +92,7 @@ describe('a recording', () => {
     finish(run.fork(run.branch(1)!, { kind: 'remove', id: own[0]!.id }));
     const branch = run.branch(2)!;
     finish(run.ahead({ ...branch, wanted: 50 * MILLISECOND }));
-    const recording = finish(run.record(branch, 20));
+    const recording = finish(recordRun(run, branch, 20));
     expect(recording).toMatchObject({
       branch: 2,
       playhead: 20,
@@ -115,7 +116,7 @@ describe('a recording', () => {
 
   test('says which protocols behave otherwise now', () => {
     const run = make();
-    const recording = finish(run.record(run.branch(0)!, -1));
+    const recording = finish(recordRun(run, run.branch(0)!, -1));
     expect(
       new Run('again', recording.scenario, chatterRegistry, undefined, {
         ...recording,

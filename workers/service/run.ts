@@ -1,29 +1,19 @@
 /** One run: its scenario, and the tree of its branches, each with its tape. */
-import type {
-  BranchEdit,
-  BranchId,
-  BranchInfo,
-  Recorded,
-  Recording,
-  RecordedBranch,
-  RunFacts,
-  RunId,
-  RunInfo,
-} from './contract.ts';
+import type { BranchEdit, BranchId, BranchInfo, Recorded, Recording, RunFacts, RunId, RunInfo } from './contract.ts';
 import { drawn } from '../io/scenarios/drawn.ts';
+import type { Rerun } from '../io/scenarios/rerun.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { changedProtocols, violationFindings, type Finding } from '../io/recordings/replay-report.ts';
 import { warningsOf } from '../io/scenarios/warnings.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../core/tape/keyframes.ts';
 import { edited, Tape, type Steps } from '../core/tape/tape.ts';
+import type { Setup } from '../core/kernel/world.ts';
 import { behavioursOf, headlineOf, protocolsOf } from '../core/kernel/folds.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../core/model/intervention.ts';
-import { firstViolations } from '../core/model/invariant.ts';
 import type { ProtocolEntry, Registry } from '../core/model/protocol.ts';
-import { RECORDING_VERSION } from '../core/model/recording.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
-import { progressOf, progressUntil, type Track, untracked } from './tasks.ts';
+import { progressUntil, untracked } from './tasks.ts';
 import { layersBelowSubject } from '../core/model/presentation/layers.ts';
 
 export type Branch = { info: BranchInfo; readonly tape: Tape; /** How far to compute ahead. */ wanted: Nanoseconds };
@@ -31,8 +21,6 @@ export type Branch = { info: BranchInfo; readonly tape: Tape; /** How far to com
 export class Run {
   readonly id: RunId;
   readonly scenario: Scenario;
-  /** The protocols that the branches may run. Replaced by a larger one before another protocol is placed. */
-  registry: Registry;
   readonly #branches: Branch[];
   /** What it was opened from, where that was a recording. */
   readonly #recorded: Recorded | null;
@@ -53,7 +41,6 @@ export class Run {
   ) {
     this.id = id;
     this.scenario = scenario;
-    this.registry = registry;
     this.#keyframeBudget = keyframeBudget;
     this.#keyframes = new KeyframeStore(keyframeBudget);
     this.#recorded = recording ? recordedOf(recording, registry) : null;
@@ -68,14 +55,14 @@ export class Run {
     return {
       run: this.id,
       branches,
-      ...this.#factsOf(this.scenario),
+      ...this.#factsOf(this.#branches[0]!.tape.setup),
       ...(this.#recorded && { recorded: this.#recorded }),
     };
   }
 
-  #factsOf(scenario: Scenario): RunFacts {
+  #factsOf({ scenario, registry }: Setup): RunFacts {
     const protocols = new Set(scenario.processes.map(({ protocol }) => protocol));
-    const entries = this.registry.filter(({ protocol }) => protocols.has(protocol.name));
+    const entries = registry.filter(({ protocol }) => protocols.has(protocol.name));
     const bugs = entries.flatMap((entry) => entry.bugs);
     const configsOf = ({ protocol: { name } }: ProtocolEntry) =>
       scenario.processes.filter(({ protocol }) => protocol === name).map(({ config }) => config);
@@ -97,8 +84,8 @@ export class Run {
     const figures = folds.some((fold) => fold.lately);
     const chartTabs = folds.flatMap(({ tab }) => tab ?? []).toSorted((a, b) => a.place - b.place);
     const fixed = entries.some(({ view }) => view.recorded);
-    const behaviours = behavioursOf(scenario, this.registry);
-    const warnings = warningsOf(scenario, this.registry);
+    const behaviours = behavioursOf(scenario, registry);
+    const warnings = warningsOf(scenario, registry);
     const { texts, code } = entries.find((entry) => entry.texts) ?? {};
     return {
       scenario,
@@ -107,7 +94,7 @@ export class Run {
       ...(code && { codeLines: code.keys }),
       ...(fixed && { fixed }),
       bugs,
-      subject: headlineOf(scenario, protocolsOf(scenario, this.registry)).subject,
+      subject: headlineOf(scenario, protocolsOf(scenario, registry)).subject,
       charts,
       chartTabs,
       figures,
@@ -137,10 +124,18 @@ export class Run {
 
   /**
    * Makes a branch, and computes it as far as the first event that may differ.
+   * @param registry the protocols of the new branch, where the edit brings others than the parent's
+   * @param again what an edit with `rerun` leads to
    * @throws InputError where a message is changed into none of its protocol
    */
-  *fork(parent: Branch, edit: BranchEdit, track = untracked): Steps<BranchInfo> {
-    if (edit.kind === 'draw') return this.#draw(parent, edit);
+  *fork(
+    parent: Branch,
+    edit: BranchEdit,
+    track = untracked,
+    registry = parent.tape.setup.registry,
+    again?: Rerun,
+  ): Steps<BranchInfo> {
+    if (edit.kind === 'draw') return this.#draw(parent, edit, registry, again);
     const id = edit.kind === 'add' ? this.#idFor(parent, edit.id) : edit.id;
     const interventions = edited(parent.info.interventions, edit, id);
     const tape = parent.tape.fork(interventions);
@@ -165,19 +160,22 @@ export class Run {
   }
 
   /** The same interventions on a changed scenario: no part of the tape is shared. @throws InputError */
-  #draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>): BranchInfo {
+  #draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>, registry: Registry, again?: Rerun): BranchInfo {
     const { setup } = parent.tape;
-    const scenario = drawn(setup.scenario, edit.do, this.registry);
+    const scenario = again?.scenario ?? drawn(setup.scenario, edit.do, registry);
     const isNew = edit.do.kind === 'source';
     const interventions = isNew
-      ? scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at))
+      ? (again ?? scenario).interventions.toSorted((a, b) => compareAddresses(a.at, b.at))
       : parent.info.interventions;
     const seed = isNew ? scenario.seed : setup.seed;
-    const tape = Tape.start({ ...setup, scenario, seed, interventions, registry: this.registry }, this.#keyframes);
-    const wanted = Math.max(isNew ? 0 : parent.wanted, scenario.horizon);
+    const tape = Tape.start({ ...setup, scenario, seed, interventions, registry }, this.#keyframes);
+    const last = again?.interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0) ?? 0;
+    const wanted = Math.max(isNew ? 0 : parent.wanted, scenario.horizon, last + scenario.horizon / 2);
     // Each edit is a new run, and nobody waits for the end of the one before.
     if (isNew) parent.wanted = Math.min(parent.wanted, parent.tape.head.world.time);
     const from = parent.info.branch;
+    const facts = this.#factsOf(tape.setup);
+    const dropped = again?.dropped ? [{ key: 'warning.interventions-dropped', args: { count: again.dropped } }] : [];
     const info: BranchInfo = {
       branch: this.#branches.length,
       parent: from,
@@ -185,7 +183,7 @@ export class Run {
       forkTime: 0,
       edit,
       interventions,
-      facts: this.#factsOf(scenario),
+      facts: { ...facts, warnings: [...dropped, ...(facts.warnings ?? [])] },
     };
     this.#branches.push({ info, tape, wanted });
     return info;
@@ -199,32 +197,6 @@ export class Run {
     do id = `i${++this.#edits}`;
     while (isTaken(id));
     return id;
-  }
-
-  /** The run as a file: it runs the same by itself. */
-  *record(branch: Branch, playhead: number, track: Track = untracked): Steps<Recording> {
-    const { scenario } = this;
-    const interventions = this.#branches[0]!.info.interventions;
-    const branches = this.#branches.flatMap(({ info: { parent, edit } }): RecordedBranch[] =>
-      parent === null || edit === null ? [] : [{ parent, edit }],
-    );
-    const events = Math.max(playhead + 1, Math.min(branch.tape.events, EVENTS_DIGESTED));
-    const digest = yield* track(branch.tape.digest(events), () => progressOf(branch.tape.digested, events));
-    const { behaviours } = this.#factsOf(branch.tape.setup.scenario);
-    const violations = firstViolations(branch.tape.head.world.violations);
-    return {
-      netsplit: RECORDING_VERSION,
-      scenario,
-      seed: scenario.seed,
-      interventions,
-      branches,
-      branch: branch.info.branch,
-      playhead,
-      behaviours,
-      events,
-      ...(digest !== null && { digest }),
-      violations,
-    };
   }
 
   /**
@@ -266,9 +238,6 @@ function recordedOf(
 ): Recorded {
   return { ...recorded, changed: changedProtocols(behaviours, registry) };
 }
-
-/** So many events tell two tapes apart, and are computed again in a moment. */
-const EVENTS_DIGESTED = 50_000;
 
 /** The worker does not run ahead for ever: what lies further is computed when someone goes there. */
 const EVENTS_AHEAD_MAX = 5_000_000;

@@ -17,6 +17,7 @@ import {
   type HuntRequest,
   type Inspection,
   type LargePart,
+  type MayRun,
   type MeasuredAt,
   type Measurement,
   type Measures,
@@ -58,7 +59,7 @@ import { KEYFRAME_BUDGET } from '../core/tape/keyframes.ts';
 import { protocolsOf } from '../core/kernel/folds.ts';
 import { recordChunk } from '../core/tape/event-chunk.ts';
 import { findNode, type Setup } from '../core/kernel/world.ts';
-import type { Json } from '../core/util/json.ts';
+import type { Json, JsonObject } from '../core/util/json.ts';
 import type { Missing, Violation } from '../core/model/invariant.ts';
 import type { PacketId } from '../core/model/packet.ts';
 import type { Registry } from '../core/model/protocol.ts';
@@ -70,13 +71,14 @@ import { Runs } from './runs.ts';
 import type { Searches } from './searches.ts';
 import { progressOf, progressUntil, Tasks, type Track } from './tasks.ts';
 import type { Catalog } from '../protocols/catalog.ts';
-import { registryFor } from '../io/scenarios/needs.ts';
+import { registryFor, secondRegistryFor } from '../io/scenarios/needs.ts';
 import { requestedScenario } from './requested-scenario.ts';
 
 // The first picture does without files, packets and analyses, which are two thirds of the worker's code. A run may be
 // closed while a method waits for such a part.
 const loadFiles = () => import('./files.ts');
 const loadRecordings = () => import('./recordings.ts');
+const loadRerun = () => import('../io/scenarios/rerun.ts');
 const loadPackets = () => import('./packets.ts');
 const loadAnalyses = () => import('./analyses.ts');
 
@@ -93,8 +95,9 @@ async function answered<Value>(work: () => Value | Promise<Value>): Promise<Answ
 }
 
 /** An intervention from the page is validated like one in a file. */
-function checkEdit(edit: BranchEdit, { scenario, interventions }: Setup, registry: Registry): void {
-  if (protocolsOf(scenario, registry).some(({ view }) => view.recorded)) throw new InputError('capture.fixed');
+function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): void {
+  const { scenario, interventions } = setup;
+  if (protocolsOf(scenario, setup.registry).some(({ view }) => view.recorded)) throw new InputError('capture.fixed');
   if (edit.kind === 'draw') {
     const after = drawn(scenario, edit.do, registry);
     checkMemory(after, registry, after.horizon);
@@ -112,7 +115,7 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
 }
 
 class Service implements Simulator {
-  readonly #catalog: Catalog;
+  #catalog: Catalog;
   readonly #jobs = new Jobs();
   readonly #tasks = new Tasks();
   readonly #runs: Runs;
@@ -126,7 +129,8 @@ class Service implements Simulator {
     this.#runs = new Runs(this.#jobs, keyframeBudget);
   }
 
-  async hello(_version: number): Promise<{ readonly version: number }> {
+  async hello(_version: number, mayRun?: MayRun): Promise<{ readonly version: number }> {
+    if (mayRun) this.#catalog = { ...this.#catalog, mayRun: (code) => mayRun(code) };
     return { version: CONTRACT_VERSION };
   }
 
@@ -150,6 +154,13 @@ class Service implements Simulator {
   async readShort(text: string): Promise<Answer<Scenario>> {
     const { loadShort } = await import('../io/scenarios/short/describe.ts');
     return answered(async () => (await loadShort(text, this.#catalog)).scenario);
+  }
+
+  async expand(document: JsonObject): Promise<Answer<Scenario>> {
+    const { expandShort } = await import('../io/scenarios/short/describe.ts');
+    return answered(
+      async () => expandShort(document, await registryFor({ source: { document } }, this.#catalog)).scenario,
+    );
   }
 
   async readText(bytes: Uint8Array): Promise<Answer<string>> {
@@ -195,13 +206,15 @@ class Service implements Simulator {
   }
 
   async readRecording(recording: Json): Promise<Answer<Recording>> {
-    const { readRecording } = await loadRecordings();
-    return answered(async () => readRecording(recording, await registryFor(recording, this.#catalog), false));
+    const { loadRecording } = await loadRecordings();
+    return answered(() => loadRecording(recording, this.#catalog, false));
   }
 
   async save(document: Json): Promise<Answer<Uint8Array<ArrayBuffer>>> {
     const { savedFile } = await loadFiles();
-    return answered(async () => savedFile(document, await registryFor(document, this.#catalog)));
+    return answered(async () =>
+      savedFile(document, await registryFor(document, this.#catalog), await secondRegistryFor(document, this.#catalog)),
+    );
   }
 
   async #reopen(recording: Recording, track: Track): Promise<RunInfo> {
@@ -262,15 +275,18 @@ class Service implements Simulator {
     ) {
       return { ok: false, problem: { key: 'branch.no-intervention', args: { id: edit.id } } };
     }
-    if (edit.kind === 'draw' && ['run', 'source'].includes(edit.do.kind)) {
-      const loaded = await answered(() => registryFor({ ...edit.do, runs: {} }, this.#catalog));
-      if (!loaded.ok) return loaded;
-      found.run.registry = loaded.value;
-    }
-    const fits = await answered(() => checkEdit(edit, found.branch.tape.setup, found.run.registry));
-    if (!fits.ok) return fits;
-    const track = this.#tasks.stoppable('run');
-    const made = await answered(() => this.#jobs.finish(Urgency.picture, found.run.fork(found.branch, edit, track)));
+    const { setup } = found.branch.tape;
+    const made = await answered(async () => {
+      const bringsOthers = edit.kind === 'draw' && ['run', 'source'].includes(edit.do.kind);
+      const registry = bringsOthers ? await registryFor({ ...edit.do, runs: {} }, this.#catalog) : setup.registry;
+      checkEdit(edit, setup, registry);
+      const repeats = edit.kind === 'draw' && edit.do.kind === 'source' && edit.do.rerun;
+      const again = repeats
+        ? (await loadRerun()).rerun(setup, drawn(setup.scenario, edit.do, registry), registry)
+        : undefined;
+      const track = this.#tasks.stoppable('run');
+      return this.#jobs.finish(Urgency.picture, found.run.fork(found.branch, edit, track, registry, again));
+    });
     if (made.ok) this.#runs.computeAhead(found.run, made.value.branch);
     return made;
   }
@@ -423,9 +439,12 @@ class Service implements Simulator {
 
   async export(run: RunId, branch: BranchId, playhead: number, extras: RecordingExtras = {}): Promise<Recording> {
     const found = this.#runs.find(run, branch);
-    const work = found.run.record(found.branch, playhead, this.#tasks.stoppable('digest'));
+    const { undone, ...others } = extras;
+    const track = this.#tasks.stoppable('digest');
+    const { recordRun, fromLastSource } = await loadRecordings();
+    const work = recordRun(found.run, found.branch, playhead, track, undone);
     const recording = await this.#jobs.finish(Urgency.answer, work);
-    return (await loadRecordings()).fromLastSource({ ...recording, ...extras }, found.run.registry);
+    return fromLastSource({ ...recording, ...others }, found.branch.tape.setup.registry);
   }
 
   async share(run: RunId, branch: BranchId, playhead: number, extras?: RecordingExtras): Promise<string | null> {

@@ -12,7 +12,9 @@ import { familyLoaders } from '../protocols/families.ts';
  */
 const KEYFRAME_BUDGET = 104 * 1024 * 1024;
 
-expose(createSimulator(withShortForm(createCatalog(familyLoaders)), KEYFRAME_BUDGET));
+// No code runs unless the page, which says so in its handshake, has been asked.
+const catalog = { ...withShortForm(createCatalog(familyLoaders)), mayRun: async () => false };
+expose(createSimulator(catalog, KEYFRAME_BUDGET));
 
 /** A browser may end a worker without a word to its page. */
 function holdLock(): void {

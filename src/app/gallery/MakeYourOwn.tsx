@@ -2,6 +2,7 @@ import { use, useId, useState, type ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
+import { newAlgorithm } from '../../run/code/addresses.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import { newSheet } from '../../stage/editor/sheet.ts';
 
@@ -11,6 +12,7 @@ export function MakeYourOwn(): ReactNode {
   const openFile = use(OpenFileContext);
   const [sheet] = useState(() => scenarioHash(newSheet()));
   const [system] = useState(() => scenarioHash(newSheet('my-system')));
+  const [algorithm] = useState(() => scenarioHash(newAlgorithm()));
   return (
     <section className="own" aria-labelledby={id}>
       <h2 id={id}>
@@ -25,6 +27,11 @@ export function MakeYourOwn(): ReactNode {
         <Icon name="pen" />
         <strong>{text('gallery.draw')}</strong>
         <span id={`${id}draw`}>{text('gallery.draw.lead')}</span>
+      </a>
+      <a href={algorithm} aria-label={text('app.write')} aria-describedby={`${id}algorithm`}>
+        <Icon name="code" />
+        <strong>{text('app.write')}</strong>
+        <span id={`${id}algorithm`}>{text('gallery.algorithm.lead')}</span>
       </a>
       <button type="button" onClick={openFile} aria-label={text('open.file')} aria-describedby={`${id}open`}>
         <Icon name="open" />

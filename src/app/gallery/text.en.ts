@@ -29,6 +29,7 @@ export const texts = {
   'gallery.path.lead': 'Eight topics, from routing to Kafka',
   'gallery.own': 'Make your own',
   'gallery.own.lead': 'Everything runs in your browser',
+  'gallery.algorithm.lead': 'Some thirty lines of JavaScript or TypeScript',
   'gallery.system': 'Build a system',
   'gallery.system.lead': 'From clients, services, caches and brokers, or as text',
   'gallery.draw.lead': 'Place nodes, link them, choose what they run',

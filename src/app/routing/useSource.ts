@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { OpenFileRequest, OpenRequest, Simulator } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { blankSheet, isSheet } from '../../stage/editor/sheet.ts';
+import { isOwnCode } from '../../run/code/addresses.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { Source, KeptRun } from '../../run/state/source.ts';
 import type { OpenedFile } from '../../run/persistence/pending-file.ts';
@@ -91,7 +92,7 @@ function firstPlace(hash: string): Place {
     return { hash, source: kept.scenarioKeys ? undefined : sourceFrom(kept, null), wanted: kept, number: 0 };
   }
   const route = parseRoute(hash);
-  const isOnlyKept = route.kind === 'file' || (route.kind === 'scenario' && isSheet(route.id));
+  const isOnlyKept = route.kind === 'file' || (route.kind === 'scenario' && (isSheet(route.id) || isOwnCode(route.id)));
   return { hash, source: isOnlyKept || isReturn() ? undefined : sourceOf(hash, null), number: 0 };
 }
 
@@ -120,6 +121,7 @@ function sourceOf(hash: string, file: OpenedFile | null): Source | null {
     case 'gallery':
       return null;
     case 'scenario':
+      if (isOwnCode(route.id)) return { kind: 'code', id: route.id };
       return {
         kind: 'scenario',
         request: { scenario: isSheet(route.id) ? blankSheet(route.id) : route.id },

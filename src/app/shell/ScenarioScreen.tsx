@@ -9,7 +9,7 @@ import {
   type ReactNode,
 } from 'react';
 import { useStore } from 'zustand';
-import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { loadDeferredTexts, useLanguage, useText } from '../../base/i18n/text.ts';
 import { RetryBoundary, lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { SimulatorClient } from '../../run/worker/client.ts';
 import type { Pair } from '../../run/session/pair.ts';
@@ -27,7 +27,9 @@ import { Progress } from '../../run/progress/Progress.tsx';
 import { useDeferredUi } from './useDeferredUi.ts';
 import { useSession } from './useSession.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import { useShowsParts } from '../../stage/useIsSheet.ts';
+import { hasCode, isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
+import { isServed } from '../../run/code/addresses.ts';
+import { awaitedCode } from '../../run/code/awaited-code.ts';
 import { isSourceEdit, lineage } from '../../run/state/branches.ts';
 
 // Only some protocols have something to say about a run as such; of two, each has a letter.
@@ -57,6 +59,20 @@ const TextPane = lazyComponent(
   (module) => module.TextPane,
 );
 
+const CodePane = lazyComponent(
+  () => import('../../stage/editor/code/CodePane.tsx'),
+  (module) => module.CodePane,
+  () => <div className="codepane" />,
+);
+const ServedFile = lazyComponent(
+  () => import('../../stage/editor/code/ServedFile.tsx'),
+  (module) => module.ServedFile,
+);
+const CodeConsent = lazyComponent(
+  async () => (await Promise.all([import('../../dialogs/open/CodeConsent.tsx'), loadDeferredTexts()]))[0],
+  (module) => module.CodeConsent,
+);
+
 let hadFocus = false;
 document.addEventListener('focusin', () => (hadFocus = true), { once: true });
 
@@ -78,8 +94,17 @@ function Opening({ client, source, again }: OpeningProps): ReactNode {
           <Progress simulator={client.simulator} task="run" stop={opened.stop} />
         </main>
       );
-    case 'refused':
-      return <ErrorScreen sentence={text(runtimeKey(opened.problem.key), opened.problem.args)} />;
+    case 'refused': {
+      const code = awaitedCode(opened.problem);
+      if (code === undefined) {
+        return <ErrorScreen sentence={text(runtimeKey(opened.problem.key), opened.problem.args)} />;
+      }
+      return (
+        <main className="sorry">
+          <CodeConsent code={code} agreed={again} declined={() => location.assign('#/')} />
+        </main>
+      );
+    }
     case 'failed':
       return <ErrorScreen sentence={text('app.no-worker', { reason: opened.reason })} again={again} />;
     case 'open':
@@ -158,7 +183,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   };
   const [first = session] = stages;
   const language = useLanguage();
-  const { text } = session.store.getState().info.scenario;
+  const { text, id } = useStore(session.store, (state) => state.info.scenario);
   const { title } = text[language];
   useEffect(() => {
     document.title = `${title} · Netsplit`;
@@ -166,7 +191,8 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   const warnings = useStore(session.store, (state) => state.info.warnings);
   const enlarged = useStore(first.store, (state) => state.enlarged ?? false);
   const showsParts = useShowsParts(session);
-  const writing = useStore(session.store, (state) => state.writing);
+  const writing = useStore(session.store, isWriting) && !pair;
+  const isCode = useStore(session.store, hasCode);
   const deferredUi = useDeferredUi(session);
   const {
     Bar,
@@ -196,6 +222,8 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
         <RetryBoundary>
           <LiveMetrics session={session} />
         </RetryBoundary>
+        {writing && isCode ? <CodePane session={session} /> : null}
+        {isServed(id) && !pair ? <ServedFile session={session} id={id} /> : null}
         <main ref={main} className={classes('main', { enlarged })}>
           <WelcomeBanner session={session} className="only-phone" />
           <section className={classes('stage', { two: pair !== null })}>
@@ -211,7 +239,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
           </section>
           {first.store.getState().info.recorded?.comment === undefined ? null : <Said session={first} />}
           {warnings?.length ? <Warnings warnings={warnings} /> : null}
-          {writing && !pair ? <TextPane session={session} /> : null}
+          {writing && !isCode ? <TextPane session={session} /> : null}
           {showsParts ? <PhoneFields session={session} /> : null}
           <RetryBoundary>
             <Caption session={session} />

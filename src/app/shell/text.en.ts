@@ -18,6 +18,7 @@ export const texts = {
   'app.more': 'More',
   'app.afresh': 'Reset scenario',
   'app.redraw': 'Edit a copy of this network',
+  'app.write': 'Write an algorithm',
   'app.draw': 'Draw your own network',
   'app.open-file': 'Open a file…',
   'app.single-keys.off': 'Turn single-key shortcuts off',

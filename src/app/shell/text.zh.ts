@@ -18,6 +18,7 @@ export const texts = {
   'app.more': '更多',
   'app.afresh': '重置场景',
   'app.redraw': '复制这个网络并修改',
+  'app.write': '编写算法',
   'app.draw': '画自己的网络',
   'app.open-file': '打开文件…',
   'app.single-keys.off': '关闭单键快捷键',

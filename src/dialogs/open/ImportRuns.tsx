@@ -3,6 +3,8 @@ import type { Simulator } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { announceRuns, askForPersistence } from '../../run/persistence/run-list.ts';
 import { importRuns, type Imported } from '../../run/persistence/runs-file.ts';
+import { awaitedCode } from '../../run/code/awaited-code.ts';
+import { CodeConsent } from './CodeConsent.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Props = {
@@ -19,15 +21,30 @@ const NAMED_MAX = 5;
 export function ImportRuns({ file, count, simulator, close }: Props): ReactNode {
   const text = useText();
   const [state, setState] = useState<'asking' | 'adding' | 'failed' | Imported>('asking');
+  const [asked, setAsked] = useState<{ readonly code: string; readonly answer: (agreed: boolean) => void } | null>(
+    null,
+  );
+  /** A run with code is validated by running the code, so the reader is asked first. */
+  const readRecording: Simulator['readRecording'] = async (recording) => {
+    const read = await simulator.readRecording(recording);
+    const code = read.ok ? undefined : awaitedCode(read.problem);
+    if (code === undefined) return read;
+    const agreed = await new Promise<boolean>((answer) => setAsked({ code, answer }));
+    setAsked(null);
+    return agreed ? readRecording(recording) : read;
+  };
   const add = async (): Promise<void> => {
     setState('adding');
     askForPersistence();
-    const imported = await importRuns(file, simulator).catch(() => 'failed' as const);
+    const imported = await importRuns(file, { readRecording }).catch(() => 'failed' as const);
     announceRuns();
     if (imported === 'failed' || imported.count < count || imported.failures.length > 0) return setState(imported);
     close();
     location.hash = '#/';
   };
+  if (asked) {
+    return <CodeConsent code={asked.code} agreed={() => asked.answer(true)} declined={() => asked.answer(false)} />;
+  }
   return (
     <>
       <p>{text('open.runs', { count })}</p>

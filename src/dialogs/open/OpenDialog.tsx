@@ -7,6 +7,8 @@ import { Dialog } from '../../base/ui/Dialog.tsx';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { countOfRuns } from '../../run/persistence/runs-file.ts';
 import { CaptureChoices, captureOptionsIn } from './CaptureChoices.tsx';
+import { awaitedCode } from '../../run/code/awaited-code.ts';
+import { CodeConsent } from './CodeConsent.tsx';
 import { defaultGraphOptions, GraphChoices, type GraphOptions } from './GraphChoices.tsx';
 import { ImportRuns } from './ImportRuns.tsx';
 import { limits } from '../../base/util/file-limits.ts';
@@ -65,6 +67,18 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
     close();
   };
 
+  const code = stage.kind === 'refused' ? awaitedCode(stage.problem) : undefined;
+  if (code !== undefined) {
+    const readAgain = (): void => {
+      setStage({ kind: 'reading' });
+      void read(file, simulator).then(setStage);
+    };
+    return (
+      <Dialog title={file.name} close={stop}>
+        <CodeConsent code={code} agreed={readAgain} declined={stop} />
+      </Dialog>
+    );
+  }
   return (
     <Dialog title={file.name} close={stop}>
       {stage.kind === 'reading' ? <output>{text('open.reading')}</output> : null}

@@ -47,6 +47,12 @@ export const texts = {
   'open.unreadable': 'The file could not be read. It may have been moved or changed since it was chosen.',
   'open.failed': 'The file could not be opened. What you had open is unchanged.',
   'app.task.read': 'Parsing',
+  'consent.title': 'Run this code?',
+  'consent.what':
+    'This run brings its own algorithm, and none of it has run yet. It would run in a sandbox, without access to the network, your files or this page. It can still be slow, or show a result that is not true.',
+  'consent.code': 'The code',
+  'consent.agree': 'Run the code',
+  'consent.decline': 'Do not run it',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

@@ -179,13 +179,18 @@ function FieldsPanel({ panel }: Props<'fields'>): ReactNode {
     typeof value === 'string' ? value : text(runtimeKey(value.key), value.args, names);
   return (
     <dl className="pairs">
-      {panel.fields.map(({ name, was, value, nodes, hand }) => (
-        <div key={JSON.stringify(name)}>
+      {panel.fields.map(({ name, was, changedFrom, value, nodes, hand }) => (
+        <div key={JSON.stringify(name)} className={changedFrom === undefined ? undefined : 'hl'}>
           <dt className={typeof name === 'string' && hasText(name) ? 'words' : undefined}>
             {typeof name === 'string' ? label(name) : said(name)}
           </dt>
           {was === undefined ? null : <dd className="note">{text('inspector.was', { value: was })}</dd>}
           <dd className={hand ? 'value handtext' : 'value'}>
+            {changedFrom === undefined ? null : (
+              <>
+                <s>{changedFrom}</s> →{' '}
+              </>
+            )}
             {nodes ? listText(nodes, names, said(value)) : said(value)}
           </dd>
         </div>

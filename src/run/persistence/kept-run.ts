@@ -2,8 +2,9 @@
  * Runs are kept as they are worked on: that of a tab in its own storage, for a reload or after a crash, and each as one
  * of the recent runs of this machine.
  */
-import type { Recording } from '../../../workers/service/contract.ts';
+import { recordedBranches, type Recording } from '../../../workers/service/contract.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
+import { codeOf } from '../../../workers/core/model/scenario.ts';
 import { firstViolations } from '../../../workers/core/model/invariant.ts';
 import { RECORDING_VERSION } from '../../../workers/core/model/recording.ts';
 import { randomId } from '../../base/util/random-id.ts';
@@ -33,18 +34,15 @@ function recordingOf(session: Session, second?: Session): Recording {
   const comment = written || info.recorded?.comment;
   // What was drawn since stands among the branches.
   const { scenario } = branches[0]?.facts ?? info;
+  const { undone, ...viewState } = viewStateOf(session);
   return {
     netsplit: RECORDING_VERSION,
-    scenario,
-    seed: scenario.seed,
-    interventions: branches[0]?.interventions ?? [],
-    branches: branches.flatMap(({ parent, edit }) => (parent === null || edit === null ? [] : [{ parent, edit }])),
-    branch,
+    ...recordedBranches(scenario, branches, branch, undone),
     playhead,
     behaviours: info.behaviours,
     events: playhead + 1,
     violations: firstViolations(index?.violations ?? []),
-    ...viewStateOf(session),
+    ...viewState,
     ...(comment && { comment }),
     ...(second && { beside: recordingOf(second) }),
   };
@@ -139,6 +137,7 @@ function isChosen({ source, store }: OpenSession): boolean {
   if (store.getState().info.scenario.topology.nodes.length === 0) return false;
   return (
     source.kind === 'file' ||
+    source.kind === 'code' ||
     (source.kind === 'scenario' && (typeof source.request.scenario !== 'string' || source.request.set !== undefined))
   );
 }
@@ -150,7 +149,7 @@ function isWork(session: OpenSession, recording: Recording): boolean {
     isChosen(session) || source.kind === 'link' || (source.kind === 'recording' && !source.kept?.viewed);
   const isCompared = recording.beside !== undefined && recording.scenario.opening.beside === undefined;
   const isChanged = [recording, recording.beside].some(
-    (run) => run && (run.branches.length > 0 || run.positions || run.comment),
+    (run) => run && (run.branches.length > 0 || codeOf(run.scenario) || run.positions || run.comment),
   );
   return isBrought || isCompared || isChanged;
 }

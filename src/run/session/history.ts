@@ -39,8 +39,8 @@ function paceOf({ edit, facts }: BranchInfo, before: Scenario): Partial<SessionS
  * part.
  */
 function drawingOf(action: Intervention, { runs, parameters, source }: Scenario): Drawing | null {
-  // The nodes and links of a system follow from its parts.
-  if (source?.document['parts'] !== undefined) return null;
+  // The nodes and links of a system follow from its parts, and a drawing over an algorithm would lose the code.
+  if (source && ('parts' in source.document || 'code' in source.document)) return null;
   if (isDrawn(action)) return action;
   if (!runs || action.kind !== 'configure') return null;
   const chosen = parameters

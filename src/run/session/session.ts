@@ -20,6 +20,7 @@ import { senderOf } from '../../../workers/core/model/packet.ts';
 import type { StoryAt } from '../../../workers/core/model/presentation/story.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
+import { awaitedCode } from '../code/awaited-code.ts';
 import { factsOf, findBranch, isDrawn } from '../state/branches.ts';
 import type { SimulatorClient } from '../worker/client.ts';
 import { RunHistory } from './history.ts';
@@ -69,6 +70,7 @@ export async function createSession(
 ): Promise<Answer<OpenSession>> {
   const opened = await openRun(client.simulator, source);
   if (opened.ok) return { ok: true, value: new OpenSession(client, source, opened.value, options) };
+  if (awaitedCode(opened.problem) !== undefined) return opened;
   if (source.kind === 'recording' && source.instead) {
     const original = await createSession(client, source.instead, options);
     if (original.ok) {

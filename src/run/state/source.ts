@@ -6,6 +6,7 @@ import type {
   RunInfo,
   Simulator,
 } from '../../../workers/service/contract.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 
 /** A run as somebody left it, and at which address. */
 export type KeptRun = {
@@ -30,6 +31,8 @@ export type KeptRun = {
 export type Source =
   /** `story`: the one that is told in it. */
   | { readonly kind: 'scenario'; readonly request: OpenRequest; readonly story?: string }
+  /** A new algorithm, or a served file: see `isOwnCode`. */
+  | { readonly kind: 'code'; readonly id: string }
   | { readonly kind: 'file'; readonly request: OpenFileRequest }
   /**
    * A share link, and the built-in scenario that is shown in its place where it cannot be read. `beside`: a link to a
@@ -52,6 +55,10 @@ export function openRun(simulator: Simulator, source: Source): Promise<Answer<Ru
   switch (source.kind) {
     case 'scenario':
       return simulator.open(source.request);
+    case 'code':
+      return importWithRetry(() => import('../code/open.ts')).then(({ openOwnCode }) =>
+        openOwnCode(simulator, source.id),
+      );
     case 'file':
       return simulator.openFile(source.request);
     case 'link':

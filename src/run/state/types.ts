@@ -121,7 +121,7 @@ export type SessionState = {
   readonly reading?: boolean;
   /** A system is shown as its parts, not as its nodes. Absent: as `showsParts` decides. */
   readonly showsParts?: boolean;
-  /** The scenario's text is open. */
+  /** The scenario's text or code is open. Absent: code is, text is not. */
   readonly writing?: boolean;
   /** On a phone: the stage is enlarged, and shows its legend. */
   readonly enlarged?: boolean;

@@ -2,7 +2,7 @@
  * The page's end of the worker. Calls into a dead worker would hang for ever, so every call is raced against its death.
  */
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { releaseProxy, transfer, wrap, type Remote } from 'comlink';
+import { proxy, releaseProxy, transfer, wrap, type Remote } from 'comlink';
 import {
   CONTRACT_VERSION,
   type Alive,
@@ -24,6 +24,7 @@ import {
   type ShortForm,
   type Simulator,
 } from '../../../workers/service/contract.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 
 /** What a call is answered with when the worker has died. */
 export class WorkerDied extends Error {
@@ -38,6 +39,10 @@ export interface SimulatorClient {
   /** Starts a new worker if the old one is dead. @returns when it has answered the handshake. */
   restart(): Promise<void>;
   close(): void;
+}
+
+async function mayRun(code: string): Promise<boolean> {
+  return (await importWithRetry(() => import('../code/consent.ts'))).isAgreedTo(code);
 }
 
 /** One worker, from its start to its death. */
@@ -99,7 +104,7 @@ class Connection {
   }
 
   async greet(): Promise<void> {
-    const { version } = await this.call((remote) => remote.hello(CONTRACT_VERSION));
+    const { version } = await this.call((remote) => remote.hello(CONTRACT_VERSION, proxy(mayRun)));
     if (version === CONTRACT_VERSION) return;
     // An old page from a cache with a new worker, or the other way round.
     this.die(new WorkerDied(`Page and worker are of different versions (${CONTRACT_VERSION}, ${version})`));
@@ -185,6 +190,7 @@ export function connect(start: () => Worker): SimulatorClient {
       offers: () => ask((remote) => remote.offers()),
       shortForm: (run, branch) => askOf<ShortForm>(run, (remote) => remote.shortForm(run, branch)),
       readShort: (text) => ask<Answer<Scenario>>((remote) => remote.readShort(text)),
+      expand: (document) => ask<Answer<Scenario>>((remote) => remote.expand(document)),
       readText: (bytes) => ask<Answer<string>>((remote) => remote.readText(bytes)),
       summarize: (name, bytes) => ask<Answer<FileSummary>>((remote) => remote.summarize(name, bytes)),
       openFile: (request) => askToOpen((remote) => remote.openFile(request)),

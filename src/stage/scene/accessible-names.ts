@@ -1,5 +1,6 @@
 import type { NodeAt } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { isAlgorithm } from '../../base/protocols/appearance.ts';
 import { capital } from '../../base/i18n/format.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Detail } from '../layout/detail.ts';
@@ -80,7 +81,10 @@ export class AccessibleNames {
   private ofRole(at: NodeAt, detail: Detail): NodeWords | null {
     if (!at.up) return { text: capital(translate('stage.node.crashed')), value: '', block: null };
     const role = roleOf(at);
-    if (!role) return null;
+    if (!role) {
+      const label = at.processes.some(({ process }) => isAlgorithm(process)) ? statusOf(at, this.appearance.names) : '';
+      return label === '' ? null : { text: label, value: '', block: null };
+    }
     const text = capital(roleText(role.name));
     if (detail === 'full') return { text, value: '', block: this.blockOf(at) };
     return role.appearance.look === 'open' ? null : { text, value: '', block: null };

@@ -5,10 +5,13 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
 import { pageServer, portOf } from './serve.ts';
+import { ServedFile } from './served-file.ts';
+import { createCatalog } from '../../protocols/catalog.ts';
+import { familyLoaders } from '../../protocols/families.ts';
 import { say, temporaryFolder } from '../testing/terminal.ts';
 
 /** Serves a folder `dist` with a page in it, and a secret beside it. @returns its port */
-async function served(): Promise<number> {
+async function served(named?: ServedFile): Promise<number> {
   const folder = temporaryFolder();
   writeFileSync(path.join(folder, 'secret.txt'), 'secret');
   mkdirSync(path.join(folder, 'dist/assets'), { recursive: true });
@@ -23,7 +26,7 @@ async function served(): Promise<number> {
   ]) {
     writeFileSync(path.join(folder, 'dist', file), file);
   }
-  const server = pageServer(path.join(folder, 'dist'));
+  const server = pageServer(path.join(folder, 'dist'), named);
   onTestFinished(() => void server.close());
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return portOf(server);
@@ -91,4 +94,15 @@ test('a port that is no port is refused in one line', async () => {
     out: '',
     error: 'netsplit: --port is "65536"; a whole number from 0 to 65535 is expected\n',
   });
+});
+
+test('a named scenario goes to the page with the code that it names, and to no other site', async () => {
+  const folder = temporaryFolder();
+  const code = "export default { name: 'idle', start: () => ({}), receive: (self, state) => state };";
+  writeFileSync(path.join(folder, 'idle.js'), code);
+  writeFileSync(path.join(folder, 'three.yaml'), 'code: idle.js\nnodes: 3\n');
+  const named = new ServedFile(path.join(folder, 'three.yaml'), createCatalog(familyLoaders));
+  onTestFinished(() => named.close());
+  expect(await named.latest).toMatchObject({ file: 'three.yaml', source: { document: { code, nodes: 3 } } });
+  expect(await ask(await served(named), `/${named.id}`, { host: 'example.org' })).toMatchObject({ status: 403 });
 });

@@ -5,6 +5,8 @@ import path from 'node:path';
 import open from 'open';
 import sirv from 'sirv';
 import { USUAL_PORT } from './defaults.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import { ServedFile } from './served-file.ts';
 import { codeOf, wholeNumber } from '../system/input.ts';
 import { CommandError } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
@@ -13,11 +15,12 @@ export type ServeOptions = { readonly port?: string; readonly open: boolean };
 
 const PORT_MAX = 65_535;
 
-/** Serves the files of a folder and nothing else. */
-export function pageServer(folder: string): Server {
+/** Serves the files of a folder, the file that the user has named, and nothing else. */
+export function pageServer(folder: string, served?: ServedFile): Server {
   // Files are looked up at each request, so that a page that is built again meanwhile is the one that is served.
   const files = sirv(folder, { dev: true, etag: true });
   return createServer((request, response) => {
+    if (served && request.url === `/${served.id}`) return served.answer(request, response);
     // Nothing here is long enough to be asked for in parts.
     delete request.headers.range;
     files(request, response);
@@ -67,21 +70,36 @@ function hasBrowser(): boolean {
 }
 
 /** Serves the built page until somebody ends it. */
-export async function serve(options: ServeOptions, terminal: Terminal): Promise<number> {
+export async function serve(
+  file: string | undefined,
+  options: ServeOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+): Promise<number> {
   const asked = options.port === undefined ? undefined : wholeNumber('--port', options.port, PORT_MAX);
   // This runs from the bundle, which stands beside the page.
   const folder = path.join(import.meta.dirname, '../dist');
   if (!existsSync(path.join(folder, 'index.html'))) {
     throw new CommandError('the page is not there: {folder} is missing', { folder });
   }
-  const server = pageServer(folder);
-  await listenWhere(server, asked);
-  const url = `http://localhost:${portOf(server)}/`;
+  const served = file === undefined ? undefined : new ServedFile(file, catalog);
+  const server = pageServer(folder, served);
+  try {
+    const first = await served?.latest;
+    if (first && 'error' in first) throw new CommandError('{error}', first);
+    await listenWhere(server, asked);
+    await announce(`http://localhost:${portOf(server)}/${served ? `#/${served.id}` : ''}`, options, terminal);
+    await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
+    return 0;
+  } finally {
+    served?.close();
+    server.close();
+    server.closeAllConnections();
+  }
+}
+
+async function announce(url: string, options: ServeOptions, terminal: Terminal): Promise<void> {
   await terminal.write(`Netsplit is at ${url} (Ctrl+C stops it)\n`);
   // The address is printed: who has no browser here opens it elsewhere.
   if (options.open && hasBrowser()) await open(url).catch(() => undefined);
-  await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
-  server.close();
-  server.closeAllConnections();
-  return 0;
 }

@@ -71,17 +71,22 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
   });
 }
 
-const readSource = (file: string): string => readFile(file, (_name, bytes) => decodeText(bytes));
+export const readSource = (file: string): string => readFile(file, (_name, bytes) => decodeText(bytes));
 
-/** Reads a file of any kind, and loads the protocols that it names. @throws CommandError */
+/**
+ * Reads a file of any kind, and loads the protocols that it names.
+ * @param readCode reads the source file that a scenario names
+ * @throws CommandError
+ */
 export async function load<Value>(
   file: string,
   catalog: Catalog,
   take: (opened: Opened) => Value,
   options?: CaptureOptions,
+  readCode = readSource,
 ): Promise<Value> {
   const readBeside = async (name: string): Promise<string> => {
-    const source = readSource(path.resolve(path.dirname(file), name));
+    const source = readCode(path.resolve(path.dirname(file), name));
     (await import('../../io/code/sources.ts')).declareOrigin(source, { file: path.basename(name) });
     return source;
   };

@@ -11,3 +11,4 @@ export type * from './short.ts';
 export type * from './sweep.ts';
 export type * from './tape.ts';
 export type * from './why.ts';
+export type * from './served.ts';

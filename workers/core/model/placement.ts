@@ -90,7 +90,10 @@ export type Drawing =
   | { readonly kind: 'redraw'; readonly changes: readonly NetworkChange[] }
   /** Changes a node's label. Labels do not affect events, so all interventions stay valid. */
   | { readonly kind: 'rename'; readonly node: NodeId; readonly label: string }
-  /** Replaces the scenario by a short form, and all interventions by that form's own. */
-  | { readonly kind: 'source'; readonly source: Source }
+  /**
+   * Replaces the scenario by a short form, and all interventions by that form's own. With `rerun`, the seed and the
+   * interventions that were added stay; no recording holds such an edit (`recordedBranches`).
+   */
+  | { readonly kind: 'source'; readonly source: Source; readonly rerun?: true }
   /** Applies `changes` to the network, and places another protocol on the network. */
   | { readonly kind: 'run'; readonly runs: Runs; readonly changes: readonly NetworkChange[] };

@@ -118,3 +118,9 @@ export type Scenario = {
     readonly beside?: JsonObject;
   };
 };
+
+/** The source of the algorithm that a scenario brings along. */
+export function codeOf({ source }: Pick<Scenario, 'source'>): string | undefined {
+  const code = source?.document['code'];
+  return typeof code === 'string' ? code : undefined;
+}

@@ -2,6 +2,7 @@
 import type { ProtocolEntry, Registry } from '../../core/model/protocol.ts';
 import type { Result, Runner } from '../../protocols/algorithms/own/runner.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
+import { InputError } from '../text/input-error.ts';
 import { compile, type Compiled } from './compile.ts';
 import { ownProtocolOf, withOwn } from './load.ts';
 
@@ -34,9 +35,10 @@ async function loaded(source: string, builtin: Registry): Promise<ProtocolEntry>
 
 /**
  * All protocols, and last the one that the source defines.
- * @throws InputError with the line of what is wrong
+ * @throws InputError with the line of what is wrong, or where the reader has not agreed to the source
  */
 export async function registryWith(source: string, catalog: Catalog): Promise<Registry> {
+  if (catalog.mayRun && !(await catalog.mayRun(source))) throw new InputError('code.consent', { code: source });
   const builtin = await catalog.registry();
   const entry = kept.get(source) ?? loaded(source, builtin);
   kept.delete(source);

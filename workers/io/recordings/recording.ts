@@ -9,6 +9,8 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { parseDuration } from '../../core/model/time.ts';
 import revisions from '../../protocols/revisions/current.json' with { type: 'json' };
 import { drawn } from '../scenarios/drawn.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import { registryFor, secondRegistryFor } from '../scenarios/needs.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { recordingSchema } from './recording-schema.ts';
 import { handWrittenInterventionsSchema } from '../scenarios/scenario-schema.ts';
@@ -67,14 +69,21 @@ function migratedRun(document: JsonObject): JsonObject {
 /**
  * Reads a recording that comes from outside.
  * @param limited false for what the page has kept: a run that was computed here once opens again, however long it is
+ * @param second the protocols of the second run
  * @throws InputError that says which value is wrong, and what was expected
  */
-export function readRecording(document: Json, registry: Registry, limited = true): Recording {
+export function readRecording(document: Json, registry: Registry, limited = true, second = registry): Recording {
   const { beside, ...recording } = validated(recordingSchema, migrated(document), 'recording');
   if (limited) checkLimits(recording, '');
   if (limited && beside) checkLimits(beside, 'beside.');
   const first = checked(recording, registry, '');
-  return beside ? { ...first, beside: checked(beside, registry, 'beside.') } : first;
+  return beside ? { ...first, beside: checked(beside, second, 'beside.') } : first;
+}
+
+/** `readRecording`, which loads the protocols that the recording needs. */
+export async function loadRecording(document: Json, catalog: Catalog, limited = true): Promise<Recording> {
+  const registry = await registryFor(document, catalog);
+  return readRecording(document, registry, limited, await secondRegistryFor(document, catalog));
 }
 
 type OneRun = Omit<Recording, 'beside'>;

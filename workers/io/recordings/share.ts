@@ -10,10 +10,9 @@ import { joined } from '../../wire/joined.ts';
 import { canonicalText } from '../text/canonical.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { parseJson } from '../text/json-text.ts';
-import { impliedRevision, readRecording } from './recording.ts';
+import { impliedRevision, loadRecording } from './recording.ts';
 import { definitionAt } from './revisions.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
-import { registryFor } from '../scenarios/needs.ts';
 
 /** Longer links do not survive chats and mails: what does not fit is offered as a file. Characters from `#` on. */
 export const LINK_LENGTH_MAX = 8_000;
@@ -57,8 +56,7 @@ export async function readLink(link: string, catalog: Catalog): Promise<Recordin
   const code = /#\/[^?#]*\?(?:.*&)?r=([^&#]*)$/.exec(link.trim())?.[1];
   if (code === undefined || code === '') throw new InputError('link.none');
   const document = parseJson(new TextDecoder().decode(await unpacked(fromText(code))));
-  const recording = await completed(document, catalog);
-  return readRecording(recording, await registryFor(recording, catalog));
+  return loadRecording(await completed(document, catalog), catalog);
 }
 
 /** The link's document as a recording: each scenario whole, where the link holds only differences. */

@@ -3,6 +3,7 @@ import { LINKS } from '../../core/model/parameter.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import type { Catalog, Needs } from '../../protocols/catalog.ts';
+import { InputError } from '../text/input-error.ts';
 
 /** The values at a path of keys. A list on the way stands for each of its items. */
 function valuesAt(document: Json | undefined, ...path: readonly string[]): Json[] {
@@ -14,10 +15,15 @@ function valuesAt(document: Json | undefined, ...path: readonly string[]): Json[
 
 const isText = (value: Json): value is string => typeof value === 'string';
 
-/** The algorithm that a short form, a scenario, an edit or a recording brings along as text: of several, the last. */
+/**
+ * The algorithm that a short form, a scenario, an edit or a recording's first run brings along as text.
+ * @throws InputError for several: all branches would run one of them
+ */
 export function codeIn(document: Json): string | undefined {
   const holders = [document, ...valuesAt(document, 'scenario'), ...valuesAt(document, 'branches', 'edit', 'do')];
-  return [...valuesAt(document, 'code'), ...valuesAt(holders, 'source', 'document', 'code')].findLast(isText);
+  const sources = [...valuesAt(document, 'code'), ...valuesAt(holders, 'source', 'document', 'code')].filter(isText);
+  if (new Set(sources).size > 1) throw new InputError('code.several');
+  return sources[0];
 }
 
 /** Loads the families of the protocols that a scenario or a recording runs, or may run after a change of its settings. */
@@ -25,6 +31,12 @@ export async function registryFor(document: Json, catalog: Catalog): Promise<Reg
   const code = codeIn(document);
   if (code !== undefined) return (await import('../code/sources.ts')).registryWith(code, catalog);
   return catalog.registry(needsOf(document));
+}
+
+/** The protocols of a recording's second run, where that run has code: it may be another draft than the first run's. */
+export async function secondRegistryFor(recording: Json, catalog: Catalog): Promise<Registry | undefined> {
+  const [second] = valuesAt(recording, 'beside');
+  return second === undefined || codeIn(second) === undefined ? undefined : registryFor(second, catalog);
 }
 
 /** Loads a scenario's own protocols alone. An unknown name or family loads more, so that the error can list the known ones. */

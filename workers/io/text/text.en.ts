@@ -78,6 +78,10 @@ const plain = {
   'code.definition': '{place}: “{what}” is missing from defineProtocol, or its value does not fit.',
   'code.too-long': 'The code has more than {maximum} characters.',
   'code.not-text': 'code is the source of an algorithm, or the name of its .js or .ts file.',
+  'code.consent':
+    'This holds code that you have not agreed to run. Open it as a file or a link to read the code first.',
+  'code.several': 'The branches of this recording hold different code; a run can have one algorithm.',
+  'warning.interventions-dropped': 'Interventions that name something which is no longer there were left out: {count}.',
   'code.beside':
     'The scenario names the file {file}, which only the command line can read; open that file itself, or write its source under code.',
   'warning.code-impure':

@@ -70,6 +70,9 @@ const plain: Plain = {
   'code.definition': '{place}：defineProtocol 缺少“{what}”，或者它的值不符合要求。',
   'code.too-long': '代码超过了 {maximum} 个字符。',
   'code.not-text': 'code 应是算法的源代码，或者它的 .js、.ts 文件名。',
+  'code.consent': '其中含有你尚未同意运行的代码。请以文件或链接的形式打开，先读一读代码。',
+  'code.several': '这份记录的各个分支带着不同的代码；一次运行只能有一个算法。',
+  'warning.interventions-dropped': '有 {count} 项干预的对象已不存在，因此没有保留。',
   'code.beside': '场景引用了文件 {file}，只有命令行才能读取它；请直接打开那个文件，或把源代码写在 code 下面。',
   'warning.code-impure':
     '同一次运行重复一遍，算法的行为却变了：它在状态之外保存了变量。后退、查找缺陷和分享链接都无法重现同一次运行。',

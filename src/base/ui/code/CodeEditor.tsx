@@ -1,26 +1,48 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
-import { syntaxHighlighting, type Language } from '@codemirror/language';
+import { syntaxHighlighting } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
-import { Annotation, Compartment, Transaction, type Text } from '@codemirror/state';
-import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
+import {
+  Annotation,
+  Compartment,
+  EditorState,
+  RangeSet,
+  StateEffect,
+  StateField,
+  Transaction,
+  type Extension,
+  type Text,
+} from '@codemirror/state';
+import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from '@codemirror/view';
 import { useEffect, useEffectEvent, useRef, type ReactNode } from 'react';
 import { highlighting, theme } from './theme.ts';
+
+/** Words at the end of a line, which are no part of the code. The line takes the colour of the `tone`. */
+export type LineNote = { readonly line: number; readonly text: string; readonly tone: string };
 
 type Props = {
   /** The accessible name. */
   readonly name: string;
   readonly code: string;
-  readonly language: Language;
+  /** The language with its completion and keys. Must stay the same object. */
+  readonly language: Extension;
   /** Places are offsets into `code`. */
   readonly errors: readonly { readonly from: number; readonly to: number; readonly message: string }[];
   /** The lines that these ranges touch are shaded. */
   readonly shaded: readonly (readonly [from: number, to: number])[];
+  readonly notes?: readonly LineNote[];
+  readonly readOnly?: boolean;
   /** Called for what a person types, not for a new `code`. */
   readonly change: (code: string) => void;
 };
 
 const fromOutside = Annotation.define<true>();
-const shading = new Compartment();
+const mark = StateEffect.define<DecorationSet>();
+/** The marks of lines move with the text until they are set again. */
+const marks = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update: (before, { effects, changes }) => effects.find((effect) => effect.is(mark))?.value ?? before.map(changes),
+  provide: (field) => EditorView.decorations.from(field),
+});
 const naming = new Compartment();
 const shadedLine = Decoration.line({ class: 'shaded' });
 
@@ -36,7 +58,7 @@ const replacingSelection = EditorView.domEventHandlers({
   },
 });
 
-function shadedLines(doc: Text, ranges: Props['shaded']): ReturnType<typeof Decoration.set> {
+function shadedLines(doc: Text, ranges: Props['shaded']): DecorationSet {
   const lineAt = (offset: number): number => doc.lineAt(Math.min(offset, doc.length)).number;
   const lines = ranges.flatMap(([from, to]) =>
     Array.from({ length: lineAt(Math.max(from, to - 1)) - lineAt(from) + 1 }, (_line, at) => lineAt(from) + at),
@@ -47,11 +69,31 @@ function shadedLines(doc: Text, ranges: Props['shaded']): ReturnType<typeof Deco
   );
 }
 
+function notedLines(doc: Text, notes: readonly LineNote[]): DecorationSet {
+  const decorations = notes
+    .filter(({ line }) => line >= 1 && line <= doc.lines)
+    .map(({ line, text, tone }) =>
+      Decoration.line({ attributes: { 'data-note': text, 'data-tone': tone } }).range(doc.line(line).from),
+    );
+  return Decoration.set(decorations, true);
+}
+
+const noNotes: readonly LineNote[] = [];
+
 /**
  * CodeMirror in a shadow root: there it adopts its style sheets, while in the document it would write a `<style>`, which
  * the Content-Security-Policy refuses. Tab leaves the editor.
  */
-export function CodeEditor({ name, code, language, errors, shaded, change }: Props): ReactNode {
+export function CodeEditor({
+  name,
+  code,
+  language,
+  errors,
+  shaded,
+  notes = noNotes,
+  readOnly = false,
+  change,
+}: Props): ReactNode {
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
   const changed = useEffectEvent(change);
@@ -69,7 +111,7 @@ export function CodeEditor({ name, code, language, errors, shaded, change }: Pro
         syntaxHighlighting(highlighting),
         theme,
         replacingSelection,
-        shading.of([]),
+        marks,
         naming.of([]),
         EditorView.updateListener.of(({ docChanged, transactions, state }) => {
           if (docChanged && !transactions.some((each) => each.annotation(fromOutside))) changed(state.doc.toString());
@@ -97,11 +139,14 @@ export function CodeEditor({ name, code, language, errors, shaded, change }: Pro
       message,
       severity: 'error' as const,
     }));
-    const effects = [
-      shading.reconfigure(EditorView.decorations.of(shadedLines(doc, shaded))),
-      naming.reconfigure(EditorView.contentAttributes.of({ 'aria-label': name, tabindex: '0' })),
-    ];
+    const attributes = EditorView.contentAttributes.of({ 'aria-label': name, tabindex: '0' });
+    const effects = naming.reconfigure([attributes, EditorState.readOnly.of(readOnly)]);
     editor.dispatch(setDiagnostics(editor.state, diagnostics), { effects });
-  }, [name, errors, shaded]);
+  }, [name, errors, readOnly]);
+  useEffect(() => {
+    const editor = view.current!;
+    const { doc } = editor.state;
+    editor.dispatch({ effects: mark.of(RangeSet.join([shadedLines(doc, shaded), notedLines(doc, notes)])) });
+  }, [shaded, notes]);
   return <div ref={host} className="codeeditor" />;
 }

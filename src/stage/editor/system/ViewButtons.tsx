@@ -2,8 +2,10 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../../base/i18n/text.ts';
 import { Icon, type IconName } from '../../../base/ui/icons.tsx';
+import { newAlgorithm } from '../../../run/code/addresses.ts';
+import { scenarioHash } from '../../../run/persistence/route.ts';
 import type { Session } from '../../../run/state/types.ts';
-import { hasParts, useShowsParts } from '../../useIsSheet.ts';
+import { exampleIn, hasCode, hasParts, isWriting, useShowsParts } from '../../useIsSheet.ts';
 import './system.css';
 
 /** The views of one scenario: its parts or its network, and its text. */
@@ -12,18 +14,27 @@ export function ViewButtons({ session }: { readonly session: Session }): ReactNo
   const { store } = session;
   const isSystem = useStore(store, hasParts);
   const parts = useShowsParts(session);
-  const writing = useStore(store, (state) => state.writing ?? false);
-  const button = (icon: IconName, name: string, pressed: boolean, press: () => void): ReactNode => (
+  const writing = useStore(store, isWriting);
+  const isCode = useStore(store, hasCode);
+  const example = useStore(store, exampleIn);
+  const button = (icon: IconName, name: string, pressed: boolean | undefined, press: () => void): ReactNode => (
     <button type="button" className="viewbutton" aria-label={name} title={name} aria-pressed={pressed} onClick={press}>
       <Icon name={icon} />
       <span className="only-desk">{name}</span>
     </button>
   );
+  if (example !== undefined) {
+    return button('code', text('algorithm.edit'), undefined, () =>
+      location.assign(scenarioHash(newAlgorithm(example))),
+    );
+  }
   return (
     <>
       {isSystem ? button('beside', text('system.parts'), parts, () => store.setState({ showsParts: true })) : null}
       {isSystem ? button('network', text('system.nodes'), !parts, () => store.setState({ showsParts: false })) : null}
-      {button('code', text('system.text'), writing, () => store.setState({ writing: !writing }))}
+      {button('code', text(isCode ? 'algorithm.code' : 'system.text'), writing, () =>
+        store.setState({ writing: !writing }),
+      )}
     </>
   );
 }

@@ -1,13 +1,16 @@
-/** A run's scenario in the short form, which the sheet, the inspector and the text all show and change. */
+/** A run's scenario in the short form, which the sheet, the inspector, the text and the code all show and change. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { PlacedProblem, ShortForm } from '../../../../workers/service/contract.ts';
-import type { Source } from '../../../../workers/core/model/scenario.ts';
+import type { PlacedProblem, Problem, Served, ShortForm } from '../../../../workers/service/contract.ts';
+import { codeOf, type Source } from '../../../../workers/core/model/scenario.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
+import { agreeTo } from '../../../run/code/consent.ts';
 import type { Session } from '../../../run/state/types.ts';
 
 /** Text is read when it has been at rest for so long (ms). */
 const TYPING = 400;
-/** Text with errors is no scenario, so the tab keeps it apart from the run. */
+/** Half a line of code is an error more often than half a line of text. */
+const TYPING_CODE = 900;
+/** Text with errors is no scenario, so it is kept apart from the run: by the tab, and code by the device. */
 const DRAFT_KEY = 'netsplit.draft';
 
 export type EditingState = {
@@ -18,6 +21,8 @@ export type EditingState = {
   readonly problems: readonly PlacedProblem[];
   /** The names of the selected parts and regions. */
   readonly selected: readonly string[];
+  /** The name of the file that `netsplit serve` follows. Such code is edited there, not here. */
+  readonly served: string | null;
 };
 
 export class Editing {
@@ -26,12 +31,14 @@ export class Editing {
     typed: null,
     problems: [],
     selected: [],
+    served: null,
   }));
   readonly session: Session;
   /** One thing at a time: each edit builds on the form that the one before has left. */
   #queue = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isEditing = false;
+  readonly #draftKey = DRAFT_KEY + location.hash;
 
   constructor(session: Session) {
     this.session = session;
@@ -41,7 +48,7 @@ export class Editing {
       this.#forgetTyped();
       this.#enqueue(() => this.#refresh());
     });
-    const draft = keptDraft();
+    const draft = this.#keptDraft();
     if (draft === null) return;
     this.type(draft);
     session.store.setState({ writing: true });
@@ -65,9 +72,52 @@ export class Editing {
 
   type(typed: string): void {
     this.store.setState({ typed });
-    keepDraft(typed);
+    this.#keepDraft(typed);
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#enqueue(() => this.#read(typed)), TYPING);
+    this.#timer = setTimeout(() => this.save(), this.#code === undefined ? TYPING : TYPING_CODE);
+  }
+
+  /** Reads what has been typed, without waiting for a pause. */
+  save(): void {
+    clearTimeout(this.#timer);
+    const { typed } = this.store.getState();
+    if (typed !== null) this.#enqueue(() => (this.#code === undefined ? this.#read(typed) : this.#readCode(typed)));
+  }
+
+  /** Takes up the file of `netsplit serve` as it is now. */
+  follow(served: Served): void {
+    this.store.setState({ served: served.file });
+    if ('error' in served) return this.session.store.setState({ problem: { key: 'served.error', args: served } });
+    this.session.store.setState(({ problem }) => (problem?.key === 'served.error' ? { problem: null } : {}));
+    if ('code' in served) {
+      this.store.setState({ typed: served.code });
+      return this.save();
+    }
+    this.#enqueue(async () => {
+      if (JSON.stringify(served.source.document) === JSON.stringify(this.#source?.document)) return;
+      this.#forgetTyped();
+      await this.#apply(served.source, true);
+    });
+  }
+
+  get #source(): Source | undefined {
+    return this.session.store.getState().info.scenario.source;
+  }
+
+  get #code(): string | undefined {
+    return codeOf(this.session.store.getState().info.scenario);
+  }
+
+  async #readCode(code: string): Promise<void> {
+    const isStale = (): boolean => this.store.getState().typed !== code;
+    if (isStale()) return;
+    agreeTo(code);
+    const source = { ...this.#source, document: { ...this.#source?.document, code } };
+    const answer = await this.session.simulator.expand(source.document);
+    if (isStale()) return;
+    this.store.setState({ problems: answer.ok ? [] : [atItsLine(answer.problem, code)] });
+    if (answer.ok && code !== this.#code) await this.#apply(source, true);
+    if (!isStale() && code === this.#code) this.#keepDraft(null);
   }
 
   async #read(text: string): Promise<void> {
@@ -77,29 +127,37 @@ export class Editing {
     this.store.setState({ problems: answer.ok ? [] : (answer.problem.placed ?? [{ ...answer.problem, ...atStart }]) });
     if (!answer.ok || !answer.value.source) return;
     if (text !== this.store.getState().form?.text) await this.#apply(answer.value.source);
-    if (this.store.getState().typed === text) keepDraft(null);
+    if (this.store.getState().typed === text) this.#keepDraft(null);
   }
 
-  /** The run begins again, and plays unless somebody has paused it to look at something. */
-  async #apply(source: Source): Promise<void> {
+  /**
+   * The run begins again, and plays unless somebody has paused it to look at something.
+   * @param rerun keeps the seed, the interventions, and the moment at which somebody has paused
+   */
+  async #apply(source: Source, rerun = false): Promise<void> {
     const { player, store } = this.session;
     const { playing, index, info } = store.getState();
     const isAtRest = player.playhead.event <= 0 || player.playhead.event >= (index?.events ?? 0) - 1;
-    const isAtEnd = player.playhead.time >= info.scenario.horizon;
+    const { time } = player.playhead;
+    const isAtEnd = time >= info.scenario.horizon;
     this.#isEditing = true;
-    await this.session.edit({ kind: 'draw', do: { kind: 'source', source } }).finally(() => (this.#isEditing = false));
+    await this.session
+      .edit({ kind: 'draw', do: { kind: 'source', source, ...(rerun && { rerun }) } })
+      .finally(() => (this.#isEditing = false));
     await this.#refresh();
     if ((playing || isAtRest || isAtEnd) && store.getState().info.scenario.processes.length > 0) player.play();
+    else if (rerun) player.seekTime(time);
   }
 
   async #refresh(): Promise<void> {
+    if (this.#code !== undefined) return;
     const { info, branch } = this.session.store.getState();
     this.store.setState({ form: await this.session.simulator.shortForm(info.run, branch) });
   }
 
   #forgetTyped(): void {
     clearTimeout(this.#timer);
-    keepDraft(null);
+    this.#keepDraft(null);
     this.store.setState({ typed: null, problems: [] });
   }
 
@@ -107,23 +165,41 @@ export class Editing {
     // That the worker has died is told elsewhere.
     this.#queue = this.#queue.then(work).catch(() => {});
   }
-}
 
-function keepDraft(text: string | null): void {
-  try {
-    if (text === null) sessionStorage.removeItem(DRAFT_KEY + location.hash);
-    else sessionStorage.setItem(DRAFT_KEY + location.hash, text);
-  } catch {
-    // That storage is refused is told when the run is to be kept.
+  get #drafts(): Storage {
+    return this.#code === undefined ? sessionStorage : localStorage;
+  }
+
+  #keepDraft(text: string | null): void {
+    try {
+      if (text === null) this.#drafts.removeItem(this.#draftKey);
+      else this.#drafts.setItem(this.#draftKey, text);
+    } catch {
+      // That storage is refused is told when the run is to be kept.
+    }
+  }
+
+  #keptDraft(): string | null {
+    try {
+      return this.#drafts.getItem(this.#draftKey);
+    } catch {
+      return null;
+    }
   }
 }
 
-function keptDraft(): string | null {
-  try {
-    return sessionStorage.getItem(DRAFT_KEY + location.hash);
-  } catch {
-    return null;
-  }
+/** The offsets of the beginning of a line's text and of its end. The first line is 1. */
+export function lineRange(code: string, line: number): readonly [from: number, to: number] {
+  const lines = code.split(/\r\n?|\n/).slice(0, line);
+  const to = lines.join('\n').length;
+  return [to - (lines.at(-1) ?? '').trimStart().length, to];
+}
+
+/** A problem of code at the line that it names; line 0 where it names none. */
+export function atItsLine({ key, args }: Problem, code: string): PlacedProblem {
+  const line = typeof args['line'] === 'number' ? args['line'] : 0;
+  const [from, to] = lineRange(code, line);
+  return { key, args, line, column: 1, from, to };
 }
 
 const editings = new WeakMap<Session, Editing>();

@@ -21,6 +21,8 @@ export type Field = {
   /** The key of a text, or an identifier of the protocol. */
   readonly name: string | TextRef;
   readonly was?: string;
+  /** The value before the node's last step, which changed it: shown as old → new. */
+  readonly changedFrom?: string;
   /**
    * The field's value. A string is shown literally and never translated, because the string may be a user's name for
    * something.

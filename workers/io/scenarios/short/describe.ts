@@ -7,6 +7,7 @@ import { InputError } from '../../text/input-error.ts';
 import { shortened } from './shorten.ts';
 import { loadShort, partRanges, readShort, writeShort } from './yaml.ts';
 
+export { expandShort } from './expand.ts';
 export { loadShort };
 
 /** As JSON, which leaves out the functions of a declaration. */

@@ -44,7 +44,7 @@ function statePanel(state: Json): Panel {
       return {
         name: { key: 'own.label', args: { text: name } },
         value: textOf(value),
-        ...(change && { was: change.was }),
+        ...(change && { changedFrom: change.was }),
       };
     });
   return { kind: 'fields', id: 'state', title: { key: 'own.panel.state' }, fields };

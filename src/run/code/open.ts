@@ -1,0 +1,28 @@
+/** The first run at the address of a new algorithm, or of a served file. */
+import type { Answer, RunInfo, Simulator } from '../../../workers/service/contract.ts';
+import type { Source } from '../../../workers/core/model/scenario.ts';
+import { exampleOf, isServed } from './addresses.ts';
+import { agreeTo } from './consent.ts';
+import { EMPTY, exampleCode } from './examples.ts';
+import { servedNow } from './served.ts';
+
+async function openSource(simulator: Simulator, id: string, source: Source): Promise<Answer<RunInfo>> {
+  const expanded = await simulator.expand(source.document);
+  return expanded.ok ? simulator.open({ scenario: { ...expanded.value, id, source } }) : expanded;
+}
+
+function openCode(simulator: Simulator, id: string, code: string): Promise<Answer<RunInfo>> {
+  agreeTo(code);
+  return openSource(simulator, id, { document: { code } });
+}
+
+export async function openOwnCode(simulator: Simulator, id: string): Promise<Answer<RunInfo>> {
+  if (!isServed(id)) return openCode(simulator, id, await exampleCode(exampleOf(id)));
+  const served = await servedNow(id);
+  if (!served) return { ok: false, problem: { key: 'served.missing', args: {} } };
+  if ('error' in served) return { ok: false, problem: { key: 'served.error', args: served } };
+  if ('source' in served) return openSource(simulator, id, served.source);
+  const opened = await openCode(simulator, id, served.code);
+  // The editor shows the file's errors at their lines, and needs a run to stand beside.
+  return opened.ok ? opened : openCode(simulator, id, await exampleCode(EMPTY));
+}

@@ -1,0 +1,26 @@
+import { codeOf } from '../../../workers/core/model/scenario.ts';
+import type { Served } from '../../../workers/service/contract.ts';
+import { agreeTo } from './consent.ts';
+
+/**
+ * Follows the file of `netsplit serve FILE`. Whoever names a file there has agreed to its code.
+ * @param missing called when no server has the file, or the server has stopped
+ * @returns stops following
+ */
+export function followServed(id: string, take: (served: Served) => void, missing: () => void): () => void {
+  const events = new EventSource(id);
+  events.addEventListener('message', ({ data }: MessageEvent<string>) => {
+    const served: Served = JSON.parse(data);
+    const code = 'code' in served ? served.code : 'source' in served ? codeOf(served) : undefined;
+    if (code !== undefined) agreeTo(code);
+    take(served);
+  });
+  events.addEventListener('error', missing);
+  return () => events.close();
+}
+
+export async function servedNow(id: string): Promise<Served | null> {
+  let stop: (() => void) | undefined;
+  const first = new Promise<Served | null>((resolve) => (stop = followServed(id, resolve, () => resolve(null))));
+  return first.finally(() => stop?.());
+}
