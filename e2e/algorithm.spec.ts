@@ -125,6 +125,13 @@ test('errors stand at their line, and code with errors survives a reload', async
   await expect(page.getByRole('option', { name: /^setTimer/ })).toBeVisible();
 });
 
+test('the code of a built-in example can be edited', async ({ page }) => {
+  await page.goto('#/algorithm-bully');
+  await button(page, 'Edit the code').click();
+  await expect(editor(page)).toContainText("from 'netsplit'");
+  await expect(status(page)).toContainText('No errors');
+});
+
 test('a file with code is shown before it is even checked', async ({ page }) => {
   await page.goto('#/');
   const buffer = Buffer.from("throw new Error('it has run');");

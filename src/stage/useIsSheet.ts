@@ -1,4 +1,5 @@
 import { useStore } from 'zustand';
+import { codeOf } from '../../workers/core/model/scenario.ts';
 import type { Session, SessionState } from '../run/state/types.ts';
 import { useRuns } from '../run/state/runs.ts';
 
@@ -9,13 +10,13 @@ export function useIsSheet({ store }: Session): boolean {
 
 export const hasParts = ({ info }: SessionState): boolean => info.scenario.source?.document['parts'] !== undefined;
 
-export const hasCode = ({ info }: SessionState): boolean => info.codeLines !== undefined;
+export const hasCode = ({ info }: SessionState): boolean => codeOf(info.scenario) !== undefined;
 
 export const isWriting = (state: SessionState): boolean => state.writing ?? hasCode(state);
 
 /** The protocol of a built-in scenario that is written with the public interface, so that its code can be edited. */
 export function exampleIn({ info }: SessionState): string | undefined {
-  return info.texts && !info.codeLines ? info.scenario.processes.at(-1)?.protocol : undefined;
+  return info.texts && codeOf(info.scenario) === undefined ? info.scenario.processes.at(-1)?.protocol : undefined;
 }
 
 /** Whether the stage shows parts instead of nodes. A built-in scenario opens on its nodes, of which its texts speak. */
