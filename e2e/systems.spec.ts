@@ -10,7 +10,7 @@ test('a system names its busiest part, and follows one request through all parts
     'request of users',
     'call to lb',
     'call to cache',
-    'queue at db',
+    'call to db',
     'work at db',
     'message on orders',
   ]);
