@@ -27,6 +27,19 @@ test.each<[string, Written]>([
   ['users parts-nothing', { users: { is: 'clients' } }],
   ['users parts-fan-out', { users: { ...users, fanOut: 3 }, api }],
   ['api parts-setting', { users, api: { ...api, retries: 2 } }],
+  ['api parts-setting', { users, api: { ...api, rateBurst: 3 } }],
+  ['api parts-setting', { users, api: { is: 'balancer', weights: [9, 1], calls: ['web'] }, web: { ...api, count: 2 } }],
+  ['api parts-setting', { users, api: { is: 'balancer', slowStart: 1e9, calls: ['web'] }, web: api }],
+  ['api parts-setting', { users, api: { is: 'balancer', choices: 3, calls: ['web'] }, web: api }],
+  ['db parts-setting', { users, api: { ...api, calls: ['db'] }, db: { is: 'database', deadlines: true } }],
+  [
+    'api parts-setting',
+    {
+      users: { is: 'clients', publishes: ['bus'] },
+      bus: { is: 'mqtt' },
+      api: { ...api, rateLimit: 5, consumes: ['bus'] },
+    },
+  ],
   [
     'api parts-workers',
     {
@@ -41,6 +54,12 @@ test.each<[string, Written]>([
   ],
 ])('what cannot run or has no effect is said: %s', (remark, written) => {
   expect(remarksOn(written)).toEqual([remark]);
+});
+
+test('a deadline reaches a database through a balancer and a service that passes it on', () => {
+  const web = { ...api, deadlines: true, calls: ['db'] };
+  const db = { is: 'database', deadlines: true } as const;
+  expect(remarksOn({ users, api: { is: 'balancer', calls: ['web'] }, web, db })).toEqual([]);
 });
 
 test('a part stands to the right of those that send to it, also in a pipeline', () => {

@@ -1,5 +1,6 @@
 /** Why a system cannot run, and what its author should know of one that can. */
 import { brokerOf, consumedBy, publishedBy, slotsOf, usesRaft } from './brokers.ts';
+import { ineffective } from './ineffective.ts';
 import { partKinds, type Arrow } from './kinds.ts';
 import {
   endOf,
@@ -135,7 +136,7 @@ export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {
       ...remarkIf(fanOut > widest, part, 'fanOut', 'warning.parts-fan-out', { fanOut, instances: widest }),
       ...remarkIf(shares > 0 && shares !== calls, part, 'callShares', 'warning.parts-shares', { shares, calls }),
       ...unwritten(parts, part).flatMap((topic) => remarkIf(true, part, 'consumes', 'warning.parts-unread', { topic })),
-      ...ineffective(part, endsOf(parts, part, 'calls').flatMap(instancesOf).length).flatMap(([name, needs]) =>
+      ...ineffective(parts, part).flatMap(([name, needs]) =>
         remarkIf(true, part, name, 'warning.parts-setting', { name, needs }),
       ),
     ];
@@ -148,30 +149,4 @@ function unwritten(parts: readonly Part[], part: Part): readonly string[] {
   if (broker?.is !== 'kafka') return [];
   const written = parts.flatMap((other) => publishedBy(broker, other));
   return consumedBy(broker, part).filter((topic) => !written.includes(topic));
-}
-
-/** Settings that were given and change nothing, each with what it lacks. */
-function ineffective(part: Part, servers: number): readonly (readonly [name: string, needs: string])[] {
-  const calls = (part.calls ?? []).length;
-  const rules: readonly (readonly [names: readonly string[], needs: string, has: boolean])[] = [
-    [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking'], 'calls', calls > 0],
-    [['backOff', 'retryBudget'], 'retries', numberOf(part, 'retries') > 0],
-    [['ejectAfter'], 'ejectMost: 50%', servers * numberOf(part, 'ejectMost') >= 1],
-    [['breakerTime'], 'breaker', numberOf(part, 'breaker') > 0],
-    [['burst'], 'arrivals: bursty', settingOf(part, 'arrivals') === 'bursty'],
-    [
-      ['shape'],
-      'distribution: log-normal | pareto',
-      ['log-normal', 'pareto'].some((name) => name === settingOf(part, 'distribution')),
-    ],
-    [['group'], 'consumes', (part.consumes ?? []).length > 0],
-    [['replication', 'readFrom', 'failover'], 'count: 2', isReplicated(part)],
-  ];
-  return rules.flatMap(([names, needs, has]) =>
-    has
-      ? []
-      : names
-          .filter((name) => name in part.settings && part.settings[name] !== partKinds[part.is].settings[name]?.default)
-          .map((name) => [name, needs] as const),
-  );
 }

@@ -87,7 +87,7 @@ function whyOut({ draining }: BalancerConfig, { ready, starting }: BalancerState
 }
 
 /** Hashing knows no slow start, in Envoy either: with each instant it would be another ring, and keys would move. */
-const steady: readonly PolicyId[] = ['source-hash', 'ring-hash', 'maglev'];
+export const withoutSlowStart: readonly PolicyId[] = ['source-hash', 'ring-hash', 'maglev'];
 
 /**
  * Those that may be chosen. Mostly that is everybody as the balancer knows them: then nothing is copied, be there a
@@ -97,7 +97,7 @@ export function candidatesOf({ config, now }: Process, { servers, open }: Balanc
   const { requestsMax, slowStart, policy } = config;
   const some = open.length === servers.length ? servers : open.map((index) => servers[index]!);
   const free = requestsMax === 0 ? some : some.filter(({ active }) => active < requestsMax);
-  return slowStart === 0 || steady.includes(policy) ? free : free.map((known) => eased(config, now, known));
+  return slowStart === 0 || withoutSlowStart.includes(policy) ? free : free.map((known) => eased(config, now, known));
 }
 
 /** As it is in its slow start. */

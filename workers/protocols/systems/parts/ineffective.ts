@@ -1,0 +1,71 @@
+/** Settings of a part that were given and change nothing. */
+import { unweighted, withoutSlowStart } from '../../balancing/public.ts';
+import { partKinds } from './kinds.ts';
+import { endsOf, instancesOf, isReplicated, numberOf, settingOf, type Part } from './part.ts';
+
+/** These settings have an effect only if the part `has` what they need. */
+type Rule = readonly [names: readonly string[], needs: string, has: boolean];
+
+function callersOf(parts: readonly Part[], part: Part): readonly Part[] {
+  return parts.filter((other) => endsOf(parts, other, 'calls').includes(part));
+}
+
+/** Whether a call to this part can carry a deadline. A balancer passes on that of its caller. */
+function getsDeadline(parts: readonly Part[], part: Part): boolean {
+  const passesOn = (caller: Part): boolean => caller.is === 'balancer' || settingOf(caller, 'deadlines') === true;
+  const reached = new Set([part]);
+  for (const callee of reached) for (const caller of callersOf(parts, callee).filter(passesOn)) reached.add(caller);
+  return [...reached]
+    .flatMap((callee) => callersOf(parts, callee))
+    .some((caller) => caller.is !== 'balancer' && numberOf(caller, 'timeout') > 0);
+}
+
+function balancerRules(parts: readonly Part[], part: Part): readonly Rule[] {
+  const policy = settingOf(part, 'policy');
+  const servers = endsOf(parts, part, 'calls').flatMap(instancesOf).length;
+  const isWeighted = unweighted.every((id) => id !== policy);
+  const weights = new Set([settingOf(part, 'weights')].flat().filter((weight) => weight !== 0));
+  return [
+    [['weights'], 'policy: smooth-wrr', isWeighted || weights.size <= 1],
+    [['slowStart'], 'policy: smooth-wrr', isWeighted && withoutSlowStart.every((id) => id !== policy)],
+    [['choices'], 'policy: power-of-two', policy === 'power-of-two'],
+    [['unhealthyAfter', 'healthyAfter'], 'healthInterval', numberOf(part, 'healthInterval') > 0],
+    [['ejectAfter'], 'ejectMost: 50%', servers * numberOf(part, 'ejectMost') >= 1],
+    [['ejectTime', 'ejectMost'], 'ejectAfter', numberOf(part, 'ejectAfter') > 0],
+  ];
+}
+
+/** A message is never refused, and has no deadline. */
+function calleeRules(parts: readonly Part[], part: Part): readonly Rule[] {
+  const callers = callersOf(parts, part);
+  if (callers.length === 0) {
+    return [[['queueLimit', 'rateLimit', 'deadlines'], `calls: ${part.name}`, !part.consumes?.length]];
+  }
+  const caller = callers[0]!.is === 'balancer' ? (callersOf(parts, callers[0]!)[0] ?? callers[0]!) : callers[0]!;
+  return [[['deadlines'], `${caller.name}.timeout`, getsDeadline(parts, part)]];
+}
+
+function commonRules(part: Part): readonly Rule[] {
+  const hasCalls = (part.calls ?? []).length > 0;
+  const hasShape = ['log-normal', 'pareto'].some((name) => name === settingOf(part, 'distribution'));
+  return [
+    [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking', 'coalescing'], 'calls', hasCalls],
+    [['blocking'], 'async: false', settingOf(part, 'async') !== true],
+    [['backOff', 'retryBudget'], 'retries', numberOf(part, 'retries') > 0],
+    [['breakerTime'], 'breaker', numberOf(part, 'breaker') > 0],
+    [['rateBurst'], 'rateLimit', numberOf(part, 'rateLimit') > 0],
+    [['burst'], 'arrivals: bursty', settingOf(part, 'arrivals') === 'bursty'],
+    [['shape'], 'distribution: log-normal | pareto', hasShape],
+    [['group'], 'consumes', (part.consumes ?? []).length > 0],
+    [['replication', 'readFrom', 'failover'], 'count: 2', isReplicated(part)],
+  ];
+}
+
+/** Each such setting, with what it lacks. */
+export function ineffective(parts: readonly Part[], part: Part): readonly (readonly [name: string, needs: string])[] {
+  const isGiven = (name: string): boolean =>
+    name in part.settings && part.settings[name] !== partKinds[part.is].settings[name]?.default;
+  return [...commonRules(part), ...(part.is === 'balancer' ? balancerRules : calleeRules)(parts, part)].flatMap(
+    ([names, needs, has]) => (has ? [] : names.filter(isGiven).map((name) => [name, needs] as const)),
+  );
+}
