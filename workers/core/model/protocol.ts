@@ -239,6 +239,8 @@ export interface ProtocolEntry {
    * Ways to set the protocol up on any network. Without a placement, the protocol runs only in scenarios that name it.
    */
   readonly placements?: readonly Placement[];
+  /** Values that the short form gives in place of the real system's defaults, where those do not suit a short run. */
+  readonly shortDefaults?: JsonObject;
   /** The processes that this protocol needs below it, lowest first. The short form of a scenario adds them. */
   readonly lowerLayers?: (config: JsonObject, nodes: readonly NodeId[]) => readonly ProcessSpec[];
   /**

@@ -168,7 +168,8 @@ export function readRun(
   const placed = wanted.map((each) => (exact ? undefined : placedOf(reader, each, network, wanted.length === 1)));
   const specs = wanted.map(({ entry, on, config }, at): ProcessSpec => {
     const own = ownSpec(placed[at], entry);
-    return { protocol: entry.protocol.name, nodes: on ?? own?.nodes ?? 'all', config: { ...own?.config, ...config } };
+    const usual = { ...(!exact && entry.shortDefaults), ...own?.config };
+    return { protocol: entry.protocol.name, nodes: on ?? own?.nodes ?? 'all', config: { ...usual, ...config } };
   });
   const layered = exact ? specs : withLowerLayers(specs, wanted, network, registry);
   wanted.forEach(({ entry, path }, at) => {

@@ -31,6 +31,8 @@ export const kafkaDefinition = defineProtocol({
   headline: deliveryHeadline,
   keyMetric: 'consumerLag',
   bugs: kafkaBugs,
+  // By Kafka's defaults a new group waits 3 s, and then skips what was published in the meantime.
+  shortDefaults: { 'auto.offset.reset': 'earliest', 'group.initial.rebalance.delay.ms': 100 },
   lowerLayers: ({ brokers, controllers }, nodes) => {
     const voters = controllers.length > 0 ? controllers : brokers;
     const learners = brokers.filter((broker) => !voters.includes(broker));
