@@ -134,6 +134,7 @@ export const texts = {
   'system.setting.bindings': 'Bindings',
   'system.setting.messageBytes': 'Message size',
   'system.setting.electionTimeoutMin': 'Election timeout, least',
+  'system.setting.requestTimeout': 'Request timeout',
   'system.setting.electionTimeoutMax': 'Election timeout, most',
   'system.setting.heartbeatInterval': 'Heartbeat interval',
   'system.setting.preVote': 'Pre-vote',

@@ -132,6 +132,7 @@ export const texts = {
   'system.setting.bindings': '绑定',
   'system.setting.messageBytes': '消息大小',
   'system.setting.electionTimeoutMin': '选举超时下限',
+  'system.setting.requestTimeout': '请求超时',
   'system.setting.electionTimeoutMax': '选举超时上限',
   'system.setting.heartbeatInterval': '心跳间隔',
   'system.setting.preVote': '预投票',

@@ -84,6 +84,27 @@ test('instances are spread over regions', () => {
   expect(near.map(({ id }) => id)).toEqual(['etcd-1-etcd-4']);
 });
 
+test('a call to a distant Raft cluster takes one round trip, and is not sent again meanwhile', async () => {
+  const file = temporaryFile(
+    'far.yaml',
+    `parts:
+  users: { is: clients, rate: 10/s, requests: 30, start: 1s, calls: store, region: eu }
+  store: { is: raft, count: 1, region: us }
+links: { between: { latency: 200ms } }
+until: 8s`,
+  );
+  const { headline, metrics } = JSON.parse((await say(['run', file, '--json'])).out);
+  expect([metrics.requestsDone, metrics.operationRetries]).toEqual([30, 0]);
+  // The first calls also wait for the session.
+  expect(headline.delayP50Ms / 400).toBeCloseTo(1, 1);
+});
+
+test('Kafka under `run` loses nothing of its first seconds', async () => {
+  const file = temporaryFile('kafka.yaml', 'run: { kafka: { brokers: [a, b, c], producers: p, consumers: r } }');
+  const { headline } = JSON.parse((await say(['run', file, '--until', '5s', '--json'])).out);
+  expect(headline.reliability).toBe(1);
+});
+
 test('an event sets a part, and a later one sets it back, in whichever order they are listed', () => {
   const { interventions } = read(`${small}events:
   - { at: 2s, configure: api, set: { work: 10ms } }

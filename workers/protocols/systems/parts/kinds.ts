@@ -1,6 +1,6 @@
 /** The kinds of parts that a system is made of: what can be set of each, and which arrows may leave it. */
 import { picked, type Setting, type Settings } from '../../../core/model/setting.ts';
-import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { serviceSettings as service } from '../../balancing/public.ts';
 import { kafkaSettings, mqttSettings, rabbitmqSettings } from '../../brokers/public.ts';
 import { raftSettings } from '../../consensus/public.ts';
@@ -195,6 +195,8 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
         'preVote',
         'checkQuorum',
       ]),
+      /** After this time without an answer, a caller asks the next server. */
+      requestTimeout: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY },
     },
     arrows: {},
   },

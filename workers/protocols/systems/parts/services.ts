@@ -111,8 +111,7 @@ export function storeProcesses(parts: readonly Part[]): readonly ProcessSpec[] {
     const callers = parts.filter((other) => endsOf(parts, other, 'calls').includes(part)).flatMap(instancesOf);
     const raft = settingsFor(part, raftSettings);
     if (callers.length === 0) return [raftOn(servers, raft)];
-    // A client that gives up sooner than an election takes would ask each server in vain.
-    const store = { servers, keys: [], start: 0, timeout: numberOf(part, 'electionTimeoutMax') };
+    const store = { servers, keys: [], start: 0, timeout: numberOf(part, 'requestTimeout') };
     return [
       raftOn(servers, { ...raft, stateMachine: 'kv' }),
       { protocol: 'kv', nodes: [...servers, ...callers], config: store },

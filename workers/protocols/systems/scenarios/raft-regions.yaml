@@ -22,6 +22,7 @@ parts:
       electionTimeoutMin: 600ms,
       electionTimeoutMax: 1200ms,
       heartbeatInterval: 200ms,
+      requestTimeout: 1200ms,
     }
 links: { within: { latency: 1ms }, between: { latency: 80ms } }
 events: [{ at: 5s, crash: eu }]
