@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { OpenFileRequest, OpenRequest, Simulator } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { blankSheet, isSheet } from '../../stage/editor/sheet.ts';
+import { codeOf } from '../../../workers/core/model/scenario.ts';
 import { isOwnCode } from '../../run/code/addresses.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { Source, KeptRun } from '../../run/state/source.ts';
@@ -77,7 +78,11 @@ export function useSource(simulator: Simulator): Navigation & Found {
       go(to, { kind: 'file', request });
     },
     settle: (request) => go(hash, { kind: 'scenario', request }),
-    startAfresh: (scenario) => go(hash, sourceOf(hash, file.current) ?? { kind: 'scenario', request: { scenario } }),
+    startAfresh: (scenario) => {
+      // What was done to an algorithm's run goes, and its code stays.
+      const original = codeOf(scenario) === undefined ? sourceOf(hash, file.current) : null;
+      go(hash, original ?? { kind: 'scenario', request: { scenario } });
+    },
     goOn: (run) => {
       location.hash = run.hash;
       setPlace(({ number }) => ({ hash: run.hash, source: undefined, wanted: run, number }));

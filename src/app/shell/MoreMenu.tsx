@@ -155,7 +155,8 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
       icon: 'restart',
       onSelect: () => startAfresh(session.store.getState().info.scenario),
     },
-    ...(drawable
+    // A drawing runs only protocols that can be placed on it, which an algorithm is not.
+    ...(drawable && !session.store.getState().info.texts
       ? [{ id: 'redraw', name: text('app.redraw'), icon: 'plus', onSelect: () => drawOn(session) } as const]
       : []),
     { id: 'settings', name: text('parameters.title'), icon: 'pen', onSelect: () => ask('settings') },
