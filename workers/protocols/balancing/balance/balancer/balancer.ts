@@ -190,7 +190,7 @@ function settled(
 function answered(
   self: Process,
   state: BalancerState,
-  { stream, status, queue, server, client, request }: Extract<Message, { kind: 'Response' }>,
+  { stream, status, queue, server, client, request, bytes }: Extract<Message, { kind: 'Response' }>,
 ): BalancerState {
   const underway = tableGet(state.underway, keyOf(stream));
   // Stream numbers begin again after a restart, so an old response may carry the number of a new request.
@@ -214,7 +214,7 @@ function answered(
   const isError = status >= 500 && !self.bug('errors-ignored');
   const after = judged(self, settled(self, state, underway, known), underway.server, isError);
   armTimeout(self, after);
-  if (status === 200) return reply(self, after, underway, status, server, queue);
+  if (status === 200) return reply(self, after, { ...underway, answer: bytes }, status, server, queue);
   return failedAt(self, after, underway, status, queue);
 }
 

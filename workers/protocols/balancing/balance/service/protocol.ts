@@ -43,7 +43,7 @@ function toldAtBalancer(self: Process, state: BalancerState, layer: string, data
 
 export const service: Protocol<Config, State, Message, Timer, Request> = {
   name: 'service',
-  behaviour: 1,
+  behaviour: 2,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: () => 0,
   size: sizeOf,
