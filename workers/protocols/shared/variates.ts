@@ -61,7 +61,7 @@ function normal(draws: Draws): number {
 }
 
 /** With α = 1 or less a Pareto distribution has no mean; whoever asks for one gets the heaviest tail that has. */
-const ALPHA_MIN = 1.01;
+export const ALPHA_MIN = 1.01;
 
 /** A quantity of this distribution and mean; at least 1 where the mean is not 0. */
 export function variate(distribution: Distribution, mean: Nanoseconds, shape: number, draws: Draws): Nanoseconds {

@@ -1,6 +1,6 @@
 import { picked, type Requests, type Settings } from '../../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { distributions } from '../../../shared/variates.ts';
+import { ALPHA_MIN, distributions } from '../../../shared/variates.ts';
 import { balancerSettings, balanceSettings } from '../settings.ts';
 
 const HOUR = 3600 * SECOND;
@@ -57,7 +57,13 @@ export const serviceSettings = {
   /** The mean time of work for a request. `shape` is σ of a log-normal, and α of a Pareto distribution. */
   work: { type: 'duration', default: 10 * MILLISECOND, maximum: HOUR },
   distribution: { type: 'text', choices: distributions, default: 'exponential' },
-  shape: { type: 'number', default: 2, minimum: 0.01, maximum: 20 },
+  shape: {
+    type: 'number',
+    default: 2,
+    minimum: 0.01,
+    maximum: 20,
+    bounds: ({ distribution }) => (distribution === 'pareto' ? { minimum: ALPHA_MIN, because: 'distribution' } : null),
+  },
   /** Requests that may wait for a worker; more are refused (503). */
   queueLimit: { type: 'integer', default: 10_000, minimum: 0, maximum: MANY },
   discipline: { type: 'text', choices: ['FIFO', 'LIFO'], default: 'FIFO', fixed: true },
