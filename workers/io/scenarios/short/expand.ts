@@ -6,7 +6,7 @@ import { SCENARIO_VERSION, type Scenario } from '../../../core/model/scenario.ts
 import type { Settings } from '../../../core/model/setting.ts';
 import { SECOND, writeDuration } from '../../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import type { Part } from '../../../protocols/systems/parts/part.ts';
+import { numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { InputError } from '../../text/input-error.ts';
 import { json, validated } from '../../text/validate.ts';
 import { bugsOf, checkIntervention, namesOf, readScenario } from '../scenario.ts';
@@ -56,6 +56,7 @@ export const SHORT_KEYS = [...OTHER_KEYS, ...Object.keys(plainKeys)];
 const NODES_USUAL = 5;
 /** How long a run goes on after its last event, unless `until` says otherwise. */
 const AFTER_LAST_EVENT = 5 * SECOND;
+const TIMEOUT_AWAITED_MAX = 60 * SECOND;
 
 export type Expanded = {
   readonly scenario: Scenario;
@@ -207,6 +208,14 @@ function horizonAfter(times: readonly number[], usual: number = plainKeys.until.
   return last < usual ? usual : last + AFTER_LAST_EVENT;
 }
 
+/** A request that hangs after an event counts as failed only at its timeout, so the run lasts until then. */
+function horizonOfSystem(events: readonly number[], parts: readonly Part[]): number {
+  const callers = parts.filter(({ is, calls }) => is === 'clients' && calls?.length);
+  if (events.length === 0 || callers.length === 0) return 0;
+  const timeout = Math.min(TIMEOUT_AWAITED_MAX, Math.max(...callers.map((part) => numberOf(part, 'timeout'))));
+  return events.reduce((latest, time) => Math.max(latest, time), 0) + timeout + AFTER_LAST_EVENT;
+}
+
 function aboutParts(system: System | undefined, names: Names): Omit<Expanded, 'scenario'> {
   const { parts = [], nodes = [], warnings = [] } = system ?? {};
   return {
@@ -247,7 +256,11 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const given = document['workload'];
   const workload =
     given === undefined ? (running.workload ?? []) : [...(system?.workload ?? []), ...readWorkload(given, context)];
-  const times = [...events.map(([{ at }]) => at.time), ...workload.map(({ time }) => time)];
+  const times = events.map(([{ at }]) => at.time);
+  const usualHorizon = Math.max(
+    horizonAfter([...times, ...workload.map(({ time }) => time)], running.horizon),
+    horizonOfSystem(times, system?.parts ?? []),
+  );
   const draft: Scenario = {
     version: SCENARIO_VERSION,
     id: idOf(text.en.title),
@@ -261,7 +274,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
     interventions: events.map(([intervention]) => intervention),
     bugs: [],
     ttl: plainKeys.ttl.default,
-    horizon: typeof plain['until'] === 'number' ? plain['until'] : horizonAfter(times, running.horizon),
+    horizon: typeof plain['until'] === 'number' ? plain['until'] : usualHorizon,
     opening: { time: 0, speed: running.speed ?? 'even', ...opening },
     ...picked(plain, ['id', 'family', 'seed', 'ttl']),
     ...picked(document, ['allows']),

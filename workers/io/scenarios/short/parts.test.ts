@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { say, temporaryFile } from '../../../cli/testing/terminal.ts';
-import { MILLISECOND } from '../../../core/model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { catalog, registry } from '../../../protocols/registry.ts';
 import { createSimulator } from '../../../service/simulator.ts';
 import { recordedScenario } from '../../recordings/recording.ts';
@@ -103,6 +103,28 @@ test('Kafka under `run` loses nothing of its first seconds', async () => {
   const file = temporaryFile('kafka.yaml', 'run: { kafka: { brokers: [a, b, c], producers: p, consumers: r } }');
   const { headline } = JSON.parse((await say(['run', file, '--until', '5s', '--json'])).out);
   expect(headline.reliability).toBe(1);
+});
+
+test('a balancer passes the whole response on', async () => {
+  const file = temporaryFile(
+    'large.yaml',
+    `parts:
+  users: { is: clients, requests: 1, calls: lb }
+  lb: { is: balancer, calls: api }
+  api: { is: service, work: 0, responseBytes: 100kB }
+links: { pairs: [{ ends: [users, lb], bandwidth: 10Mbit/s }] }`,
+  );
+  const { headline } = JSON.parse((await say(['run', file, '--json'])).out);
+  expect(headline.delayMeanMs).toBeGreaterThan(80);
+});
+
+test('a system runs until the requests that hang after its last event have timed out', () => {
+  const cut = `${small}events: [{ at: 3s, partition: api }]`;
+  expect([small, cut].map((text) => read(text).horizon / SECOND)).toEqual([10, 3 + 10 + 5]);
+});
+
+test('a Pareto distribution without a mean is refused', () => {
+  expect(() => read(small.replace('count: 2', 'distribution: pareto, shape: 0.5'))).toThrow(/at least 1.01/);
 });
 
 test('an event sets a part, and a later one sets it back, in whichever order they are listed', () => {
