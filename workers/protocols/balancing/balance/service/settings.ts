@@ -31,9 +31,9 @@ function withoutControls<S extends Settings>(settings: S): S {
     .sort()
     .map((name) => {
       const { live: _live, ...setting } = settings[name]!;
-      return [name, setting];
+      return [name, setting] as const;
     });
-  return Object.fromEntries(entries) as S;
+  return { ...settings, ...Object.fromEntries(entries) };
 }
 
 /** One process is one instance of a part. A balancer reads the settings of `balance`, and none of the others. */
