@@ -52,8 +52,8 @@ test('the licences of the packages in the page and in its worker go with it, eac
 /** Bytes of script before the first picture, gzip, the worker included. README.md states these. */
 const FIRST_SCREEN_MAX = 300_000;
 const ANY_SCENARIO_MAX = 440_000;
-/** A whole system is kept in the short form, which loads all protocols. */
-const SYSTEM_MAX = 800_000;
+/** Whole systems and textbook algorithms are kept in the short form, which loads all protocols. */
+const SHORT_FORM_MAX = 800_000;
 
 /** The progress bar loads only on a slow machine. */
 const AFTER_THE_PICTURE = /\/(deferred-ui|land|ProgressBar)-/;
@@ -95,9 +95,8 @@ test('no scenario asks for more script ahead of its first picture than its limit
     bytes: own.reduce((sum, at) => sum + sizes[at]!, ofPage),
   }));
   expect(totals.length).toBeGreaterThan(100);
-  expect(totals.filter(({ id, bytes }) => bytes > (id.startsWith('system-') ? SYSTEM_MAX : ANY_SCENARIO_MAX))).toEqual(
-    [],
-  );
+  const limitOf = (id: string): number => (/^(system|algorithm)-/.test(id) ? SHORT_FORM_MAX : ANY_SCENARIO_MAX);
+  expect(totals.filter(({ id, bytes }) => bytes > limitOf(id))).toEqual([]);
 });
 
 test('there is something to read before the script has come', async ({ page }) => {

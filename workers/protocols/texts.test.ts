@@ -23,7 +23,9 @@ const slotsOf = (template: string): string[] =>
 const plain = (template: string): string => template.replace(/<\/?[nhvb]>/g, '');
 /** A plural's forms are one text: Chinese has one form only. */
 const oneText = (key: string): string => key.replace(/_(one|other)$/, '');
-const has = (key: string): boolean => key in english || `${key}_other` in english;
+/** An algorithm in code has its texts in its definition. */
+const inDefinitions = new Set(registry.flatMap(({ texts }) => Object.keys(texts?.en ?? {})));
+const has = (key: string): boolean => key in english || `${key}_other` in english || inDefinitions.has(key);
 
 describe('the notes of all protocols', () => {
   const notes = registry.flatMap(({ view }) => Object.entries(view.notes));
@@ -140,8 +142,7 @@ describe('there are words for', () => {
       ...Object.keys(view.roles ?? {}).map((role) => `role.${role}`),
       ...(view.asks ?? []).flatMap(({ id, fields }) => [`ask.${id}`, ...fields.map(({ name }) => `ask.field.${name}`)]),
     ]);
-    const inDefinitions = new Set(registry.flatMap(({ texts }) => Object.keys(texts?.zh ?? {})));
-    expect(keys.filter((key) => !has(key) && !inDefinitions.has(key))).toEqual([]);
+    expect(keys.filter((key) => !has(key))).toEqual([]);
   });
 
   test('every parameter of a scenario: a setting in a group is called by its name, any other also by its protocol', () => {

@@ -135,10 +135,11 @@ export type Running = Partial<Omit<Placed, 'processes' | 'parameters'>> & {
   readonly warnings: readonly ProtocolWarning[];
 };
 
-/** A parameter `PROTOCOL.SETTING` for each setting that is given, and for those that the placement offers. */
+/** A parameter `PROTOCOL.SETTING` for each setting that is given, that the placement offers, or that code declares. */
 function draftsOf({ name, entry, config }: Wanted, placed: Placed | undefined): readonly ParameterDraft[] {
   const offered = (placed?.parameters ?? []).flatMap(({ sets }) => sets.map((set) => set.config));
-  return [...new Set([...offered, ...Object.keys(config)])].map((key) => ({
+  const declared = entry.code ? Object.keys(entry.settings) : [];
+  return [...new Set([...offered, ...declared, ...Object.keys(config)])].map((key) => ({
     name: pathName([name, key]),
     sets: [{ protocol: entry.protocol.name, config: key }],
   }));

@@ -27,7 +27,8 @@ export default defineProtocol<State, Message>({
   start(self, _config, disk) {
     self.setTimer('change', (50 + self.random(100)) * MILLISECOND);
     self.setTimer('gossip', (50 + self.random(150)) * MILLISECOND, true);
-    return disk ?? { plus: {}, minus: {}, own: 0, changes: 0 };
+    const zeros = Object.fromEntries(self.peers.map((node) => [node, 0]));
+    return disk ?? { plus: zeros, minus: zeros, own: 0, changes: 0 };
   },
   expire(self, state, timer) {
     if (timer === 'gossip') gossip(self, { kind: 'State', plus: state.plus, minus: state.minus });
