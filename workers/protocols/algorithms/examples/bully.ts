@@ -2,7 +2,7 @@
 import { defineProtocol, type Self } from '../own/interface.ts';
 
 type State = { readonly id: string; readonly leader: string | null; readonly electing: boolean };
-type Message = 'Election' | 'Answer' | 'Coordinator' | 'Alive';
+type Message = 'Election' | 'Answer' | 'Coordinator' | 'Heartbeat';
 
 const rank = ({ peers }: Self, id: string): number => peers.indexOf(id);
 
@@ -14,7 +14,7 @@ function elect(self: Self<Message>): State {
 }
 
 function tellOthers(self: Self<Message>, message: Message): void {
-  for (const peer of self.peers) if (peer !== self.id) self.send(peer, message, undefined, message === 'Alive');
+  for (const peer of self.peers) if (peer !== self.id) self.send(peer, message, undefined, message === 'Heartbeat');
 }
 
 export default defineProtocol<State, Message>({
@@ -36,7 +36,7 @@ export default defineProtocol<State, Message>({
   expire(self, state, timer) {
     if (timer === 'silence') return elect(self);
     if (timer === 'answers') self.note('won');
-    tellOthers(self, timer === 'answers' ? 'Coordinator' : 'Alive');
+    tellOthers(self, timer === 'answers' ? 'Coordinator' : 'Heartbeat');
     self.setTimer('heartbeat', self.config['timeout'], true);
     return { ...state, leader: self.id, electing: false };
   },

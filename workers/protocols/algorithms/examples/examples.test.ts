@@ -108,9 +108,7 @@ test('both sliding windows deliver everything, and selective repeat needs fewer 
   const [back, selective] = ['go-back-n', 'selective-repeat'].map((name) =>
     seeds.map((seed) => example(name, { seed })),
   );
-  expect([...back!, ...selective!].map(({ state }) => state('receiver')['delivered'].length)).toEqual(
-    Array(16).fill(16),
-  );
+  expect([...back!, ...selective!].map(({ state }) => state('B')['delivered'].length)).toEqual(Array(16).fill(16));
   expect(selective!.flatMap(({ messages }) => messages).length).toBeLessThan(
     back!.flatMap(({ messages }) => messages).length,
   );

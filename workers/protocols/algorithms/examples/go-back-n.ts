@@ -70,7 +70,10 @@ export default defineProtocol<State, Message>({
       en: 'Set the window to 8. Compare the messages sent with those of selective repeat.',
       zh: '把窗口设为 8，再和选择重传比较发送的消息数。',
     },
-    nodes: ['sender', 'receiver'],
+    nodes: [
+      { id: 'A', drawn: { x: 0, y: 0 } },
+      { id: 'B', drawn: { x: 500, y: 0 } },
+    ],
     links: { latency: '50ms', loss: '15%' },
     until: '60s',
   },

@@ -9,7 +9,7 @@ type State = {
   readonly prepared: boolean;
   readonly committed: boolean;
 };
-type Message = { readonly kind: 'PrePrepare' | Vote['kind']; readonly value: string };
+type Message = { readonly kind: 'Pre-prepare' | Vote['kind']; readonly value: string };
 
 /** The liar tells the first half of the nodes A and the second half B, and votes for what it has told each. */
 function lie(self: Self<Message>, kinds: readonly Message['kind'][]): void {
@@ -42,13 +42,13 @@ export default defineProtocol<State, Message>({
   settings: { liar: 'n1' },
   start(self, { liar }) {
     const [lies, isPrimary] = [self.id === liar, self.id === self.peers[0]];
-    if (lies) lie(self, [isPrimary ? 'PrePrepare' : 'Prepare', 'Commit']);
-    else if (isPrimary) tellAll(self, { kind: 'PrePrepare', value: 'A' });
+    if (lies) lie(self, [isPrimary ? 'Pre-prepare' : 'Prepare', 'Commit']);
+    else if (isPrimary) tellAll(self, { kind: 'Pre-prepare', value: 'A' });
     return { lies, value: null, votes: [], prepared: false, committed: false };
   },
   receive(self, state, from, { kind, value }) {
     if (state.lies) return state;
-    if (kind !== 'PrePrepare') return advanced(self, { ...state, votes: [...state.votes, { kind, from, value }] });
+    if (kind !== 'Pre-prepare') return advanced(self, { ...state, votes: [...state.votes, { kind, from, value }] });
     if (state.value !== null || from !== self.peers[0]) return state;
     if (from !== self.id) tellAll(self, { kind: 'Prepare', value });
     return advanced(self, { ...state, value, votes: [...state.votes, { kind: 'Prepare', from, value }] });

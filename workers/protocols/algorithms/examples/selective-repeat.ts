@@ -87,7 +87,10 @@ export default defineProtocol<State, Message>({
       en: 'Drop the first packet of a window. What waits at the receiver?',
       zh: '丢掉窗口里的第一个分组。接收方缓存了哪些分组？',
     },
-    nodes: ['sender', 'receiver'],
+    nodes: [
+      { id: 'A', drawn: { x: 0, y: 0 } },
+      { id: 'B', drawn: { x: 500, y: 0 } },
+    ],
     links: { latency: '50ms', loss: '15%' },
     until: '60s',
   },
