@@ -1,4 +1,4 @@
-// /usr/bin/env node
+#!/usr/bin/env node
 // In a checkout the command line and the page are built when their sources changed; an installed package brings both
 // along.
 import { existsSync } from 'node:fs';

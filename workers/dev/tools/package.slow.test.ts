@@ -38,6 +38,10 @@ test('it brings no other package, but the licences of those that are bundled', (
   expect(readFileSync(path.join(installed, 'netsplit/dist/licenses.md'), 'utf8')).toContain('## react');
 });
 
+test('npm starts it as the command netsplit', () => {
+  expect(npm(folder, 'exec', '--offline', '--', 'netsplit', '--version')).toMatch(/\d+\.\d+\.\d+/);
+});
+
 test('it runs a scenario, and writes the tape where it was started', () => {
   expect(netsplit('run', 'raft-chaos', '--events', '200', '--tape', 'tape.jsonl')).toMatchObject({
     status: 0,
