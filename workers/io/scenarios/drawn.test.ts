@@ -92,14 +92,20 @@ describe.each(offersOf(registry))('$what', ({ what, least, roles }) => {
   });
 });
 
-test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))(
-  '%s can be copied and lose any node',
-  (_id, scenario) => {
-    for (const { id } of scenario.topology.nodes.slice(0, 3)) {
-      expect(() => drawn(scenario, { kind: 'remove-node', node: id }, registry)).not.toThrow();
-    }
-  },
-);
+test('a system loses an instance only by the count of its part', () => {
+  const system = builtinScenarios.find(({ id }) => id === 'system-raft-regions')!;
+  expect(() => drawn(system, { kind: 'remove-node', node: 'store-1' }, registry)).toThrow(
+    /lower the count of that part/,
+  );
+});
+
+test.each(
+  builtinScenarios.filter(({ family }) => family !== 'system').map((scenario) => [scenario.id, scenario] as const),
+)('%s can be copied and lose any node', (_id, scenario) => {
+  for (const { id } of scenario.topology.nodes.slice(0, 3)) {
+    expect(() => drawn(scenario, { kind: 'remove-node', node: id }, registry)).not.toThrow();
+  }
+});
 
 test('a node that is drawn into a built-in cluster becomes a voter of it', () => {
   const election = builtinScenarios.find(({ id }) => id === 'raft-election')!;

@@ -17,6 +17,10 @@ import { isSame } from '../text/canonical.ts';
  */
 export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
   if (drawing.kind === 'source') return stillDrawn(withSource(scenario, drawing.source, registry), scenario, registry);
+  // The callers of a part know its instances, and a call to none would have no meaning.
+  if (drawing.kind === 'remove-node' && scenario.source?.document['parts'] !== undefined) {
+    throw new InputError('scenario.instance-of-part', { found: shown(drawing.node) });
+  }
   // The short form does not describe what is drawn over it.
   const { source: _outdated, ...full } = scenario;
   const after = place(redrawn(full, drawing, registry), scenario, registry);

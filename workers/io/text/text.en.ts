@@ -539,6 +539,8 @@ const plain = {
 
   'scenario.unknown': 'There is no built-in scenario {id}.',
   'scenario.version': 'version is {found}; this program reads version {expected}.',
+  'scenario.instance-of-part':
+    '{found} belongs to a part of a system: crash it, lower the count of that part, or remove the part.',
   'scenario.duplicate': '{path} is {found}, which is already taken; each needs its own.',
   'scenario.reference': '{path} is {found}, and the scenario has no such thing.',
   'scenario.reference-nearest': '{path} is {found}, and the scenario has no such thing (did you mean {nearest}?).',

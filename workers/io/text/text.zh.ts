@@ -460,6 +460,7 @@ const plain: Plain = {
 
   'scenario.unknown': '没有内置场景 {id}。',
   'scenario.version': 'version 字段是 {found}，这个程序只能读取版本 {expected}。',
+  'scenario.instance-of-part': '{found} 是系统中某个组件的实例：可以让它崩溃、减少该组件的数量，或者删除整个组件。',
   'scenario.duplicate': '{path} 是 {found}，它已被使用；每一项都必须不同。',
   'scenario.reference': '{path} 是 {found}，但场景里没有这一项。',
   'scenario.reference-nearest': '{path} 是 {found}，但场景里没有这一项（你是想写 {nearest} 吗？）。',

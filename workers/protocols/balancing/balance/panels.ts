@@ -4,7 +4,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { LaneChoice, RequestQueue, View } from '../../../core/model/presentation/view.ts';
-import { unweighted } from '../policies/policies.ts';
+import { unweighted } from '../policies/policy.ts';
 import { hashPanels } from './panels-hash.ts';
 import { memoryFields } from './panels-memory.ts';
 import { lengthOf } from './server.ts';

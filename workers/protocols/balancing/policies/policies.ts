@@ -37,9 +37,6 @@ export const policies: readonly Policy[] = [
 /** Those that take turns: who is next does not depend on the request. */
 export const inTurn: readonly PolicyId[] = ['round-robin', 'wrr', 'interleaved-wrr', 'smooth-wrr', 'edf'];
 
-/** The policies that treat all weights above 0 alike. */
-export const unweighted: readonly PolicyId[] = ['round-robin', 'random', 'peak-ewma', 'shortest-queue'];
-
 /** @throws Error for a policy that does not exist */
 export function policyOf(id: PolicyId): Policy {
   const found = policies.find((policy) => policy.id === id);

@@ -25,6 +25,12 @@ export const policyIds = [
 
 export type PolicyId = (typeof policyIds)[number];
 
+/** The policies that treat all weights above 0 alike. */
+export const unweighted: readonly PolicyId[] = ['round-robin', 'random', 'peak-ewma', 'shortest-queue'];
+
+/** Hashing knows no slow start, in Envoy either: with each instant it would be another ring, and keys would move. */
+export const withoutSlowStart: readonly PolicyId[] = ['source-hash', 'ring-hash', 'maglev'];
+
 /** What a policy sees of a server that may be chosen. `index` is its place among all servers, from 0. */
 export type Candidate = {
   readonly index: number;

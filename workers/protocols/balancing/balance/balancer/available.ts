@@ -2,7 +2,7 @@
 import type { Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { LaneChoice } from '../../../../core/model/presentation/view.ts';
-import type { Candidate, PolicyId } from '../../policies/policy.ts';
+import { withoutSlowStart, type Candidate } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { isSame } from '../../../../core/util/counts.ts';
 import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
@@ -85,9 +85,6 @@ function whyOut({ draining }: BalancerConfig, { ready, starting }: BalancerState
   if (isEjected(known)) return 'ejected';
   return healthy ? null : 'down';
 }
-
-/** Hashing knows no slow start, in Envoy either: with each instant it would be another ring, and keys would move. */
-export const withoutSlowStart: readonly PolicyId[] = ['source-hash', 'ring-hash', 'maglev'];
 
 /**
  * Those that may be chosen. Mostly that is everybody as the balancer knows them: then nothing is copied, be there a
