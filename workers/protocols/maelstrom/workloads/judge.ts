@@ -1,0 +1,89 @@
+/** The verdict on a history: the workload's check, and what Maelstrom asks of every test. */
+import { shown } from '../../../core/util/shown.ts';
+import { flawOf, outcomeOf } from './answers.ts';
+import type { Checked, Finding, Judged, Operation, Outcome, Validity, Workload, WorkloadOptions } from './workload.ts';
+
+export type Verdict = Checked & {
+  /** As Maelstrom judges. */
+  readonly valid: Validity;
+  /** With the stricter findings too. */
+  readonly strictlyValid: Validity;
+  /** Of the operations that Maelstrom counts. */
+  readonly counts: { readonly [outcome in Outcome | 'all']: number };
+};
+
+/** Findings come in this order: Maelstrom's before the stricter ones, failures before doubts, early before late. */
+export function judge(workload: Workload, operations: readonly Operation[], options: WorkloadOptions): Verdict {
+  const history = operations
+    .filter(({ phase }) => phase !== 'setup')
+    .map((operation): Judged => {
+      const { client, node, phase, request, answer, invoked, returned } = operation;
+      return { client, node, phase, request, answer, invoked, returned, outcome: outcomeOf(workload, request, answer) };
+    });
+  const counted = history.filter(({ phase }) => phase !== 'follow-up');
+  const count = (wanted: Outcome): number => counted.filter(({ outcome }) => outcome === wanted).length;
+  const counts = { all: counted.length, ok: count('ok'), fail: count('fail'), info: count('info') };
+  const checked = workload.check(history, options);
+  const findings = [
+    ...checked.findings,
+    ...neverSucceeded(counted),
+    ...unavailable(counted, counts.ok, options.availability),
+    ...unansweredFinals(history),
+    ...history.flatMap((operation) => malformed(workload, operation)),
+  ].sort((a, b) => rankOf(a) - rankOf(b) || placeOf(a) - placeOf(b));
+  const valid = validityOf(findings.filter(({ isStricter }) => !isStricter));
+  return { ...checked, findings, valid, strictlyValid: validityOf(findings), counts };
+}
+
+const rankOf = ({ isStricter, valid }: Finding): number => (isStricter ? 2 : 0) + (valid === false ? 0 : 1);
+
+function placeOf({ operations }: Finding): number {
+  const last = operations.at(-1);
+  return last ? (last.returned ?? last.invoked).event : Number.MAX_SAFE_INTEGER;
+}
+
+function validityOf(findings: readonly Finding[]): Validity {
+  if (findings.length === 0) return true;
+  return findings.some(({ valid }) => valid === false) ? false : 'unknown';
+}
+
+function neverSucceeded(history: readonly Judged[]): readonly Finding[] {
+  const types = [...new Set(history.map(({ request }) => request.type))];
+  return types.flatMap((type): readonly Finding[] => {
+    const all = history.filter(({ request }) => request.type === type);
+    if (all.some(({ outcome }) => outcome === 'ok')) return [];
+    const args = { type, count: all.length };
+    return [{ key: 'maelstrom.finding.never-succeeded', args, operations: all.slice(0, 1), valid: false }];
+  });
+}
+
+function unavailable(history: readonly Judged[], ok: number, wanted: number | null): readonly Finding[] {
+  const first = history.find(({ outcome }) => outcome !== 'ok');
+  if (wanted === null || !first || ok / history.length >= wanted) return [];
+  const args = { ok, all: history.length, percent: Math.round(wanted * 1e6) / 1e4, node: first.node };
+  return [{ key: 'maelstrom.finding.unavailable', args, operations: [first], valid: false }];
+}
+
+/** Maelstrom calls a counter valid of which no final read was answered. */
+function unansweredFinals(history: readonly Judged[]): readonly Finding[] {
+  const finals = history.filter(({ phase }) => phase === 'final');
+  const answered = new Set(finals.filter(({ outcome }) => outcome === 'ok').map(({ node }) => node));
+  const silent = new Map(finals.filter(({ node }) => !answered.has(node)).map((final) => [final.node, final]));
+  return [...silent].map(([node, final]) => ({
+    key: 'maelstrom.finding.final-unanswered',
+    args: { node },
+    operations: [final],
+    valid: 'unknown',
+    isStricter: true,
+  }));
+}
+
+/** Maelstrom logs a malformed answer, and takes its operation for one that timed out. */
+function malformed(workload: Workload, operation: Judged): readonly Finding[] {
+  const { node, request, answer, outcome } = operation;
+  const flaw = outcome === 'info' && answer && answer['type'] !== 'error' && flawOf(workload, request, answer);
+  if (!flaw) return [];
+  const args = { node, type: request.type, field: flaw.field, value: shown(answer[flaw.field]) };
+  const key = `maelstrom.finding.answer-${flaw.kind}` as const;
+  return [{ key, args, operations: [operation], valid: false, isStricter: true }];
+}
