@@ -21,4 +21,38 @@ export const texts = {
   'maelstrom.finding.not-linearizable':
     'Key {key} is not linearizable: a {type} on {node} found {found}, where the longest valid order has {value}.',
   'maelstrom.finding.search-ended': 'The search for a valid order of the operations on key {key} reached its limit.',
+  'maelstrom.finding.offset-twice':
+    'Offset {offset} of key {key} holds two messages: {otherMessage}, and on {node} {message}.',
+  'maelstrom.finding.message-twice':
+    'Message {message} of key {key} has two offsets: {otherOffset}, and on {node} {offset}.',
+  'maelstrom.finding.failed-send-polled':
+    'A poll of {node} returned message {message} of key {key}, whose send had failed.',
+  'maelstrom.finding.never-sent': 'A poll of {node} returned message {message} of key {key}, which no client had sent.',
+  'maelstrom.finding.message-lost':
+    'Message {message} of key {key} is lost: it was acknowledged at offset {offset}, and polls of {node} went past it.',
+  'maelstrom.finding.message-unseen':
+    'Message {message} of key {key} was acknowledged at offset {offset}, and no poll ever returned it.',
+  'maelstrom.finding.send-goes-back':
+    '{node} gave a send to key {key} offset {offset}, after the same client had been given {otherOffset}.',
+  'maelstrom.finding.poll-goes-back': 'A poll of {node} goes back on key {key}: offset {offset} follows {otherOffset}.',
+  'maelstrom.finding.poll-skips':
+    'A poll of {node} skips offset {skipped} of key {key}: {offset} follows {otherOffset}.',
+  'maelstrom.finding.never-written': 'A transaction on {node} read {other} from key {key}, which nobody had written.',
+  'maelstrom.finding.duplicate-elements':
+    'Duplicate elements: a transaction on {node} read {value} from key {key}, with {other} twice.',
+  'maelstrom.finding.G1a':
+    'Aborted read (G1a): a transaction on {node} read {other} from key {key}, written by one that failed.',
+  'maelstrom.finding.G1b':
+    'Intermediate read (G1b): a transaction on {node} read {value} from key {key}, but the writer of {other} wrote that key again.',
+  'maelstrom.finding.future-read':
+    'Future read: a transaction on {node} read {other} from key {key} before it wrote that value itself.',
+  'maelstrom.finding.internal':
+    'Internal anomaly: a transaction on {node} read {value} from key {key}, against its own earlier steps.',
+  'maelstrom.finding.incompatible-order':
+    'Incompatible order: key {key} was read as {other}, and on {node} as {value}. Neither is a prefix of the other.',
+  'maelstrom.finding.lost-update':
+    'Lost update: two transactions both read {value} from key {key} and then wrote that key, the second on {node}.',
+  'maelstrom.finding.cycle':
+    '{anomaly}: each of these transactions must come before the next, which no order allows: {cycle}.',
+  'maelstrom.finding.other-steps': '{node} was sent the transaction {sent}, and answered with other steps: {got}.',
 };

@@ -19,4 +19,31 @@ export const texts = {
   'maelstrom.finding.not-linearizable':
     '键 {key} 不满足线性一致性：{node} 上的一次 {type} 看到 {found}，而按最长的合法顺序，此时应为 {value}。',
   'maelstrom.finding.search-ended': '为键 {key} 上的操作搜索合法顺序时达到了上限。',
+  'maelstrom.finding.offset-twice':
+    '键 {key} 的偏移量 {offset} 上有两条消息：{otherMessage}，以及 {node} 上的 {message}。',
+  'maelstrom.finding.message-twice':
+    '键 {key} 的消息 {message} 有两个偏移量：{otherOffset}，以及 {node} 上的 {offset}。',
+  'maelstrom.finding.failed-send-polled': '从 {node} 拉取到了键 {key} 的消息 {message}，而这条消息的发送已经失败。',
+  'maelstrom.finding.never-sent': '从 {node} 拉取到了键 {key} 的消息 {message}，但没有客户端发送过它。',
+  'maelstrom.finding.message-lost':
+    '键 {key} 的消息 {message} 丢失了：它已在偏移量 {offset} 得到确认，从 {node} 拉取时却被越过。',
+  'maelstrom.finding.message-unseen': '键 {key} 的消息 {message} 已在偏移量 {offset} 得到确认，却始终没有被拉取到。',
+  'maelstrom.finding.send-goes-back':
+    '{node} 为键 {key} 的一次发送分配了偏移量 {offset}，而同一客户端此前已得到 {otherOffset}。',
+  'maelstrom.finding.poll-goes-back': '从 {node} 拉取键 {key} 时偏移量倒退：{otherOffset} 之后是 {offset}。',
+  'maelstrom.finding.poll-skips': '从 {node} 拉取键 {key} 时跳过了偏移量 {skipped}：{otherOffset} 之后是 {offset}。',
+  'maelstrom.finding.never-written': '{node} 上的事务从键 {key} 读到 {other}，但没有事务写入过这个值。',
+  'maelstrom.finding.duplicate-elements': '元素重复：{node} 上的事务从键 {key} 读到 {value}，其中 {other} 出现了两次。',
+  'maelstrom.finding.G1a': '读到已中止的写入（G1a）：{node} 上的事务从键 {key} 读到 {other}，而写入它的事务已经失败。',
+  'maelstrom.finding.G1b':
+    '读到中间状态（G1b）：{node} 上的事务从键 {key} 读到 {value}，而写入 {other} 的事务随后又写了这个键。',
+  'maelstrom.finding.future-read':
+    '读到未来的写入：{node} 上的事务从键 {key} 读到 {other}，这个值是它自己稍后才写入的。',
+  'maelstrom.finding.internal': '事务内部不一致：{node} 上的事务从键 {key} 读到 {value}，与它自己先前的读写矛盾。',
+  'maelstrom.finding.incompatible-order':
+    '顺序不相容：键 {key} 一次读到 {other}，在 {node} 上又读到 {value}，二者互不为前缀。',
+  'maelstrom.finding.lost-update':
+    '丢失更新：两个事务都从键 {key} 读到 {value}，随后都写了这个键，第二个在 {node} 上。',
+  'maelstrom.finding.cycle': '{anomaly}：下列每个事务都必须排在下一个之前，形成了环：{cycle}。',
+  'maelstrom.finding.other-steps': '发给 {node} 的事务是 {sent}，它返回的步骤却是 {got}。',
 };

@@ -1,0 +1,49 @@
+/** The reads and writes of a history, by key. */
+import type { Json } from '../../../../core/util/json.ts';
+import { contentOf } from '../../content.ts';
+import { listOf } from '../answers.ts';
+import type { Judged } from '../workload.ts';
+
+/** `by` is the transaction's position in the history. `isLast`: the transaction does not write this key again. */
+export type Write = { readonly by: number; readonly value: number; isLast: boolean };
+
+export type Read = {
+  readonly by: number;
+  readonly value: Json;
+  /** What the transaction had written to this key by then. */
+  readonly own: readonly number[];
+  /** Its previous read of this key. */
+  readonly previous: Read | null;
+};
+
+export type Accesses = { readonly key: number; readonly writes: Map<Json, Write>; readonly reads: Read[] };
+
+/** Whether the answer repeats the steps of the request, with nothing but the values of reads filled in. */
+export function repeatsRequest({ request, answer }: Judged): boolean {
+  const blank = (step: Json): Json => (listOf(step)[0] === 'r' ? listOf(step).slice(0, 2) : step);
+  return contentOf(listOf(request['txn']).map(blank)) === contentOf(listOf(answer?.['txn']).map(blank));
+}
+
+export function accessesOf(history: readonly Judged[]): readonly Accesses[] {
+  const keys = new Map<number, Accesses>();
+  for (const [by, transaction] of history.entries()) {
+    const results =
+      transaction.outcome === 'ok' && repeatsRequest(transaction) ? listOf(transaction.answer!['txn']) : [];
+    const written = new Map<number, readonly number[]>();
+    for (const [at, step] of listOf(transaction.request['txn']).entries()) {
+      const [key, value] = [Number(listOf(step)[1]), Number(listOf(step)[2])];
+      if (!keys.has(key)) keys.set(key, { key, writes: new Map(), reads: [] });
+      const { writes, reads } = keys.get(key)!;
+      const own = written.get(key) ?? [];
+      if (listOf(step)[0] !== 'r') {
+        if (own.length > 0) writes.get(own.at(-1)!)!.isLast = false;
+        writes.set(value, { by, value, isLast: true });
+        written.set(key, [...own, value]);
+      } else if (results[at]) {
+        const previous = reads.at(-1)?.by === by ? reads.at(-1)! : null;
+        reads.push({ by, value: listOf(results[at])[2]!, own, previous });
+      }
+    }
+  }
+  return [...keys.values()];
+}
