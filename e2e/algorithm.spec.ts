@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright/test';
-import { button, node, settle } from './support/person.ts';
+import { alertSaying, button, node, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 /** A node leads when no higher one has spoken in time; mended, only when a majority has voted for it. */
@@ -138,7 +138,7 @@ test('a file with code is shown before it is even checked', async ({ page }) => 
   await page.locator('input[type=file]').setInputFiles({ name: 'theirs.js', mimeType: 'text/javascript', buffer });
   await expect(consent(page).getByRole('textbox')).toHaveValue(buffer.toString());
   await button(page, 'Run the code').click();
-  await expect(page.getByRole('alert')).toContainText('Error: it has run');
+  await expect(alertSaying(page, 'Error: it has run')).toBeVisible();
 });
 
 test('netsplit serve FILE runs the file again when it is saved, and keeps a crash', async ({ page }, info) => {

@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { Locator, Page } from 'playwright/test';
 import { udpCapture } from '../workers/io/captures/testing/files.ts';
 import {
+  alertSaying,
   button,
   caption,
   cutByScissors,
@@ -161,15 +162,15 @@ test('what could not be stored is said, and no older state passes for it', async
   await settle(page);
   await fillStorage(page);
   await cutByScissors(page, 'R4–R5', 0.5);
-  await expect(page.getByRole('alert')).toContainText('cannot store runs');
+  await expect(alertSaying(page, 'cannot store runs')).toBeVisible();
   await page.reload();
-  await expect(page.getByRole('alert')).toContainText('This is an earlier state of the run');
+  await expect(alertSaying(page, 'This is an earlier state of the run')).toBeVisible();
   await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
 
   await openFile(page, capture('lost.pcap', 400));
-  await expect(page.getByRole('alert')).toContainText('cannot store runs');
+  await expect(alertSaying(page, 'cannot store runs')).toBeVisible();
   await page.reload();
-  await expect(page.getByRole('alert')).toContainText('does not keep the file at this address');
+  await expect(alertSaying(page, 'does not keep the file at this address')).toBeVisible();
 });
 
 test('runs are renamed, removed and brought back, and exported into another browser', async ({

@@ -7,7 +7,7 @@ import { readLink, writeLink } from '../workers/io/recordings/share.ts';
 import { RECORDING_VERSION } from '../workers/core/model/recording.ts';
 import { SECOND } from '../workers/core/model/time.ts';
 import { builtinScenarios, catalog } from '../workers/protocols/registry.ts';
-import { button, drawer, network, now, openStoppedAt, settle } from './support/person.ts';
+import { alertSaying, button, drawer, network, now, openStoppedAt, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -41,14 +41,19 @@ async function open(page: Page, recording: Recording): Promise<string> {
 }
 
 function notice(page: Page): Locator {
-  return page.getByRole('alert').filter({ hasText: 'You stopped computing at step' });
+  return alertSaying(page, 'You stopped computing at step');
 }
 
-/** Presses Stop when some progress has been shown. @returns the step at which the run stands then */
-async function stop(page: Page): Promise<number> {
+/** Presses Stop when some progress has been shown. */
+async function pressStop(page: Page): Promise<void> {
   await expect(page.getByText(/^Computing the run, now at step [1-9]/)).toBeVisible();
   await button(page, 'Stop').press('Enter');
   await settle(page);
+}
+
+/** Stops on the way to a step that is hours away. @returns the step at which the run stands then */
+async function stop(page: Page): Promise<number> {
+  await pressStop(page);
   const { event } = await now(page);
   await expect(notice(page)).toContainText(`step ${event.toLocaleString('en')}.`);
   await expect(page.getByRole('progressbar')).toBeHidden();
@@ -154,7 +159,8 @@ test('a file that is reloaded while it is computed, and again after Stop, keeps 
   await page.reload();
   await stop(page);
   await page.reload();
-  await stop(page);
+  // The kept step is near: it may be reached before this Stop, and then there is no notice.
+  await pressStop(page);
   await expect(await drawer(page, 'Branches')).toContainText(/crash/i);
 });
 
@@ -187,6 +193,6 @@ test('a network too large for its protocol says so, and runs', async ({ page }) 
     opening,
   };
   await open(page, { ...late, scenario: large, playhead: 5, events: 6 });
-  await expect(page.getByRole('alert')).toContainText('Raft runs well on up to 100 nodes, and here it runs on 101');
+  await expect(alertSaying(page, 'Raft runs well on up to 100 nodes, and here it runs on 101')).toBeVisible();
   await settle(page);
 });

@@ -2,7 +2,7 @@
 // recorded.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright/test';
-import { cutLinks, node, now, standsAt } from './support/person.ts';
+import { alertSaying, cutLinks, node, now, standsAt } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 type Shown = {
@@ -64,7 +64,7 @@ test('2c2a2b5d: a run of every family, a drawing and two files are in the galler
     await expectShown(page, shown);
     // After a correction of a protocol, the same event may have another time. Then the page must say so.
     if ((await now(page)).time !== shown.time) {
-      await expect(page.getByRole('alert')).toContainText('These protocols have changed since the recording');
+      await expect(alertSaying(page, 'These protocols have changed since the recording')).toBeVisible();
     }
     if (shown.hash.startsWith('#/sheet-')) {
       for (const name of ['Home', '咖啡馆', 'Lab']) {

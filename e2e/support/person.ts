@@ -238,3 +238,8 @@ export async function switchTo(page: Page, branch: string): Promise<void> {
   await expect(row).toHaveAttribute('aria-current', 'true');
   await settle(page);
 }
+
+/** One alert of the several that a page may show, in an order that nobody promises. */
+export function alertSaying(page: Page, text: string): Locator {
+  return page.getByRole('alert').filter({ hasText: text });
+}
