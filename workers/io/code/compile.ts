@@ -21,7 +21,7 @@ const acting = new Set(['send', 'setTimer', 'clearTimer', 'persist', 'note']);
 const UNPORTABLE =
   /^(a?(sin|cos|tan)h?|atan2|exp|expm1|log|log2|log10|log1p|cbrt|pow|hypot|localeCompare|toLocale\w+)$/;
 
-function syntaxError(file: string, error: unknown): InputError {
+export function syntaxError(file: string, error: unknown): InputError {
   const message = error instanceof Error ? error.message : String(error);
   const [, what = message, line = '1'] = /^(?:Error transforming .*?: )?(.*?) \((\d+):\d+\)$/.exec(message) ?? [];
   return new InputError('code.syntax', { place: `${file.replace(/^.*[/\\]/, '')}:${line}`, line: Number(line), what });

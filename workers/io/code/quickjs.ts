@@ -1,21 +1,17 @@
 /** QuickJS in WebAssembly, for code that nobody has vouched for: no input, no output, no clock, and limits. */
 import { QuickJS } from 'quickjs-wasi';
 import wasm from 'quickjs-wasi/quickjs.wasm?url&inline';
+import { bytesOf } from './data-address.ts';
 
 export const MEMORY_MAX = 64 * 1024 * 1024;
 /** With more, the stack of a browser's worker overflows before QuickJS notices. */
-const STACK_MAX = 128 * 1024;
+export const STACK_MAX = 128 * 1024;
 /** QuickJS polls after every 10,000 jumps and calls. Polls are counted, not time, so every machine stops alike. */
-const POLLS_MAX = 1000;
+export const POLLS_MAX = 1000;
 
 let compiled: Promise<WebAssembly.Module> | undefined;
 
-function bytesOf(address: string): Uint8Array<ArrayBuffer> {
-  const binary = atob(address.slice(address.indexOf(',') + 1));
-  const bytes = new Uint8Array(binary.length);
-  for (let at = 0; at < binary.length; at++) bytes[at] = binary.charCodeAt(at);
-  return bytes;
-}
+export const compiledQuickJs = (): Promise<WebAssembly.Module> => (compiled ??= WebAssembly.compile(bytesOf(wasm)));
 
 export type Sandbox = {
   readonly vm: QuickJS;
@@ -27,7 +23,7 @@ export type Sandbox = {
 export async function createSandbox(now: () => number = () => 0): Promise<Sandbox> {
   let polls = 0;
   const vm = await QuickJS.create({
-    wasm: await (compiled ??= WebAssembly.compile(bytesOf(wasm))),
+    wasm: await compiledQuickJs(),
     memoryLimit: MEMORY_MAX,
     maxStackSize: STACK_MAX,
     timezoneOffset: 0,

@@ -3,6 +3,10 @@ declare module '*.ts?raw' {
   const text: string;
   export default text;
 }
+declare module '*.js?raw' {
+  const text: string;
+  export default text;
+}
 declare module '*.wasm?url&inline' {
   const address: string;
   export default address;

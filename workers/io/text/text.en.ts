@@ -88,6 +88,13 @@ const plain = {
     'The algorithm does something else when the same run is repeated: it keeps a variable outside its state. Stepping back, hunting and links will not show the same run.',
   'warning.code-unportable':
     'Line {line} calls {what}, whose result differs between JavaScript engines: a module and the sandbox may give different digests.',
+  'node.bundle': '{place}: this comment says where a file of the program ends, and is damaged.',
+  'node.import': '{place}: “{specifier}” was not found; a package must be installed beside the program (npm install).',
+  'node.no-bin': '--bin {file}: there is no such file, or it cannot be read.',
+  'node.module-size': 'The WebAssembly module has more than {maximum} MB.',
+  'node.module-damaged': 'The WebAssembly module is damaged or cut short.',
+  'node.module-not-go':
+    'Only a module from “GOOS=wasip1 GOARCH=wasm go build” runs in virtual time; on the command line, any native program runs as a real process.',
   'explore.one-protocol': 'explore takes scenarios of one protocol; {id} has {names}',
   'file.empty': 'The file is empty.',
   'file.encoding-unknown': 'The file says that its encoding is {encoding}, which is not supported; save it as UTF-8.',

@@ -78,6 +78,13 @@ const plain: Plain = {
     '同一次运行重复一遍，算法的行为却变了：它在状态之外保存了变量。后退、查找缺陷和分享链接都无法重现同一次运行。',
   'warning.code-unportable':
     '第 {line} 行调用了 {what}，它的结果因 JavaScript 引擎而异：作为模块运行和在沙箱里运行，摘要可能不同。',
+  'node.bundle': '{place}：这行注释标记程序中一个文件的结尾，但已损坏。',
+  'node.import': '{place}：找不到“{specifier}”；依赖包需要先安装在程序旁边（npm install）。',
+  'node.no-bin': '--bin {file}：文件不存在或无法读取。',
+  'node.module-size': 'WebAssembly 模块超过 {maximum} MB。',
+  'node.module-damaged': 'WebAssembly 模块已损坏或不完整。',
+  'node.module-not-go':
+    '只有用“GOOS=wasip1 GOARCH=wasm go build”编译的模块才能在虚拟时间中运行；原生程序可以在命令行中作为真实进程运行。',
   'explore.one-protocol': 'explore 只接受单一协议的场景；{id} 有 {names}',
   'file.empty': '文件是空的。',
   'file.encoding-unknown': '文件声明的编码是 {encoding}，不支持这种编码；请另存为 UTF-8。',

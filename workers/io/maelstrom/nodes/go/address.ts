@@ -1,0 +1,36 @@
+/** A WASI module and its arguments as one text, which a scenario can carry: a `data:` address. */
+import { gunzipSync, gzipSync } from 'fflate';
+import * as v from 'valibot';
+import { bytesOf } from '../../../code/data-address.ts';
+import { InputError } from '../../../text/input-error.ts';
+
+/** Bytes of a module. Go's have 3 to 10 million. */
+const MODULE_MAX = 32_000_000;
+const tooLarge = (): InputError => new InputError('node.module-size', { maximum: MODULE_MAX / 1_000_000 });
+
+export const isWebAssembly = (bytes: Uint8Array): boolean => String.fromCharCode(...bytes.subarray(0, 4)) === '\0asm';
+
+/** @throws InputError */
+export function addressOf(module: Uint8Array, args: readonly string[] = []): string {
+  if (module.length > MODULE_MAX) throw tooLarge();
+  const packed = gzipSync(module, { level: 3, mtime: 0 });
+  let binary = '';
+  for (let at = 0; at < packed.length; at += 8192) binary += String.fromCharCode(...packed.subarray(at, at + 8192));
+  return `data:application/wasm+gzip;args=${encodeURIComponent(JSON.stringify(args))};base64,${btoa(binary)}`;
+}
+
+/** @throws InputError */
+export function moduleAt(address: string): { readonly module: Uint8Array<ArrayBuffer>; readonly args: string[] } {
+  try {
+    const args = decodeURIComponent(/^[^,]*;args=([^;,]*)/.exec(address)?.[1] ?? '[]');
+    const packed = bytesOf(address);
+    // gzip ends in the size of what it holds.
+    const size = new DataView(packed.buffer).getUint32(packed.length - 4, true);
+    if (size > MODULE_MAX) throw tooLarge();
+    const module = new Uint8Array(size);
+    gunzipSync(packed, { out: module });
+    return { module, args: v.parse(v.array(v.string()), JSON.parse(args)) };
+  } catch (error) {
+    throw error instanceof InputError ? error : new InputError('node.module-damaged');
+  }
+}
