@@ -11,6 +11,7 @@ import { STATES_USUAL, USUAL_PORT } from './commands/defaults.ts';
 import type { ExploreOptions } from './commands/explore.ts';
 import type { HuntOptions } from './commands/hunt.ts';
 import type { ListOptions } from './commands/list.ts';
+import type { MaelstromOptions } from './maelstrom/options.ts';
 import type { RoutesOptions } from './commands/routes.ts';
 import type { RunOptions } from './commands/run.ts';
 import type { ServeOptions } from './commands/serve.ts';
@@ -54,6 +55,11 @@ export const examples: { readonly [command: string]: readonly string[] } = {
     'explore paxos-count --bug no-promise --out failure.json',
     'explore paxos-count --set clients=1 --losses 1 --json',
   ],
+  maelstrom: [
+    'maelstrom test -w broadcast --bin node.js --node-count 5 --time-limit 20 --rate 10 --nemesis partition',
+    'maelstrom test --challenge 3d --bin node.wasm',
+    'maelstrom test --challenge 3c --bin node.js --seeds 1..100 --shrink --out failure.json',
+  ],
   replay: ['replay failure.json'],
   check: ['check tape.jsonl'],
   decode: ['decode mqtt-5 320a0005706c616e74000100', 'decode mqtt-3.1.1 messages.txt --again'],
@@ -95,7 +101,7 @@ export function program(
       : made;
   };
   const adding = { command, terminal, catalog, workerPool, finished };
-  for (const add of [addRunning, addSweep, addChecking, addTools]) add(adding);
+  for (const add of [addRunning, addSweep, addChecking, addMaelstrom, addTools]) add(adding);
   return root;
 }
 
@@ -254,6 +260,41 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .action(async (history: string, options: CheckOptions) => {
       const { check } = await import('./commands/check.ts');
       finished(await check(history, options, terminal));
+    });
+}
+
+function addMaelstrom({ command, terminal, workerPool, finished }: Adding): void {
+  command('maelstrom <test> [arguments...]', 'tests a node that is written for Maelstrom, with Maelstrom’s own flags')
+    .option('-w, --workload <name>', 'what the clients do, such as echo, broadcast or kafka (default: lin-kv)')
+    .option('--bin <file>', 'the node; a .js, .mjs, .ts or .wasm file runs in virtual time. It gets the arguments')
+    .option('--node-count <n>', 'the nodes n0 to n(N-1) (default: n1 to n5)')
+    .option('--time-limit <seconds>', 'how long clients begin operations (default: 60)')
+    .option('--rate <n>', 'operations a second, of all clients together (default: 5)')
+    .option('--concurrency <n>', 'clients; 2n is twice the nodes (default: 1n)')
+    .option('--latency <ms>', 'the mean latency between nodes (default: 0)')
+    .option('--latency-dist <name>', 'constant, uniform or exponential (default: constant)')
+    .option('--nemesis <faults>', 'partition, one-way, loss, duplicate, pause, crash; all is all but crash')
+    .option('--nemesis-interval <seconds>', 'the mean time between faults and repairs (default: 10)')
+    .option('--topology <name>', 'grid, line, tree2, tree3, tree4 or total (default: grid)')
+    .option('--availability <share>', 'the share of operations that must succeed: 0 to 1, or total')
+    .option('--consistency-models <names>', 'of transactions (default: strict-serializable)')
+    .option('--key-count <n>', 'keys that are in use at a time')
+    .option('--max-txn-length <n>', 'steps of a transaction (default: 4)')
+    .option('--max-writes-per-key <n>', 'writes after which a key is left (default: 16)')
+    .option('--test-count <n>', 'run so many tests, each with the next seed')
+    .option('--log-stderr', 'print the nodes’ logs')
+    .option('--log-net-send', 'print each message when it is sent')
+    .option('--log-net-recv', 'print each message when it arrives')
+    .option('--challenge <name>', 'the options and thresholds of a challenge of Gossip Glomers, such as 3d')
+    .option('--services <names>', 'services that the code uses without naming them')
+    .option('--seed <n>', 'the seed of clients, faults and the nodes’ random numbers (default: 1)')
+    .option('--seeds <range>', 'try these seeds on all cores, such as 1..100, and report the first that fails')
+    .option('--shrink', 'make a failure small: a short test with few faults')
+    .option('--out <file>', 'write the run as a recording, which the page opens')
+    .option('--json', 'print one JSON document')
+    .action(async (action: string, args: readonly string[], options: MaelstromOptions) => {
+      const { maelstrom } = await import('./commands/maelstrom.ts');
+      finished(await maelstrom(action, args, options, terminal, workerPool));
     });
 }
 

@@ -27,6 +27,14 @@ test('the built-in systems are what their short forms expand to, without a warni
   await expect(`[\n${lines.join(',\n')}\n]\n`).toMatchFileSnapshot(`../../${FOLDER}/expanded.json`);
 });
 
+test('so are the tests of Maelstrom', async () => {
+  const folder = 'workers/protocols/maelstrom/scenarios';
+  const lines = ['broadcast', 'lost-message', 'tree'].map((name) =>
+    JSON.stringify(expandShort(parse(readFileSync(`${folder}/${name}.yaml`, 'utf8')), registry).scenario),
+  );
+  await expect(`[\n${lines.join(',\n')}\n]\n`).toMatchFileSnapshot(`../../${folder}/expanded.json`);
+});
+
 test('so are the scenarios that the examples declare', async () => {
   const lines = registry.flatMap(({ protocol: { name }, code }) => {
     const document = { id: `algorithm-${name}`, ...code?.scenario, run: name };

@@ -77,7 +77,7 @@ const reserved: { readonly [protocol: string]: { readonly [Kind in Named]?: RegE
 };
 
 const forms = ['pcapng', 'har', 'shiviz'] as const;
-const logs = ['raft', 'multi-paxos', 'viewstamped', 'kafka'];
+const logs = ['raft', 'multi-paxos', 'viewstamped', 'kafka', 'maelstrom'];
 
 const runs = ({ processes }: Scenario, protocols: readonly string[]): boolean =>
   processes.some(({ protocol }) => protocols.includes(protocol));

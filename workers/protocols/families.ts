@@ -127,4 +127,11 @@ export const familyLoaders: readonly FamilyLoader[] = [
       pbft: () => example(import('./algorithms/examples/pbft.ts')),
     },
   },
+  {
+    id: 'maelstrom',
+    scenarios: () => import('./maelstrom/scenarios.ts'),
+    protocols: {
+      maelstrom: async () => (await import('./maelstrom/maelstrom/definition.ts')).maelstromDefinition,
+    },
+  },
 ];

@@ -9,9 +9,10 @@ export function invariantLine(name: string): Sentence {
   return hasText(key) ? { key, args: {} } : { key: 'invariant.unnamed', args: { name } };
 }
 
-/** What is wrong, in a sentence. */
+/** What is wrong, in a sentence. A check with several sentences names one in the argument `sentence`. */
 export function brokenLine({ invariant, args }: Violation): Sentence {
-  const key = `invariant.${invariant}.broken`;
+  const { sentence } = args;
+  const key = typeof sentence === 'string' ? sentence : `invariant.${invariant}.broken`;
   return hasText(key) ? { key, args } : { key: 'invariant.broken', args: { name: invariant } };
 }
 

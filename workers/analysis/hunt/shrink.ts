@@ -107,6 +107,7 @@ export function shrink(hunt: Hunt, { outcome, faults }: Trial, runsMax: number =
   const added = simplest(
     single.toSorted((a, b) => compareAddresses(a.at, b.at)),
     judge,
+    sense === 'eventually' ? fewer : [],
   );
   return {
     seed,
@@ -152,8 +153,27 @@ function withoutOnePiece<Item>(
   return null;
 }
 
-/** Each intervention as simple as it can be: fewer links at once, as early as it does, then round numbers. */
-function simplest(list: readonly AddressedIntervention[], judge: Judge): readonly AddressedIntervention[] {
+/** Whether each of these faults is still followed by its repair, and that heals all links which the fault cuts. */
+function isRepaired(list: readonly AddressedIntervention[], faults: Trial['faults']): boolean {
+  return faults.every((fault) => {
+    const [begin, repair] = [fault[0], fault.at(-1)].map((part) => list.find(({ id }) => id === part?.id));
+    if (!begin || !repair || begin === repair) return true;
+    const [cut, healed] = [begin.do, repair.do];
+    const isWhole =
+      cut.kind !== 'partition' || healed.kind !== 'heal' || cut.cuts.every(({ link }) => healed.links.includes(link));
+    return isWhole && compareAddresses(begin.at, repair.at) < 0;
+  });
+}
+
+/**
+ * Each intervention as simple as it can be: fewer links at once, as early as it does, then round numbers.
+ * @param repaired the faults that must keep their repairs
+ */
+function simplest(
+  list: readonly AddressedIntervention[],
+  judge: Judge,
+  repaired: Trial['faults'],
+): readonly AddressedIntervention[] {
   let now = list;
   for (const { id } of list) {
     for (const simpler of [fewerTargets, earlier, rounder]) {
@@ -161,7 +181,9 @@ function simplest(list: readonly AddressedIntervention[], judge: Judge): readonl
       if (!one) continue;
       const replaced = (other: AddressedIntervention): AddressedIntervention[] =>
         now.map((candidate) => (candidate === one ? other : candidate));
-      now = replaced(simpler(one, (other, sooner) => judge.fails(replaced(other), sooner)));
+      now = replaced(
+        simpler(one, (other, sooner) => isRepaired(replaced(other), repaired) && judge.fails(replaced(other), sooner)),
+      );
     }
   }
   return now;

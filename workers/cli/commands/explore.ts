@@ -7,7 +7,7 @@ import { findScenario, inputsOf, wholeNumber } from '../system/input.ts';
 import { interruptedStatus, isInterrupted } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
 import { STATES_USUAL } from './defaults.ts';
-import { saveRecording } from './save-recording.ts';
+import { saveRecording } from '../system/save-recording.ts';
 import { prepared } from './prepare.ts';
 import { jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';

@@ -11,7 +11,7 @@ import { tally } from '../../analysis/hunt/tally.ts';
 import { findScenario, inputsOf } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
-import { saveRecording } from './save-recording.ts';
+import { saveRecording } from '../system/save-recording.ts';
 import {
   checkScenarioOrMerge,
   fingerprintOf,

@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import workerpool from 'workerpool';
 import { counterexample } from '../../analysis/hunt/counterexample.ts';
 import { huntSeed } from '../../analysis/hunt/hunt.ts';
+import type { SeedOutcome, Test } from '../../analysis/maelstrom/test.ts';
 import { measure } from '../../analysis/sweep/measure.ts';
 import type { HuntOutcome, Measurement, Recording, SweepMethod } from '../../service/contract.ts';
 import type { FaultKind } from '../../core/model/fault.ts';
@@ -22,12 +23,14 @@ export interface WorkerPool {
   hunt(hunting: Hunting, seeds: readonly number[], report: Report): Promise<void>;
   record(hunting: Hunting, seed: number, shrink: boolean): Promise<Recording | null>;
   measure(scenario: Scenario, method: SweepMethod): Promise<Measurement>;
+  /** Runs a test of Maelstrom with each seed. */
+  test(test: Test, seeds: readonly number[], report: (outcome: SeedOutcome) => void): Promise<void>;
   /** Stops whatever is under way. */
   end(): Promise<void>;
 }
 
 /** What a thread can be asked to do. */
-function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record' | 'measure'> {
+function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record' | 'measure' | 'test'> {
   const huntOf = async (hunting: Hunting) => ({ ...hunting, registry: await registryFor(hunting.scenario, catalog) });
   return {
     async hunt(hunting, seeds, report = workerpool.workerEmit) {
@@ -36,6 +39,11 @@ function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record' | 'meas
     },
     record: async (hunting, seed, shrink) => counterexample(await huntOf(hunting), seed, shrink)?.recording ?? null,
     measure: async (scenario, method) => measure(scenario, await registryFor(scenario, catalog), method),
+    async test(test, seeds, report = workerpool.workerEmit) {
+      const { registryOfTest, trySeed } = await import('../../analysis/maelstrom/test.ts');
+      const registry = await registryOfTest(test);
+      for (const seed of seeds) report(trySeed(test, seed, registry));
+    },
   };
 }
 
@@ -53,6 +61,7 @@ export function threads(script: string): WorkerPool {
     hunt: async (hunting, seeds, report) => pool.exec('hunt', [hunting, seeds], { on: report }),
     record: async (...args) => pool.exec('record', args),
     measure: async (...args) => pool.exec('measure', args),
+    test: async (test, seeds, report) => pool.exec('test', [test, seeds], { on: report }),
     async end() {
       await pool.terminate(true);
     },

@@ -82,6 +82,23 @@ function drawLateness(
   return drawn < reordering ? Math.ceil((latency * drawn) / reordering) : 0;
 }
 
+/** The latency that the sender's protocol draws for a packet (`Protocol.latencyOf`), if it draws one. */
+function drawOwnLatency(
+  world: World,
+  key: DrawWords,
+  link: LinkRecord,
+  packet: Packet,
+  side: 0 | 1,
+  hops: number,
+): Nanoseconds | null {
+  const { entry, config } = world.processes[packet.sender]!;
+  if (!entry.protocol.latencyOf) return null;
+  return entry.protocol.latencyOf(config, link.spec.directions[side].latency, () => {
+    const { whose, number } = packetKeyOf(world, key, link, packet);
+    return drawFraction(key, whose, number, purposeOf(Purpose.reordering, side, hops, packet.copy));
+  });
+}
+
 function isDuplicated(
   key: DrawWords,
   { whose, number }: PacketKey,
@@ -141,7 +158,9 @@ export function transmit(
   const jitter = packetKey ? drawJitter(key, packetKey, parameters, side, way.hops, packet.copy) : 0;
   const transmitEnd = start + transmissionTime(packet.bytes, parameters.bandwidth);
   const inTurn = Math.max(transmitEnd + parameters.latency + jitter, link.lastArrive[side]);
-  const arrive = inTurn + (packetKey ? drawLateness(key, packetKey, parameters, side, way.hops, packet.copy) : 0);
+  const own = drawOwnLatency(world, key, link, packet, side, way.hops);
+  const lateness = packetKey ? drawLateness(key, packetKey, parameters, side, way.hops, packet.copy) : 0;
+  const arrive = own === null ? inTurn + lateness : transmitEnd + own + jitter;
   link.busyUntil[side] = transmitEnd;
   link.lastArrive[side] = inTurn;
   countPacket(link.carried, side * SUMS, packet.bytes, start - now, transmitEnd - start, arrive - transmitEnd);

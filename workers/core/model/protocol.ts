@@ -156,6 +156,13 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   /** Whether the scenario's settings drop this message on its first link. */
   readonly shouldDrop?: (message: Message, config: Config, sender: NodeId) => boolean;
   /**
+   * Draws the latency of one packet, in the place of the link's. Such packets overtake each other.
+   * @param mean the link's latency
+   * @param fraction draws uniformly from [0, 1)
+   * @returns null for the link's own latency
+   */
+  readonly latencyOf?: (config: Config, mean: Nanoseconds, fraction: () => number) => Nanoseconds | null;
+  /**
    * Returns the initial state.
    * @param disk the contents last written by `self.persist`, if any
    * @param reason first boot or restart after a crash; after a lost disk, only this tells the two apart

@@ -15,7 +15,11 @@ type Loader = (compiled: Compiled) => Result<Runner> | Promise<Result<Runner>>;
 type Origin = { readonly file: string; readonly load?: Loader };
 
 const origins = new Map<string, Origin>();
-const kept = new Map<string, Promise<ProtocolEntry>>();
+
+/** Makes a protocol of a source. */
+export type ProtocolLoader = (source: string, builtin: Registry) => Promise<ProtocolEntry>;
+
+const kept = new Map<string, { readonly load: ProtocolLoader; readonly entry: Promise<ProtocolEntry> }>();
 
 /**
  * Says which file a source is, for its errors. With `load` the source does not run in the sandbox: only the command
@@ -26,7 +30,7 @@ export function declareOrigin(source: string, origin: Origin): void {
   kept.delete(source);
 }
 
-async function loaded(source: string, builtin: Registry): Promise<ProtocolEntry> {
+async function loadAlgorithm(source: string, builtin: Registry): Promise<ProtocolEntry> {
   const { file, load } = origins.get(source) ?? { file: UNNAMED };
   const compiled = compile(source, file);
   const runner = load ? await load(compiled) : await (await import('./sandboxed.ts')).sandboxedRunner(compiled);
@@ -37,12 +41,17 @@ async function loaded(source: string, builtin: Registry): Promise<ProtocolEntry>
  * All protocols, and last the one that the source defines.
  * @throws InputError with the line of what is wrong, or where the reader has not agreed to the source
  */
-export async function registryWith(source: string, catalog: Catalog): Promise<Registry> {
+export async function registryWith(
+  source: string,
+  catalog: Catalog,
+  load: ProtocolLoader = loadAlgorithm,
+): Promise<Registry> {
   if (catalog.mayRun && !(await catalog.mayRun(source))) throw new InputError('code.consent', { code: source });
   const builtin = await catalog.registry();
-  const entry = kept.get(source) ?? loaded(source, builtin);
+  const known = kept.get(source);
+  const entry = known?.load === load ? known.entry : load(source, builtin);
   kept.delete(source);
-  kept.set(source, entry);
+  kept.set(source, { load, entry });
   for (const old of [...kept.keys()].slice(0, -KEPT_MAX)) kept.delete(old);
   entry.catch(() => kept.delete(source));
   return withOwn(builtin, await entry);

@@ -15,13 +15,22 @@ function valuesAt(document: Json | undefined, ...path: readonly string[]): Json[
 
 const isText = (value: Json): value is string => typeof value === 'string';
 
+function shortFormsIn(document: Json): readonly Json[] {
+  const holders = [document, ...valuesAt(document, 'scenario'), ...valuesAt(document, 'branches', 'edit', 'do')];
+  return [document, ...valuesAt(holders, 'source', 'document')];
+}
+
+/** Whether a short form is a test of Maelstrom. Its code is then a node, and no algorithm. */
+export function runsMaelstrom(document: Json): boolean {
+  return valuesAt(document, 'run').some((run) => run === 'maelstrom' || (isObject(run) && 'maelstrom' in run));
+}
+
 /**
  * The algorithm that a short form, a scenario, an edit or a recording's first run brings along as text.
  * @throws InputError for several: all branches would run one of them
  */
 export function codeIn(document: Json): string | undefined {
-  const holders = [document, ...valuesAt(document, 'scenario'), ...valuesAt(document, 'branches', 'edit', 'do')];
-  const sources = [...valuesAt(document, 'code'), ...valuesAt(holders, 'source', 'document', 'code')].filter(isText);
+  const sources = valuesAt(shortFormsIn(document), 'code').filter(isText);
   if (new Set(sources).size > 1) throw new InputError('code.several');
   return sources[0];
 }
@@ -29,8 +38,10 @@ export function codeIn(document: Json): string | undefined {
 /** Loads the families of the protocols that a scenario or a recording runs, or may run after a change of its settings. */
 export async function registryFor(document: Json, catalog: Catalog): Promise<Registry> {
   const code = codeIn(document);
-  if (code !== undefined) return (await import('../code/sources.ts')).registryWith(code, catalog);
-  return catalog.registry(needsOf(document));
+  if (code === undefined) return catalog.registry(needsOf(document));
+  const { registryWith } = await import('../code/sources.ts');
+  const isNode = shortFormsIn(document).some((form) => isObject(form) && 'code' in form && runsMaelstrom(form));
+  return registryWith(code, catalog, isNode ? (await import('../maelstrom/load.ts')).loadNode : undefined);
 }
 
 /** The protocols of a recording's second run, where that run has code: it may be another draft than the first run's. */

@@ -322,6 +322,6 @@ describe('interventions written by hand', () => {
 
 test('an unknown family is refused with the known ones', () => {
   expect(complaint(() => readScenario(changed('family', 'ruoting'), builtin.registry))).toBe(
-    'family is "ruoting" (did you mean "routing"?); one of these is expected: routing, balance, raft, paxos, message, broker, commit, coordination, application, system, algorithm.',
+    'family is "ruoting" (did you mean "routing"?); one of these is expected: routing, balance, raft, paxos, message, broker, commit, coordination, application, system, algorithm, maelstrom.',
   );
 });

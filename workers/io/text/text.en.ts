@@ -77,6 +77,7 @@ const plain = {
   'code.unknown-key': '{place}: defineProtocol has no key “{what}”; expected: {meant}.',
   'code.definition': '{place}: “{what}” is missing from defineProtocol, or its value does not fit.',
   'code.too-long': 'The code has more than {maximum} characters.',
+  'short.of-maelstrom': '{path} does not go with maelstrom, whose nodes follow from nodeCount.',
   'code.not-text': 'code is the source of an algorithm, or the name of its .js or .ts file.',
   'code.consent':
     'This holds code that you have not agreed to run. Open it as a file or a link to read the code first.',

@@ -9,9 +9,11 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { InputError } from '../../text/input-error.ts';
 import { json, validated } from '../../text/validate.ts';
+import { runsMaelstrom } from '../needs.ts';
 import { bugsOf, checkIntervention, namesOf, readScenario } from '../scenario.ts';
 import { readEvents, readWorkload } from './events.ts';
 import { linksObject, readLinks } from './links.ts';
+import { completedTest, withDefaultsOfTest } from './maelstrom.ts';
 import { Names, readNodes, readRegions } from './nodes.ts';
 import { isList, itemsOf, picked, Reader, type Finding, type Path } from './reader.ts';
 import { entriesOfRun, readRun, runnablesOf, type Running } from './run.ts';
@@ -227,6 +229,7 @@ function aboutParts(system: System | undefined, names: Names): Omit<Expanded, 's
 
 /** A document with `code` runs that algorithm, in the scenario that the algorithm declares unless the document says otherwise. */
 export function withDefaultsOfCode(reader: Reader, document: JsonObject, registry: Registry): JsonObject {
+  if (runsMaelstrom(document)) return withDefaultsOfTest(reader, document);
   if (!('code' in document)) return document;
   const own = registry.at(-1);
   if (typeof document['code'] !== 'string' || !own?.code) return reader.report(['code'], 'code.not-text') ?? document;
@@ -286,8 +289,10 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const known = namesOf(draft, draft.interventions, registry);
   for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
   const { parts, instances, warnings } = aboutParts(system, names);
-  const all = [...running.warnings, ...warnings, ...warningsOf(document, names, draft)];
-  return { scenario: { ...draft, bugs }, parts, instances, warnings: all };
+  const isTest = runsMaelstrom(document);
+  const all = [...(isTest ? [] : running.warnings), ...warnings, ...warningsOf(document, names, draft)];
+  const scenario = isTest ? completedTest(draft) : draft;
+  return { scenario: { ...scenario, bugs }, parts, instances, warnings: all };
 }
 
 /**

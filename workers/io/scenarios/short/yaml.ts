@@ -25,7 +25,7 @@ import { codeIn, registryFor } from '../needs.ts';
 import { isCodeFile } from './detect.ts';
 import { SOURCE_LENGTH_MAX } from '../scenario-schema.ts';
 import { expandShort, ShortFormError, type Expanded } from './expand.ts';
-import { isList, type Finding, type Path } from './reader.ts';
+import { isList, objectOf, type Finding, type Path } from './reader.ts';
 
 /** More errors than these are counted, and not listed. */
 const LISTED_MAX = 50;
@@ -128,11 +128,12 @@ export async function loadShort(
   catalog: Catalog,
   readBeside?: (name: string) => Promise<string>,
 ): Promise<Expanded> {
-  const written = codeIn(parseYaml(withPlainSpaces(text)).value);
+  const { value } = parseYaml(withPlainSpaces(text));
+  const written = codeIn(value);
   if (written === undefined) return readShort(text, await catalog.registry());
   if (isCodeFile(written) && !readBeside) throw new InputError('code.beside', { file: written });
   const code = isCodeFile(written) ? await readBeside!(written) : written;
-  return readShort(text, await registryFor({ code }, catalog), code);
+  return readShort(text, await registryFor({ ...objectOf(value), code }, catalog), code);
 }
 
 /** The offsets at which each part begins and ends. */

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { EVENTS_MAX } from '../../core/model/recording-limits.ts';
 import { catalog, registry } from '../../protocols/registry.ts';
-import { findRecording } from '../system/input.ts';
+import { findRecording } from './input.ts';
 import { temporaryFile } from '../testing/terminal.ts';
 import { saveRecording } from './save-recording.ts';
 

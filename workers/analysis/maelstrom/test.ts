@@ -1,0 +1,66 @@
+/** One test of Maelstrom: its scenario, how far it runs, and its result. */
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import { expandShort } from '../../io/scenarios/short/expand.ts';
+import { InputError } from '../../io/text/input-error.ts';
+import type { Challenge } from '../../protocols/maelstrom/challenges.ts';
+import { nodesRun } from '../../protocols/maelstrom/maelstrom/checks.ts';
+import { maelstromDefinition } from '../../protocols/maelstrom/maelstrom/definition.ts';
+import type { Validity } from '../../protocols/maelstrom/workloads/workload.ts';
+import { slices, type End } from '../run-to-end.ts';
+import { resultOf } from './result.ts';
+
+export type Test = {
+  /** As `run.maelstrom` of the short form has them. */
+  readonly options: JsonObject;
+  /** The node's source. Real processes and the built-in examples have none. */
+  readonly code?: string;
+  readonly below?: Challenge['below'];
+};
+
+/** The protocol alone, for runs that only go forward. @throws InputError where the source is no program */
+export async function registryOfTest({ code }: Test): Promise<Registry> {
+  if (code === undefined) return [maelstromDefinition];
+  return [await (await import('../../io/maelstrom/load.ts')).nodeProtocolOf(code, false)];
+}
+
+/** @throws InputError for options that do not fit */
+export function scenarioOfTest({ options, code }: Test, seed: number, registry: Registry): Scenario {
+  return expandShort({ run: { maelstrom: options }, seed, ...(code !== undefined && { code }) }, registry).scenario;
+}
+
+export function kernelOfTest(
+  scenario: Scenario,
+  registry: Registry,
+  interventions: readonly AddressedIntervention[] = scenario.interventions,
+): Kernel {
+  return new Kernel({ scenario, seed: scenario.seed, registry, interventions, folds: 'metrics' });
+}
+
+/** A test ends with its verdict, or with the first node that fails. */
+export function endOfTest({ setup, world }: Kernel): End {
+  const isReached = (): boolean => world.violations[0]?.invariant === nodesRun.name;
+  return { until: setup.scenario.horizon, events: Infinity, atQuiescence: true, isReached };
+}
+
+export type SeedOutcome = {
+  readonly seed: number;
+  readonly valid: Validity;
+  readonly strictlyValid: Validity;
+  readonly missesThreshold: boolean;
+};
+
+export function trySeed(test: Test, seed: number, registry: Registry): SeedOutcome {
+  const kernel = kernelOfTest(scenarioOfTest(test, seed, registry), registry);
+  try {
+    Array.from(slices(kernel, endOfTest(kernel)));
+  } catch (error) {
+    // A run that has stopped itself has no verdict, and its result says why.
+    if (!(error instanceof InputError)) throw error;
+  }
+  const { valid, strictlyValid, thresholds } = resultOf(kernel, test.below);
+  return { seed, valid, strictlyValid, missesThreshold: thresholds.some(({ met }) => !met) };
+}

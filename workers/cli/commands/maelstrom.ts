@@ -1,0 +1,197 @@
+/** `netsplit maelstrom test`. */
+import { resultOf } from '../../analysis/maelstrom/result.ts';
+import { cutCount, shrinkTest } from '../../analysis/maelstrom/shrink.ts';
+import {
+  endOfTest,
+  kernelOfTest,
+  registryOfTest,
+  scenarioOfTest,
+  type SeedOutcome,
+  type Test,
+} from '../../analysis/maelstrom/test.ts';
+import { behavioursOf } from '../../core/kernel/folds.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import { firstViolations } from '../../core/model/invariant.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import { RECORDING_VERSION } from '../../core/model/recording.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { InputError, shown } from '../../io/text/input-error.ts';
+import { clientCountOf, configIn } from '../../protocols/maelstrom/maelstrom/settings.ts';
+import { programNetwork } from '../../protocols/maelstrom/maelstrom/state.ts';
+import type { Recording } from '../../service/contract.ts';
+import { codeOfBin } from '../maelstrom/bin.ts';
+import { dashWarnings, optionsOf, type MaelstromOptions } from '../maelstrom/options.ts';
+import { logLines, reportText, type Report, type SeedsResult } from '../maelstrom/report.ts';
+import { wholeNumber } from '../system/input.ts';
+import { interruptedStatus } from '../system/interrupt.ts';
+import { checkOutputs } from '../system/output.ts';
+import { CommandError, jsonText, oneLine, type Terminal } from '../system/terminal.ts';
+import { nativeDigest, runUntilInterrupted } from './execution.ts';
+import { rate } from './hunt-result.ts';
+import { saveRecording } from '../system/save-recording.ts';
+import { inBatches, seedsOf, share, type Context } from './shards.ts';
+import type { WorkerPool } from './worker-pool.ts';
+
+type Range = ReturnType<typeof seedsOf>;
+
+/** A run that has ended. */
+type Finished = { readonly kernel: Kernel; readonly digest: string };
+
+/** Each batch loads the program again. */
+const BATCH_MAX = 32;
+
+function rangeOf({ seed, seeds, testCount }: MaelstromOptions): Range {
+  if (seeds !== undefined && (seed ?? testCount) !== undefined) {
+    throw new CommandError('--seeds names all seeds, so it goes neither with --seed nor with --test-count');
+  }
+  if (seeds !== undefined) return seedsOf(seeds);
+  const first = wholeNumber('--seed', seed ?? '1');
+  const count = wholeNumber('--test-count', testCount ?? '1', 1_000_000);
+  if (count === 0) throw new CommandError('--test-count is 0; at least 1 is expected');
+  return { first, last: first + count - 1 };
+}
+
+async function trySeeds(test: Test, range: Range, context: Context): Promise<SeedsResult> {
+  const all = share(range, { index: 1, count: 1 });
+  const outcomes: SeedOutcome[] = [];
+  const report = (outcome: SeedOutcome): void => {
+    outcomes.push(outcome);
+    context.terminal.progress?.(`${outcomes.length} of ${all.length} seeds`);
+  };
+  const start = performance.now();
+  await inBatches(all, BATCH_MAX, context, async (workerPool, batch) => workerPool.test(test, batch, report));
+  outcomes.sort((a, b) => a.seed - b.seed);
+  const where = (holds: (outcome: SeedOutcome) => boolean) => outcomes.filter(holds).map(({ seed }) => seed);
+  return {
+    ...range,
+    tried: outcomes.length,
+    invalid: where(({ valid }) => valid === false),
+    unknown: where(({ valid }) => valid === 'unknown'),
+    stricter: where(({ valid, strictlyValid }) => valid === true && strictlyValid !== true),
+    missingThreshold: where(({ missesThreshold }) => missesThreshold),
+    seedsPerSecond: rate(outcomes.length, (performance.now() - start) / 1000),
+  };
+}
+
+const firstFailing = ({ invalid, missingThreshold, unknown, stricter, first }: SeedsResult): number =>
+  invalid[0] ?? missingThreshold[0] ?? unknown[0] ?? stricter[0] ?? first;
+
+async function runVirtual(
+  scenario: Scenario,
+  registry: Registry,
+  flags: MaelstromOptions,
+  { terminal, signal }: Context,
+): Promise<Finished> {
+  const kernel = kernelOfTest(scenario, registry);
+  const digest = nativeDigest();
+  try {
+    await runUntilInterrupted(kernel, endOfTest(kernel), terminal, signal, (event) => {
+      digest.add(event);
+      for (const line of logLines(event, flags)) terminal.fail(line);
+    });
+  } catch (error) {
+    // A run that has stopped itself has no verdict, and its result says why.
+    if (!(error instanceof InputError)) throw error;
+  }
+  return { kernel, digest: digest.value() };
+}
+
+/** The recording of a failure opens at the broken check, and any other at its start. */
+function recordingOf({ kernel: { setup, world }, digest }: Finished): Recording {
+  const { scenario, seed, interventions, registry } = setup;
+  return {
+    netsplit: RECORDING_VERSION,
+    scenario,
+    seed,
+    interventions,
+    branches: [],
+    branch: 0,
+    playhead: world.violations[0]?.event ?? 0,
+    behaviours: behavioursOf(scenario, registry),
+    events: world.event,
+    digest,
+    violations: firstViolations(world.violations),
+  };
+}
+
+function clientWarnings(scenario: Scenario): readonly string[] {
+  const config = configIn(scenario);
+  const nodes = programNetwork(scenario.topology, config).nodes.length;
+  const clients = clientCountOf(config, nodes);
+  if (clients === (config.concurrency ?? config.clientsPerNode * nodes)) return [];
+  return [
+    `${config.workload} needs a multiple of twice the nodes as --concurrency, so it runs with ${clients} clients`,
+  ];
+}
+
+function shrunkOf(scenario: Scenario): NonNullable<Report['shrunk']> {
+  const own = scenario.interventions.filter(({ id }) => id !== 'final-heal' && !id.endsWith('.1'));
+  return { timeLimit: configIn(scenario).timeLimit, faults: own.length, cuts: cutCount(scenario) };
+}
+
+/** Tries the seeds, shrinks the first failure, and runs the test that is reported. */
+async function testVirtual(
+  test: Test,
+  range: Range,
+  registry: Registry,
+  flags: MaelstromOptions,
+  context: Context,
+): Promise<Pick<Report, 'seeds' | 'shrunk'> & { readonly finished: Finished }> {
+  const seeds = range.last > range.first ? await trySeeds(test, range, context) : undefined;
+  const seed = seeds ? firstFailing(seeds) : range.first;
+  const isInterrupted = context.signal?.aborted === true;
+  if (flags.shrink) context.terminal.progress?.(`making seed ${seed} small`);
+  const small = flags.shrink && !isInterrupted ? shrinkTest(test, seed, registry) : null;
+  // What interrupted seeds have found is still reported.
+  const signal = isInterrupted ? undefined : context.signal;
+  const scenario = small ?? scenarioOfTest(test, seed, registry);
+  const finished = await runVirtual(scenario, registry, flags, { ...context, signal });
+  return { finished, ...(seeds && { seeds }), ...(small && { shrunk: shrunkOf(small) }) };
+}
+
+/** Maelstrom's: 0 valid, 1 invalid, 2 unknown. A missed threshold is 1 too. */
+function statusOf({ valid, thresholds }: Report): number {
+  if (valid === false || thresholds.some(({ met }) => !met)) return 1;
+  return valid === true ? 0 : 2;
+}
+
+export async function maelstrom(
+  action: string,
+  args: readonly string[],
+  flags: MaelstromOptions,
+  terminal: Terminal,
+  newWorkerPool: () => Promise<WorkerPool>,
+): Promise<number> {
+  const warn = (text: string): void => terminal.fail(`netsplit: ${oneLine(text)}`);
+  if (action !== 'test') {
+    throw new CommandError('maelstrom has only the command test, not {action}; the page opens what --out writes', {
+      action: shown(action),
+    });
+  }
+  dashWarnings(args).forEach(warn);
+  if (flags.bin === undefined) throw new CommandError('--bin is expected, with the program of the node');
+  const [challenge, range] = [optionsOf(flags, warn), rangeOf(flags)];
+  checkOutputs({ '--out': flags.out }, [flags.bin]);
+  const code = codeOfBin(flags.bin, args);
+  if (code === null) throw new CommandError('{bin} is no .js, .mjs, .ts or .wasm file', { bin: flags.bin });
+  const test: Test = { ...challenge, code };
+  const registry = await registryOfTest(test);
+  clientWarnings(scenarioOfTest(test, range.first, registry)).forEach(warn);
+  const context = { terminal, newWorkerPool, signal: terminal.catchInterrupt?.() };
+  const { finished, ...found } = await testVirtual(test, range, registry, flags, context);
+  const report: Report = {
+    ...resultOf(finished.kernel, found.shrunk ? undefined : test.below),
+    digest: finished.digest,
+    ...(flags.challenge !== undefined && { challenge: flags.challenge }),
+    ...found,
+    ...(context.signal?.aborted && { interrupted: true }),
+  };
+  try {
+    if (flags.out !== undefined) saveRecording(flags.out, recordingOf(finished), registry);
+  } finally {
+    await terminal.write(flags.json ? jsonText(report) : reportText(report));
+  }
+  if (report.interrupted) warn('interrupted: the result is partial');
+  const status = statusOf(report);
+  return status !== 1 && report.interrupted ? interruptedStatus(context.signal) : status;
+}

@@ -1,0 +1,112 @@
+/** From Maelstrom's flags to the options of a test, as the short form writes them. */
+import { misfitOfSetting, type Setting } from '../../core/model/setting.ts';
+import { MILLISECOND, parseDuration, SECOND } from '../../core/model/time.ts';
+import type { Json, JsonObject } from '../../core/util/json.ts';
+import { refusal } from '../../io/scenarios/parameter.ts';
+import { writtenSettings } from '../../io/scenarios/short/values.ts';
+import { isSame } from '../../io/text/canonical.ts';
+import { shown } from '../../io/text/input-error.ts';
+import { CHALLENGES, challenges, type Challenge } from '../../protocols/maelstrom/challenges.ts';
+import { maelstromSettings, NEMESES } from '../../protocols/maelstrom/maelstrom/settings.ts';
+import { CommandError } from '../system/terminal.ts';
+
+type SettingName = Exclude<keyof typeof maelstromSettings, 'clientsPerNode' | 'example' | 'clients'>;
+
+export type MaelstromOptions = { readonly [name in SettingName]?: string } & {
+  readonly bin?: string;
+  readonly testCount?: string;
+  readonly logStderr?: true;
+  readonly logNetSend?: true;
+  readonly logNetRecv?: true;
+  readonly challenge?: string;
+  readonly seed?: string;
+  readonly seeds?: string;
+  readonly shrink?: true;
+  readonly out?: string;
+  readonly json?: true;
+};
+
+/** What is no number stays text, and is refused by the setting's type. */
+const number = (text: string): Json => (/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text) ? Number(text) : text);
+
+function time(unit: number): (text: string) => Json {
+  return (text) => {
+    const plain = number(text);
+    return typeof plain === 'number' ? Math.round(plain * unit) : (parseDuration(text) ?? text);
+  };
+}
+
+const list = (text: string): readonly string[] => text.split(/[\s,]+/).filter((item) => item !== '');
+
+function faults(text: string): Json {
+  const survivable = NEMESES.filter((kind) => kind !== 'crash');
+  return list(text).flatMap((name): readonly string[] => (name === 'all' ? survivable : name === 'none' ? [] : [name]));
+}
+
+const readers: { readonly [name in SettingName]: (text: string) => Json } = {
+  workload: String,
+  nodeCount: number,
+  timeLimit: time(SECOND),
+  rate: number,
+  concurrency: (text) => number(text.replace(/(?<=\d)n$/, '')),
+  latency: time(MILLISECOND),
+  latencyDist: String,
+  nemesis: faults,
+  nemesisInterval: time(SECOND),
+  topology: String,
+  availability: (text) => (text === 'total' ? 1 : number(text)),
+  consistencyModels: list,
+  keyCount: number,
+  maxTxnLength: number,
+  maxWritesPerKey: number,
+  services: list,
+};
+
+const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+
+/** @throws InputError for a value that does not fit */
+function givenOptions(flags: MaelstromOptions): JsonObject {
+  const texts: { readonly [name: string]: unknown } = flags;
+  const settings: { readonly [name: string]: Setting } = maelstromSettings;
+  const entries = Object.entries(readers).flatMap(([name, read]) => {
+    const text = texts[name];
+    if (typeof text !== 'string') return [];
+    const key = name === 'concurrency' && /\dn$/.test(text) ? 'clientsPerNode' : name;
+    const value = read(text);
+    const misfit = misfitOfSetting(settings[key]!, value, flagOf(name), null);
+    if (misfit) throw refusal(misfit);
+    return [[key, value] as const];
+  });
+  return writtenSettings(maelstromSettings, Object.fromEntries(entries));
+}
+
+function challengeOf(name: string): Challenge {
+  const known = CHALLENGES.find((candidate) => candidate === name.toLowerCase());
+  if (known) return challenges[known];
+  throw new CommandError('--challenge is {name}; there are: {known}', { name: shown(name), known: CHALLENGES });
+}
+
+/** A flag replaces the challenge's option. The thresholds hold only for the challenge as it is. */
+export function optionsOf(flags: MaelstromOptions, warn: (text: string) => void): Challenge {
+  const given = givenOptions(flags);
+  if (flags.challenge === undefined) return { options: given };
+  const { options, below } = challengeOf(flags.challenge);
+  const free = ['topology', 'services'];
+  const changed = Object.keys(given).filter((key) => !free.includes(key) && !isSame(given[key], options[key]));
+  if (below && changed.length > 0) {
+    warn(
+      `the thresholds of challenge ${flags.challenge} are not judged, because ${flagOf(changed[0]!)} changes the test`,
+    );
+  }
+  return { options: { ...options, ...given }, ...(below && changed.length === 0 && { below }) };
+}
+
+/** Web pages turn two hyphens into a dash. */
+export function dashWarnings(args: readonly string[]): readonly string[] {
+  return args.flatMap((argument) => {
+    const name = /^-?[\u2010-\u2015\u2212]+-*(\w.*)$/.exec(argument)?.[1];
+    if (name === undefined) return [];
+    const meant = `${name.length === 1 ? '-' : '--'}${name}`;
+    return `${shown(argument)} begins with a dash (–) instead of hyphens, so it is no flag: as in Maelstrom, it only goes to the node as an argument. Write ${meant}`;
+  });
+}

@@ -1,0 +1,115 @@
+/** The verdict of a test as invariants, and its figures as metrics. */
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import { isObject } from '../../../core/util/json.ts';
+import { timedByNotes } from '../../shared/folds/headline.ts';
+import { notesIn } from '../../shared/folds/notes.ts';
+import type { Finding } from '../workloads/workload.ts';
+import { historyFold, verdictOf, type History } from './history.ts';
+import { isClient } from './message.ts';
+
+const failures = ['maelstrom.failed', 'maelstrom.not-ready'];
+
+/** Every node answers init, prints only messages, and runs to the end. */
+export const nodesRun: Invariant<null> = {
+  name: 'maelstrom.nodes-run',
+  source: 'Maelstrom, Protocol',
+  sense: 'always',
+  on: failures,
+  initial: null,
+  step(value, event, _worldView, broken) {
+    for (const { key, args } of notesIn(event)) {
+      if (failures.includes(key)) broken({ ...args, sentence: `${key}.sentence_${String(args['form'])}` });
+    }
+    return value;
+  },
+};
+
+/** "Why?" follows what an operation added to the node that lacks it, or else the operation to its answer. */
+function missingOf({ missing, operations }: Finding, clients: string) {
+  if (missing) return { missing: { node: missing.node, from: missing.added.invoked.event } };
+  const last = operations.at(-1);
+  return last ? { missing: { node: last.answer ? clients : last.node, from: last.invoked.event } } : {};
+}
+
+/** The history is judged once, when the test ends. Faults are repaired by then, so the sense is "eventually". */
+function verdictCheck(name: string, isStricter: boolean): Invariant<History> {
+  return {
+    ...historyFold,
+    name,
+    source: 'Maelstrom, Workloads',
+    sense: 'eventually',
+    step(before, event, worldView, broken) {
+      const history = historyFold.step(before, event);
+      const findings = verdictOf(history, worldView)?.findings ?? [];
+      const first = findings.find((finding) => finding.valid === false && (finding.isStricter ?? false) === isStricter);
+      if (first) broken({ ...first.args, sentence: first.key }, missingOf(first, history.endedAt ?? ''));
+      return history;
+    },
+    unknown: ({ endedAt }) => endedAt === null,
+  };
+}
+
+export const validity = verdictCheck('maelstrom.valid', false);
+export const invariants: readonly Invariant[] = [nodesRun, validity, verdictCheck('maelstrom.strictly-valid', true)];
+
+type Counts = { readonly messages: number; readonly operations: number; readonly isOver: boolean };
+
+function countsAfter(counts: Counts, { effects }: TapeEvent): Counts {
+  if (counts.isOver) return counts;
+  let { messages, operations } = counts;
+  let isOver = false;
+  for (const effect of effects) {
+    if (effect.kind === 'send' && isObject(effect.message)) {
+      const { src, dest } = effect.message;
+      if (typeof src === 'string' && typeof dest === 'string' && !isClient(src) && !isClient(dest)) messages++;
+    } else if (effect.kind === 'note') {
+      const { phase } = effect.args;
+      if (effect.key === 'maelstrom.invoke' && (phase === 'main' || phase === 'final')) operations++;
+      isOver ||= effect.key === 'maelstrom.end';
+    }
+  }
+  return { messages, operations, isOver };
+}
+
+const counting = {
+  on: ['maelstrom.step', 'maelstrom.service', 'maelstrom.invoke', 'maelstrom.end'],
+  initial: { messages: 0, operations: 0, isOver: false },
+  step: countsAfter,
+};
+
+const counted: readonly Metric<Counts>[] = [
+  { ...counting, name: 'serverMessages', read: ({ messages }) => messages },
+  {
+    ...counting,
+    name: 'messagesPerOperation',
+    read: ({ messages, operations }) => (operations === 0 ? null : messages / operations),
+  },
+];
+
+function stableLatency(name: string, quantile: 'median' | 'max'): Metric<History> {
+  return {
+    ...historyFold,
+    name,
+    read: (history, worldView) => verdictOf(history, worldView)?.stableLatencyMs?.[quantile] ?? null,
+  };
+}
+
+export const metrics: readonly Metric[] = [
+  ...counted,
+  stableLatency('stableLatencyMedianMs', 'median'),
+  stableLatency('stableLatencyMaxMs', 'max'),
+];
+
+export const headline = timedByNotes({
+  unit: 'requests',
+  notes: {
+    'maelstrom.invoke'(watch, { client, phase }) {
+      if (phase !== 'setup') watch.request(String(client));
+    },
+    'maelstrom.complete'(watch, { client, outcome }) {
+      if (outcome === 'ok') watch.deliver(String(client));
+      else watch.fail(String(client));
+    },
+  },
+});

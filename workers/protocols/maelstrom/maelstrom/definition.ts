@@ -1,0 +1,31 @@
+import { defineProtocol, type ProtocolEntry } from '../../../core/model/protocol.ts';
+import { maelstromBytes } from './bytes.ts';
+import { headline, invariants, metrics } from './checks.ts';
+import { examples } from './examples.ts';
+import type { Programs } from './nodes.ts';
+import { viewOf } from './panels.ts';
+import { protocolOf } from './protocol.ts';
+import { MAELSTROM, maelstromRequests, maelstromSettings } from './settings.ts';
+import { Transcripts } from './transcript.ts';
+
+export function definitionWith(programs: Programs): ProtocolEntry {
+  return defineProtocol({
+    protocol: protocolOf(programs),
+    view: viewOf(programs),
+    settings: maelstromSettings,
+    requests: maelstromRequests,
+    invariants,
+    metrics,
+    headline,
+    keyMetric: 'messagesPerOperation',
+    bugs: [],
+    bytes: maelstromBytes,
+    limit: { nodes: 50 },
+    family: MAELSTROM,
+  });
+}
+
+const ofExamples = { none: null, flood: new Transcripts(examples.flood), retry: new Transcripts(examples.retry) };
+
+/** For a scenario without code. */
+export const maelstromDefinition = definitionWith((example) => ofExamples[example]);

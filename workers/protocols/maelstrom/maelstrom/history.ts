@@ -1,0 +1,78 @@
+/** The history of a test, as a fold over the clients' notes: a fold knows the numbers of events, and a process does not. */
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Fold, WorldView } from '../../../core/model/invariant.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
+import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { sharedStep } from '../../shared/folds/shared-step.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
+import { judge, type Verdict } from '../workloads/judge.ts';
+import type { Operation } from '../workloads/workload.ts';
+import { workloads } from '../workloads/workloads.ts';
+import { protocolOf } from './protocol.ts';
+
+export type History = {
+  /** By their number. */
+  readonly operations: Table<Operation>;
+  /** By client, the key of its last operation. */
+  readonly last: Table<string>;
+  /** The node of the clients, once the test has ended. */
+  readonly endedAt: string | null;
+};
+
+const phases: readonly Operation['phase'][] = ['setup', 'main', 'follow-up', 'final'];
+
+const bodyOf = (message: Json): JsonObject => (isObject(message) && isObject(message['body']) ? message['body'] : {});
+
+function withEvent(history: History, { event, time, node, input, effects }: TapeEvent): History {
+  let { operations, last, endedAt } = history;
+  for (const [at, effect] of effects.entries()) {
+    if (effect.kind !== 'note') continue;
+    const { key, args } = effect;
+    const client = Number(args['worker']);
+    // The note of an invocation stands just before its message.
+    const sent = effects[at + 1];
+    if (key === 'maelstrom.invoke' && sent?.kind === 'send') {
+      const { msg_id: _id, ...fields } = bodyOf(sent.message);
+      const request = Object.assign(fields, { type: typeof fields['type'] === 'string' ? fields['type'] : '' });
+      const phase = phases.find((name) => name === args['phase']) ?? 'main';
+      const invoked = { event, time };
+      const number = numberKey(operations.size);
+      last = tableSet(last, String(client), number);
+      const operation = { client, node: sent.to, phase, request, answer: null, invoked, returned: null };
+      operations = tableSet<Operation>(operations, number, operation);
+    } else if (key === 'maelstrom.complete') {
+      const number = tableGet(last, String(client))!;
+      const answer = input.kind === 'receive' ? bodyOf(input.message) : null;
+      operations = tableSet(operations, number, {
+        ...tableGet(operations, number)!,
+        answer,
+        returned: { event, time },
+      });
+    } else if (key === 'maelstrom.end') endedAt = node;
+  }
+  return { operations, last, endedAt };
+}
+
+export const historyFold: Fold<History> = {
+  on: ['maelstrom.invoke', 'maelstrom.complete', 'maelstrom.end'],
+  initial: { operations: emptyTable(), last: emptyTable(), endedAt: null },
+  step: sharedStep(withEvent),
+};
+
+const maelstrom = protocolOf(() => null);
+
+/** Checks and metrics share one history, and judging it may take seconds. */
+const verdicts = new WeakMap<History, Verdict>();
+
+/** The verdict that was reached at the end of the test; null before that. */
+export function verdictOf(history: History, worldView: WorldView): Verdict | null {
+  const known = verdicts.get(history);
+  if (known || history.endedAt === null) return known ?? null;
+  const config = configOf(maelstrom, worldView, history.endedAt);
+  const state = stateOf(maelstrom, worldView, history.endedAt);
+  if (!config || state?.role !== 'clients') return null;
+  const verdict = judge(workloads[config.workload], tableValues(history.operations), state.options);
+  verdicts.set(history, verdict);
+  return verdict;
+}

@@ -1,0 +1,74 @@
+/** What the stage and the inspector show of a node, a service and the clients. */
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Panel } from '../../../core/model/presentation/panel.ts';
+import type { View } from '../../../core/model/presentation/view.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { newest } from '../../../core/util/newest.ts';
+import { entriesOf } from '../workloads/answers.ts';
+import { summaryOf, withLongs, type Message } from './message.ts';
+import { LOG_LINES_KEPT, type Programs } from './nodes.ts';
+import type { NodeRequest } from './settings.ts';
+import type { ClientsState, NodeState, State } from './state.ts';
+import { maelstromAppearance } from './view.ts';
+
+const VALUE_LENGTH_MAX = 400;
+const ROWS_MAX = 50;
+
+function project(state: State): View {
+  if (state.role === 'service') return { glyph: 'test-service', numbers: { requests: state.requests } };
+  if (state.role === 'clients') return { glyph: 'test-clients', numbers: {} };
+  const role = state.hasFailed ? 'maelstrom-failed' : state.waiting ? 'maelstrom-paused' : null;
+  return { glyph: 'program', ...(role && { role }), numbers: {} };
+}
+
+function textOf(value: Json): string {
+  const text = withLongs(JSON.stringify(value));
+  return text.length > VALUE_LENGTH_MAX ? `${text.slice(0, VALUE_LENGTH_MAX)}…` : text;
+}
+
+function variablesPanel(variables: JsonObject): readonly Panel[] {
+  const fields = entriesOf(variables)
+    .slice(0, ROWS_MAX)
+    .map(([name, value]) => ({ name: { key: 'maelstrom.variable', args: { name } }, value: textOf(value) }));
+  if (fields.length === 0) return [];
+  return [{ kind: 'fields', id: 'variables', title: { key: 'maelstrom.panel.variables' }, fields }];
+}
+
+function logPanel({ log }: NodeState): readonly Panel[] {
+  const lines = newest(log).slice(-LOG_LINES_KEPT).reverse();
+  if (lines.length === 0) return [];
+  const rows = lines.map((value) => ({ cells: [{ value, style: 'code' } as const] }));
+  const columns = [{ title: 'maelstrom.column.line' }];
+  return [{ kind: 'table', id: 'log', title: { key: 'maelstrom.panel.log' }, columns, rows }];
+}
+
+function clientsPanel({ clients, options: { nodes }, phase }: ClientsState): Panel {
+  const rows = clients.flatMap(({ open }, client) => {
+    const node = nodes[client % nodes.length]!;
+    return open
+      ? [{ cells: [{ value: `c${client}` }, { value: node, node }, { value: summaryOf(open.request) }] }]
+      : [];
+  });
+  return {
+    kind: 'table',
+    id: 'open',
+    title: { key: 'maelstrom.panel.open' },
+    aside: { key: `maelstrom.phase.${phase}` },
+    columns: ['maelstrom.column.client', 'maelstrom.column.node', 'maelstrom.column.request'].map((title) => ({
+      title,
+    })),
+    rows: rows.slice(0, ROWS_MAX),
+  };
+}
+
+export function viewOf(programs: Programs): ProtocolView<State, Message, NodeRequest> {
+  return {
+    ...maelstromAppearance,
+    project,
+    panels(state) {
+      if (state.role !== 'node') return state.role === 'clients' ? [clientsPanel(state)] : [];
+      const variables = state.position && programs(state.example)?.variables(state.position);
+      return [...variablesPanel(variables ?? {}), ...logPanel(state)];
+    },
+  };
+}

@@ -1,0 +1,83 @@
+import type { Ask, MessageGlyph, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
+import { isClient, summaryOf, typeOf, type Message } from './message.ts';
+import type { NodeRequest } from './settings.ts';
+
+const shapes = ['circle', 'triangle', 'diamond', 'hexagon'] as const;
+const hues = ['blue', 'orange', 'teal'] as const;
+
+/** Clients' messages are grey. Nobody declares the others, so their type decides; an answer is its request, hollow. */
+function glyphOf({ src, dest, body }: Message): MessageGlyph {
+  const type = typeOf(body);
+  const hollow = 'in_reply_to' in body || type.endsWith('_ok');
+  if (isClient(src) || isClient(dest)) return { shape: 'square', hue: 'slate', hollow };
+  const name = type.replace(/_ok$/, '');
+  let hash = 0;
+  for (let at = 0; at < name.length; at++) hash = (hash * 31 + name.charCodeAt(at)) % 9973;
+  return { shape: shapes[hash % shapes.length]!, hue: hues[hash % hues.length]!, hollow };
+}
+
+function ask(kind: 'pause' | 'resume', role: string | undefined): Ask {
+  const offered: Ask['offered'] = (view) => view.glyph === 'program' && view.role === role;
+  return { id: `maelstrom-${kind}`, fields: [], offered, request: () => ({ kind }) };
+}
+
+const formsOf = (...names: readonly string[]) => Object.fromEntries(names.map((name) => [name, []]));
+
+export const maelstromAppearance: ProtocolAppearance<Message, NodeRequest> = {
+  spelling: 'Maelstrom',
+  models: 'Maelstrom 0.2.4',
+  nodes: {
+    program: { name: 'maelstrom.node.program', outline: 'circle' },
+    'test-clients': { name: 'maelstrom.node.clients', outline: 'tag', setting: 'clients' },
+    'test-service': { name: 'maelstrom.node.service', outline: 'tag', setting: 'services' },
+  },
+  roles: {
+    'maelstrom-paused': { look: 'dashed', hue: 'slate' },
+    'maelstrom-failed': { look: 'dashed', hue: 'orange' },
+  },
+  glyphs: {},
+  glyph: glyphOf,
+  marks: ({ body }) => (body['type'] === 'error' ? { refused: true } : {}),
+  called: ({ body }) => typeOf(body),
+  line: ({ src, dest, body }) => `${src} → ${dest} ${summaryOf(body)}`,
+  versionsIn: () => [],
+  asks: [ask('pause', undefined), ask('resume', 'maelstrom-paused')],
+  requestText: ({ kind }) => kind,
+  notes: {
+    'maelstrom.step': {
+      weight: 40,
+      slots: ['node', 'from', 'input', 'sent', 'to', 'log'],
+      forms: formsOf(...['start', 'receive', 'expire', 'write'].flatMap((cause) => [cause, `${cause}-sends`])),
+    },
+    'maelstrom.service': {
+      weight: 40,
+      slots: ['node', 'from', 'input', 'answer'],
+      forms: formsOf('answer', 'unknown'),
+    },
+    'maelstrom.waits': { weight: 40, slots: ['node', 'from', 'input'] },
+    'maelstrom.pause': { weight: 80, slots: ['node'] },
+    'maelstrom.resume': { weight: 80, slots: ['node', 'messages'] },
+    'maelstrom.failed': {
+      weight: 100,
+      slots: ['node', 'what'],
+      forms: {
+        ...formsOf('exit', 'exception', 'missing', 'flood', 'never-rests', 'memory', 'not-deterministic'),
+        ...formsOf('no-json', 'no-message', 'unknown-node', 'no-service'),
+      },
+    },
+    'maelstrom.invoke': { weight: 50, slots: ['client', 'worker', 'node', 'phase', 'request'] },
+    'maelstrom.complete': {
+      weight: 55,
+      slots: ['client', 'worker', 'node', 'phase', 'outcome', 'request', 'answer'],
+      forms: formsOf('answer', 'timeout'),
+    },
+    'maelstrom.ignored': { weight: 45, slots: ['client', 'node', 'answer'], forms: formsOf('late', 'unaddressed') },
+    'maelstrom.not-ready': {
+      weight: 100,
+      slots: ['node', 'type'],
+      forms: { answer: ['answer'], timeout: ['seconds'] },
+    },
+    'maelstrom.recovery': { weight: 80, slots: ['seconds'] },
+    'maelstrom.end': { weight: 90, slots: ['workload'] },
+  },
+};

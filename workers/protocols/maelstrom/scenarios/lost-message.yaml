@@ -1,0 +1,19 @@
+id: maelstrom-lost-message
+title:
+  en: 'Maelstrom broadcast: one cut loses a message'
+  zh: Maelstrom 广播：断一条链路就丢消息
+watch:
+  en: >-
+    These nodes pass each number on once, which is enough for challenge 3b of Gossip Glomers. The link from n1 to n2 is
+    cut for one second. What it drops is never sent again, and a final read lacks it.
+  zh: 这些节点对每个数字只转发一次，用来通过 Gossip Glomers 的挑战 3b 足够了。n1 到 n2 的链路断开一秒，期间丢掉的消息不会重发，最终读取时就少了。
+try:
+  en: Go to the broken check at the end, and ask “Why?”. The answer leads back to the cut.
+  zh: 跳到最后不成立的那项检查，问一句“为什么？”，答案会一路追到那次断链。
+run:
+  maelstrom:
+    { workload: broadcast, example: flood, nodeCount: 3, timeLimit: 3s, rate: 5, latency: 100ms, topology: line }
+seed: 3
+events:
+  - { at: 1s, cut: [n1, n2] }
+  - { at: 2s, restore: [n1, n2] }

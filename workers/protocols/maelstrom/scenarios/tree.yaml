@@ -1,0 +1,15 @@
+id: maelstrom-tree
+title:
+  en: 'Maelstrom broadcast: a tree needs the fewest messages'
+  zh: Maelstrom 广播：树形拓扑最省消息
+watch:
+  en: >-
+    Challenges 3d and 3e of Gossip Glomers count messages and measure latency. On a tree of nine nodes each broadcast
+    takes eight messages, one for each node that lacks it.
+  zh: Gossip Glomers 的挑战 3d 和 3e 既数消息，也量延迟。九个节点连成树时，每次广播只要八条消息，其余节点每个正好收到一条。
+try:
+  en: In the settings, choose the topology grid, then total. How many messages does an operation take now?
+  zh: 在设置里把拓扑改成 grid，再改成 total。现在每次操作要多少条消息？
+run:
+  maelstrom:
+    { workload: broadcast, example: flood, nodeCount: 9, timeLimit: 10s, rate: 5, latency: 100ms, topology: tree4 }
