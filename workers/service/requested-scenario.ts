@@ -1,5 +1,7 @@
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
+import type { JsonObject } from '../core/util/json.ts';
+import { lookUp } from '../core/util/names.ts';
 import { definitionAt } from '../io/recordings/revisions.ts';
 import { drawn } from '../io/scenarios/drawn.ts';
 import { ownRegistryFor } from '../io/scenarios/needs.ts';
@@ -26,7 +28,19 @@ export async function requestedScenario(request: OpenRequest, catalog: Catalog):
     Object.keys(request.set ?? {}).length > 0;
   const registry = runs || isRebuilt ? await catalog.registry() : named.registry;
   const placed = runs ? drawn(named.scenario, { kind: 'run', runs, changes: [] }, registry) : named.scenario;
-  return { scenario: applySettings(placed, request, registry), registry };
+  const set = await withTracesRead(placed, request.set ?? {});
+  return { scenario: applySettings(placed, { ...request, set }, registry), registry };
+}
+
+/** A trace is given as text. Its reader, with that of tables, is too large to come with the first picture. */
+async function withTracesRead({ parameters }: Scenario, set: JsonObject): Promise<JsonObject> {
+  const read = { ...set };
+  for (const { name, type } of parameters) {
+    const value = lookUp(set, name);
+    if (type !== 'trace' || typeof value !== 'string') continue;
+    read[name] = (await import('../io/scenarios/trace.ts')).readTrace(value);
+  }
+  return read;
 }
 
 async function namedScenario({ scenario, revision }: OpenRequest, catalog: Catalog): Promise<LoadedScenario> {

@@ -13,15 +13,14 @@ import { merged, type Texts } from './merged.ts';
 
 const eagerFiles = import.meta.glob<Texts>('/src/**/eager-text.en.ts', { eager: true, import: 'texts' });
 // Whole modules: `importWithRetry` returns a module at its second try.
-const protocolFiles = {
-  en: import.meta.glob<{ readonly texts: Texts }>('/workers/protocols/**/text.en.ts'),
-  zh: import.meta.glob<{ readonly texts: Texts }>('/workers/protocols/**/text.zh.ts'),
-};
+const protocolFiles = import.meta.glob<{ readonly texts: Texts }>('/workers/protocols/**/text.en.ts');
+
+const importChinese = () => importWithRetry(() => import('./eager-chinese.ts'));
 
 export const eagerTexts: Texts = merged(Object.values(eagerFiles));
 
 export async function importEagerTexts(language: Language): Promise<Texts> {
-  return language === 'en' ? eagerTexts : (await importWithRetry(() => import('./eager-chinese.ts'))).eagerTexts;
+  return language === 'en' ? eagerTexts : (await importChinese()).eagerTexts;
 }
 
 export async function importDeferredTexts(language: Language): Promise<Texts> {
@@ -36,7 +35,7 @@ function folderOf(path: string): string {
 
 /** The texts of these protocols and of their families; without a list, those of all protocols. */
 export async function importProtocolTexts(language: Language, protocols?: readonly string[]): Promise<Texts> {
-  const files = protocolFiles[language];
+  const files = language === 'en' ? protocolFiles : (await importChinese()).protocolFiles;
   const own = Object.keys(files).filter((path) => protocols?.includes(path.split('/').at(-2) ?? '') ?? true);
   const wanted = Object.entries(files).filter(([path]) => own.some((file) => file.startsWith(folderOf(path))));
   const modules = await Promise.all(wanted.map(([, load]) => importWithRetry(load)));

@@ -24,7 +24,8 @@ export function settingsOf(
       if (value.startsWith('@') && isFromFile(declared, name)) {
         return [name, readFile(value.slice(1), (_file, bytes) => readTrace(decodeText(bytes)))] as const;
       }
-      return [name, readSetting(declared, name, value)] as const;
+      const typed = readSetting(declared, name, value);
+      return [name, typeof typed === 'string' && isFromFile(declared, name) ? readTrace(typed) : typed] as const;
     }),
   );
 }

@@ -13,7 +13,6 @@ import { InputError, shown } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
 import { checkParameterValue } from './parameter.ts';
 import { bugsOf } from './scenario.ts';
-import { readTrace } from './trace.ts';
 import { expansionOf, ratesAtLoad, withSourceSettings } from './short/source.ts';
 
 /** What a person may lay over a scenario before it runs. */
@@ -93,9 +92,8 @@ function configured(processes: readonly ProcessSpec[], parameter: Parameter, val
   });
 }
 
-function withParameter(scenario: Scenario, name: string, given: Json, registry: Registry): Scenario {
+function withParameter(scenario: Scenario, name: string, value: Json, registry: Registry): Scenario {
   const parameter = parameterOf(scenario, name);
-  const value: Json = parameter.type === 'trace' && typeof given === 'string' ? readTrace(given) : given;
   checkParameterValue(parameter, value, new Set(scenario.topology.nodes.map(({ id }) => id)), name);
   if (parameter === loadParameter) return withLoad(scenario, Number(value), registry);
   if (generalParameters.includes(parameter)) {

@@ -2,7 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
-import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { builtinScenarios, catalog, registry } from '../../protocols/registry.ts';
+import { requestedScenario } from '../../service/requested-scenario.ts';
 import { InputError } from '../text/input-error.ts';
 import { applySettings } from './settings.ts';
 import { readTrace } from './trace.ts';
@@ -120,14 +121,18 @@ test.each([
 
 describe('a parameter that is a trace', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'balance')!;
-  const configOf = (set: { readonly [name: string]: string }) =>
-    applySettings(scenario, { set }, registry).processes[0]!.config;
+  const configOf = async (set: { readonly [name: string]: string }) =>
+    (await requestedScenario({ scenario: scenario.id, set }, catalog)).scenario.processes[0]!.config;
 
-  test('it is read from text, and the requests come by it', () => {
-    expect(configOf({ trace: '1\n2' })).toMatchObject({ trace: [SECOND, 2 * SECOND], arrivals: 'trace', requests: 0 });
+  test('it is read from text, and the requests come by it', async () => {
+    expect(await configOf({ trace: '1\n2' })).toMatchObject({
+      trace: [SECOND, 2 * SECOND],
+      arrivals: 'trace',
+      requests: 0,
+    });
   });
-  test('unless something else is said', () =>
-    expect(configOf({ trace: '1\n2', arrivals: 'poisson' })).toMatchObject({ arrivals: 'poisson' }));
+  test('unless something else is said', async () =>
+    expect(await configOf({ trace: '1\n2', arrivals: 'poisson' })).toMatchObject({ arrivals: 'poisson' }));
   test('what is none is refused', () => {
     expect(problemOf(() => applySettings(scenario, { set: { trace: [{ time: 1, user: 'a' }] } }, registry))).toMatch(
       /^trace is .* a trace is expected/,
