@@ -63,28 +63,6 @@ test('a topic shows its scenarios when it is chosen, with their pictures; so do 
   await expect(page.getByRole('navigation', { name: 'Topics' })).toBeHidden();
 });
 
-test('a story is told to its first task, which notices when it is done', async ({ page }) => {
-  await page.goto('#/');
-  await page.getByRole('link', { name: /^Which way leads to B/ }).click();
-  const story = page.getByRole('region', { name: 'Which way leads to B?' });
-  await expect(story).toContainText('A sends a message to B.');
-  const next = story.getByRole('button', { name: 'Next', exact: true });
-  for (const said of ['It goes via C', 'B has the message', 'Cut the link']) {
-    await next.click();
-    await expect(story).toContainText(said);
-  }
-  await expect(next).toHaveAttribute('aria-disabled', 'true');
-  await network(page)
-    .getByRole('button', { name: /^Link A–C/ })
-    .focus();
-  await page.keyboard.press('x');
-  await expect(next).toHaveAttribute('aria-disabled', 'false');
-  await page.reload();
-  await expect(story).toContainText('Cut the link');
-  await story.getByRole('button', { name: 'Leave the story' }).click();
-  await expect(story).toHaveCount(0);
-});
-
 test('the gallery offers to go on where the last run was left', async ({ page }) => {
   await openScenario(page, 'routing-ring');
   await pause(page);

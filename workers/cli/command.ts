@@ -5,6 +5,7 @@ import { BYTES_MAX } from '../io/text/decode.ts';
 import { LINKS_MAX, NODES_MAX } from '../io/graphs/graph.ts';
 import { InputError } from '../io/text/input-error.ts';
 import type { CheckOptions } from './commands/check.ts';
+import type { GradeOptions } from './grade/grade.ts';
 import type { WorkerPool } from './commands/worker-pool.ts';
 import type { DecodeOptions } from './commands/decode.ts';
 import { STATES_USUAL, USUAL_PORT } from './commands/defaults.ts';
@@ -61,6 +62,7 @@ export const examples: { readonly [command: string]: readonly string[] } = {
     'maelstrom test --challenge 3c --bin node.js --seeds 1..100 --shrink --out failure.json',
   ],
   replay: ['replay failure.json'],
+  grade: ['grade week-6.lesson.json results/*.json --csv marks.csv', 'grade who-leads ada.result.json --json'],
   check: ['check tape.jsonl'],
   decode: ['decode mqtt-5 320a0005706c616e74000100', 'decode mqtt-3.1.1 messages.txt --again'],
   serve: ['serve', 'serve --port 8080 --no-open', 'serve election.js'],
@@ -249,6 +251,16 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .action(async (recording: string, options: { readonly json?: true }) => {
       const { replay } = await import('./commands/replay.ts');
       finished(await replay(recording, options, terminal, catalog));
+    });
+  command(
+    'grade <lesson> <recordings...>',
+    'runs learners’ results of a lesson again, and prints the points of each; the lesson is a file, a link, or an id of the course',
+  )
+    .option('--csv <file>', 'write the table as CSV')
+    .option('--json', 'print one JSON document')
+    .action(async (lesson: string, recordings: readonly string[], options: GradeOptions) => {
+      const { grade } = await import('./grade/grade.ts');
+      finished(await grade(lesson, recordings, options, terminal, catalog));
     });
   command(
     'check <history>',

@@ -1,6 +1,8 @@
 /** The interface through which the page calls the worker. The data types are in `workers/core/contract/`. */
 import type { Scenario } from '../core/model/scenario.ts';
 import type { FileSummary, Offer, OpenFileRequest, OpenRequest } from '../core/contract/open.ts';
+import type { PlannedStep, StepMark, TaskStart, Verdict } from '../core/contract/lesson.ts';
+import type { Attempt, Lesson, Response, Task as LessonTask } from '../core/model/presentation/lesson.ts';
 import type { OperationHistory } from '../core/contract/operations.ts';
 import type { CaptureForm, PacketDetail, PacketList } from '../core/contract/packets.ts';
 import type { Progress, Task } from '../core/contract/progress.ts';
@@ -199,5 +201,16 @@ export interface Simulator {
   planSweep(request: SweepRequest): Promise<Answer<SweepPlan>>;
   /** Measures one run of a sweep. Blocks the worker, so the caller uses separate workers. */
   sweepRun(request: OpenRequest, method: SweepMethod): Promise<Answer<Measurement>>;
+  /** Plays a lesson on the scenario of a branch, in a run of its own. */
+  planLesson(run: RunId, branch: BranchId, lesson: Lesson): Promise<Answer<readonly PlannedStep[]>>;
+  /** Whether an attempt solves a task on the scenario of a branch. */
+  judgeTask(run: RunId, branch: BranchId, task: LessonTask, start: TaskStart, attempt: Attempt): Promise<Verdict>;
+  /** The marks that `netsplit grade` gives for these responses. */
+  markLesson(
+    run: RunId,
+    branch: BranchId,
+    lesson: Lesson,
+    responses: readonly Response[],
+  ): Promise<Answer<readonly StepMark[]>>;
   close(run: RunId): Promise<void>;
 }

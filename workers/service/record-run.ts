@@ -32,3 +32,19 @@ export function* recordRun(
     violations: firstViolations(tape.head.world.violations),
   };
 }
+
+/** The scenario of a branch as a recording in which nothing has happened yet. */
+export function recordScenario({ tape }: Branch): Recording {
+  const { scenario, seed, registry } = tape.setup;
+  return {
+    netsplit: RECORDING_VERSION,
+    scenario,
+    seed,
+    interventions: scenario.interventions,
+    branches: [],
+    branch: 0,
+    playhead: -1,
+    behaviours: behavioursOf(scenario, registry),
+    events: 0,
+  };
+}

@@ -29,6 +29,7 @@ import {
   type OpenFileRequest,
   type OpenRequest,
   type OperationHistory,
+  type PlannedStep,
   type Problem,
   type Recording,
   type EventChunk,
@@ -42,7 +43,10 @@ import {
   type RunInfo,
   type ShortForm,
   type Simulator,
+  type StepMark,
   type TapeIndex,
+  type TaskStart,
+  type Verdict,
   type Task,
   type Trial,
 } from './contract.ts';
@@ -62,6 +66,8 @@ import { findNode, type Setup } from '../core/kernel/world.ts';
 import type { Json, JsonObject } from '../core/util/json.ts';
 import type { Missing, Violation } from '../core/model/invariant.ts';
 import type { PacketId } from '../core/model/packet.ts';
+import type { Attempt, Lesson, Response, Task as LessonTask } from '../core/model/presentation/lesson.ts';
+import type { Judging } from '../analysis/lessons/judge.ts';
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
@@ -80,6 +86,7 @@ const loadFiles = () => import('./files.ts');
 const loadRecordings = () => import('./recordings.ts');
 const loadRerun = () => import('../io/scenarios/rerun.ts');
 const loadPackets = () => import('./packets.ts');
+const loadLessons = () => import('./lessons.ts');
 const loadAnalyses = () => import('./analyses.ts');
 
 const LARGE_PARTS: readonly LargePart[] = ['charts', 'tracks', 'activity'];
@@ -277,8 +284,7 @@ class Service implements Simulator {
     }
     const { setup } = found.branch.tape;
     const made = await answered(async () => {
-      const bringsOthers = edit.kind === 'draw' && ['run', 'source'].includes(edit.do.kind);
-      const registry = bringsOthers ? await registryFor({ ...edit.do, runs: {} }, this.#catalog) : setup.registry;
+      const registry = await this.#registryAfter(edit, setup);
       checkEdit(edit, setup, registry);
       const repeats = edit.kind === 'draw' && edit.do.kind === 'source' && edit.do.rerun;
       const again = repeats
@@ -289,6 +295,13 @@ class Service implements Simulator {
     });
     if (made.ok) this.#runs.computeAhead(found.run, made.value.branch);
     return made;
+  }
+
+  /** Some edits of a scenario bring other protocols. */
+  async #registryAfter(edit: BranchEdit, { scenario, registry }: Setup): Promise<Registry> {
+    if (edit.kind !== 'draw') return registry;
+    if (edit.do.kind === 'settings') return registryFor(scenario, this.#catalog);
+    return ['run', 'source'].includes(edit.do.kind) ? registryFor({ ...edit.do, runs: {} }, this.#catalog) : registry;
   }
 
   async index(run: RunId, branch: BranchId): Promise<TapeIndex> {
@@ -438,10 +451,11 @@ class Service implements Simulator {
   }
 
   async export(run: RunId, branch: BranchId, playhead: number, extras: RecordingExtras = {}): Promise<Recording> {
-    const found = this.#runs.find(run, branch);
-    const { undone, ...others } = extras;
+    const { undone, scenarioOf, ...others } = extras;
+    const found = this.#runs.find(run, scenarioOf ?? branch);
     const track = this.#tasks.stoppable('digest');
-    const { recordRun, fromLastSource } = await loadRecordings();
+    const { recordRun, recordScenario, fromLastSource } = await loadRecordings();
+    if (scenarioOf !== undefined) return { ...recordScenario(found.branch), ...others };
     const work = recordRun(found.run, found.branch, playhead, track, undone);
     const recording = await this.#jobs.finish(Urgency.answer, work);
     return fromLastSource({ ...recording, ...others }, found.branch.tape.setup.registry);
@@ -483,6 +497,41 @@ class Service implements Simulator {
 
   async sweepRun(request: OpenRequest, method: SweepMethod): Promise<Answer<Measurement>> {
     return answered(async () => (await import('./sweeps.ts')).run(request, method, this.#catalog));
+  }
+
+  async planLesson(run: RunId, branch: BranchId, lesson: Lesson): Promise<Answer<readonly PlannedStep[]>> {
+    const [judging, { planLesson }] = await Promise.all([this.#judging(run, branch), loadLessons()]);
+    return answered(() => judging.perform(planLesson(judging, lesson)));
+  }
+
+  async judgeTask(
+    run: RunId,
+    branch: BranchId,
+    task: LessonTask,
+    start: TaskStart,
+    attempt: Attempt,
+  ): Promise<Verdict> {
+    const [judging, { judgeTask }] = await Promise.all([this.#judging(run, branch), loadLessons()]);
+    return judgeTask(judging, task, start, attempt);
+  }
+
+  async markLesson(
+    run: RunId,
+    branch: BranchId,
+    lesson: Lesson,
+    responses: readonly Response[],
+  ): Promise<Answer<readonly StepMark[]>> {
+    const [judging, { markResponses, planLesson }] = await Promise.all([this.#judging(run, branch), loadLessons()]);
+    return answered(async () =>
+      markResponses(judging, lesson, await judging.perform(planLesson(judging, lesson)), responses),
+    );
+  }
+
+  async #judging(run: RunId, branch: BranchId): Promise<Judging> {
+    const { scenario } = this.#runs.find(run, branch).branch.tape.setup;
+    // A setting may exchange the scenario's protocols for others.
+    const registry = await registryFor(scenario, this.#catalog);
+    return { scenario, registry, catalog: this.#catalog, perform: (work) => this.#jobs.finish(Urgency.answer, work) };
   }
 
   async close(run: RunId): Promise<void> {

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import type { Family } from '../../../workers/core/model/presentation/family.ts';
-import type { Story } from '../../../workers/core/model/presentation/story.ts';
+import type { CourseLesson } from '../../../workers/core/model/presentation/lesson.ts';
 import type { Found } from '../../../workers/io/scenarios/search.ts';
 import type { Simulator } from '../../../workers/service/contract.ts';
 import { TOUCH, useMedia } from '../../base/ui/useMedia.ts';
@@ -9,32 +9,33 @@ import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { loadFamilies } from '../../base/protocols/scenarios.ts';
 import { findScenarios } from '../../base/protocols/search.ts';
 import { BrandMark } from '../../base/ui/icons.tsx';
-import { loadStories } from '../../panels/stories/catalogue.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import { LanguageButton, ThemeButton } from '../shell/Choices.tsx';
 import { NewerPage } from '../shell/NewerPage.tsx';
+import { LessonCards } from './LessonCards.tsx';
 import { MakeYourOwn } from './MakeYourOwn.tsx';
 import { usePosters, type Posters } from './posters.ts';
 import { KeptNotice, Recent } from './Recent.tsx';
 import { ScenarioCards } from './ScenarioCards.tsx';
 import { SearchField } from './SearchField.tsx';
 import { pathOf, StartHere } from './StartHere.tsx';
-import { StoryCards } from './StoryCards.tsx';
 import { featuredOf, Index, Topics, type Chosen } from './Topics.tsx';
 import { useKeptRuns } from './useKeptRuns.ts';
 import './gallery.css';
 
 const noRuns: readonly RecentRun[] = [];
 
-type Contents = { readonly families: readonly Family[]; readonly stories: readonly Story[] };
+type Contents = { readonly families: readonly Family[]; readonly course: readonly CourseLesson[] };
 
 function useContents(): Contents {
-  const [contents, setContents] = useState<Contents>({ families: [], stories: [] });
+  const [contents, setContents] = useState<Contents>({ families: [], course: [] });
   useEffect(() => {
     document.title = 'Netsplit';
-    void Promise.all([loadFamilies(), loadStories(), loadAppearances()]).then(([families, stories]) =>
-      setContents({ families, stories }),
+    const lessons = importWithRetry(() => import('../../../workers/protocols/course.ts'));
+    void Promise.all([loadFamilies(), lessons, loadAppearances()]).then(([families, { course }]) =>
+      setContents({ families, course }),
     );
   }, []);
   return contents;
@@ -42,7 +43,7 @@ function useContents(): Contents {
 
 export function GalleryPage({ simulator }: { readonly simulator: Simulator }): ReactNode {
   const text = useText();
-  const { families, stories } = useContents();
+  const { families, course } = useContents();
   const [chosen, setChosen] = useState<Chosen | null>(null);
   const [query, setQuery] = useState('');
   const kept = useKeptRuns(simulator);
@@ -62,9 +63,9 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
   );
   const asked = (found ?? chosen)?.scenarios;
   const pictured = useMemo(() => {
-    const told = scenarios.filter(({ id }) => stories.some(({ scenario }) => scenario === id));
-    return [...new Set([...(asked ?? []), ...path.map(({ scenario }) => scenario), ...featured, ...told])];
-  }, [scenarios, stories, path, featured, asked]);
+    const taught = scenarios.filter(({ id }) => course.some(({ scenario }) => scenario === id));
+    return [...new Set([...(asked ?? []), ...path.map(({ scenario }) => scenario), ...featured, ...taught])];
+  }, [scenarios, course, path, featured, asked]);
   const posters = usePosters(simulator, pictured, recent);
   const openBest = (): void => {
     if (found?.scenarios[0]) location.hash = scenarioHash(found.scenarios[0].id);
@@ -107,7 +108,7 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
             ) : (
               <output className="nothing">{text('gallery.loading')}</output>
             )}
-            <StoryCards stories={stories} scenarios={scenarios} posters={posters} />
+            <LessonCards course={course} scenarios={scenarios} posters={posters} recent={recent} />
           </>
         )}
       </main>

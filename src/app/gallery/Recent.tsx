@@ -4,6 +4,7 @@ import { NavigationContext } from '../routing/navigation.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
+import { textIn } from '../../../workers/core/model/presentation/lesson.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -59,8 +60,10 @@ function RunCard({ run, kept, posters }: CardProps): ReactNode {
   const language = useLanguage();
   const { goOn } = use(NavigationContext);
   const [renaming, setRenaming] = useState(false);
-  const { scenario } = run.recording;
+  const { scenario, lesson } = run.recording;
   const { title } = scenario.text[language];
+  const lessonTitle = typeof lesson === 'object' ? textIn(language, lesson.title) || text('lesson.untitled') : title;
+  const work = lesson ? text('gallery.lesson.kept', { title: lessonTitle }) : doneIn(run.recording, text);
   const isPictured = posters !== null && !run.scenarioKeys;
   const when = new Date(run.at);
   return (
@@ -74,7 +77,7 @@ function RunCard({ run, kept, posters }: CardProps): ReactNode {
           )}
         </div>
         <strong>{title}</strong>
-        <span>{run.outdated ? text('gallery.outdated') : doneIn(run.recording, text)}</span>
+        <span>{run.outdated ? text('gallery.outdated') : work}</span>
         <time dateTime={when.toISOString()}>
           {when.toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}
         </time>

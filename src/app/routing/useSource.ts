@@ -98,7 +98,8 @@ function firstPlace(hash: string): Place {
   }
   const route = parseRoute(hash);
   const isOnlyKept = route.kind === 'file' || (route.kind === 'scenario' && (isSheet(route.id) || isOwnCode(route.id)));
-  return { hash, source: isOnlyKept || isReturn() ? undefined : sourceOf(hash, null), number: 0 };
+  const hasProgress = route.kind === 'scenario' && route.lesson !== undefined;
+  return { hash, source: isOnlyKept || hasProgress || isReturn() ? undefined : sourceOf(hash, null), number: 0 };
 }
 
 /** The newest run that is kept at an address. */
@@ -130,7 +131,7 @@ function sourceOf(hash: string, file: OpenedFile | null): Source | null {
       return {
         kind: 'scenario',
         request: { scenario: isSheet(route.id) ? blankSheet(route.id) : route.id },
-        ...(route.story !== undefined && { story: route.story }),
+        ...(route.lesson !== undefined && { lesson: route.lesson }),
       };
     case 'link':
       return {

@@ -12,6 +12,7 @@ import { setPreference, usePreference } from '../../base/preferences/preferences
 import { useTheme } from './Choices.tsx';
 import type { CommandActions } from '../commands/commands.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
+import { lessonItems } from './lesson-items.ts';
 import { openMenuItems } from './open-menu-items.ts';
 import { keyName } from '../../base/ui/keys.ts';
 import { useHistory } from '../commands/useHistory.ts';
@@ -73,7 +74,11 @@ async function savePicture(session: Session, as: 'svg' | 'png'): Promise<void> {
 function drawOn({ player, store }: Session): void {
   player.pause();
   player.seekEvent(-1);
-  store.setState({ tool: 'add', selection: null, story: null });
+  store.setState(({ lesson }) => ({
+    tool: 'add',
+    selection: null,
+    lesson: lesson ? { ...lesson, closed: true } : null,
+  }));
 }
 
 /** What has no room of its own: on a phone, more than beside a keyboard. */
@@ -159,6 +164,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     ...(drawable && !session.store.getState().info.texts
       ? [{ id: 'redraw', name: text('app.redraw'), icon: 'plus', onSelect: () => drawOn(session) } as const]
       : []),
+    ...lessonItems(session, text, separate),
     { id: 'settings', name: text('parameters.title'), icon: 'pen', onSelect: () => ask('settings') },
     { id: 'experiment', name: text('app.experiment'), icon: 'table', onSelect: () => ask('experiment') },
     { id: 'hunt', name: text('app.hunt'), icon: 'search', onSelect: () => ask('hunt') },

@@ -30,6 +30,7 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 import { hasCode, isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
 import { isServed } from '../../run/code/addresses.ts';
 import { awaitedCode } from '../../run/code/awaited-code.ts';
+import { isEditingLesson } from '../../run/state/lesson.ts';
 import { isSourceEdit, lineage } from '../../run/state/branches.ts';
 
 // Only some protocols have something to say about a run as such; of two, each has a letter.
@@ -57,6 +58,11 @@ const PhoneFields = lazyComponent(
 const TextPane = lazyComponent(
   () => import('../../stage/editor/system/TextPane.tsx'),
   (module) => module.TextPane,
+);
+
+const LessonEditor = lazyComponent(
+  async () => (await Promise.all([import('../../panels/lessons/editor/LessonEditor.tsx'), loadDeferredTexts()]))[0],
+  (module) => module.LessonEditor,
 );
 
 const CodePane = lazyComponent(
@@ -193,6 +199,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
   const showsParts = useShowsParts(session);
   const writing = useStore(session.store, isWriting) && !pair;
   const isCode = useStore(session.store, hasCode);
+  const isEditing = useStore(session.store, isEditingLesson);
   const deferredUi = useDeferredUi(session);
   const {
     Bar,
@@ -251,6 +258,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
         <RetryBoundary>
           <Inspector session={session} />
         </RetryBoundary>
+        {isEditing ? <LessonEditor session={session} /> : null}
         <RetryBoundary>
           <Transport session={session} asking={asking} ask={ask} />
         </RetryBoundary>

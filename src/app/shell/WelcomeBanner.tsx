@@ -4,6 +4,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { preferences, setPreference } from '../../base/preferences/preferences.ts';
+import { FIRST_LESSON, lessonHash } from '../../run/persistence/route.ts';
 import { showsWelcome } from './welcome.ts';
 import { OpenMenuContext } from '../../base/ui/open-menu.ts';
 
@@ -45,7 +46,7 @@ export function WelcomeBanner({
           {text('app.hello.send')}
         </button>
       ) : (
-        <a href="#/">{text('app.hello.stories')}</a>
+        <a href={lessonHash(FIRST_LESSON)}>{text('app.hello.stories')}</a>
       )}
       <IconButton icon="close" size={14} name={text('app.hello.close')} onClick={close} />
     </div>

@@ -28,8 +28,8 @@ export function useDeferredUi({ player, store }: Session): typeof DeferredUi {
       stop();
       setTimeout(load);
     };
-    // What tells a story also leads to its first picture.
-    if (player.frame() || store.getState().story) pictured();
+    // A lesson's player leads to its first picture.
+    if (player.frame() || store.getState().lesson) pictured();
     else stop = player.onFrame(pictured);
     return () => stop();
   }, [isThere, player, store]);

@@ -110,7 +110,7 @@ async function besideFrom(session: OpenSession, source: Source): Promise<Pair | 
   } = session.store.getState().info;
   const second = recorded && secondOf(recorded, source);
   if (second) return beside(session, ({ openRecordedSecondRun }) => openRecordedSecondRun(session, second));
-  const set = recorded ? undefined : opening.beside;
+  const set = recorded || session.store.getState().lesson ? undefined : opening.beside;
   return set ? beside(session, ({ openSecondRun }) => openSecondRun(session, set)) : null;
 }
 
@@ -166,8 +166,8 @@ function rememberDrawer(session: Session): void {
   const before =
     preferences.getState().drawers[family] ??
     ((charts || activity || scenario.opening.beside) && matchMedia(ROOMY).matches ? firstPage(session) : undefined);
-  // A story is told by the stage alone.
-  if (before && !store.getState().story) store.setState({ drawer: before });
+  // A lesson needs the drawer's room.
+  if (before && !store.getState().lesson) store.setState({ drawer: before });
   store.subscribe(({ drawer }, last) => {
     if (drawer !== last.drawer) preferences.setState(({ drawers }) => ({ drawers: { ...drawers, [family]: drawer } }));
   });

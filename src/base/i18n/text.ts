@@ -164,7 +164,7 @@ export function translateOr(key: string, fallback: string): string {
   return hasText(key) ? translate(key) : fallback;
 }
 
-/** A template that a story or a placement holds itself, as plain text. */
+/** A template as plain text. */
 export function plainOf(text: string, args: NoteArgs, names: DisplayNames): string {
   return plain(parseTemplate(text), args, names, false);
 }

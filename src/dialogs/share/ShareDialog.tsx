@@ -8,6 +8,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
+import { isAuthoring } from '../../run/state/lesson.ts';
 import { extrasOf, isBeyondRecording, sharedEvent } from '../../run/state/view-state.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { LINK_LENGTH_MAX } from './limits.ts';
@@ -115,7 +116,7 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
       </label>
       {letter ? <p>{text(made.kind === 'link' && !made.all ? 'share.one' : 'share.both', { run: letter })}</p> : null}
       <p className="muted">
-        {text('share.what')} {text('share.files')}
+        {text(isAuthoring(store.getState()) ? 'share.what.lesson' : 'share.what')} {text('share.files')}
       </p>
       {runs.some((run) => isBeyondRecording(run.session)) ? (
         <p>{text('share.late', { step: formatCount(EVENTS_MAX - 1) })}</p>

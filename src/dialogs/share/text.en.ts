@@ -14,6 +14,8 @@ export const texts = {
     'This run does not fit into a link of {maximum} characters. Save it as a file instead: it opens the same way.',
   'share.what':
     'The link opens this branch at this step, with all other branches. The run is stored in the link itself, not on a server.',
+  'share.what.lesson':
+    'The link opens your lesson at its first step. The lesson is stored in the link itself, not on a server.',
   'share.both': 'Both runs are in it, side by side.',
   'share.one':
     'The two runs together are too long for one link. It holds run {run} alone, the one that you used last; a file holds both.',

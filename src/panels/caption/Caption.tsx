@@ -8,6 +8,7 @@ import { Text } from '../../base/i18n/Text.tsx';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
+import { isPlayingLesson } from '../../run/state/lesson.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
@@ -27,11 +28,11 @@ import { useTopic, withoutStep, type Topic } from './useTopic.ts';
 import { brokenLine, invariantText } from '../../run/checks/violations.ts';
 import './caption.css';
 
-// Few runs are told as a story, and few scenarios show two runs.
-const StoryCaption = lazyComponent(
-  () => import('../stories/StoryCaption.tsx'),
-  (module) => module.StoryCaption,
-  () => <div className="say" />,
+// Few runs have a lesson, and few scenarios show two runs.
+const LessonPlayer = lazyComponent(
+  () => import('../lessons/LessonPlayer.tsx'),
+  (module) => module.LessonPlayer,
+  () => <div className="caption" />,
 );
 const CaptionOfTwo = lazyComponent(
   () => import('./CaptionOfTwo.tsx'),
@@ -59,14 +60,12 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const challenges = useChallenges(session);
 
-  const story = useStore(session.store, (state) => state.story ?? null);
-  if (story) {
+  const hasLesson = useStore(session.store, isPlayingLesson);
+  if (hasLesson) {
     return (
       <NamesContext value={names}>
         <ProblemBanner session={session} />
-        <div className="caption">
-          <StoryCaption session={session} at={story} />
-        </div>
+        <LessonPlayer session={session} />
       </NamesContext>
     );
   }

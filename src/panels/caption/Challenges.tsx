@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Challenge } from '../../../workers/core/model/presentation/appearance.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -7,7 +7,6 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
-import { isMet } from './challenge.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useLayers } from '../shared/useLayers.ts';
 
@@ -35,27 +34,59 @@ function Challenges({
   readonly challenges: readonly Challenge[];
 }): ReactNode {
   const text = useText();
-  const frame = useFrame(session);
-  const violations = useStore(session.store, ({ index }) => index?.violations) ?? [];
-  const interventions =
-    useStore(session.store, ({ branches, branch }) => findBranch(branches, branch)?.interventions) ?? [];
   return (
     <ul className="challenges" aria-label={text('caption.challenges')}>
-      {challenges.map((challenge) => {
-        const met = frame !== null && isMet(challenge, frame, violations, interventions);
-        return (
-          <li key={challenge.id}>
-            <Icon name={met ? 'check' : 'flag'} size={14} />
-            <b>{text(runtimeKey(challenge.id))}</b>
-            <output>{text(met ? 'caption.challenges.met' : 'caption.challenges.open')}</output>
-            <details>
-              <summary>{text('caption.challenges.answer')}</summary>
-              {text(runtimeKey(`${challenge.id}.answer`))}
-            </details>
-          </li>
-        );
-      })}
+      {challenges.map((challenge) => (
+        <ChallengeItem key={challenge.id} session={session} challenge={challenge} />
+      ))}
     </ul>
+  );
+}
+
+const fromBeginning = { at: { time: 0, done: 0, order: 0 }, interventions: [] };
+
+/** The event of the current branch at which a task is done, judged like the task of a lesson; Infinity where it is not. */
+function useDoneAt({ simulator, store }: Session, challenge: Challenge): number {
+  const branch = useStore(store, (state) => state.branch);
+  const [done, setDone] = useState({ branch, event: Infinity });
+  useEffect(() => {
+    let left = false;
+    const { info, branches } = store.getState();
+    const interventions = findBranch(branches, branch)?.interventions ?? [];
+    const { horizon } = info.scenario;
+    const deadline = Math.max(horizon, (interventions.at(-1)?.at.time ?? 0) + Math.ceil(horizon / 2));
+    simulator
+      .judgeTask(info.run, branch, { ...challenge, deadline }, fromBeginning, { interventions })
+      .then((verdict) => left || setDone({ branch, event: verdict.done?.event ?? Infinity }))
+      // A worker that died has been told of elsewhere.
+      .catch(() => {});
+    return () => {
+      left = true;
+    };
+  }, [simulator, store, branch, challenge]);
+  return done.branch === branch ? done.event : Infinity;
+}
+
+function ChallengeItem({
+  session,
+  challenge,
+}: {
+  readonly session: Session;
+  readonly challenge: Challenge;
+}): ReactNode {
+  const text = useText();
+  const now = useFrame(session)?.playhead.event ?? -1;
+  const met = useDoneAt(session, challenge) <= now;
+  return (
+    <li>
+      <Icon name={met ? 'check' : 'flag'} size={14} />
+      <b>{text(runtimeKey(challenge.id))}</b>
+      <output>{text(met ? 'caption.challenges.met' : 'caption.challenges.open')}</output>
+      <details>
+        <summary>{text('caption.challenges.answer')}</summary>
+        {text(runtimeKey(`${challenge.id}.answer`))}
+      </details>
+    </li>
   );
 }
 

@@ -75,6 +75,8 @@ function actionArgs(action: Action): NoteArgs {
       return { count: action.changes.length };
     case 'rename':
       return { label: action.label };
+    case 'settings':
+      return { set: settingsText(action.set) };
     case 'source':
     case 'run':
       return {};

@@ -87,6 +87,7 @@ export const texts = {
   'action.remove-node': 'Remove {node}',
   'action.redraw': 'Redraw the network',
   'action.rename': 'Name {label}',
+  'action.settings': 'Run again with {set}',
   'action.source': 'Edit the scenario',
   'action.run': 'Choose what runs',
   'action.add-link': 'Join {a} and {b}',

@@ -71,6 +71,7 @@ export const texts = {
   'action.remove-node': '移除 {node}',
   'action.redraw': '重画网络',
   'action.rename': '命名为 {label}',
+  'action.settings': '按 {set} 重新运行',
   'action.source': '编辑场景',
   'action.run': '选择运行什么',
   'action.add-link': '连接 {a} 和 {b}',

@@ -67,8 +67,9 @@ function nameOf(session: OpenSession): Name {
 }
 
 /** What a person would miss of a run: all but the place from which it is looked at. */
-function workIn({ scenario, branches, positions, comment, beside }: Recording): Json {
-  return [scenario, branches, positions ?? null, comment ?? null, beside ? workIn(beside) : null];
+function workIn({ scenario, branches, positions, comment, lesson, progress, beside }: Recording): Json {
+  const written = [comment ?? null, lesson ?? null, progress ?? null];
+  return [scenario, branches, positions ?? null, written, beside ? workIn(beside) : null];
 }
 
 /** A run that starts afresh takes over the record of the run before it, where that holds nothing else. */
@@ -149,7 +150,7 @@ function isWork(session: OpenSession, recording: Recording): boolean {
     isChosen(session) || source.kind === 'link' || (source.kind === 'recording' && !source.kept?.viewed);
   const isCompared = recording.beside !== undefined && recording.scenario.opening.beside === undefined;
   const isChanged = [recording, recording.beside].some(
-    (run) => run && (run.branches.length > 0 || codeOf(run.scenario) || run.positions || run.comment),
+    (run) => run && (run.branches.length > 0 || codeOf(run.scenario) || run.positions || run.comment || run.lesson),
   );
   return isBrought || isCompared || isChanged;
 }
@@ -213,7 +214,7 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
       now.selection !== before.selection ||
       now.hidden !== before.hidden ||
       (before.playing && !now.playing);
-    const doing = now.positions !== before.positions || now.comment !== before.comment;
+    const doing = now.positions !== before.positions || now.comment !== before.comment || now.lesson !== before.lesson;
     if (done || doing) touchedSessions.add(first);
     if (done) keep(false);
     else if (doing || (now.idle && !before.idle && timer === undefined)) {

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import type { Story } from '../../../workers/core/model/presentation/story.ts';
+import type { CourseLesson } from '../../../workers/core/model/presentation/lesson.ts';
 
 /**
  * What the address names: the gallery, a built-in scenario, a run of a scenario that was shared, or a file that was
@@ -7,7 +7,7 @@ import type { Story } from '../../../workers/core/model/presentation/story.ts';
  */
 export type Route =
   | { readonly kind: 'gallery' }
-  | { readonly kind: 'scenario'; readonly id: string; /** The story that is told in it. */ readonly story?: string }
+  | { readonly kind: 'scenario'; readonly id: string; /** A lesson of the course. */ readonly lesson?: string }
   /** `beside`: a link to a second run, as older links to two have it. */
   | { readonly kind: 'link'; readonly id: string; readonly link: string; readonly beside?: string }
   | { readonly kind: 'file' };
@@ -25,9 +25,12 @@ export function fileHash(id: string): string {
   return `${FILE_HASH}/${encodeURIComponent(id)}`;
 }
 
-/** `#/SCENARIO?story=ID`. */
-export function storyHash({ id, scenario }: Pick<Story, 'id' | 'scenario'>): string {
-  return `${scenarioHash(scenario)}?story=${encodeURIComponent(id)}`;
+/** Where the course begins. */
+export const FIRST_LESSON = { id: 'shortest-paths', scenario: 'routing-textbook' };
+
+/** `#/SCENARIO?lesson=ID`. */
+export function lessonHash({ id, scenario }: Pick<CourseLesson, 'id' | 'scenario'>): string {
+  return `${scenarioHash(scenario)}?lesson=${encodeURIComponent(id)}`;
 }
 
 export function scenarioHash(id: string): string {
@@ -48,8 +51,9 @@ export function parseRoute(hash: string): Route {
   const id = decoded(written);
   if (query === undefined) return { kind: 'scenario', id };
   const asked = new URLSearchParams(query);
-  const story = asked.get('story');
-  if (story !== null) return { kind: 'scenario', id, story };
+  // Earlier releases called a lesson a story.
+  const lesson = asked.get('lesson') ?? asked.get('story');
+  if (lesson !== null) return { kind: 'scenario', id, lesson };
   const second = asked.get('b');
   return { kind: 'link', id, link: hash, ...(second !== null && { beside: `${scenarioHash(id)}?r=${second}` }) };
 }

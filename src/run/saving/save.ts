@@ -19,7 +19,8 @@ export async function saveRecording(runs: readonly RunOnPage[], comment = ''): P
     sharedEvent(first),
     await extrasOf(first, second, comment),
   );
-  return saveJson(first, recording, `${recording.scenario.id}.recording.json`);
+  const kind = recording.lesson !== undefined && !recording.progress ? 'lesson' : 'recording';
+  return saveJson(first, recording, `${recording.scenario.id}.${kind}.json`);
 }
 
 /**
@@ -47,7 +48,8 @@ export function saveScenario(session: Session): Promise<Problem | null> {
   );
 }
 
-async function saveJson({ simulator }: Session, document: Json, name: string): Promise<Problem | null> {
+/** @returns why nothing was saved; null where it was */
+export async function saveJson({ simulator }: Session, document: Json, name: string): Promise<Problem | null> {
   const file = await simulator.save(document);
   if (!file.ok) return file.problem;
   download(new Blob([file.value], { type: 'application/json' }), name);

@@ -17,7 +17,6 @@ import type {
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { senderOf } from '../../../workers/core/model/packet.ts';
-import type { StoryAt } from '../../../workers/core/model/presentation/story.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { awaitedCode } from '../code/awaited-code.ts';
@@ -32,7 +31,8 @@ import type { ScreenOptions } from '../playback/screen.ts';
 import { openRun, type Source } from '../state/source.ts';
 import type { Stop } from '../playback/shared-clock.ts';
 import type { Selection, Session, SessionState } from '../state/types.ts';
-import { haveSameLayers, hiddenAmong, hiddenAtFirst } from '../state/layers.ts';
+import { haveSameLayers, hiddenAmong } from '../state/layers.ts';
+import { isPlayingLesson, lessonOf } from '../state/lesson.ts';
 
 export type SessionOptions = {
   readonly clock?: AnimationClock;
@@ -93,12 +93,6 @@ function withFacts({ run: _run, branches: [first, ...others], recorded: _recorde
   return first ? [{ ...first, facts }, ...others] : [];
 }
 
-/** The story that is told in a run: as it was left, or from its beginning. */
-function storyOf(source: Source, recorded: Recorded | undefined): StoryAt | null {
-  if (recorded) return recorded.story ?? null;
-  return source.kind === 'scenario' && source.story !== undefined ? { id: source.story, step: -1, told: [] } : null;
-}
-
 /** The operations that a run hands to its pair (`pair.ts`), so that both runs get them. */
 export interface PairDelegate {
   readonly runs: readonly OpenSession[];
@@ -141,9 +135,9 @@ export class OpenSession implements Session {
       ...info.recorded,
       ...(source.kind === 'recording' && source.own && { own: true }),
     };
-    const story = storyOf(source, recorded);
+    const lesson = lessonOf(source, recorded);
     const opened: Selection | null =
-      opening.select === undefined || story ? null : { kind: 'node', id: opening.select };
+      opening.select === undefined || lesson ? null : { kind: 'node', id: opening.select };
     const branches = withFacts(info);
     const current = recorded?.branch ?? branches[0]?.branch ?? 0;
     const facts = { ...info, ...factsOf(branches, current) };
@@ -158,8 +152,8 @@ export class OpenSession implements Session {
       selection: null,
       positions: recorded?.positions ?? {},
       comment: recorded?.comment ?? '',
-      story,
-      hidden: recorded?.hidden ? hiddenAmong(facts, recorded.hidden) : hiddenAtFirst(facts, story),
+      lesson,
+      hidden: recorded?.hidden ? hiddenAmong(facts, recorded.hidden) : (facts.belowSubject ?? []),
       hover: null,
       tool: 'select',
       drawer,
@@ -191,7 +185,7 @@ export class OpenSession implements Session {
     this.chunks.setWatch(this.watched(this.store.getState()));
     this.select(recorded?.selection === undefined ? opened : recorded.selection);
     if (recorded) this.standWhereRecorded(recorded);
-    else if (!waits && !story) this.playFromOpening(info.scenario);
+    else if (!waits && !lesson) this.playFromOpening(info.scenario);
     this.index.poll();
   }
 
@@ -401,7 +395,7 @@ export class OpenSession implements Session {
   }
 
   private stateChanged(now: SessionState, before: SessionState): void {
-    if (now.selection !== before.selection || now.story?.id !== before.story?.id) {
+    if (now.selection !== before.selection || isPlayingLesson(now) !== isPlayingLesson(before)) {
       this.chunks.setWatch(this.watched(now));
       this.player.playback.chunksChanged();
     }
@@ -415,11 +409,12 @@ export class OpenSession implements Session {
 
   /**
    * Whose panels are shown: those of the node that is looked at, or of the sender of a packet where that plays a role.
-   * A story opens no inspector, but the stage shows what the scenario's own node sees.
+   * A lesson opens no inspector, but the stage shows what the scenario's own node sees.
    */
-  private watched({ selection, story, info }: SessionState): NodeId | null {
+  private watched(state: SessionState): NodeId | null {
+    const { selection, info } = state;
     if (selection?.kind === 'node') return selection.id;
-    if (story && selection?.kind !== 'packet') return info.scenario.opening.select ?? null;
+    if (isPlayingLesson(state) && selection?.kind !== 'packet') return info.scenario.opening.select ?? null;
     if (selection?.kind !== 'packet') return null;
     const nodes = this.player.frame()?.nodes ?? [];
     const sender = senderOf(selection.id, (id) => nodes.some(({ spec }) => spec.id === id));

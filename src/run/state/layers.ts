@@ -5,14 +5,6 @@ export function haveSameLayers(one: SessionState, other: SessionState): boolean 
   return layersOf(one.info.scenario).join() === layersOf(other.info.scenario).join();
 }
 
-/** A story is told in whatever layer it needs. */
-export function hiddenAtFirst(
-  { belowSubject = [] }: Pick<SessionState['info'], 'belowSubject'>,
-  story: SessionState['story'],
-): readonly string[] {
-  return story ? [] : belowSubject;
-}
-
 /** The hidden layers of a link or a file, which may name any. At least one layer stays. */
 export function hiddenAmong(
   { scenario }: Pick<SessionState['info'], 'scenario'>,

@@ -29,8 +29,8 @@ export type KeptRun = {
 
 /** Where a run comes from: opened again from the same when a worker has died. */
 export type Source =
-  /** `story`: the one that is told in it. */
-  | { readonly kind: 'scenario'; readonly request: OpenRequest; readonly story?: string }
+  /** `lesson`: the id of a lesson of the course. */
+  | { readonly kind: 'scenario'; readonly request: OpenRequest; readonly lesson?: string }
   /** A new algorithm, or a served file: see `isOwnCode`. */
   | { readonly kind: 'code'; readonly id: string }
   | { readonly kind: 'file'; readonly request: OpenFileRequest }

@@ -20,11 +20,11 @@ import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import type { DropReason, PacketId } from '../../../workers/core/model/packet.ts';
-import type { StoryAt } from '../../../workers/core/model/presentation/story.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
 import type { DrawerPage } from '../../base/preferences/preferences.ts';
+import type { LessonState } from './lesson.ts';
 
 /** Where the person is looking: after `event` (−1: before the first), at `time`, which is before the next event's. */
 export type Playhead = { readonly event: number; readonly time: Nanoseconds };
@@ -113,8 +113,7 @@ export type SessionState = {
   readonly drawer: DrawerPage;
   /** The live metric that was clicked last. Each click makes a new object. */
   readonly figure?: { readonly id: string };
-  /** The story that is told in this run. */
-  readonly story?: StoryAt | null;
+  readonly lesson?: LessonState | null;
   /** A display filter, and the packets that match it; null while that is not known. */
   readonly filter?: { readonly text: string; readonly packets: ReadonlySet<PacketId> | null } | null;
   /** Somebody wants to read again what the scenario says of itself. */

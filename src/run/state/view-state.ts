@@ -1,11 +1,13 @@
 import type { RecordingExtras, ViewState } from '../../../workers/service/contract.ts';
 import { EVENTS_MAX } from '../../../workers/core/model/recording-limits.ts';
-import { hiddenAtFirst } from './layers.ts';
-import type { Session } from './types.ts';
+import type { Lesson } from '../../../workers/core/model/presentation/lesson.ts';
+import { findBranch } from './branches.ts';
+import { isAuthoring } from './lesson.ts';
+import type { Session, SessionState } from './types.ts';
 
 /** How a run is before somebody's eyes, as far as that is not how its scenario opens. */
 export function viewStateOf({ store, player }: Session): ViewState {
-  const { info, selection, speed, positions, undone = [], hidden = [], story } = store.getState();
+  const { info, selection, speed, positions, undone = [], hidden = [], lesson } = store.getState();
   const { opening } = info.scenario;
   const { time } = player.playhead;
   const asOpened =
@@ -16,8 +18,8 @@ export function viewStateOf({ store, player }: Session): ViewState {
     ...(speed === opening.speed ? {} : { speed }),
     ...(Object.keys(positions).length === 0 ? {} : { positions }),
     ...(undone.length === 0 ? {} : { undone }),
-    ...(hidden.join() === hiddenAtFirst(info, story).join() ? {} : { hidden }),
-    ...(story && { story }),
+    ...(hidden.join() === (info.belowSubject ?? []).join() ? {} : { hidden }),
+    ...(lesson && { lesson: lesson.content, progress: lesson.progress }),
   };
 }
 
@@ -34,10 +36,31 @@ export function isBeyondRecording(session: Session): boolean {
   return sharedEvent(session) < session.player.playhead.event;
 }
 
-function sharedSight(session: Session): ViewState {
-  const sight = viewStateOf(session);
-  const { time: _time, ...timeless } = sight;
-  return isBeyondRecording(session) ? timeless : sight;
+/** A lesson that is being edited, with what its author has done in the current branch. */
+export function withAuthorsRun(lesson: Lesson, { branches, branch }: SessionState): Lesson {
+  return { ...lesson, interventions: findBranch(branches, branch)?.interventions ?? [] };
+}
+
+/** An author shares the lesson from its beginning, without the branches and answers of the work on it. */
+function authoredLesson(state: SessionState): RecordingExtras | null {
+  const { content, progress, home = state.branch } = state.lesson ?? {};
+  if (typeof content !== 'object' || !isAuthoring(state)) return null;
+  return { scenarioOf: home, lesson: progress?.mode === 'edit' ? withAuthorsRun(content, state) : content };
+}
+
+function sharedSight(session: Session): RecordingExtras {
+  const state = session.store.getState();
+  const { time, lesson, progress, ...sight } = viewStateOf(session);
+  const authored = authoredLesson(state);
+  if (authored) {
+    const { undone: _undone, selection: _selection, ...look } = sight;
+    return { ...look, ...authored };
+  }
+  return {
+    ...sight,
+    ...(time !== undefined && !isBeyondRecording(session) && { time }),
+    ...(lesson !== undefined && progress && !state.lesson?.closed && { lesson, progress }),
+  };
 }
 
 /**

@@ -13,6 +13,9 @@ import {
   type FileSummary,
   type HuntOutcome,
   type Measurement,
+  type PlannedStep,
+  type StepMark,
+  type Verdict,
   type PacketList,
   type SweepPlan,
   type Recording,
@@ -231,6 +234,11 @@ export function connect(start: () => Worker): SimulatorClient {
       variables: (request) => ask((remote) => remote.variables(request)),
       planSweep: (request) => ask<Answer<SweepPlan>>((remote) => remote.planSweep(request)),
       sweepRun: (request, method) => ask<Answer<Measurement>>((remote) => remote.sweepRun(request, method)),
+      planLesson: (run, ...rest) =>
+        askOf<Answer<readonly PlannedStep[]>>(run, (remote) => remote.planLesson(run, ...rest)),
+      judgeTask: (run, ...rest) => askOf<Verdict>(run, (remote) => remote.judgeTask(run, ...rest)),
+      markLesson: (run, ...rest) =>
+        askOf<Answer<readonly StepMark[]>>(run, (remote) => remote.markLesson(run, ...rest)),
       close(run) {
         closed.add(run);
         return ask((remote) => remote.close(run));

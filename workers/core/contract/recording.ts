@@ -3,7 +3,7 @@ import type { AddressedIntervention } from '../model/intervention.ts';
 import type { ViolationPlace } from '../model/invariant.ts';
 import type { PacketId } from '../model/packet.ts';
 import type { Scenario } from '../model/scenario.ts';
-import type { StoryAt } from '../model/presentation/story.ts';
+import type { Lesson, LessonProgress } from '../model/presentation/lesson.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId } from '../model/topology.ts';
 import type { BranchEdit, BranchId } from './branch.ts';
@@ -29,8 +29,9 @@ export type ViewState = {
   readonly undone?: readonly BranchId[];
   /** The layers that are not shown. */
   readonly hidden?: readonly string[];
-  /** The story in progress. */
-  readonly story?: StoryAt;
+  /** The lesson on this run, or the id of one of the course. */
+  readonly lesson?: Lesson | string;
+  readonly progress?: LessonProgress;
 };
 
 /** A branch in a recording: the parent branch, and the edit. An added intervention always has its id. */
@@ -64,7 +65,11 @@ export type Recording = ViewState & {
 };
 
 /** The fields of a recording that do not affect events. */
-export type RecordingExtras = ViewState & Pick<Recording, 'comment' | 'beside'>;
+export type RecordingExtras = ViewState &
+  Pick<Recording, 'comment' | 'beside'> & {
+    /** Instead of the branches, the recording holds only the scenario of this branch, before its first event. */
+    readonly scenarioOf?: BranchId;
+  };
 
 /**
  * What the page needs of the recording from which a run was opened: the view to restore, and the results to compare

@@ -1,4 +1,5 @@
 /** Placements: how a protocol is set up on a network that a user has drawn or opened. */
+import type { JsonObject } from '../util/json.ts';
 import type { InEachLanguage } from './presentation/language.ts';
 import type { NetworkChange } from './intervention.ts';
 import type { ParameterDraft } from './parameter.ts';
@@ -95,5 +96,7 @@ export type Drawing =
    * interventions that were added stay; no recording holds such an edit (`recordedBranches`).
    */
   | { readonly kind: 'source'; readonly source: Source; readonly rerun?: true }
+  /** Changes settings, as `--set` does. */
+  | { readonly kind: 'settings'; readonly set: JsonObject }
   /** Applies `changes` to the network, and places another protocol on the network. */
   | { readonly kind: 'run'; readonly runs: Runs; readonly changes: readonly NetworkChange[] };

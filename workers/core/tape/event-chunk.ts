@@ -81,7 +81,7 @@ function viewsOf(world: World, processes: readonly number[]): NodeFrame['process
 }
 
 /** All packets that are on a link, in the order in which they were sent. */
-function flightsOf(world: World): PacketInFlight[] {
+export function flightsOf(world: World): PacketInFlight[] {
   const flights: { readonly sequence: number; readonly packet: PacketInFlight }[] = [];
   for (const { sequence, work } of world.eventQueue.entries()) {
     const transit = work.kind === 'transit' ? work : work.kind === 'drop' ? work.transit : null;

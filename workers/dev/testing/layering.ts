@@ -39,11 +39,12 @@ const pureWith =
   ({ kind, target }: Import): boolean =>
     kind === 'file' ? within(...folders)(target) : kind === 'package' && purePackages.test(target);
 
-const ofProtocolForPage = /^workers\/protocols\/.*\b(view|controls|scenarios|stories|text\.\w+)\.ts$/;
+const ofProtocolForPage = /^workers\/protocols\/.*\b(view|controls|scenarios|course|text\.\w+)\.ts$/;
 const vocabulary = ['workers/core/model', 'workers/core/util'];
 const forPage = within(
   'workers/service/contract.ts',
   'workers/io/scenarios/search.ts',
+  'workers/io/text/canonical.ts',
   'workers/analysis/sweep/report',
   ...vocabulary,
 );
@@ -60,7 +61,7 @@ export const rules: readonly Rule[] = [
     allows: ({ target }) => !/^(react|react-dom|zustand|d3(-.*)?)(\/|$)/.test(target),
   },
   {
-    says: 'src/ knows of workers/ only contract.ts, model/, the search, a sweep’s report, and a protocol’s view.ts, controls.ts, text.*.ts, scenarios.ts and stories.ts: ask the worker for the rest',
+    says: 'src/ knows of workers/ only contract.ts, model/, the search, canonical JSON, a sweep’s report, and a protocol’s view.ts, controls.ts, text.*.ts, scenarios.ts, and the course: ask the worker for the rest',
     applies: product(within('src')),
     allows: ({ kind, target, specifier }) =>
       kind !== 'file' ||

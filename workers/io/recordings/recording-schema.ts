@@ -9,6 +9,7 @@ import {
   speedSchema,
 } from '../scenarios/scenario-schema.ts';
 import { list, name, object, time, whole } from '../text/validate.ts';
+import { lessonSchema, progressSchema } from './lesson-schema.ts';
 
 /** Far more than all protocols have together. */
 const INVARIANTS_MAX = 1_000;
@@ -45,9 +46,8 @@ const viewState = {
   positions: v.exactOptional(tableOf(v.strictTuple([coordinate, coordinate]))),
   undone: v.exactOptional(v.array(whole)),
   hidden: v.exactOptional(list(name, 100)),
-  story: v.exactOptional(
-    object({ id: name, step: numberOfEvent, told: list(object({ branch: whole, event: numberOfEvent, time }), 100) }),
-  ),
+  lesson: v.exactOptional(lessonSchema),
+  progress: v.exactOptional(progressSchema),
 };
 
 const oneRun = {

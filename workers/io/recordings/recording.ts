@@ -55,8 +55,15 @@ function migrated(document: Json): Json {
   return { ...migratedRun(document), ...(isObject(beside) && { beside: migratedRun(beside) }) };
 }
 
+/** The stories of earlier releases are lessons of the course now, with the same ids. */
+function withLesson({ story, ...document }: JsonObject): JsonObject {
+  if (story === undefined) return document;
+  const { id = null, step = null } = isObject(story) ? story : {};
+  return { ...document, lesson: id, progress: { step: step === -1 ? 0 : step, responses: [] } };
+}
+
 function migratedRun(document: JsonObject): JsonObject {
-  let now = withRevision(document);
+  let now = withLesson(withRevision(document));
   for (;;) {
     const version = now['netsplit'];
     if (version === undefined || version === RECORDING_VERSION) return now;

@@ -8,6 +8,7 @@ import type { LinkId, LinkSpec, NodeId, Topology } from '../../core/model/topolo
 import { InputError, shown } from '../text/input-error.ts';
 import { place } from './placement.ts';
 import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
+import { applySettings } from './settings.ts';
 import { withSource } from './short/source.ts';
 import { isSame } from '../text/canonical.ts';
 
@@ -17,6 +18,7 @@ import { isSame } from '../text/canonical.ts';
  */
 export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
   if (drawing.kind === 'source') return stillDrawn(withSource(scenario, drawing.source, registry), scenario, registry);
+  if (drawing.kind === 'settings') return applySettings(scenario, { set: drawing.set }, registry);
   // The callers of a part know its instances, and a call to none would have no meaning.
   if (drawing.kind === 'remove-node' && scenario.source?.document['parts'] !== undefined) {
     throw new InputError('scenario.instance-of-part', { found: shown(drawing.node) });
@@ -35,7 +37,11 @@ function stillDrawn(scenario: Scenario, before: Scenario, registry: Registry): S
   return isSame(place(drawing, before, registry).processes, scenario.processes) ? drawing : scenario;
 }
 
-function redrawn(scenario: Scenario, drawing: Exclude<Drawing, { kind: 'source' }>, registry: Registry): Scenario {
+function redrawn(
+  scenario: Scenario,
+  drawing: Exclude<Drawing, { kind: 'source' | 'settings' }>,
+  registry: Registry,
+): Scenario {
   if (drawing.kind === 'run') return { ...changed(scenario, drawing.changes, registry), runs: drawing.runs };
   if (drawing.kind !== 'rename') {
     return changed(scenario, drawing.kind === 'redraw' ? drawing.changes : [drawing], registry);

@@ -81,7 +81,7 @@ const runs = object({
   roles: v.exactOptional(list(object({ node: name, role: name }), NODES_MAX)),
 });
 
-const source = object({
+export const sourceSchema = object({
   document: jsonObject,
   text: v.exactOptional(v.pipe(v.string(), v.maxLength(SOURCE_LENGTH_MAX, 'value.id'))),
 });
@@ -125,7 +125,8 @@ const redraw = object({ kind: v.literal('redraw'), changes: changesSchema });
 export const drawingSchema = v.variant('kind', [
   ...changes,
   redraw,
-  object({ kind: v.literal('source'), source }),
+  object({ kind: v.literal('source'), source: sourceSchema }),
+  object({ kind: v.literal('settings'), set: jsonObject }),
   object({ kind: v.literal('rename'), node: name, label }),
   object({ kind: v.literal('run'), runs, changes: changesSchema }),
 ]);
@@ -202,7 +203,7 @@ export const scenarioSchema = object({
   topology: object({ nodes: list(nodeSpec, NODES_MAX), links: list(linkSpec, LINKS_MAX) }),
   processes: list(processSpec, ENTRIES_MAX),
   runs: v.exactOptional(runs),
-  source: v.exactOptional(source),
+  source: v.exactOptional(sourceSchema),
   parameters: list(parameter, PARAMETERS_MAX),
   workload: list(object({ time, node: name, process: name, request: json }), ENTRIES_MAX),
   interventions: interventionsSchema,

@@ -1,4 +1,5 @@
 import type { InEachLanguage } from './language.ts';
+import type { Task } from './lesson.ts';
 import type { Json, JsonObject } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
 import type { Version, View } from './view.ts';
@@ -73,13 +74,10 @@ export type Ask = {
 };
 
 /**
- * A task under "Break it": violate an invariant, or bring a node into a role with a single crash and no other fault.
+ * A task under "Break it", which counts all interventions of a run, also the scenario's own.
  * The text `ID` states the task, and `ID.answer` gives the solution or explains why there is none.
  */
-export type Challenge = { readonly id: string } & (
-  | { readonly violates: string }
-  | { readonly roleAfterOneCrash: string }
-);
+export type Challenge = Task & { readonly id: string };
 
 /** How the page draws a protocol, as data and pure functions. `view.ts` in the protocol's folder exports this. */
 export interface ProtocolAppearance<Message, Request = Json> {

@@ -37,8 +37,16 @@ export const commitAppearance: ProtocolAppearance<Message> = {
     },
   ],
   challenges: [
-    { id: 'commit.block', roleAfterOneCrash: 'blocked' },
-    { id: 'commit.disagree', violates: 'commit.atomic' },
+    {
+      id: 'commit.block',
+      goal: [{ kind: 'roles', role: 'blocked', from: 1 }],
+      allow: [
+        { kind: 'action', action: 'crash', max: 1 },
+        { kind: 'action', action: 'request' },
+        { kind: 'action', action: 'configure' },
+      ],
+    },
+    { id: 'commit.disagree', goal: [{ kind: 'check', invariant: 'commit.atomic', violated: true }] },
   ],
   pseudocode: true,
   notes: {

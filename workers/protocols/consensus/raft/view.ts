@@ -28,7 +28,9 @@ export const raftAppearance: ProtocolAppearance<Message> = {
   },
   versionsIn: () => [],
   asks: raftAsks,
-  challenges: [{ id: 'raft.two-leaders', violates: 'raft.election-safety' }],
+  challenges: [
+    { id: 'raft.two-leaders', goal: [{ kind: 'check', invariant: 'raft.election-safety', violated: true }] },
+  ],
   requestText,
   clientWrites,
   marks(message) {

@@ -57,7 +57,9 @@ export const multiPaxosAppearance: ProtocolAppearance<Message> = {
       request: (): Request => ({ kind: 'campaign' }),
     },
   ],
-  challenges: [{ id: 'multi-paxos.disagree', violates: 'multi-paxos.slot-agreement' }],
+  challenges: [
+    { id: 'multi-paxos.disagree', goal: [{ kind: 'check', invariant: 'multi-paxos.slot-agreement', violated: true }] },
+  ],
   requestText: (request) =>
     isPropose(request) ? (typeof request.data === 'string' ? request.data : JSON.stringify(request.data)) : '',
   notes: {

@@ -44,7 +44,7 @@ export const paxosAppearance: ProtocolAppearance<Message, Request> = {
       request: (values): Request => ({ kind: 'propose', value: values['wanted'] ?? '' }),
     },
   ],
-  challenges: [{ id: 'paxos.disagree', violates: 'paxos.agreement' }],
+  challenges: [{ id: 'paxos.disagree', goal: [{ kind: 'check', invariant: 'paxos.agreement', violated: true }] }],
   requestText: ({ value }) => value,
   pseudocode: true,
   notes: {

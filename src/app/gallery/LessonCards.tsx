@@ -1,0 +1,52 @@
+import type { ReactNode } from 'react';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { CourseLesson, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
+import { lessonHash } from '../../run/persistence/route.ts';
+import type { RecentRun } from '../../run/persistence/types.ts';
+import { useLanguage, useText, type Translate } from '../../base/i18n/text.ts';
+import type { Posters } from './posters.ts';
+import { Thumbnail } from './Thumbnail.tsx';
+
+type Props = {
+  readonly course: readonly CourseLesson[];
+  readonly scenarios: readonly Scenario[];
+  readonly posters: Posters;
+  readonly recent: readonly RecentRun[];
+};
+
+function progressText({ steps }: CourseLesson, progress: LessonProgress | undefined, text: Translate): string {
+  if (!progress) return text('gallery.lesson', { steps: steps.length });
+  if (progress.finished) return text('gallery.lesson.finished');
+  return text('gallery.lesson.begun', { step: progress.step + 1, steps: steps.length });
+}
+
+/** The course, with how far each lesson has been taken in this browser. */
+export function LessonCards({ course, scenarios, posters, recent }: Props): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  if (course.length === 0) return null;
+  return (
+    <section className="starts" aria-labelledby="course">
+      <h2 id="course">
+        {text('gallery.course')} <span>{text('gallery.course.lead')}</span>
+      </h2>
+      <ul>
+        {course.map((lesson) => {
+          const scenario = scenarios.find(({ id }) => id === lesson.scenario);
+          const kept = recent.find(({ hash }) => hash === lessonHash(lesson));
+          return (
+            <li key={lesson.id}>
+              <a href={lessonHash(lesson)}>
+                <div className="thumb">
+                  {scenario ? <Thumbnail scenario={scenario} poster={posters.get(scenario.id) ?? undefined} /> : null}
+                </div>
+                <strong>{lesson.title[language]}</strong>
+                <span>{progressText(lesson, kept?.recording.progress, text)}</span>
+              </a>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,169 @@
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { textIn, type LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { IconButton } from '../../base/ui/IconButton.tsx';
+import { Icon } from '../../base/ui/icons.tsx';
+import { lessonHash } from '../../run/persistence/route.ts';
+import { noProgress } from '../../run/state/lesson.ts';
+import type { Session } from '../../run/state/types.ts';
+import { lessonController, type LoadedLesson } from './controller.ts';
+import { QuestionPanel } from './QuestionPanel.tsx';
+import { ResultDialog, Score } from './Result.tsx';
+import { TaskPanel } from './TaskPanel.tsx';
+import { problemText, Words } from './Words.tsx';
+import './lessons.css';
+
+type Props = {
+  readonly session: Session;
+  /** In another page's frame: the player takes no focus, and cannot be closed or edited. */
+  readonly embedded?: boolean;
+};
+
+/** The current step of a session's lesson, with the buttons that lead through the steps. */
+export function LessonPlayer({ session, embedded = false }: Props): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const [controller] = useState(() => lessonController(session));
+  const loaded = useStore(controller.store, (state) => state.loaded);
+  const problem = useStore(controller.store, (state) => state.problem);
+  const progress = useStore(session.store, (state) => state.lesson?.progress ?? noProgress);
+  const failure = problem ? <p role="alert">{problemText(problem)}</p> : null;
+  const isShown = loaded !== null && progress.step < loaded.plan.length;
+  return (
+    <section
+      className="lesson"
+      aria-label={loaded ? textIn(language, loaded.lesson.title) || text('lesson.untitled') : undefined}
+    >
+      <div className="lessonstep" aria-live="polite">
+        {isShown ? <Step key={progress.step} session={session} loaded={loaded} progress={progress} /> : null}
+        {failure}
+      </div>
+      <div className="lessonbar">
+        {isShown ? <Navigation session={session} loaded={loaded} progress={progress} embedded={embedded} /> : null}
+        {embedded ? null : <Exits session={session} isLoaded={isShown} />}
+      </div>
+    </section>
+  );
+}
+
+type StepProps = Props & { readonly loaded: LoadedLesson; readonly progress: LessonProgress };
+
+function Step({ session, loaded, progress }: StepProps): ReactNode {
+  const text = useText();
+  const { step, responses } = progress;
+  const { says, question, task } = loaded.lesson.steps[step]!;
+  const planned = loaded.plan[step]!;
+  const response = responses.find((each) => each.step === step);
+  return (
+    <>
+      <p className="lessontext">
+        {task ? <span className="turn">{text('lesson.your-turn')} </span> : null}
+        <Words session={session} text={says} slots={planned.slots} />
+      </p>
+      {planned.problem ? <p className="lessonnote">{problemText(planned.problem)}</p> : null}
+      {question && planned.answer ? (
+        <QuestionPanel session={session} question={question} planned={planned} chosen={response?.choice} />
+      ) : null}
+      {task && !planned.problem ? (
+        <TaskPanel session={session} task={task} planned={planned} wasDone={response?.attempt !== undefined} />
+      ) : null}
+      {step === loaded.plan.length - 1 ? <Score session={session} loaded={loaded} responses={responses} /> : null}
+    </>
+  );
+}
+
+function Navigation({ session, loaded, progress, embedded }: StepProps): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const controller = lessonController(session);
+  const [saving, setSaving] = useState(false);
+  const next = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (!embedded) next.current?.focus({ preventScroll: true });
+  }, [embedded]);
+  const { step } = progress;
+  const { steps } = loaded.lesson;
+  const isLast = step === steps.length - 1;
+  const isGraded = steps.some(({ question, task }) => question ?? task);
+  // The buttons are never disabled outright, which would drop the focus at either end.
+  return (
+    <>
+      <button type="button" className="btn" aria-disabled={step === 0} onClick={() => void controller.move(-1)}>
+        <Icon name="left" />
+        {text('lesson.back')}
+      </button>
+      <span className="lessonplace">{text('lesson.place', { step: step + 1, steps: steps.length })}</span>
+      <button
+        ref={next}
+        type="button"
+        className="btn primary"
+        aria-disabled={isLast}
+        onClick={() => void controller.move(1)}
+      >
+        {text('lesson.next')}
+        <Icon name="right" />
+      </button>
+      <Rail session={session} loaded={loaded} progress={progress} />
+      {isGraded && (isLast || progress.responses.length > 0) ? (
+        <button type="button" className="btn" onClick={() => setSaving(true)}>
+          <Icon name="save" />
+          {text('lesson.result.save')}
+        </button>
+      ) : null}
+      {isLast && loaded.next ? (
+        <a className="btn primary nextlesson" href={lessonHash(loaded.next)}>
+          <span>{text('lesson.next-lesson', { title: loaded.next.title[language] })}</span>
+        </a>
+      ) : null}
+      {saving ? <ResultDialog session={session} loaded={loaded} close={() => setSaving(false)} /> : null}
+    </>
+  );
+}
+
+/** A shortcut for the pointer: keys have Back and Next. */
+function Rail({ session, loaded, progress }: StepProps): ReactNode {
+  const text = useText();
+  return (
+    <span className="lessonrail">
+      {loaded.lesson.steps.map(({ question, task }, index) => (
+        <button
+          key={index}
+          type="button"
+          tabIndex={-1}
+          aria-label={text('lesson.go-to', { step: index + 1 })}
+          aria-current={index === progress.step ? 'step' : undefined}
+          data-asks={(question ?? task) !== undefined}
+          data-passed={index <= progress.step}
+          onClick={() => void lessonController(session).goTo(index)}
+        />
+      ))}
+    </span>
+  );
+}
+
+function Exits({ session, isLoaded }: Props & { readonly isLoaded: boolean }): ReactNode {
+  const text = useText();
+  const lesson = useStore(session.store, (state) => state.lesson);
+  if (!lesson) return null;
+  const edit = (): void => void lessonController(session).edit();
+  const isPreview = lesson.progress.mode === 'preview';
+  return (
+    <span className="lessonexits">
+      {isPreview && isLoaded ? (
+        <button type="button" className="btn" onClick={edit}>
+          <Icon name="pen" />
+          {text('lesson.preview.end')}
+        </button>
+      ) : null}
+      {!isPreview && isLoaded && typeof lesson.content !== 'string' ? (
+        <IconButton icon="pen" name={text('lesson.edit')} onClick={edit} />
+      ) : null}
+      <IconButton
+        icon="close"
+        name={text('lesson.leave')}
+        onClick={() => session.store.setState({ lesson: { ...lesson, closed: true } })}
+      />
+    </span>
+  );
+}

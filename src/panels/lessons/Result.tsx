@@ -1,0 +1,65 @@
+import { useEffect, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { StepMark } from '../../../workers/service/contract.ts';
+import type { Response } from '../../../workers/core/model/presentation/lesson.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { Dialog } from '../../base/ui/Dialog.tsx';
+import { noProgress } from '../../run/state/lesson.ts';
+import type { Session } from '../../run/state/types.ts';
+import { updateProgress, type LoadedLesson } from './controller.ts';
+import { HandOver } from './HandOver.tsx';
+
+const NAME_LENGTH_MAX = 100;
+
+type Props = { readonly session: Session; readonly loaded: LoadedLesson };
+
+/** The points that `netsplit grade` would give. */
+export function Score({ session, loaded, responses }: Props & { readonly responses: readonly Response[] }): ReactNode {
+  const text = useText();
+  const [marks, setMarks] = useState<readonly StepMark[]>([]);
+  useEffect(() => {
+    let left = false;
+    session.simulator
+      .markLesson(session.store.getState().info.run, loaded.home, loaded.lesson, responses)
+      .then((answer) => left || setMarks(answer.ok ? answer.value : []))
+      // A worker that died has been told of elsewhere.
+      .catch(() => {});
+    return () => {
+      left = true;
+    };
+  }, [session, loaded, responses]);
+  if (marks.length === 0) return null;
+  const points = marks.filter(({ outcome }) => outcome === 'passed').length;
+  const open = marks.flatMap(({ step, outcome }) => (outcome === 'skipped' ? [String(step + 1)] : []));
+  return (
+    <p className="lessonnote">
+      {text('lesson.score', { points, maximum: marks.length })}{' '}
+      {open.length > 0 ? text('lesson.score.open', { steps: open }) : null}
+    </p>
+  );
+}
+
+/** A learner's result, as a link or a file for the teacher. */
+export function ResultDialog({ session, loaded, close }: Props & { readonly close: () => void }): ReactNode {
+  const text = useText();
+  const lesson = useStore(session.store, (state) => state.lesson);
+  const { mode: _mode, source: _source, ...progress } = lesson?.progress ?? noProgress;
+  if (!lesson) return null;
+  return (
+    <Dialog title={text('lesson.result.save')} close={close}>
+      <Score session={session} loaded={loaded} responses={progress.responses} />
+      <label className="lessonfield">
+        {text('lesson.result.name')}
+        <input
+          type="text"
+          autoComplete="name"
+          maxLength={NAME_LENGTH_MAX}
+          value={progress.learner ?? ''}
+          onChange={(event) => updateProgress(session, { learner: event.target.value })}
+        />
+      </label>
+      <p className="muted">{text('lesson.result.what')}</p>
+      <HandOver session={session} extras={{ scenarioOf: loaded.home, lesson: lesson.content, progress }} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,128 @@
+import { useId, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { PlannedStep } from '../../../workers/service/contract.ts';
+import type { Permission, Task } from '../../../workers/core/model/presentation/lesson.ts';
+import type { Parameter } from '../../../workers/core/model/scenario.ts';
+import { useText, type Translate } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { readValue } from '../../run/settings/values.ts';
+import { noProgress } from '../../run/state/lesson.ts';
+import type { Session } from '../../run/state/types.ts';
+import { formValuesOf, isSame } from '../settings/form-values.ts';
+import { describeParameter } from '../settings/groups.ts';
+import { ParameterField } from '../settings/ParameterField.tsx';
+import { attemptIn } from './branches.ts';
+import { lessonController } from './controller.ts';
+import { actionName, problemText } from './Words.tsx';
+import '../settings/settings.css';
+
+/** The way to a task's goal is passed in this time (ms). */
+const PASSING = 3_000;
+
+type Props = { readonly session: Session; readonly task: Task; readonly planned: PlannedStep };
+
+/** What a learner may do, and whether that has reached the goal. */
+export function TaskPanel({ session, task, planned, wasDone }: Props & { readonly wasDone: boolean }): ReactNode {
+  const text = useText();
+  const controller = lessonController(session);
+  const { verdict, solution } = useStore(controller.store);
+  const branch = useStore(session.store, (state) => state.branch);
+  const done = verdict?.done;
+  const hasSolution = task.solution !== undefined || (planned.solution?.length ?? 0) > 0;
+  const restart = (): void => void controller.goTo((session.store.getState().lesson?.progress ?? noProgress).step);
+  const watch = (): void => {
+    session.player.pause();
+    if (done) session.player.passTo(done.event, done.at.time, PASSING);
+  };
+  return (
+    <>
+      {planned.settings?.length ? <Settings session={session} task={task} planned={planned} /> : null}
+      <div className="lessonrow">
+        <output data-done={done ? branch !== solution : !verdict && wasDone}>
+          {verdict?.done === null ? problemText(verdict.why) : null}
+          {done ? text(branch === solution ? 'lesson.shown' : 'lesson.done') : null}
+          {verdict ? null : wasDone ? text('lesson.done') : toolsText(task.allow, text)}
+        </output>
+        {done ? (
+          <button type="button" className="btn" onClick={watch}>
+            <Icon name="play" size={14} />
+            {text('lesson.reveal')}
+          </button>
+        ) : null}
+        {verdict ? (
+          <button type="button" className="btn" onClick={restart}>
+            {text('lesson.again')}
+          </button>
+        ) : null}
+        {hasSolution && !done ? (
+          <button type="button" className="btn" onClick={() => void controller.showSolution()}>
+            {text('lesson.show')}
+          </button>
+        ) : null}
+      </div>
+    </>
+  );
+}
+
+function toolsText(allow: Task['allow'], text: Translate): string {
+  if (!allow) return text('lesson.how');
+  const tools = allow.flatMap((permission) => {
+    if (permission.kind !== 'action') return [];
+    const { action, max } = permission;
+    return max === undefined ? actionName(action) : text('lesson.tool-max', { tool: actionName(action), max });
+  });
+  const ofActions = tools.length > 0 ? [text('lesson.how'), text('lesson.tools', { tools })] : [];
+  return [...ofActions, ...(allow.some(({ kind }) => kind === 'code') ? [text('lesson.how.code')] : [])].join(' ');
+}
+
+/** The field says the task's limit, where that is below the setting's own. */
+function limited(parameter: Parameter, allow: readonly Permission[] = []): Parameter {
+  const permission = allow.find((each) => each.kind === 'setting' && each.name === parameter.name);
+  const max = permission?.kind === 'setting' ? permission.max : undefined;
+  return max === undefined || parameter.list
+    ? parameter
+    : { ...parameter, maximum: Math.min(max, parameter.maximum ?? max) };
+}
+
+function Settings({ session, task, planned }: Props): ReactNode {
+  const text = useText();
+  const id = useId();
+  const { info, branch, lesson } = useStore(session.store);
+  const parameters = planned.settings ?? [];
+  const original = formValuesOf({ parameters });
+  const current = formValuesOf({ parameters }, attemptIn(session, lesson?.home ?? 0, planned)?.set);
+  const [typed, setTyped] = useState({ branch, values: current });
+  const values = typed.branch === branch ? typed.values : current;
+  const apply = (): void => {
+    const changed = parameters.filter((parameter) => !isSame(parameter, values, original));
+    const set = changed.map(
+      (parameter) => [parameter.name, readValue(parameter, values[parameter.name] ?? '')] as const,
+    );
+    void lessonController(session).applySettings(Object.fromEntries(set));
+  };
+  return (
+    <form
+      className="settings lessonsettings"
+      onSubmit={(event) => {
+        event.preventDefault();
+        apply();
+      }}
+    >
+      {parameters.map((parameter) => (
+        <ParameterField
+          key={parameter.name}
+          shown={describeParameter(info.scenario, limited(parameter, task.allow))}
+          scenario={info.scenario}
+          id={`${id}-${parameter.name}`}
+          value={values[parameter.name] ?? ''}
+          own={null}
+          change={(value) => setTyped({ branch, values: { ...values, [parameter.name]: value } })}
+          read={(file) => file.text()}
+        />
+      ))}
+      <button type="submit" className="btn primary">
+        {text('lesson.apply')}
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,108 @@
+/** The branches that a lesson needs: its own scenario, the run of each step, and what a learner has added. */
+import type { Answer, BranchEdit, BranchId, BranchInfo, TaskStart } from '../../../workers/service/contract.ts';
+import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
+import type { Attempt, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
+import { codeOf, type Scenario } from '../../../workers/core/model/scenario.ts';
+import type { JsonObject } from '../../../workers/core/util/json.ts';
+import { canonicalText, isSame } from '../../../workers/io/text/canonical.ts';
+import { loadProtocols, setAlgorithmTexts } from '../../base/i18n/text.ts';
+import { findBranch, lineage } from '../../run/state/branches.ts';
+import type { Session } from '../../run/state/types.ts';
+
+type Interventions = readonly AddressedIntervention[];
+
+/** The branch from which a branch has its scenario. Branch 0 has one, so there is always such a branch. */
+function draftOf(branches: readonly BranchInfo[], branch: BranchId): BranchInfo {
+  return lineage(branches, branch).find(({ facts }) => facts)!;
+}
+
+function settingsOf({ edit }: BranchInfo): JsonObject | undefined {
+  return edit?.kind === 'draw' && edit.do.kind === 'settings' ? edit.do.set : undefined;
+}
+
+/** Like `draftOf`, but before the settings of a task. */
+function baseOf(branches: readonly BranchInfo[], branch: BranchId): BranchInfo {
+  return lineage(branches, branch).find((info) => info.facts && !settingsOf(info))!;
+}
+
+/** Ids do not tell: the author's first intervention and the learner's have the same. */
+function without(all: Interventions, others: Interventions): Interventions {
+  const keyOf = ({ at, do: action }: AddressedIntervention): string => canonicalText([at, action]);
+  const keys = others.map(keyOf);
+  return all.filter((each) => {
+    const index = keys.indexOf(keyOf(each));
+    if (index >= 0) keys.splice(index, 1);
+    return index < 0;
+  });
+}
+
+/** Makes branches one from the other, without turning to them. */
+async function edited(session: Session, from: BranchInfo, edits: readonly BranchEdit[]): Promise<Answer<BranchInfo>> {
+  const { simulator, store } = session;
+  const [edit, ...rest] = edits;
+  if (!edit) return { ok: true, value: from };
+  const made = await simulator.branch(store.getState().info.run, from.branch, edit);
+  if (!made.ok) return made;
+  const { facts } = made.value;
+  if (facts) {
+    setAlgorithmTexts(facts.texts);
+    await loadProtocols(facts.scenario.processes.map(({ protocol }) => protocol));
+  }
+  store.setState(({ branches }) => ({ branches: [...branches, made.value] }));
+  return edited(session, made.value, rest);
+}
+
+/** The branch with the lesson's own scenario. After a reload only the learner's draft may be left of it. */
+export function findHome(session: Session, { mode, source }: LessonProgress): Promise<Answer<BranchInfo>> {
+  const { branches, branch } = session.store.getState();
+  const base = baseOf(branches, mode ? branch : 0);
+  const hasSource = ({ facts }: BranchInfo): boolean => !source || isSame(facts?.scenario.source, source);
+  const home = [base, ...branches].find(hasSource);
+  const restoring = source && !home ? [{ kind: 'draw', do: { kind: 'source', source, rerun: true } } as const] : [];
+  return edited(session, home ?? base, restoring);
+}
+
+/** The branch of the lesson's scenario with exactly these interventions and settings. It is made where there is none. */
+export async function branchWith(
+  session: Session,
+  home: BranchId,
+  { interventions, set }: Attempt,
+): Promise<Answer<BranchInfo>> {
+  const all = (): readonly BranchInfo[] => session.store.getState().branches;
+  const known = all().find(
+    (info) => info.facts && baseOf(all(), info.branch).branch === home && isSame(settingsOf(info), set),
+  );
+  const setting = known || !set ? [] : [{ kind: 'draw', do: { kind: 'settings', set } } as const];
+  const draft = await edited(session, known ?? findBranch(all(), home)!, setting);
+  if (!draft.ok) return draft;
+  const editsFor = (info: BranchInfo): BranchEdit[] => [
+    ...without(info.interventions, interventions).map(({ id }) => ({ kind: 'remove', id }) as const),
+    ...without(interventions, info.interventions).map((each) => ({ kind: 'add', ...each }) as const),
+  ];
+  const nearest = all()
+    .filter(({ branch }) => draftOf(all(), branch).branch === draft.value.branch)
+    .reduce((best, other) => (editsFor(other).length < editsFor(best).length ? other : best));
+  return edited(session, nearest, editsFor(nearest));
+}
+
+function differsInCodeAlone(one: Scenario, other: Scenario): boolean {
+  const rest = ({ source }: Scenario): JsonObject => ({ ...source?.document, code: null });
+  return codeOf(one) !== undefined && codeOf(other) !== undefined && isSame(rest(one), rest(other));
+}
+
+/** What the current branch adds to a task's run. Null where it has changed that run or its scenario in another way. */
+export function attemptIn({ store }: Session, home: BranchId, start: TaskStart): Attempt | null {
+  const { branches, branch } = store.getState();
+  const { interventions } = findBranch(branches, branch)!;
+  const original = findBranch(branches, home)!.facts!.scenario;
+  const { scenario } = baseOf(branches, branch).facts!;
+  const isOriginal = scenario === original || differsInCodeAlone(scenario, original);
+  if (!isOriginal || without(start.interventions, interventions).length > 0) return null;
+  const set = settingsOf(draftOf(branches, branch));
+  const code = codeOf(scenario);
+  return {
+    interventions: without(interventions, start.interventions),
+    ...(set && { set }),
+    ...(code !== undefined && code !== codeOf(original) && { code }),
+  };
+}

@@ -1,0 +1,256 @@
+/** Moves a run through the steps of its lesson, and has the worker judge what the learner does. */
+import { createStore } from 'zustand/vanilla';
+import type { Answer, BranchId, Place, PlannedStep, Problem, Verdict } from '../../../workers/service/contract.ts';
+import type {
+  Attempt,
+  CourseLesson,
+  Lesson,
+  LessonProgress,
+  Response,
+} from '../../../workers/core/model/presentation/lesson.ts';
+import type { JsonObject } from '../../../workers/core/util/json.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
+import { isPlayingLesson, noProgress, type LessonState } from '../../run/state/lesson.ts';
+import type { Session } from '../../run/state/types.ts';
+import { attemptIn, branchWith, findHome } from './branches.ts';
+
+/** What lies between two steps is passed in this time (ms), while the new text is read. */
+const PASSING = 2_400;
+
+/** A lesson that is ready to be played. */
+export type LoadedLesson = {
+  readonly lesson: Lesson;
+  readonly plan: readonly PlannedStep[];
+  readonly home: BranchId;
+  /** The lesson that follows in the course. */
+  readonly next: CourseLesson | undefined;
+};
+
+export type ControllerState = {
+  readonly loaded: LoadedLesson | null;
+  /** Of the current branch in the current task; null while the learner has done nothing. */
+  readonly verdict: Verdict | null;
+  /** The branch that shows the lesson's own solution, which earns nothing. */
+  readonly solution: BranchId | null;
+  /** Why the lesson, or what was asked of it last, has failed. */
+  readonly problem: Problem | null;
+};
+
+class Refusal extends Error {
+  readonly problem: Problem;
+
+  constructor(problem: Problem) {
+    super(problem.key);
+    this.problem = problem;
+  }
+}
+
+function valueOf<Value>(answer: Answer<Value>): Value {
+  if (!answer.ok) throw new Refusal(answer.problem);
+  return answer.value;
+}
+
+async function contentOf({ content }: LessonState, scenario: string): Promise<Pick<LoadedLesson, 'lesson' | 'next'>> {
+  if (typeof content !== 'string') return { lesson: content, next: undefined };
+  const { course } = await importWithRetry(() => import('../../../workers/protocols/course.ts'));
+  const index = course.findIndex((each) => each.id === content && each.scenario === scenario);
+  if (index < 0) throw new Refusal({ key: 'lesson.unknown', args: { id: content } });
+  return { lesson: course[index]!, next: course[index + 1] };
+}
+
+/** Each method waits for those called before it. The progress is in the session's store, under `lesson`. */
+export class LessonController {
+  readonly store = createStore<ControllerState>(() => ({ loaded: null, verdict: null, solution: null, problem: null }));
+  readonly #session: Session;
+  #queue: Promise<void> = Promise.resolve();
+  /** A run that was opened in the middle of a lesson stays where it was left. */
+  #resumes: boolean;
+
+  constructor(session: Session) {
+    this.#session = session;
+    const { recorded } = session.store.getState().info;
+    this.#resumes = recorded?.progress !== undefined && recorded.progress.mode !== 'edit' && recorded.playhead >= 0;
+    session.store.subscribe((now, before) => {
+      if (!isPlayingLesson(now)) return;
+      if (!isPlayingLesson(before)) this.#load();
+      else if (now.branch !== before.branch) void this.#whenLoaded((loaded) => this.#judge(loaded), false);
+    });
+    if (isPlayingLesson(session.store.getState())) this.#load();
+  }
+
+  /** Resolves when all that was asked so far is done. */
+  settled(): Promise<void> {
+    return this.#queue;
+  }
+
+  /** Goes to the beginning of a step, by its index. */
+  goTo(step: number): Promise<void> {
+    return this.#whenLoaded((loaded) => this.#show(loaded, step));
+  }
+
+  /** Goes on, or back, from the step that is current when its turn comes. */
+  move(by: 1 | -1): Promise<void> {
+    return this.#whenLoaded((loaded) => this.#show(loaded, this.#progress.step + by));
+  }
+
+  /** Plays on to the answer of the current question. Only the first prediction counts. */
+  reveal(choice: number): Promise<void> {
+    return this.#whenLoaded(async (loaded) => {
+      const { step, responses } = this.#progress;
+      const planned = loaded.plan[step];
+      if (!planned?.answer) return;
+      if (!responses.some((response) => response.step === step)) this.#respond({ step, choice });
+      await this.#turnTo(loaded, planned, planned.answer, true);
+    });
+  }
+
+  /** Runs the current task again with these settings, and with what the learner has done in it. */
+  applySettings(set: JsonObject): Promise<void> {
+    return this.#whenLoaded(async (loaded) => {
+      const planned = loaded.plan[this.#progress.step]!;
+      const own = attemptIn(this.#session, loaded.home, planned)?.interventions ?? [];
+      await this.#switchTo(loaded, { interventions: [...planned.interventions, ...own], set });
+      this.#session.player.seekTime(planned.at.time);
+      this.store.setState({ solution: null });
+      await this.#judge(loaded);
+    });
+  }
+
+  /** Shows the lesson's own solution of the current task. */
+  showSolution(): Promise<void> {
+    return this.#whenLoaded(async (loaded) => {
+      const { step } = this.#progress;
+      const { interventions, solution = [], at } = loaded.plan[step]!;
+      const set = loaded.lesson.steps[step]?.task?.solution;
+      const branch = await this.#switchTo(loaded, {
+        interventions: [...interventions, ...solution],
+        ...(set && { set }),
+      });
+      this.#session.player.seekTime((solution.at(-1)?.at ?? at).time);
+      this.store.setState({ solution: branch });
+      await this.#judge(loaded);
+    });
+  }
+
+  /** Returns to the author's run, and to the editor. */
+  edit(): Promise<void> {
+    return this.#whenLoaded(async (loaded) => {
+      const { lesson, home } = loaded;
+      const { scenario } = this.#session.store.getState().branches[home]!.facts!;
+      await this.#switchTo(loaded, { interventions: lesson.interventions ?? scenario.interventions });
+      const progress = { ...noProgress, step: this.#progress.step, mode: 'edit' } as const;
+      this.#session.store.setState({ lesson: { content: lesson, progress } });
+    });
+  }
+
+  get #progress(): LessonProgress {
+    return this.#session.store.getState().lesson?.progress ?? noProgress;
+  }
+
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    this.#queue = this.#queue.then(work).catch((error: unknown) => {
+      // Any other error comes from a run that was closed, or from a dead worker, which is told of elsewhere.
+      this.store.setState({ problem: error instanceof Refusal ? error.problem : { key: 'open.failed', args: {} } });
+    });
+    return this.#queue;
+  }
+
+  /** @param isAsked by the learner, who has then read the last problem */
+  #whenLoaded(work: (loaded: LoadedLesson) => Promise<void>, isAsked = true): Promise<void> {
+    return this.#enqueue(async () => {
+      const { loaded } = this.store.getState();
+      if (!loaded || !isPlayingLesson(this.#session.store.getState())) return;
+      if (isAsked) this.store.setState({ problem: null });
+      await work(loaded);
+    });
+  }
+
+  #load(): void {
+    this.store.setState({ loaded: null, problem: null });
+    void this.#enqueue(async () => {
+      const { store, player } = this.#session;
+      const { lesson: state, info } = store.getState();
+      if (!state) return;
+      // Without a picture, a lesson that fails would leave an empty stage.
+      const loaded = await this.#prepare(state).catch((error: unknown) => {
+        if (!player.frame()) player.seekTime(info.scenario.opening.time);
+        throw error;
+      });
+      const resumes = this.#resumes && state.progress.step < loaded.plan.length;
+      this.#resumes = false;
+      if (resumes) await this.#judge(loaded);
+      else await this.#show(loaded, Math.min(state.progress.step, loaded.plan.length - 1));
+      this.store.setState({ loaded });
+    });
+  }
+
+  async #prepare(state: LessonState): Promise<LoadedLesson> {
+    const { simulator, store } = this.#session;
+    const { lesson, next } = await contentOf(state, store.getState().info.scenario.id);
+    if (lesson.steps.length === 0) throw new Refusal({ key: 'lesson.empty', args: {} });
+    const { branch: home, facts } = valueOf(await findHome(this.#session, state.progress));
+    const plan = valueOf(await simulator.planLesson(store.getState().info.run, home, lesson));
+    const source = facts?.scenario.source;
+    store.setState(({ lesson: now }) => ({ lesson: now ? { ...now, home } : null }));
+    if (source) updateProgress(this.#session, { source });
+    return { lesson, next, home, plan };
+  }
+
+  async #show(loaded: LoadedLesson, step: number): Promise<void> {
+    const planned = loaded.plan[step];
+    if (!planned) return;
+    await this.#turnTo(loaded, planned, planned, step === this.#progress.step + 1);
+    this.store.setState({ verdict: null, solution: null });
+    updateProgress(this.#session, { step, ...(step === loaded.plan.length - 1 && { finished: true }) });
+  }
+
+  /** @param passes what lies before the place is seen to pass, where the branch stays the same */
+  async #turnTo(loaded: LoadedLesson, { interventions }: PlannedStep, place: Place, passes: boolean): Promise<void> {
+    const { player, store } = this.#session;
+    const before = store.getState().branch;
+    const branch = await this.#switchTo(loaded, { interventions });
+    if (passes && branch === before) player.passTo(place.event, place.at.time, PASSING);
+    else player.seekEvent(place.event, place.at.time);
+  }
+
+  async #switchTo({ home }: LoadedLesson, run: Attempt): Promise<BranchId> {
+    const { branch } = valueOf(await branchWith(this.#session, home, run));
+    this.#session.player.pause();
+    this.#session.switchBranch(branch);
+    return branch;
+  }
+
+  async #judge({ lesson, plan, home }: LoadedLesson): Promise<void> {
+    const { simulator, store } = this.#session;
+    const { step } = this.#progress;
+    const task = lesson.steps[step]?.task;
+    const planned = plan[step];
+    if (!task || !planned || planned.problem) return;
+    const { info, branch } = store.getState();
+    const attempt = attemptIn(this.#session, home, planned);
+    if (!attempt) return this.store.setState({ verdict: { done: null, why: { key: 'lesson.changed', args: {} } } });
+    const isEmpty = attempt.interventions.length === 0 && !attempt.set && attempt.code === undefined;
+    const verdict = isEmpty ? null : await simulator.judgeTask(info.run, home, task, planned, attempt);
+    if (verdict?.done && branch !== this.store.getState().solution) this.#respond({ step, attempt });
+    this.store.setState({ verdict });
+  }
+
+  #respond(response: Response): void {
+    const others = this.#progress.responses.filter(({ step }) => step !== response.step);
+    updateProgress(this.#session, { responses: [...others, response] });
+  }
+}
+
+export function updateProgress({ store }: Session, changes: Partial<LessonProgress>): void {
+  const { lesson } = store.getState();
+  if (lesson) store.setState({ lesson: { ...lesson, progress: { ...lesson.progress, ...changes } } });
+}
+
+const controllers = new WeakMap<Session, LessonController>();
+
+/** The one controller of a session. The first call starts the session's lesson. */
+export function lessonController(session: Session): LessonController {
+  const controller = controllers.get(session) ?? new LessonController(session);
+  controllers.set(session, controller);
+  return controller;
+}

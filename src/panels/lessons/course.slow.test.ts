@@ -1,0 +1,149 @@
+// Every lesson of the course is played from beginning to end, on the runs that people see.
+import { afterEach, describe, expect, test } from 'vitest';
+import { textIn, type CourseLesson, type LessonStep } from '../../../workers/core/model/presentation/lesson.ts';
+import type { PlannedStep } from '../../../workers/service/contract.ts';
+import { course } from '../../../workers/protocols/course.ts';
+import { catalog } from '../../../workers/protocols/registry.ts';
+import { createSimulator } from '../../../workers/service/simulator.ts';
+import { FIRST_LESSON } from '../../run/persistence/route.ts';
+import { createSession, type OpenSession } from '../../run/session/session.ts';
+import type { Source } from '../../run/state/source.ts';
+import { extrasOf } from '../../run/state/view-state.ts';
+import { runningClock } from '../../run/testing/fake-clock.ts';
+import { FakeWorker } from '../../run/testing/fake-worker.ts';
+import { connect, type SimulatorClient } from '../../run/worker/client.ts';
+import { lessonController } from './controller.ts';
+
+const clients: SimulatorClient[] = [];
+
+afterEach(() => {
+  for (const client of clients.splice(0)) client.close();
+});
+
+async function opened(source: Source): Promise<OpenSession> {
+  const client = connect(() => new FakeWorker(createSimulator(catalog)));
+  clients.push(client);
+  const answer = await createSession(client, source, { clock: runningClock(), reducedMotion: () => true });
+  if (!answer.ok) throw new Error(answer.problem.key);
+  await settled(answer.value);
+  return answer.value;
+}
+
+const sourceOf = ({ id, scenario }: CourseLesson): Source => ({ kind: 'scenario', request: { scenario }, lesson: id });
+
+async function settled(session: OpenSession): Promise<void> {
+  await lessonController(session).settled();
+  await new Promise<void>((resolve) => {
+    const look = (): void => {
+      if (!session.store.getState().idle) return;
+      stop();
+      resolve();
+    };
+    const stop = session.store.subscribe(look);
+    look();
+  });
+}
+
+/** The slots that a step's texts name, and that its moments do not have. */
+function missingSlots({ says, question }: LessonStep, { slots, answer }: PlannedStep): string[] {
+  const texts = [[says, slots] as const, [question?.explains ?? '', answer?.slots ?? {}] as const];
+  return texts.flatMap(([text, known]) =>
+    [...`${textIn('en', text)}${textIn('zh', text)}`.matchAll(/\{(\w+)\}/g)].flatMap(([, slot = '']) =>
+      slot in known ? [] : [slot],
+    ),
+  );
+}
+
+/** Does what the lesson's solution does, as a learner would. */
+async function solve(session: OpenSession, { task }: LessonStep, { solution = [] }: PlannedStep): Promise<void> {
+  if (task?.solution) await lessonController(session).applySettings(task.solution);
+  for (const each of solution) await session.act(each.do);
+  await settled(session);
+}
+
+test('the first visit leads to the first lesson', () => {
+  expect(course[0]).toMatchObject(FIRST_LESSON);
+});
+
+describe.each(course.map((lesson) => [lesson.id, lesson] as const))('%s', (_id, lesson) => {
+  const { steps, title } = lesson;
+
+  test('names its subject, has a question that the run answers and a task, and ends with a summary', () => {
+    const [subject = ''] = title.en.toLowerCase().split(/[:’ ]/);
+    expect(textIn('en', steps[0]!.says).toLowerCase()).toContain(subject);
+    const choices = steps.flatMap(({ question }) => question?.choices ?? []);
+    expect(choices.length).toBeGreaterThan(1);
+    expect(choices.filter(({ correct, facts }) => correct ?? !facts)).toEqual([]);
+    expect(steps.some(({ task }) => task)).toBe(true);
+    expect(steps.at(-1)!.says).toEqual({
+      en: expect.stringContaining('In short:'),
+      zh: expect.stringContaining('小结：'),
+    });
+  });
+
+  test('has each moment, one right answer to each question, and tasks that need their solution', async () => {
+    const session = await opened(sourceOf(lesson));
+    const { simulator, store, player } = session;
+    const controller = lessonController(session);
+    const { plan, home } = controller.store.getState().loaded!;
+    const { run } = store.getState().info;
+    expect(plan.flatMap(({ problem }, step) => (problem ? [{ step, problem }] : []))).toEqual([]);
+    for (const [index, step] of steps.entries()) {
+      const planned = plan[index]!;
+      await controller.goTo(index);
+      await settled(session);
+      expect(player.playhead).toEqual({ event: planned.event, time: planned.at.time });
+      expect(missingSlots(step, planned)).toEqual([]);
+      expect(planned.answer?.correct ?? [0]).toHaveLength(1);
+      if (planned.answer) await controller.reveal(planned.answer.correct[0]!);
+      if (!step.task) continue;
+      const unaided = await simulator.judgeTask(run, home, step.task, planned, { interventions: [] });
+      expect({ index, unaided }).toMatchObject({ index, unaided: { why: { key: 'lesson.not-reached' } } });
+      await solve(session, step, planned);
+      expect({ index, ...controller.store.getState().verdict }).toEqual({ index, done: expect.any(Object) });
+    }
+    const marks = await simulator.markLesson(run, home, lesson, store.getState().lesson!.progress.responses);
+    const asked = steps.filter(({ question, task }) => question ?? task);
+    expect(marks).toMatchObject({ value: asked.map(() => ({ outcome: 'passed' })) });
+  }, 60_000);
+});
+
+describe('a task', () => {
+  const lesson = course.find(({ id }) => id === 'who-leads')!;
+  const task = lesson.steps.findIndex((step) => step.task);
+
+  async function atTask(): Promise<OpenSession> {
+    const session = await opened(sourceOf(lesson));
+    await lessonController(session).goTo(task);
+    await settled(session);
+    return session;
+  }
+
+  test('whose solution is shown earns nothing', async () => {
+    const session = await atTask();
+    await lessonController(session).showSolution();
+    await settled(session);
+    expect(lessonController(session).store.getState().verdict?.done).toBeTruthy();
+    expect(session.store.getState().lesson?.progress.responses).toEqual([]);
+  });
+
+  test('says why an attempt does not count', async () => {
+    const session = await atTask();
+    await session.act({ kind: 'cut', link: 'S1-S2' });
+    await settled(session);
+    const why = { key: 'lesson.action', args: { action: 'cut' } };
+    expect(lessonController(session).store.getState().verdict).toEqual({ done: null, why });
+  });
+
+  test('is shared as it stands, and is judged again where the link is opened', async () => {
+    const session = await atTask();
+    await session.act({ kind: 'crash', node: 'S4' });
+    await settled(session);
+    const { info, branch } = session.store.getState();
+    const { event } = session.player.playhead;
+    const link = await session.simulator.share(info.run, branch, event, await extrasOf(session, undefined, ''));
+    const other = await opened({ kind: 'link', link: link!, scenario: lesson.scenario });
+    expect(other.player.playhead.event).toBe(event);
+    expect(lessonController(other).store.getState().verdict?.done).toBeTruthy();
+  });
+});

@@ -1,0 +1,50 @@
+/** Changes to a lesson that is being written. Pure. */
+import { compareAddresses, type Address } from '../../../../workers/core/model/intervention.ts';
+import type { InEachLanguage } from '../../../../workers/core/model/presentation/language.ts';
+import type { LessonMoment, LessonStep, LessonText } from '../../../../workers/core/model/presentation/lesson.ts';
+
+export const stepKinds = ['note', 'question', 'task'] as const;
+export type StepKind = (typeof stepKinds)[number];
+
+export function kindOf({ question, task }: LessonStep): StepKind {
+  if (task) return 'task';
+  return question ? 'question' : 'note';
+}
+
+/** @param reveal where a question shows its answer */
+export function newStep(kind: StepKind, at: Address, reveal: Address): LessonStep {
+  const choices = [{ says: '', correct: true } as const, { says: '' }];
+  return {
+    says: '',
+    when: { at },
+    ...(kind === 'question' && { question: { choices, reveal: { at: reveal } } }),
+    ...(kind === 'task' && { task: { goal: [] } }),
+  };
+}
+
+export function fixedAt(moment: LessonMoment | undefined): Address | undefined {
+  return moment && 'at' in moment ? moment.at : undefined;
+}
+
+/** Where a new step belongs: after the last step that is not later. */
+export function indexFor(steps: readonly LessonStep[], at: Address): number {
+  return 1 + steps.findLastIndex(({ when }) => compareAddresses(fixedAt(when) ?? at, at) <= 0);
+}
+
+/** The step at another moment. A question that moves past its answer takes the answer along. */
+export function movedTo(step: LessonStep, at: Address): LessonStep {
+  const { when, question } = step;
+  const [asked, revealed] = [fixedAt(when), fixedAt(question?.reveal)];
+  if (!question || !asked || !revealed || compareAddresses(at, revealed) < 0) return { ...step, when: { at } };
+  const time = at.time + Math.max(1, revealed.time - asked.time);
+  return { ...step, when: { at }, question: { ...question, reveal: { at: { time, done: 0, order: 0 } } } };
+}
+
+export function swapped<Item>(items: readonly Item[], one: number, other: number): readonly Item[] {
+  return items.with(one, items[other]!).with(other, items[one]!);
+}
+
+/** Of a text in both languages, only the one that is being read changes. */
+export function rewritten(text: LessonText, language: keyof InEachLanguage, words: string): LessonText {
+  return typeof text === 'string' ? words : { ...text, [language]: words };
+}

@@ -1,0 +1,110 @@
+/** Judges the conditions of lessons on a run that is being computed. */
+import type { PacketInFlight } from '../../core/contract/types.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import { findLink, findNode, type NodeRecord, type World } from '../../core/kernel/world.ts';
+import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
+import { isWithin, type Fact, type NotePattern } from '../../core/model/presentation/lesson.ts';
+import type { View } from '../../core/model/presentation/view.ts';
+import { flightsOf } from '../../core/tape/event-chunk.ts';
+import { isObject } from '../../core/util/json.ts';
+import { lookUp } from '../../core/util/names.ts';
+import { isSame } from '../../io/text/canonical.ts';
+
+/** The arguments of each note of an event that matches. */
+export function notesOf({ effects }: TapeEvent, { note, slots = {} }: NotePattern): NoteArgs[] {
+  return effects.flatMap((effect) => {
+    if (effect.kind !== 'note' || effect.key !== note) return [];
+    const matches = Object.entries(slots).every(([slot, value]) => isSame(lookUp(effect.args, slot), value));
+    return matches ? [effect.args] : [];
+  });
+}
+
+/** Whether later events can spoil a fact about the run so far, so that only the end of the run tells. */
+export function isTotal(fact: Fact): boolean {
+  return (
+    fact.kind === 'metric' ||
+    (fact.kind === 'check' && !fact.violated) ||
+    (fact.kind === 'notes' && fact.to !== undefined)
+  );
+}
+
+/** The packets in flight whose message is of this kind. */
+export function underway(world: World, kind: string): PacketInFlight[] {
+  return flightsOf(world).filter(({ message }) => (isObject(message) ? message['kind'] : message) === kind);
+}
+
+function viewsOf({ processes }: World, node: NodeRecord | undefined): View[] {
+  if (!node?.up || node.removed) return [];
+  return node.processes.flatMap((index) => {
+    const { state, entry } = processes[index]!;
+    return state === undefined ? [] : [entry.view.project(state)];
+  });
+}
+
+function hasRole(world: World, node: NodeRecord | undefined, role: string): boolean {
+  return viewsOf(world, node).some((view) => view.role === role);
+}
+
+/** Follows a run from the beginning of a step, and tells whether facts hold after the last event that it has seen. */
+export class FactWatch {
+  readonly #kernel: Kernel;
+  readonly #counts = new Map<Extract<Fact, { kind: 'notes' }>, number>();
+  #last: TapeEvent | null = null;
+
+  /** @param facts all that will be asked: their notes are counted from here on */
+  constructor(kernel: Kernel, facts: readonly Fact[]) {
+    this.#kernel = kernel;
+    for (const fact of facts) if (fact.kind === 'notes') this.#counts.set(fact, 0);
+  }
+
+  see(event: TapeEvent): void {
+    this.#last = event;
+    for (const [fact, count] of this.#counts) this.#counts.set(fact, count + notesOf(event, fact).length);
+  }
+
+  /** No fact is no condition that could be met. */
+  allHold(facts: readonly Fact[]): boolean {
+    return facts.length > 0 && facts.every((fact) => this.#holds(fact));
+  }
+
+  #holds(fact: Fact): boolean {
+    const { world } = this.#kernel;
+    switch (fact.kind) {
+      case 'link':
+        return world.links[findLink(world, fact.link)]?.cut.every((place) => place !== null) === fact.cut;
+      case 'node':
+        return this.#node(fact.node)?.up === fact.up;
+      case 'role':
+        return hasRole(world, this.#node(fact.node), fact.role);
+      case 'roles':
+        return isWithin(world.nodes.filter((node) => hasRole(world, node, fact.role)).length, fact);
+      case 'number':
+        return viewsOf(world, this.#node(fact.node)).some(({ numbers }) => isWithin(lookUp(numbers, fact.name), fact));
+      case 'underway':
+        return underway(world, fact.message).some(({ flight }) => (fact.link ?? flight.link) === flight.link);
+      case 'notes':
+        return isWithin(this.#counts.get(fact), fact);
+      case 'metric':
+        return isWithin(this.#metric(fact.name), fact);
+      case 'check':
+        return this.#isViolated(fact.invariant) === fact.violated;
+    }
+  }
+
+  #node(id = this.#last?.node ?? ''): NodeRecord | undefined {
+    const { world } = this.#kernel;
+    return world.nodes[findNode(world, id)];
+  }
+
+  #metric(name: string): number | null | undefined {
+    const { world, folds } = this.#kernel;
+    return lookUp({ ...folds.metricValues(world), ...folds.headline(world) }, name);
+  }
+
+  /** A loss that the protocol allows counts only where its check is named. */
+  #isViolated(name: string | undefined): boolean {
+    const { violations, losses } = this.#kernel.world;
+    if (name === undefined) return violations.length > 0;
+    return [...violations, ...losses].some(({ invariant }) => invariant === name);
+  }
+}

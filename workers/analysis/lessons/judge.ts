@@ -1,0 +1,109 @@
+/** Whether an attempt solves a task. The page, "Break it" and `netsplit grade` all judge here. */
+import type { Place, TaskStart, Verdict } from '../../core/contract/types.ts';
+import { compareAddresses, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
+import type { Attempt, Permission, Task } from '../../core/model/presentation/lesson.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import { codeOf } from '../../core/model/scenario.ts';
+import type { Steps } from '../../core/tape/tape.ts';
+import { registryFor } from '../../io/scenarios/needs.ts';
+import { checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
+import { applySettings } from '../../io/scenarios/settings.ts';
+import { checkMemory } from '../../io/scenarios/size.ts';
+import { InputError, shown } from '../../io/text/input-error.ts';
+import type { Catalog } from '../../protocols/catalog.ts';
+import { FactWatch, isTotal } from './facts.ts';
+import { deadlineAfter, kernelOf, placeOf, runTo, runUntil, type LessonRun } from './moments.ts';
+
+/** Does long work: in slices in the worker, at once on the command line. */
+export type Perform = <Result>(work: Steps<Result>) => Promise<Result>;
+
+export type Judging = LessonRun & { readonly catalog: Catalog; readonly perform: Perform };
+
+/** The permitted actions that an intervention uses up. */
+function actionsIn(action: Intervention): readonly Intervention['kind'][] {
+  if (action.kind === 'partition') return action.cuts.map(() => 'cut');
+  return action.kind === 'heal' ? action.links.map(() => 'restore') : [action.kind];
+}
+
+function checkActions(done: readonly AddressedIntervention[], allow: Task['allow'], { at }: TaskStart): void {
+  if (done.some((each) => compareAddresses(each.at, at) < 0)) throw new InputError('lesson.early');
+  if (!allow) return;
+  const actions = done.flatMap((each) => actionsIn(each.do));
+  for (const action of new Set(actions)) {
+    const permission = allow.find((each) => each.kind === 'action' && each.action === action);
+    if (permission?.kind !== 'action') throw new InputError('lesson.action', { action });
+    const count = actions.filter((each) => each === action).length;
+    const { max = Infinity } = permission;
+    if (count > max) throw new InputError('lesson.too-many', { action, used: count, maximum: max });
+  }
+}
+
+function checkSettings({ set = {} }: Attempt, allow: readonly Permission[]): void {
+  for (const [name, value] of Object.entries(set)) {
+    const permission = allow.find((each) => each.kind === 'setting' && each.name === name);
+    if (permission?.kind !== 'setting') throw new InputError('lesson.setting', { name: shown(name) });
+    const { max } = permission;
+    const amount = Array.isArray(value) ? value.length : value;
+    if (max !== undefined && !(typeof amount === 'number' && amount <= max)) {
+      throw new InputError('lesson.setting-max', { name, maximum: max });
+    }
+  }
+}
+
+/** The learner's handlers with the lesson's checks and metrics: deleting a check passes nothing. */
+async function registryWithCode(code: string, allow: readonly Permission[], judging: Judging): Promise<Registry> {
+  const original = judging.registry.at(-1)!;
+  const isAllowed = allow.some(({ kind }) => kind === 'code') && codeOf(judging.scenario) !== undefined;
+  if (!isAllowed) throw new InputError('lesson.code');
+  const registry = await registryFor({ code }, judging.catalog);
+  const edited = registry.at(-1)!;
+  const { name } = original.protocol;
+  if (edited.protocol.name !== name) throw new InputError('lesson.code-name', { name });
+  return [...registry.slice(0, -1), { ...edited, invariants: original.invariants, metrics: original.metrics }];
+}
+
+async function runOf(attempt: Attempt, { allow = [] }: Task, judging: Judging): Promise<LessonRun> {
+  const { set, code } = attempt;
+  checkSettings(attempt, allow);
+  const scenario = set ? applySettings(judging.scenario, { set }, judging.registry) : judging.scenario;
+  const registry = code === undefined ? judging.registry : await registryWithCode(code, allow, judging);
+  if (set) checkMemory(scenario, registry, scenario.horizon);
+  return { scenario, registry };
+}
+
+/**
+ * @returns where the goal is reached
+ * @throws InputError that says why the attempt does not count
+ */
+function* reach(run: LessonRun, task: Task, start: TaskStart, attempt: Attempt): Steps<Place> {
+  const { goal, allow, deadline = deadlineAfter(start.at.time, run.scenario) } = task;
+  const kernel = kernelOf(run, [...start.interventions, ...attempt.interventions]);
+  const { interventions } = kernel.setup;
+  checkInterventions(attempt.interventions, namesOf(run.scenario, interventions, run.registry), 'interventions');
+  yield* runTo(kernel, start.at);
+  const watch = new FactWatch(kernel, goal);
+  const waitsForEnd = goal.some(isTotal);
+  const isReached = yield* runUntil(kernel, deadline, (event) => {
+    watch.see(event);
+    return !waitsForEnd && watch.allHold(goal);
+  });
+  // What a learner tries out after the goal takes nothing back.
+  const applied = new Set(interventions.slice(0, kernel.world.intervention));
+  const counted = attempt.interventions.filter((each) => !isReached || applied.has(each));
+  checkActions(counted, allow, start);
+  if (isReached) return placeOf(kernel);
+  if (kernel.halt) throw new InputError('lesson.halted');
+  if (!watch.allHold(goal)) throw new InputError('lesson.not-reached');
+  return placeOf(kernel, Math.max(deadline, kernel.world.time));
+}
+
+/** Runs the task's scenario from its beginning with the attempt: nothing else that a learner sends has any effect. */
+export async function judgeTask(judging: Judging, task: Task, start: TaskStart, attempt: Attempt): Promise<Verdict> {
+  try {
+    const run = await runOf(attempt, task, judging);
+    return { done: await judging.perform(reach(run, task, start, attempt)) };
+  } catch (error) {
+    if (error instanceof InputError) return { done: null, why: error.problem };
+    throw error;
+  }
+}

@@ -1,0 +1,104 @@
+/** Runs a kernel to the moments of a lesson. */
+import type { FoundMoment, Place } from '../../core/contract/types.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { Setup } from '../../core/kernel/world.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import { compareAddresses, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
+import type { LessonMoment, SoughtMoment } from '../../core/model/presentation/lesson.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { Steps } from '../../core/tape/tape.ts';
+import { InputError } from '../../io/text/input-error.ts';
+import { FactWatch, notesOf } from './facts.ts';
+
+/** The scenario of a lesson, and its protocols. */
+export type LessonRun = Pick<Setup, 'scenario' | 'registry'>;
+
+/** A lesson from a stranger keeps nobody waiting for ever. */
+const EVENTS_MAX = 2_000_000;
+const PAUSE_EVENTS = 64;
+
+export const BEGINNING: Address = { time: 0, done: 0, order: 0 };
+
+export function inOrder(interventions: readonly AddressedIntervention[]): AddressedIntervention[] {
+  return interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
+}
+
+export function kernelOf({ scenario, registry }: LessonRun, interventions: readonly AddressedIntervention[]): Kernel {
+  const sorted = inOrder(interventions);
+  return new Kernel({ scenario, seed: scenario.seed, registry, interventions: sorted, folds: 'metrics' });
+}
+
+/** How long something is waited for: as long as the page shows a run after an intervention at this time. */
+export function deadlineAfter(time: Nanoseconds, { horizon }: Scenario): Nanoseconds {
+  return Math.max(horizon, time + Math.ceil(horizon / 2));
+}
+
+/**
+ * Computes events up to a time.
+ * @param visit sees each event, and ends the run by returning true
+ * @returns whether `visit` has ended the run
+ * @throws InputError where the run becomes too long
+ */
+export function* runUntil(kernel: Kernel, until: Nanoseconds, visit: (event: TapeEvent) => boolean): Steps<boolean> {
+  for (let event = kernel.step(until); event; event = kernel.step(until)) {
+    if (visit(event)) return true;
+    if (event.event >= EVENTS_MAX) throw new InputError('lesson.too-long', { maximum: EVENTS_MAX });
+    if (event.event % PAUSE_EVENTS === 0) yield;
+  }
+  return false;
+}
+
+/** The place after the last computed event, at a time before the next one. */
+export function placeOf({ world, setup }: Kernel, time: Nanoseconds = world.time): Place {
+  const done = world.time === time ? world.done : 0;
+  const last = setup.interventions[world.intervention - 1]?.at;
+  const order = last?.time === time && last.done === done ? last.order + 1 : 0;
+  return { event: world.event - 1, at: { time, done, order } };
+}
+
+function hasReached(kernel: Kernel, at: Address): boolean {
+  const { world, setup } = kernel;
+  const pending = setup.interventions[world.intervention];
+  if (pending && compareAddresses(pending.at, at) < 0) return false;
+  const next = kernel.nextTime ?? Infinity;
+  return next > at.time || (next === at.time && (world.time === at.time ? world.done : 0) >= at.done);
+}
+
+/** Computes all that happens before an intervention at this address would. */
+export function* runTo(kernel: Kernel, at: Address, watch?: FactWatch): Steps<Place> {
+  if (!hasReached(kernel, at)) {
+    yield* runUntil(kernel, at.time, (event) => {
+      watch?.see(event);
+      return hasReached(kernel, at);
+    });
+  }
+  return { event: kernel.world.event - 1, at };
+}
+
+function* seek(kernel: Kernel, moment: SoughtMoment, watch?: FactWatch): Steps<FoundMoment | null> {
+  const { note, time = 0, facts = [], after = 0 } = moment;
+  const own = new FactWatch(kernel, facts);
+  let slots: FoundMoment['slots'] | undefined;
+  const isMoment = (event: TapeEvent): boolean => {
+    watch?.see(event);
+    own.see(event);
+    slots = note === undefined ? {} : notesOf(event, { ...moment, note })[0];
+    return event.time >= time && slots !== undefined && (facts.length === 0 || own.allHold(facts));
+  };
+  const deadline = deadlineAfter(Math.max(time, kernel.world.time), kernel.setup.scenario);
+  if (!(yield* runUntil(kernel, deadline, isMoment))) return null;
+  // The picture stays that of this event.
+  const shownAt = Math.min(kernel.nextTime ?? Infinity, kernel.world.time + after);
+  return { ...placeOf(kernel, shownAt), slots: slots ?? {} };
+}
+
+/**
+ * Runs on to a moment.
+ * @param watch sees the events on the way
+ * @returns null where the moment does not come
+ */
+export function* runToMoment(kernel: Kernel, moment: LessonMoment, watch?: FactWatch): Steps<FoundMoment | null> {
+  if (!('at' in moment)) return yield* seek(kernel, moment, watch);
+  return { ...(yield* runTo(kernel, moment.at, watch)), slots: {} };
+}

@@ -1,0 +1,29 @@
+/** A condition that names what the run does not have would never hold, or always: it is refused instead. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { Fact, LessonStep } from '../../core/model/presentation/lesson.ts';
+import { namesOf } from '../../io/scenarios/scenario.ts';
+import { InputError, shown } from '../../io/text/input-error.ts';
+
+/** The names in a fact that the run does not know. */
+function unknownIn(fact: Fact, { setup, world, folds }: Kernel): string[] {
+  const { nodes, links } = namesOf(setup.scenario, setup.interventions, setup.registry);
+  const views = world.processes.map(({ entry }) => entry.view);
+  const metrics = { ...folds.metricValues(world), ...folds.headline(world) };
+  const checked: readonly (readonly [name: string | undefined, isKnown: (name: string) => boolean])[] = [
+    ['node' in fact ? fact.node : undefined, (name) => nodes.has(name)],
+    ['link' in fact ? fact.link : undefined, (name) => links.has(name)],
+    ['role' in fact ? fact.role : undefined, (name) => views.some(({ roles = {} }) => Object.hasOwn(roles, name))],
+    ['note' in fact ? fact.note : undefined, (name) => views.some(({ notes }) => Object.hasOwn(notes, name))],
+    [fact.kind === 'metric' ? fact.name : undefined, (name) => Object.hasOwn(metrics, name)],
+    ['invariant' in fact ? fact.invariant : undefined, (name) => folds.invariants.some((each) => each.name === name)],
+  ];
+  return checked.flatMap(([name, isKnown]) => (name === undefined || isKnown(name) ? [] : [name]));
+}
+
+/** @throws InputError for a goal that is empty, and for an unknown name in a goal or a choice */
+export function checkNames({ question, task }: LessonStep, kernel: Kernel, path: string): void {
+  if (task?.goal.length === 0) throw new InputError('lesson.no-goal');
+  const facts = [...(task?.goal ?? []), ...(question?.choices.flatMap((choice) => choice.facts ?? []) ?? [])];
+  const [unknown] = facts.flatMap((fact) => unknownIn(fact, kernel));
+  if (unknown !== undefined) throw new InputError('scenario.reference', { path, found: shown(unknown) });
+}

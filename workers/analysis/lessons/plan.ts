@@ -1,0 +1,144 @@
+/** Plays a lesson once, with the solutions of its tasks: where each step stands, and which answers are right. */
+import type { FoundMoment, PlannedStep } from '../../core/contract/types.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import { compareAddresses, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
+import type { Lesson, LessonAction, LessonStep, Question, Task } from '../../core/model/presentation/lesson.ts';
+import type { Parameter } from '../../core/model/scenario.ts';
+import type { Steps } from '../../core/tape/tape.ts';
+import { checkIntervention, checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
+import { parameterOf } from '../../io/scenarios/settings.ts';
+import { declaring } from '../../io/scenarios/short/source.ts';
+import { InputError, shown } from '../../io/text/input-error.ts';
+import { FactWatch, underway } from './facts.ts';
+import { BEGINNING, inOrder, kernelOf, runTo, runToMoment, type LessonRun } from './moments.ts';
+import { checkNames } from './names.ts';
+
+type Found = Omit<PlannedStep, 'interventions' | 'solution'>;
+
+/** The lesson's own run, which grows by what its steps do. */
+class Rehearsal {
+  interventions: readonly AddressedIntervention[];
+  readonly #run: LessonRun;
+  #kernel: Kernel;
+  /** Where the last step has ended, and the latest place of any step. */
+  #here: FoundMoment = { event: -1, at: BEGINNING, slots: {} };
+  #latest: Address = BEGINNING;
+
+  constructor(run: LessonRun, interventions: readonly AddressedIntervention[]) {
+    this.#run = run;
+    this.interventions = interventions;
+    this.#kernel = kernelOf(run, interventions);
+  }
+
+  /** A faulty step stays where the step before has ended, and does nothing. */
+  *find(step: LessonStep, path: string): Steps<Found> {
+    const { interventions } = this;
+    const before = this.#here;
+    try {
+      return yield* this.#play(step, path);
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      const { problem } = error;
+      const stopped = this.#here;
+      this.interventions = interventions;
+      yield* this.#returnTo(before);
+      return { ...stopped, problem };
+    }
+  }
+
+  *#play(step: LessonStep, path: string): Steps<Found> {
+    const { when, question, task } = step;
+    if (when && 'at' in when) yield* this.#returnBefore(when.at);
+    const place = when ? this.#arrived(yield* runToMoment(this.#kernel, when)) : this.#here;
+    checkNames(step, this.#kernel, path);
+    if (step.do?.length) yield* this.#act(step.do, path);
+    return {
+      ...place,
+      ...(question && { answer: yield* this.#answer(question) }),
+      ...(task && { settings: this.#settingsOf(task) }),
+    };
+  }
+
+  #arrived(found: FoundMoment | null): FoundMoment {
+    if (!found) throw new InputError('lesson.never');
+    if (compareAddresses(found.at, this.#latest) > 0) this.#latest = found.at;
+    return (this.#here = found);
+  }
+
+  *#returnTo(place: FoundMoment): Steps<void> {
+    this.#kernel = kernelOf(this.#run, this.interventions);
+    this.#here = { ...place, ...(yield* runTo(this.#kernel, place.at)) };
+  }
+
+  *#returnBefore(at: Address): Steps<void> {
+    if (compareAddresses(at, this.#here.at) < 0) yield* this.#returnTo({ event: -1, at: BEGINNING, slots: {} });
+  }
+
+  *#act(actions: readonly LessonAction[], path: string): Steps<void> {
+    const { at } = this.#here;
+    // The steps that are already placed would no longer be true.
+    if (compareAddresses(at, this.#latest) < 0) throw new InputError('lesson.acts-early', { path });
+    const { scenario, registry } = this.#run;
+    const added = actions.map((action, index) => ({
+      id: `${path}.do[${index}]`,
+      at: { ...at, order: at.order + index },
+      do: action.kind === 'drop-message' ? this.#dropOf(action.message) : action,
+    }));
+    this.interventions = inOrder([...this.interventions, ...added]);
+    const names = namesOf(scenario, this.interventions, registry);
+    for (const { id, do: action } of added) checkIntervention(action, names, id);
+    yield* this.#returnTo(this.#here);
+  }
+
+  #dropOf(message: string): AddressedIntervention['do'] {
+    const [flight] = underway(this.#kernel.world, message);
+    if (!flight) throw new InputError('lesson.no-message', { message: shown(message) });
+    return { kind: 'drop', packet: flight.packet };
+  }
+
+  *#answer({ choices, reveal }: Question): Steps<NonNullable<Found['answer']>> {
+    if ('at' in reveal && compareAddresses(reveal.at, this.#here.at) < 0) throw new InputError('lesson.reveal-early');
+    const facts = choices.flatMap((choice) => choice.facts ?? []);
+    const watch = new FactWatch(this.#kernel, facts);
+    const found = yield* runToMoment(this.#kernel, reveal, watch);
+    const correct = choices.flatMap((choice, index) =>
+      choice.correct || watch.allHold(choice.facts ?? []) ? [index] : [],
+    );
+    if (found && correct.length === 0) throw new InputError('lesson.no-answer');
+    return { ...this.#arrived(found), correct };
+  }
+
+  #settingsOf({ allow = [] }: Task): readonly Parameter[] {
+    const names = allow.flatMap((permission) => (permission.kind === 'setting' ? [permission.name] : []));
+    const scenario = declaring(this.#run.scenario, names, this.#run.registry);
+    return names.map((name) => parameterOf(scenario, name));
+  }
+}
+
+/** The first of these addresses that is not before `at`; with `strictly`, that is after `at`. */
+function firstFrom(addresses: readonly Address[], at: Address, strictly = false): Address | undefined {
+  return addresses.toSorted(compareAddresses).find((other) => compareAddresses(other, at) >= Number(strictly));
+}
+
+/** @throws InputError where the lesson's interventions do not fit its scenario */
+export function* planLesson(run: LessonRun, lesson: Lesson): Steps<readonly PlannedStep[]> {
+  const { scenario, registry } = run;
+  const given = lesson.interventions ?? scenario.interventions;
+  checkInterventions(given, namesOf(scenario, given, registry), 'lesson.interventions');
+  const rehearsal = new Rehearsal(run, inOrder(given));
+  const found: Found[] = [];
+  for (const [index, step] of lesson.steps.entries()) found.push(yield* rehearsal.find(step, `steps[${index}]`));
+
+  const scripted = new Set(scenario.interventions.map(({ id }) => id));
+  const places = found.map(({ at }) => at);
+  const taskStarts = places.filter((_, index) => lesson.steps[index]!.task);
+  const before = (end: Address | undefined): readonly AddressedIntervention[] =>
+    rehearsal.interventions.filter(({ id, at }) => !end || scripted.has(id) || compareAddresses(at, end) < 0);
+  return found.map((step, index) => {
+    // No step gives away the solution of a task that lies ahead.
+    const interventions = before(firstFrom(taskStarts, step.answer?.at ?? step.at));
+    if (!lesson.steps[index]!.task) return { ...step, interventions };
+    const solved = before(firstFrom(places, step.at, true));
+    return { ...step, interventions, solution: solved.filter((each) => !interventions.includes(each)) };
+  });
+}

@@ -1,0 +1,37 @@
+/** A lesson as it turns out in its run, and what a learner's responses are worth. */
+import type { NoteArgs } from '../model/event.ts';
+import type { Address, AddressedIntervention } from '../model/intervention.ts';
+import type { Parameter } from '../model/scenario.ts';
+import type { Problem } from './run.ts';
+
+/** A position in a run: after `event` (−1: before the first), where an intervention would have the address `at`. */
+export type Place = { readonly event: number; readonly at: Address };
+
+/** The place of a moment, and the slots of its note. */
+export type FoundMoment = Place & { readonly slots: NoteArgs };
+
+/** Where a task begins, and the interventions that its run has without the learner. */
+export type TaskStart = { readonly at: Address; readonly interventions: readonly AddressedIntervention[] };
+
+export type PlannedStep = FoundMoment &
+  TaskStart & {
+    /** Of a question: where the answer shows, and the indices of the right choices. */
+    readonly answer?: FoundMoment & { readonly correct: readonly number[] };
+    /** Of a task: the interventions that the lesson's own run adds before the next step. */
+    readonly solution?: readonly AddressedIntervention[];
+    /** Of a task: the settings that it allows. */
+    readonly settings?: readonly Parameter[];
+    /** What is wrong with the step, such as a moment that never comes. Such a step counts for no point. */
+    readonly problem?: Problem;
+  };
+
+/** Where a task's goal is reached, or why it is not. */
+export type Verdict = { readonly done: Place } | { readonly done: null; readonly why: Problem };
+
+/** The outcome of a question or a task. `why` says why an attempt does not count. */
+export type StepMark = {
+  readonly step: number;
+  readonly kind: 'question' | 'task';
+  readonly outcome: 'passed' | 'failed' | 'skipped';
+  readonly why?: Problem;
+};

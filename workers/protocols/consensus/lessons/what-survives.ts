@@ -1,0 +1,87 @@
+import type { CourseLesson } from '../../../core/model/presentation/lesson.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+
+/** Ongaro and Ousterhout (2014), sections 5.3 and 5.4.1. */
+export const whatSurvives: CourseLesson = {
+  id: 'what-survives',
+  scenario: 'raft-leader-crash',
+  title: { en: 'Raft’s log: does a committed entry survive?', zh: 'Raft 日志：已提交的条目会丢吗？' },
+  steps: [
+    {
+      when: { note: 'raft.propose', after: 8 * MILLISECOND },
+      says: {
+        en: 'In Raft, each server keeps a log: the clients’ requests in order, one entry each. The leader {node} has added entry {index}. The others do not have it yet.',
+        zh: '在 Raft 里，每台服务器都有一份“日志”，按顺序记录客户端的请求，一个请求一个“条目”。领导者 {node} 写入了第 {index} 个条目，其他服务器还没有。',
+      },
+    },
+    {
+      when: { note: 'raft.append', facts: [{ kind: 'number', name: 'lastIndex', from: 2 }] },
+      says: {
+        en: '{node} stores entry {last} as well, and tells the leader.',
+        zh: '{node} 也保存了第 {last} 个条目，并回复领导者。',
+      },
+    },
+    {
+      when: { note: 'raft.commit', facts: [{ kind: 'number', name: 'commitIndex', from: 2 }] },
+      says: {
+        en: '{count} of {servers} servers have entry {index} now, more than half. Such an entry is committed: the client may be told that it is safe.',
+        zh: '{servers} 台服务器中有 {count} 台有了第 {index} 个条目，超过半数。这样的条目就是“已提交”的，可以告诉客户端写入成功了。',
+      },
+    },
+    {
+      says: {
+        en: 'Act now, with one crash, so that another server takes over.',
+        zh: '现在就让一台服务器崩溃，使另一台接任领导者。',
+      },
+      do: [{ kind: 'crash', node: 'S1' }],
+      task: {
+        goal: [{ kind: 'notes', note: 'raft.leader', from: 1 }],
+        deadline: 2 * SECOND,
+        allow: [{ kind: 'action', action: 'crash', max: 1 }],
+      },
+    },
+    {
+      when: { note: 'raft.election', after: 8 * MILLISECOND },
+      says: {
+        en: 'The leader has crashed, and {node} asks for votes. Will the server that wins have entry 2?',
+        zh: '领导者崩溃了，{node} 开始请求投票。当选的服务器会有第 2 个条目吗？',
+      },
+      question: {
+        choices: [
+          {
+            says: { en: 'Yes', zh: '有' },
+            facts: [{ kind: 'notes', note: 'raft.vote', slots: { lastLogIndex: 2 }, from: 2 }],
+          },
+          {
+            says: { en: 'No, it was lost in the crash', zh: '没有，它随着崩溃丢了' },
+            facts: [{ kind: 'notes', note: 'raft.vote', slots: { lastLogIndex: 1 }, from: 2 }],
+          },
+        ],
+        reveal: { note: 'raft.leader' },
+        explains: {
+          en: 'A request for a vote says how up to date the candidate’s log is.',
+          zh: '请求投票时，候选者要说明自己的日志有多新。',
+        },
+      },
+    },
+    {
+      says: {
+        en: 'A server votes only for a candidate whose log is at least as up to date as its own.',
+        zh: '服务器只把票投给日志至少和自己一样新的候选者。',
+      },
+    },
+    {
+      says: {
+        en: 'A majority has the entry, and a winner needs a majority of votes. So the new leader {node} must have it.',
+        zh: '过半服务器有这个条目，当选又需要过半的票，所以新的领导者 {node} 一定有它。',
+      },
+    },
+    {
+      when: { note: 'raft.commit' },
+      says: {
+        en: '{node} continues the old leader’s log. In short: Raft commits an entry once a majority has it, and no majority elects a server that lacks it. So a committed entry is never lost.',
+        zh: '{node} 接着旧领导者的日志继续写。小结：条目复制到多数派才算提交，而缺少它的服务器得不到多数派的票，所以已提交的条目不会丢。',
+      },
+    },
+  ],
+};

@@ -1,0 +1,94 @@
+import type { CourseLesson } from '../../../core/model/presentation/lesson.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+
+/** Saltzer, Reed and Clark, "End-to-end arguments in system design" (1984). */
+export const didItArrive: CourseLesson = {
+  id: 'did-it-arrive',
+  scenario: 'message-receipt',
+  title: { en: 'Acknowledgements: did my message arrive?', zh: '确认：我的消息到了吗？' },
+  steps: [
+    {
+      when: { time: 490 * MILLISECOND, note: 'patterns.send', after: 20 * MILLISECOND },
+      says: {
+        en: 'Acknowledgements make delivery reliable on a network that loses messages. Ann sends Ben a message. She cannot see whether it arrives.',
+        zh: '网络会丢消息，可靠的投递要靠确认。Ann 给 Ben 发了一条消息，她看不到消息是否送达。',
+      },
+    },
+    {
+      when: { note: 'patterns.handle', after: 15 * MILLISECOND },
+      says: {
+        en: 'It has arrived. Ann does not know that yet, so Ben sends an acknowledgement: a receipt.',
+        zh: '消息到了。Ann 还不知道，所以 Ben 发回一个“确认”，也就是回执。',
+      },
+    },
+    {
+      when: { note: 'patterns.acknowledged' },
+      says: { en: 'The receipt has arrived. Only now can Ann be sure.', zh: '回执到了。直到这时，Ann 才能确定。' },
+    },
+    {
+      when: { note: 'patterns.send', after: 20 * MILLISECOND },
+      says: { en: 'Make Ann send this message a second time.', zh: '想办法让 Ann 把这条消息再发一次。' },
+      do: [{ kind: 'drop-message', message: 'Message' }],
+      task: {
+        goal: [{ kind: 'notes', note: 'patterns.again', from: 1 }],
+        allow: [{ kind: 'action', action: 'drop', max: 1 }],
+      },
+    },
+    {
+      when: { note: 'patterns.again', after: 20 * MILLISECOND },
+      says: {
+        en: 'The message was lost. No receipt has come for {waited} ms, so {node} sends it again: a retry.',
+        zh: '消息丢了。{waited} ms 内没有等到回执，{node} 就再发一次，这叫“重试”。',
+      },
+    },
+    {
+      when: { note: 'patterns.handle', after: 15 * MILLISECOND },
+      says: {
+        en: 'This time it arrives. Now make Ben receive the same message twice.',
+        zh: '这次它到了。现在让 Ben 两次收到同一条消息。',
+      },
+      do: [{ kind: 'drop-message', message: 'Ack' }],
+      task: {
+        goal: [{ kind: 'notes', note: 'patterns.known', from: 1 }],
+        allow: [{ kind: 'action', action: 'drop', max: 1 }],
+      },
+    },
+    {
+      when: { note: 'patterns.again', after: 20 * MILLISECOND },
+      says: {
+        en: 'The receipt was lost. To {node} that looks just as before, so the message goes out once more. What does Ben do with it?',
+        zh: '回执丢了。在 {node} 看来，这和刚才没有区别，于是消息又发了一次。Ben 会怎么处理？',
+      },
+      question: {
+        choices: [
+          {
+            says: { en: 'He handles it again', zh: '再处理一遍' },
+            facts: [{ kind: 'notes', note: 'patterns.handle', from: 1 }],
+          },
+          {
+            says: { en: 'He throws it away', zh: '直接丢掉' },
+            facts: [{ kind: 'notes', note: 'patterns.known', from: 1 }],
+          },
+        ],
+        reveal: { note: 'patterns.known' },
+        explains: {
+          en: 'The message has a number, and Ben remembers the numbers that he has seen.',
+          zh: '消息带着编号，而 Ben 记得哪些编号已经见过。',
+        },
+      },
+    },
+    {
+      says: {
+        en: '{node} discards the duplicate, but acknowledges it: otherwise Ann would never stop.',
+        zh: '{node} 丢掉重复的消息，但仍然发回执，否则 Ann 会一直重试。',
+      },
+    },
+    {
+      when: { note: 'patterns.acknowledged' },
+      says: {
+        en: 'In short: a sender cannot tell a lost message from a lost acknowledgement. With retries and discarded duplicates, each message is still handled exactly once.',
+        zh: '小结：发送方分不清丢的是消息还是确认。没有确认就重试，重复的就丢弃，每条消息就能恰好处理一次。',
+      },
+    },
+  ],
+};
