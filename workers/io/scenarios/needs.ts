@@ -44,10 +44,12 @@ export async function registryFor(document: Json, catalog: Catalog): Promise<Reg
   return registryWith(code, catalog, isNode ? (await import('../maelstrom/load.ts')).loadNode : undefined);
 }
 
-/** The protocols of a recording's second run, where that run has code: it may be another draft than the first run's. */
+/** The protocols of a recording's second run, where either run has code: the two may differ in it. */
 export async function secondRegistryFor(recording: Json, catalog: Catalog): Promise<Registry | undefined> {
   const [second] = valuesAt(recording, 'beside');
-  return second === undefined || codeIn(second) === undefined ? undefined : registryFor(second, catalog);
+  return second === undefined || (codeIn(second) ?? codeIn(recording)) === undefined
+    ? undefined
+    : registryFor(second, catalog);
 }
 
 /** Loads a scenario's own protocols alone. An unknown name or family loads more, so that the error can list the known ones. */

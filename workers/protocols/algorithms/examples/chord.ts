@@ -35,6 +35,8 @@ export default defineProtocol<State, Message>({
   settings: { keys: [54, 10, 24, 38, 5] },
   start(self) {
     const [place, places] = [placeOf(self.id), self.peers.map(placeOf)];
+    const other = self.peers.find((peer) => peer !== self.id && placeOf(peer) === place);
+    if (other) throw new Error(`${self.id} and ${other} share a place: give each name its own number below ${SIZE}`);
     const fingers = Array.from({ length: BITS }, (_finger, bit) => successorOf((place + (1 << bit)) % SIZE, places));
     if (self.id === self.peers[1]) self.setTimer('lookup', '50ms');
     return { place, fingers, answers: [] };

@@ -48,6 +48,8 @@ export default defineProtocol<State, Message>({
   name: 'quorums',
   settings: { R: 2, W: 2, writes: 12 },
   start(self, _config, disk) {
+    const [N, { R, W }] = [self.peers.length - 1, self.config];
+    if (Math.min(R, W) < 1 || Math.max(R, W) > N) throw new Error(`R and W must be 1 to ${N}, the number of replicas`);
     const state = { version: disk ?? 0, round: 1, replies: [], stale: 0 };
     return self.id === self.peers[0] ? ask(self, state) : state;
   },

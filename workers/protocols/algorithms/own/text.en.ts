@@ -13,7 +13,7 @@ export const texts = {
   'own.step.sentence_expire-sends': 'The timer {input} of <n>{node}</n> expires, and it sends {sent} to {to}.',
   'own.step.sentence_link': '<n>{node}</n> notices that the link {input} has changed.',
   'own.step.sentence_link-sends': '<n>{node}</n> notices that the link {input} has changed, and sends {sent} to {to}.',
-  'own.step.why': '<v>changed</v> <b>{changes}</b>',
+  'own.step.why': '<v>changes of state</v> <b>{changes}</b>',
   'role.own-leader': 'Leader',
   'role.own-candidate': 'Candidate',
   'role.own-active': 'Active',
