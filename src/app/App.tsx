@@ -1,11 +1,19 @@
 import type { ReactNode } from 'react';
 import { Gallery } from './gallery/Gallery.tsx';
-import { useText } from '../base/i18n/text.ts';
+import { loadDeferredTexts, useText } from '../base/i18n/text.ts';
+import { embedding } from '../base/preferences/embedding.ts';
+import { lazyComponent } from '../base/ui/lazy-component.tsx';
 import { OpenFile } from '../dialogs/open/OpenFile.tsx';
 import type { SimulatorClient } from '../run/worker/client.ts';
-import { ScenarioScreen, ErrorScreen } from './shell/ScenarioScreen.tsx';
+import { ScenarioScreen, ErrorScreen, FullScreen } from './shell/ScenarioScreen.tsx';
 import { useSource } from './routing/useSource.ts';
 import { NavigationContext } from './routing/navigation.ts';
+
+const EmbedScreen = lazyComponent(
+  async () => (await Promise.all([import('./embed/EmbedScreen.tsx'), loadDeferredTexts()]))[0],
+  (module) => module.EmbedScreen,
+);
+const Screen = embedding ? EmbedScreen : FullScreen;
 
 /** Which screen the address names. The worker is one a page, whatever is open in it. */
 export function App({ client }: { readonly client: SimulatorClient }): ReactNode {
@@ -19,7 +27,7 @@ export function App({ client }: { readonly client: SimulatorClient }): ReactNode
         ) : null}
         {isMissing ? <ErrorScreen sentence={text('app.file-missing')} /> : null}
         {source === null && !isMissing ? <Gallery simulator={client.simulator} /> : null}
-        {source ? <ScenarioScreen key={number} client={client} source={source} /> : null}
+        {source ? <ScenarioScreen key={number} client={client} source={source} Screen={Screen} /> : null}
       </NavigationContext>
     </OpenFile>
   );

@@ -14,7 +14,9 @@ import { failedImports } from '../base/util/lazy-import.ts';
 import { FailedImportNotice } from '../base/ui/lazy-component.tsx';
 import { connect } from '../run/worker/client.ts';
 import { startWorker } from '../run/worker/start-worker.ts';
-import { applyPreferences, followOtherTabs } from '../base/preferences/preferences.ts';
+import { applyPreferences, followHost, followOtherTabs } from '../base/preferences/preferences.ts';
+import { embedding } from '../base/preferences/embedding.ts';
+import { whenInView } from './embed/in-view.ts';
 import { App } from './App.tsx';
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx';
 import { removeSplash, whenLoaded } from './shell/first-load.ts';
@@ -23,8 +25,10 @@ import { nameFirstRoute } from '../run/persistence/route.ts';
 
 async function start(element: HTMLElement): Promise<void> {
   nameFirstRoute();
+  followHost();
   applyPreferences(document.documentElement);
   followOtherTabs();
+  if (embedding) await whenInView();
   const client = connect(() => startWorker('simulator'));
   // A language that cannot be had must not keep the page away.
   await Promise.race([
@@ -32,7 +36,7 @@ async function start(element: HTMLElement): Promise<void> {
     new Promise((missing) => failedImports.subscribe(missing)),
   ]);
   void removeSplash(element);
-  if (import.meta.env.PROD) void whenLoaded(element).then(() => keepPage(import.meta.url));
+  if (import.meta.env.PROD && !embedding) void whenLoaded(element).then(() => keepPage(import.meta.url));
   createRoot(element).render(
     <StrictMode>
       <ErrorBoundary>

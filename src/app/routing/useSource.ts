@@ -4,6 +4,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { blankSheet, isSheet } from '../../stage/editor/sheet.ts';
 import { codeOf } from '../../../workers/core/model/scenario.ts';
 import { isOwnCode } from '../../run/code/addresses.ts';
+import { embedding } from '../../base/preferences/embedding.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { Source, KeptRun } from '../../run/state/source.ts';
 import type { OpenedFile } from '../../run/persistence/pending-file.ts';
@@ -93,7 +94,7 @@ export function useSource(simulator: Simulator): Navigation & Found {
 /** The first picture of a built-in scenario or a link does not wait for IndexedDB. */
 function firstPlace(hash: string): Place {
   const kept = keptRun();
-  if (kept?.hash === hash) {
+  if (kept?.hash === hash && mayResume(kept)) {
     return { hash, source: kept.scenarioKeys ? undefined : sourceFrom(kept, null), wanted: kept, number: 0 };
   }
   const route = parseRoute(hash);
@@ -108,7 +109,12 @@ async function keptAt(hash: string, simulator: Simulator): Promise<KeptRun | nul
   const isThere = (run: KeptRun): boolean =>
     hash === FILE_HASH ? parseRoute(run.hash).kind === 'file' : run.hash === hash;
   const run = (await recentRuns(simulator)).find(isThere);
-  return run ? completedRun(run) : null;
+  return run && mayResume(run) ? completedRun(run) : null;
+}
+
+/** A frame shows what its author chose. Only a learner's progress in a lesson comes back. */
+function mayResume({ recording }: KeptRun): boolean {
+  return !embedding || (recording.lesson !== undefined && recording.progress?.mode === undefined);
 }
 
 async function pendingAt(hash: string): Promise<OpenedFile | null> {

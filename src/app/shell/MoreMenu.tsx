@@ -48,6 +48,10 @@ const ShareDialog = lazyComponent(
   () => import('../../dialogs/share/ShareDialog.tsx'),
   (module) => module.ShareDialog,
 );
+const AnimationDialog = lazyComponent(
+  () => import('../../dialogs/share/AnimationDialog.tsx'),
+  (module) => module.AnimationDialog,
+);
 const SettingsDialog = lazyComponent(
   () => import('../../panels/settings/SettingsDialog.tsx'),
   (module) => module.SettingsDialog,
@@ -97,7 +101,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
   const charts = useStore(session.store, (state) => state.info.charts === true);
   const hasSettings = useStore(session.store, (state) => state.info.scenario.parameters.length > 0);
   const drawable = useStore(session.store, ({ info }) => !info.fixed && !info.scenario.runs);
-  const [asking, ask] = useState<OpenedMenu | 'compare' | 'explore' | 'experiment'>(first);
+  const [asking, ask] = useState<OpenedMenu | 'compare' | 'explore' | 'experiment' | 'animation'>(first);
   const close = (): void => ask(null);
   const tellDone = useEffectEvent(done);
   useEffect(() => {
@@ -172,6 +176,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     { id: 'share', name: text('app.share'), icon: 'share', separated: true, onSelect: () => ask('share') },
     { id: 'svg', name: text('app.picture.svg'), icon: 'save', onSelect: () => void savePicture(session, 'svg') },
     { id: 'png', name: text('app.picture.png'), icon: 'save', onSelect: () => void savePicture(session, 'png') },
+    { id: 'animation', name: text('animation.title'), icon: 'play', onSelect: () => ask('animation') },
     {
       id: 'large',
       name: text(large ? 'app.size.usual' : 'app.size.large'),
@@ -200,6 +205,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     palette: <Palette actions={actions} more={items} typed={typed} close={close} />,
     shortcuts: <Shortcuts close={close} />,
     share: <ShareDialog session={session} close={close} />,
+    animation: <AnimationDialog session={session} close={close} />,
     compare: <CompareMenu session={session} at={at} compare={(set) => void compare(set)} close={close} />,
     settings: <SettingsDialog session={session} open={(request) => void runAnew(request)} close={close} />,
     experiment: <ExperimentDialog session={session} open={settle} close={close} />,

@@ -5,7 +5,7 @@ import {
   useRef,
   useState,
   useSyncExternalStore,
-  type ComponentProps,
+  type ComponentType,
   type ReactNode,
 } from 'react';
 import { useStore } from 'zustand';
@@ -17,7 +17,7 @@ import { RunsContext, type RunOnPage } from '../../run/state/runs.ts';
 import type { OpenSession } from '../../run/session/session.ts';
 import type { Source } from '../../run/state/source.ts';
 import { classes } from '../../stage/scene/classes.ts';
-import { Stage } from './Stage.tsx';
+import { RunStages } from './RunStages.tsx';
 import type { Asking } from '../../panels/timeline/Transport.tsx';
 import type { CommandActions } from '../commands/commands.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
@@ -31,9 +31,7 @@ import { hasCode, isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
 import { isServed } from '../../run/code/addresses.ts';
 import { awaitedCode } from '../../run/code/awaited-code.ts';
 import { isEditingLesson } from '../../run/state/lesson.ts';
-import { isSourceEdit, lineage } from '../../run/state/branches.ts';
 
-// Only some protocols have something to say about a run as such; of two, each has a letter.
 const Said = lazyComponent(
   () => import('../../dialogs/share/SharedComment.tsx'),
   (module) => module.SharedComment,
@@ -41,10 +39,6 @@ const Said = lazyComponent(
 const Warnings = lazyComponent(
   () => import('./Warnings.tsx'),
   (module) => module.Warnings,
-);
-const RunHead = lazyComponent(
-  () => import('../../panels/compare/RunHead.tsx'),
-  (module) => module.RunHead,
 );
 
 const SystemSheet = lazyComponent(
@@ -82,15 +76,19 @@ const CodeConsent = lazyComponent(
 let hadFocus = false;
 document.addEventListener('focusin', () => (hadFocus = true), { once: true });
 
-/** One run, or two side by side: bar, stage, caption, drawer, inspector, transport. */
-export function ScenarioScreen(props: { readonly client: SimulatorClient; readonly source: Source }): ReactNode {
+type Props = {
+  readonly client: SimulatorClient;
+  readonly source: Source;
+  readonly Screen: ComponentType<ScreenProps>;
+};
+
+/** Opens one run, or two side by side, and shows them in `Screen`. */
+export function ScenarioScreen(props: Props): ReactNode {
   const [attempt, setAttempt] = useState(0);
   return <Opening key={attempt} again={() => setAttempt(attempt + 1)} {...props} />;
 }
 
-type OpeningProps = { readonly client: SimulatorClient; readonly source: Source; readonly again: () => void };
-
-function Opening({ client, source, again }: OpeningProps): ReactNode {
+function Opening({ client, source, Screen, again }: Props & { readonly again: () => void }): ReactNode {
   const text = useText();
   const opened = useSession(client, source);
   switch (opened.kind) {
@@ -116,7 +114,7 @@ function Opening({ client, source, again }: OpeningProps): ReactNode {
     case 'open':
       return (
         <CompareContext value={opened}>
-          <Runs session={opened.session} pair={opened.pair} />
+          <Runs session={opened.session} pair={opened.pair} Screen={Screen} />
         </CompareContext>
       );
   }
@@ -152,7 +150,7 @@ type RunsProps = { readonly session: OpenSession; readonly pair: Pair | null };
 const noRuns: readonly RunOnPage[] = [];
 
 /** What is on the page: bar, panels, caption and transport are those of the focused run. */
-function Runs({ session, pair }: RunsProps): ReactNode {
+function Runs({ session, pair, Screen }: RunsProps & Pick<Props, 'Screen'>): ReactNode {
   const focused = useFocused(session, pair);
   const runs = useMemo(
     () => pair?.runs.map((run, at): RunOnPage => ({ session: run, letter: at === 0 ? 'A' : 'B' })) ?? noRuns,
@@ -172,9 +170,10 @@ function useFocused(session: OpenSession, pair: Pair | null): OpenSession {
   );
 }
 
-type ScreenProps = RunsProps & { readonly stages: readonly OpenSession[] };
+export type ScreenProps = RunsProps & { readonly stages: readonly OpenSession[] };
 
-function Screen({ session, pair, stages }: ScreenProps): ReactNode {
+/** Bar, stage, caption, drawer, inspector, transport. */
+export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
   const main = useRef<HTMLElement>(null);
   const [table, setTable] = useState(false);
   const [asking, ask] = useState<Asking>(null);
@@ -235,11 +234,7 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
           <WelcomeBanner session={session} className="only-phone" />
           <section className={classes('stage', { two: pair !== null })}>
             {showsParts ? <SystemSheet session={session} /> : null}
-            {stages.map((run) => (
-              <RetryBoundary key={run.number}>
-                <StageOf run={run} pair={pair} focused={run === session} deferredUi={deferredUi} />
-              </RetryBoundary>
-            ))}
+            <RunStages session={session} pair={pair} stages={stages} deferredUi={deferredUi} />
             {table ? <StageTable session={session} /> : null}
             <DrawerOpener session={session} />
             <Computing session={session} />
@@ -264,34 +259,5 @@ function Screen({ session, pair, stages }: ScreenProps): ReactNode {
         </RetryBoundary>
       </div>
     </OpenMenuContext>
-  );
-}
-
-type StageProps = {
-  readonly run: OpenSession;
-  readonly pair: Pair | null;
-  readonly focused: boolean;
-  readonly deferredUi: ComponentProps<typeof Stage>['deferredUi'];
-};
-
-/** The stage of one run. Whoever presses or tabs into it turns to that run. */
-function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
-  const text = useText();
-  const focus = pair ? () => pair.focus(run) : undefined;
-  const label = pair ? { role: 'group', 'aria-label': text('app.run', { run: run === pair.runs[0] ? 'A' : 'B' }) } : {};
-  const draft = useStore(run.store, ({ branches, branch }) => lineage(branches, branch).find(isSourceEdit)?.branch);
-  const { figures = false } = run.store.getState().info;
-  return (
-    <div
-      className={classes('runstage', { named: figures || pair !== null, headed: figures })}
-      data-focused={pair !== null && focused}
-      {...label}
-      onPointerDownCapture={focus}
-      onFocusCapture={focus}
-    >
-      <Stage key={draft} session={run} deferredUi={deferredUi}>
-        {figures || pair ? <RunHead session={run} /> : null}
-      </Stage>
-    </div>
   );
 }

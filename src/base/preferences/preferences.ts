@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import { createJSONStorage, persist, type StateStorage } from 'zustand/middleware';
 import { createStore } from 'zustand/vanilla';
+import { embedding } from './embedding.ts';
 
 export type Theme = 'light' | 'dark' | 'system';
 export type Language = 'en' | 'zh';
@@ -53,7 +54,7 @@ function languageOfBrowser(): Language {
 
 const KEY = 'netsplit.preferences';
 
-/** Where storage is refused or full, a choice holds until the page is closed. */
+/** Where storage is refused or full, a choice holds until the page is closed. A frame follows its host instead. */
 const storage: StateStorage = {
   getItem: (name) => tried(() => localStorage.getItem(name)),
   setItem: (name, value) => tried(() => localStorage.setItem(name, value)),
@@ -62,7 +63,7 @@ const storage: StateStorage = {
 
 function tried<Value>(use: () => Value): Value | null {
   try {
-    return use();
+    return embedding ? null : use();
   } catch {
     return null;
   }
@@ -129,6 +130,13 @@ export function followOtherTabs(): void {
   });
 }
 
+/** In a frame: takes the host page's theme and language, unless the frame's address names its own. */
+export function followHost(hostTheme?: unknown, hostLanguage?: unknown): void {
+  const [theme, tag] = [embedding?.theme ?? hostTheme, embedding?.language ?? hostLanguage];
+  if (theme === 'light' || theme === 'dark') setPreference('theme', theme);
+  if (typeof tag === 'string' && tag !== '') setPreference('language', /^zh\b/i.test(tag) ? 'zh' : 'en');
+}
+
 /** One of the preferences, in a React component. */
 export function usePreference<Name extends keyof Preferences>(name: Name): Preferences[Name] {
   return useStore(preferences, (state) => state[name]);
@@ -151,12 +159,8 @@ export function applyPreferences(root: HTMLElement): () => void {
     root.dataset['size'] = large ? 'large' : 'usual';
     if (theme === 'system') delete root.dataset['theme'];
     else root.dataset['theme'] = theme;
-    try {
-      if (theme === 'system') localStorage.removeItem(THEME_KEY);
-      else localStorage.setItem(THEME_KEY, theme);
-    } catch {
-      // Storage is refused: the choice holds until the page is closed.
-    }
+    if (theme === 'system') storage.removeItem(THEME_KEY);
+    else storage.setItem(THEME_KEY, theme);
   };
   apply(preferences.getState());
   // Even the same values, written again, have the browser find the styles of the whole page anew.

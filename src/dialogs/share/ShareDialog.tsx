@@ -7,10 +7,13 @@ import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
-import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import { isAuthoring } from '../../run/state/lesson.ts';
-import { extrasOf, isBeyondRecording, sharedEvent } from '../../run/state/view-state.ts';
+import { useRuns } from '../../run/state/runs.ts';
+import { isBeyondRecording } from '../../run/state/view-state.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
+import { linkOf } from '../../run/saving/link.ts';
+import { copy } from '../../base/ui/clipboard.ts';
+import { EmbedCode } from './EmbedCode.tsx';
 import { LINK_LENGTH_MAX } from './limits.ts';
 import { saveRecording, saveScenario } from '../../run/saving/save.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
@@ -93,6 +96,7 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
           copyAgain={async () => setMade({ ...made, copied: await copy(made.address) })}
         />
       ) : null}
+      {made.kind === 'link' ? <EmbedCode address={made.address} session={session} /> : null}
       {made.kind === 'too-long' ? (
         <output>{text('share.too-long', { maximum: formatCount(LINK_LENGTH_MAX) })}</output>
       ) : null}
@@ -175,24 +179,6 @@ function ownComment({ comment = '', info: { recorded } }: SessionState): string 
 /** What waits for the digest is made without one. A worker that died has been told of elsewhere. */
 function stopDigest({ simulator }: Session): void {
   simulator.stop('digest').catch(() => {});
-}
-
-/** @returns null where they are too long for a link */
-async function linkOf(runs: readonly RunOnPage[], comment: string): Promise<string | null> {
-  const [first, second] = runs.map((run) => run.session);
-  if (!first) return null;
-  const { info, branch } = first.store.getState();
-  return first.simulator.share(info.run, branch, sharedEvent(first), await extrasOf(first, second, comment));
-}
-
-/** @returns whether it is on the clipboard; a browser may refuse */
-async function copy(address: string): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(address);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** Hands the link to the system's own list of apps and people. Whoever closes that list still has the link. */

@@ -35,6 +35,24 @@ export const texts = {
   'share.checks-changed': 'The events are the same as in the recording, but a check has changed since.',
   'share.other': 'The run was computed again from its interventions, and it differs from the recording.',
   'app.task.digest': 'Computing the digest',
+  'share.embed.copy': 'Copy embed code',
+  'share.embed.metrics': 'With live metrics',
+  'share.embed.code': 'Embed code',
+  'share.embed.copied': 'The embed code is on the clipboard. Paste it into the HTML of your page.',
+  'animation.title': 'Export animation',
+  'animation.from': 'From (step or time)',
+  'animation.to': 'To (step or time)',
+  'animation.seconds': 'Length (s)',
+  'animation.format': 'Format',
+  'animation.video': 'Video',
+  'animation.what':
+    'The stage is drawn frame by frame as it looks now, with its captions. A video is MP4, or WebM where the browser cannot write MP4.',
+  'animation.lesson': 'The animation goes through all steps of the lesson, with the answers of its questions.',
+  'animation.save': 'Export',
+  'animation.drawing': 'Drawing frames',
+  'animation.empty': 'The range is empty: it begins at {from} and ends at {to}.',
+  'animation.no-video': 'This browser cannot encode video. Choose GIF.',
+  'animation.failed': 'The export failed: {reason}',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

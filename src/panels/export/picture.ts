@@ -5,7 +5,7 @@
 import { Drawing, escaped, patterns, plainColour } from './svg.ts';
 
 /** Around the picture, and above it for its title (px). */
-const MARGIN = 16;
+export const MARGIN = 16;
 const TITLE = 56;
 /** Between stage and diagram (px). */
 const GAP = 8;
@@ -15,7 +15,8 @@ const DENSITY = 2;
 export type SvgImage = { readonly text: string; readonly width: number; readonly height: number };
 
 /** What lies over the regions to be used, not to be seen. */
-const CONTROLS = '.tools, .opener, .hints, .tablist, .tabs .ib, .seg, .stagetip, .stageexit, .stzoom, .cutpill button';
+const CONTROLS =
+  '.tools, button.chip:not(.ok, .bad), .opener, .hints, .tablist, .tabs .ib, .seg, .stagetip, .stageexit, .stzoom, .cutpill button';
 
 /** @param below stands under the title */
 export function pictureOf(title: string, below: string): SvgImage {
@@ -47,11 +48,17 @@ export function pictureOf(title: string, below: string): SvgImage {
   return { text, width, height };
 }
 
-/** The same in dots. */
-export async function dotsOf({ text, width, height }: SvgImage): Promise<Blob> {
+export async function decoded({ text }: SvgImage): Promise<HTMLImageElement> {
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;
   await image.decode();
+  return image;
+}
+
+/** The same in dots. */
+export async function dotsOf(picture: SvgImage): Promise<Blob> {
+  const { width, height } = picture;
+  const image = await decoded(picture);
   const canvas = document.createElement('canvas');
   canvas.width = width * DENSITY;
   canvas.height = height * DENSITY;

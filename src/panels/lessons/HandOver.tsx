@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
 import type { Problem, RecordingExtras } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
+import { copy } from '../../base/ui/clipboard.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { saveJson } from '../../run/saving/save.ts';
@@ -30,14 +31,8 @@ export function HandOver({ session, extras }: Props): ReactNode {
   }, [content]);
   const address =
     made?.content === content && made.link ? new URL(location.pathname + made.link, location.href).href : '';
-  const copy = async (): Promise<void> => {
-    if (address === '') return;
-    try {
-      await navigator.clipboard.writeText(address);
-      setCopied({ address, worked: true });
-    } catch {
-      setCopied({ address, worked: false });
-    }
+  const copyLink = async (): Promise<void> => {
+    if (address !== '') setCopied({ address, worked: await copy(address) });
   };
   const save = async (): Promise<void> => {
     const recording = await simulator.export(info.run, branch, -1, extras);
@@ -62,7 +57,7 @@ export function HandOver({ session, extras }: Props): ReactNode {
           <Icon name="save" />
           {text('share.save')}
         </button>
-        <button type="button" className="btn primary" disabled={made?.link === null} onClick={() => void copy()}>
+        <button type="button" className="btn primary" disabled={made?.link === null} onClick={() => void copyLink()}>
           {text('share.copy')}
         </button>
       </div>

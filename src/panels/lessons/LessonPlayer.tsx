@@ -16,12 +16,12 @@ import './lessons.css';
 
 type Props = {
   readonly session: Session;
-  /** In another page's frame: the player takes no focus, and cannot be closed or edited. */
-  readonly embedded?: boolean;
+  /** In another page's frame, this stands in the place of Edit and Close, and the player takes no focus. */
+  readonly exit?: ReactNode;
 };
 
 /** The current step of a session's lesson, with the buttons that lead through the steps. */
-export function LessonPlayer({ session, embedded = false }: Props): ReactNode {
+export function LessonPlayer({ session, exit }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const [controller] = useState(() => lessonController(session));
@@ -40,8 +40,8 @@ export function LessonPlayer({ session, embedded = false }: Props): ReactNode {
         {failure}
       </div>
       <div className="lessonbar">
-        {isShown ? <Navigation session={session} loaded={loaded} progress={progress} embedded={embedded} /> : null}
-        {embedded ? null : <Exits session={session} isLoaded={isShown} />}
+        {isShown ? <Navigation session={session} loaded={loaded} progress={progress} exit={exit} /> : null}
+        {exit ?? <Exits session={session} isLoaded={isShown} />}
       </div>
     </section>
   );
@@ -73,7 +73,8 @@ function Step({ session, loaded, progress }: StepProps): ReactNode {
   );
 }
 
-function Navigation({ session, loaded, progress, embedded }: StepProps): ReactNode {
+function Navigation({ session, loaded, progress, exit }: StepProps): ReactNode {
+  const embedded = exit !== undefined;
   const text = useText();
   const language = useLanguage();
   const controller = lessonController(session);

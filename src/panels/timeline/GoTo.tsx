@@ -3,7 +3,7 @@ import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { parsePosition } from './position.ts';
+import { parsePosition, seek } from './position.ts';
 
 /** Asks for a step or a time, and goes there. */
 export function GoTo({ session, close }: { readonly session: Session; readonly close: () => void }): ReactNode {
@@ -18,8 +18,7 @@ export function GoTo({ session, close }: { readonly session: Session; readonly c
     const position = parsePosition(written);
     setWrong(position === null);
     if (!position) return;
-    if ('event' in position) session.player.seekEvent(position.event);
-    else session.player.seekTime(position.time);
+    seek(session.player, position);
     close();
   };
   return (

@@ -40,7 +40,7 @@ export function Transport({ session, asking, ask }: Props): ReactNode {
   );
 }
 
-function Keys({ session }: { readonly session: Session }): ReactNode {
+export function Keys({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const { player, store } = session;
   const playing = useStore(store, (state) => state.playing);

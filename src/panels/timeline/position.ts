@@ -1,5 +1,6 @@
 /** What a person writes to go somewhere: a step, or a time. */
 import { SECOND, parseDuration, type Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { Player } from '../../run/state/types.ts';
 
 export type Position = { readonly event: number } | { readonly time: Nanoseconds };
 
@@ -12,4 +13,9 @@ export function parsePosition(written: string): Position | null {
   if (/^\d*\.\d+$/.test(text)) return { time: Math.round(Number(text) * SECOND) };
   const time = parseDuration(text);
   return time === null ? null : { time };
+}
+
+export function seek(player: Player, position: Position): void {
+  if ('event' in position) player.seekEvent(position.event);
+  else player.seekTime(position.time);
 }

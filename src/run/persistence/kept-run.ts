@@ -7,6 +7,7 @@ import type { Json } from '../../../workers/core/util/json.ts';
 import { codeOf } from '../../../workers/core/model/scenario.ts';
 import { firstViolations } from '../../../workers/core/model/invariant.ts';
 import { RECORDING_VERSION } from '../../../workers/core/model/recording.ts';
+import { embedding } from '../../base/preferences/embedding.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { Pair } from '../session/pair.ts';
 import type { OpenSession } from '../session/session.ts';
@@ -87,7 +88,8 @@ const warned = new WeakSet<OpenSession>();
 let hasWarned = false;
 
 function warn(session: OpenSession, { viewed }: KeptRun): void {
-  if (warned.has(session) || (viewed && hasWarned)) return;
+  // Browsers commonly refuse storage to a frame, where a result can be saved all the same.
+  if (embedding || warned.has(session) || (viewed && hasWarned)) return;
   warned.add(session);
   hasWarned = true;
   for (const { store } of session.pair?.runs ?? [session]) {

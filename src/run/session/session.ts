@@ -18,6 +18,7 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { senderOf } from '../../../workers/core/model/packet.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { embedding } from '../../base/preferences/embedding.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { awaitedCode } from '../code/awaited-code.ts';
 import { factsOf, findBranch, isDrawn } from '../state/branches.ts';
@@ -195,7 +196,7 @@ export class OpenSession implements Session {
     // A run that begins at its beginning: all of Dijkstra's events are at one instant, and the first is wanted.
     if (time === 0) this.player.seekEvent(0);
     else this.player.seekTime(time);
-    if (!paused) this.player.play();
+    if (!paused && !embedding) this.player.play();
   }
 
   /** A recording shows what its maker looked at. */

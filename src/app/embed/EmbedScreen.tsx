@@ -1,0 +1,99 @@
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { NamesContext } from '../../base/i18n/names.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { embedding } from '../../base/preferences/embedding.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.tsx';
+import { Caption } from '../../panels/caption/Caption.tsx';
+import { ProblemBanner } from '../../panels/caption/ProblemBanner.tsx';
+import { LiveMetrics } from '../../panels/headline/LiveMetrics.tsx';
+import { Clock } from '../../panels/timeline/Clock.tsx';
+import { GoTo } from '../../panels/timeline/GoTo.tsx';
+import { Rail } from '../../panels/timeline/Rail.tsx';
+import { Keys } from '../../panels/timeline/Transport.tsx';
+import { keepRun } from '../../run/persistence/kept-run.ts';
+import { isPlayingLesson } from '../../run/state/lesson.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import type { Session } from '../../run/state/types.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { hasCode } from '../../stage/useIsSheet.ts';
+import { useShortcuts } from '../commands/useShortcuts.ts';
+import { Computing } from '../shell/Computing.tsx';
+import * as deferredUi from '../shell/deferred-ui.ts';
+import { writePlayheadAttributes } from '../shell/playhead-attributes.ts';
+import { RunStages } from '../shell/RunStages.tsx';
+import type { ScreenProps } from '../shell/ScenarioScreen.tsx';
+import { Warnings } from '../shell/Warnings.tsx';
+import { connectHost } from './host.ts';
+import { watchInView } from './in-view.ts';
+import { OpenInNetsplit } from './OpenInNetsplit.tsx';
+import { leaveScrollingToHost } from './scrolling.ts';
+import { SelectionActions } from './SelectionActions.tsx';
+import './embed.css';
+
+const LessonPlayer = lazyComponent(
+  () => import('../../panels/lessons/LessonPlayer.tsx'),
+  (module) => module.LessonPlayer,
+);
+const CodePane = lazyComponent(
+  () => import('../../stage/editor/code/CodePane.tsx'),
+  (module) => module.CodePane,
+);
+
+const nothing = (): void => {};
+
+/** A run inside another page: the stage, one sentence or a lesson's step, and the buttons that move it. */
+export function EmbedScreen({ session, pair, stages }: ScreenProps): ReactNode {
+  const main = useRef<HTMLElement>(null);
+  const [first = session] = stages;
+  const isLesson = useStore(session.store, isPlayingLesson);
+  const warnings = useStore(session.store, (state) => state.info.warnings);
+  const writes = useStore(session.store, (state) => isPlayingLesson(state) && hasCode(state));
+  // A learner's answers outlive a reload. A figure opens as its author left it.
+  useEffect(() => (isLesson ? keepRun(first, pair) : undefined), [isLesson, first, pair]);
+  useEffect(() => writePlayheadAttributes(main.current!, session), [session]);
+  useEffect(() => leaveScrollingToHost(main.current!), []);
+  useEffect(() => connectHost(first), [first]);
+  useEffect(() => watchInView((isInView) => isInView || first.player.pause()), [first]);
+  return (
+    <main ref={main} className={classes('embed', { compares: pair !== null })}>
+      {embedding?.metrics ? <LiveMetrics session={session} /> : null}
+      <div className="embedwork">
+        <section className={classes('stage', { two: pair !== null })}>
+          <RunStages session={session} pair={pair} stages={stages} deferredUi={deferredUi} />
+          <SelectionActions session={session} />
+          <Computing session={session} />
+        </section>
+        {writes ? <CodePane session={session} /> : null}
+      </div>
+      {warnings?.length ? <Warnings warnings={warnings} /> : null}
+      {isLesson ? (
+        <NamesContext value={sessionNames(session)}>
+          <ProblemBanner session={session} />
+          <LessonPlayer session={session} exit={<OpenInNetsplit session={session} />} />
+        </NamesContext>
+      ) : (
+        <Figure session={session} />
+      )}
+    </main>
+  );
+}
+
+function Figure({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const [isAsking, ask] = useState(false);
+  const goTo = (): void => ask(true);
+  useShortcuts({ session, goTo, toggleTable: nothing, fork: nothing, palette: nothing, shortcuts: nothing });
+  return (
+    <>
+      <Caption session={session} />
+      <footer className="embedbar" aria-label={text('timeline.transport')}>
+        <Keys session={session} />
+        <Rail session={session} />
+        <Clock session={session} goTo={goTo} />
+        <OpenInNetsplit session={session} />
+        {isAsking ? <GoTo session={session} close={() => ask(false)} /> : null}
+      </footer>
+    </>
+  );
+}

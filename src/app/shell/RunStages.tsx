@@ -1,0 +1,58 @@
+import type { ComponentProps, ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { useText } from '../../base/i18n/text.ts';
+import { RetryBoundary, lazyComponent } from '../../base/ui/lazy-component.tsx';
+import type { Pair } from '../../run/session/pair.ts';
+import type { OpenSession } from '../../run/session/session.ts';
+import { isSourceEdit, lineage } from '../../run/state/branches.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { Stage } from './Stage.tsx';
+
+// Only some protocols have something to say about a run as such; of two, each has a letter.
+const RunHead = lazyComponent(
+  () => import('../../panels/compare/RunHead.tsx'),
+  (module) => module.RunHead,
+);
+
+type Props = Pick<StageProps, 'pair' | 'deferredUi'> & {
+  /** The focused run. */
+  readonly session: OpenSession;
+  readonly stages: readonly OpenSession[];
+};
+
+export function RunStages({ session, stages, pair, deferredUi }: Props): ReactNode {
+  return stages.map((run) => (
+    <RetryBoundary key={run.number}>
+      <StageOf run={run} pair={pair} focused={run === session} deferredUi={deferredUi} />
+    </RetryBoundary>
+  ));
+}
+
+type StageProps = {
+  readonly run: OpenSession;
+  readonly pair: Pair | null;
+  readonly focused: boolean;
+  readonly deferredUi: ComponentProps<typeof Stage>['deferredUi'];
+};
+
+/** The stage of one run. Whoever presses or tabs into it turns to that run. */
+function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
+  const text = useText();
+  const focus = pair ? () => pair.focus(run) : undefined;
+  const label = pair ? { role: 'group', 'aria-label': text('app.run', { run: run === pair.runs[0] ? 'A' : 'B' }) } : {};
+  const draft = useStore(run.store, ({ branches, branch }) => lineage(branches, branch).find(isSourceEdit)?.branch);
+  const { figures = false } = run.store.getState().info;
+  return (
+    <div
+      className={classes('runstage', { named: figures || pair !== null, headed: figures })}
+      data-focused={pair !== null && focused}
+      {...label}
+      onPointerDownCapture={focus}
+      onFocusCapture={focus}
+    >
+      <Stage key={draft} session={run} deferredUi={deferredUi}>
+        {figures || pair ? <RunHead session={run} /> : null}
+      </Stage>
+    </div>
+  );
+}
