@@ -7,6 +7,7 @@ import ieee754 from 'ieee754/index.js?raw';
 import { toCommonJs } from '../../../code/compile.ts';
 import assert from './guest/assert.ts?raw';
 import builtins from './guest/builtins.ts?raw';
+import bytes from './guest/bytes.ts?raw';
 import crypto from './guest/crypto.ts?raw';
 import failure from './guest/failure.ts?raw';
 import globals from './guest/globals.ts?raw';
@@ -18,7 +19,7 @@ import stdio from './guest/stdio.ts?raw';
 import timers from './guest/timers.ts?raw';
 
 const packages = { 'base64-js': base64, buffer, events, ieee754 };
-const own = { assert, builtins, crypto, failure, globals, inspect, loader, main, process, stdio, timers };
+const own = { assert, builtins, bytes, crypto, failure, globals, inspect, loader, main, process, stdio, timers };
 
 /** The functions of `Host` in guest/host.ts, in the order in which the runtime takes them. */
 export const HOST_FUNCTIONS = ['stdout', 'stderr', 'fail', 'hash'] as const;

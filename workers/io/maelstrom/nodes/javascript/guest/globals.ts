@@ -1,9 +1,9 @@
 /** The global names of Node that JavaScript itself does not have. */
+import { bytesOf, textOf } from './bytes.ts';
 import { random, webcrypto } from './crypto.ts';
 import { missing } from './failure.ts';
 import { library } from './host.ts';
 import { console, performance, process } from './process.ts';
-import { textOf } from './stdio.ts';
 import { timers } from './timers.ts';
 
 function structuredClone(value: unknown, _options?: unknown, copies = new Map<unknown, unknown>()): unknown {
@@ -26,7 +26,7 @@ function structuredClone(value: unknown, _options?: unknown, copies = new Map<un
 
 export class TextEncoder {
   encode(text = ''): Uint8Array {
-    return new Uint8Array(library('buffer').Buffer.from(text));
+    return new Uint8Array(bytesOf(text));
   }
 }
 

@@ -23,7 +23,7 @@ export interface Emitter {
 export type Bytes = Uint8Array & { toString(encoding?: string): string };
 type Libraries = {
   events: (new () => Emitter) & { defaultMaxListeners: number };
-  buffer: { Buffer: { from(value: unknown, encoding?: string): Bytes } };
+  buffer: { Buffer: { from(value: unknown, encoding?: string): Bytes; alloc(size: number): Bytes; prototype: Bytes } };
 };
 /** A package, which is run on first use. */
 export declare function library<Name extends keyof Libraries>(name: Name): Libraries[Name];

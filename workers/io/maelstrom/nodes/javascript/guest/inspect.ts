@@ -54,12 +54,21 @@ export function inspectQuickly(value: unknown): string {
   }
 }
 
+/** A plain loop, which in QuickJS takes a third of the time of `map` and `join`. */
+function spaced(values: readonly unknown[], show: (value: unknown) => string): string {
+  let text = '';
+  for (let at = 0; at < values.length; at++) {
+    const value = values[at];
+    text += (at > 0 ? ' ' : '') + (typeof value === 'string' ? value : show(value));
+  }
+  return text;
+}
+
 /** `util.format` */
 export function format(args: readonly unknown[], show: (value: unknown) => string = inspect): string {
   const first = args[0];
   if (args.length === 1 && typeof first === 'string') return first;
-  const plain = (value: unknown): string => (typeof value === 'string' ? value : show(value));
-  if (typeof first !== 'string' || !first.includes('%')) return args.map(plain).join(' ');
+  if (typeof first !== 'string' || !first.includes('%')) return spaced(args, show);
   const rest = args.slice(1);
   const filled = first.replace(/%([sdifjoOc%])/g, (directive, letter: string) => {
     if (letter === '%') return '%';
@@ -69,9 +78,9 @@ export function format(args: readonly unknown[], show: (value: unknown) => strin
     if (letter === 'c') return '';
     if (letter === 'i') return String(Math.trunc(Number(value)));
     if (letter === 'd' || letter === 'f') return String(Number(value));
-    return letter === 's' ? plain(value) : show(value);
+    return letter === 's' && typeof value === 'string' ? value : show(value);
   });
-  return [filled, ...rest.map(plain)].join(' ');
+  return spaced([filled, ...rest], show);
 }
 
 /** A variable for the inspector: sets as lists, maps as objects, and without functions. */

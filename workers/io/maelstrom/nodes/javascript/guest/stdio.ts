@@ -1,4 +1,5 @@
 /** Stdin, stdout, stderr and `readline`. */
+import { bytesOf, textOf } from './bytes.ts';
 import { end } from './failure.ts';
 import { host, library, type Emitter } from './host.ts';
 import { ticks } from './timers.ts';
@@ -78,7 +79,7 @@ let isText = false;
 /** Whether a `readable` listener has been told of the unread lines. */
 let isAnnounced = false;
 
-const chunkOf = (text: string): unknown => (isText ? text : library('buffer').Buffer.from(text));
+const chunkOf = (text: string): unknown => (isText ? text : bytesOf(text));
 
 class Readable extends EventEmitter {
   readonly fd = 0;
@@ -144,9 +145,6 @@ export function createInterface(options: { input?: unknown; output?: Writable },
   interfaces = [...interfaces, reader];
   return reader;
 }
-
-export const textOf = (chunk: unknown): string =>
-  typeof chunk === 'string' ? chunk : library('buffer').Buffer.from(chunk).toString();
 
 class Writable extends EventEmitter {
   readonly fd: number;

@@ -13,6 +13,16 @@ const numbered = new Map<number, Timeout>();
 let count = 0;
 let isInImmediate = false;
 
+function firstAfter(due: number): number {
+  let [low, high] = [0, queue.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (queue[middle]!.due <= due) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 class Timeout {
   readonly #callback: Callback;
   readonly #args: unknown[];
@@ -49,14 +59,8 @@ class Timeout {
     if (this.#isCleared) return this;
     const due = clock.now + this.#delay;
     this.#entry = { due, timer: this };
-    let [low, high] = [0, queue.length];
-    if (high === 0 || queue[high - 1]!.due <= due) low = high;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (queue[middle]!.due <= due) low = middle + 1;
-      else high = middle;
-    }
-    queue.splice(low, 0, this.#entry);
+    if (queue.length === 0 || queue[queue.length - 1]!.due <= due) queue.push(this.#entry);
+    else queue.splice(firstAfter(due), 0, this.#entry);
     return this;
   }
 
