@@ -278,7 +278,8 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
 function addMaelstrom({ command, terminal, workerPool, finished }: Adding): void {
   command('maelstrom <test> [arguments...]', 'tests a node that is written for Maelstrom, with Maelstrom’s own flags')
     .option('-w, --workload <name>', 'what the clients do, such as echo, broadcast or kafka (default: lin-kv)')
-    .option('--bin <file>', 'the node; a .js, .mjs, .ts or .wasm file runs in virtual time. It gets the arguments')
+    .option('--bin <file>', 'the node; a .js, .mjs, .ts or .wasm file runs in virtual time, any other in real time')
+    .option('--real', 'run the node as real processes in real time, even where the sandbox could run it')
     .option('--node-count <n>', 'the nodes n0 to n(N-1) (default: n1 to n5)')
     .option('--time-limit <seconds>', 'how long clients begin operations (default: 60)')
     .option('--rate <n>', 'operations a second, of all clients together (default: 5)')

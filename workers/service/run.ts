@@ -8,7 +8,7 @@ import { warningsOf } from '../io/scenarios/warnings.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../core/tape/keyframes.ts';
 import { edited, Tape, type Steps } from '../core/tape/tape.ts';
 import type { Setup } from '../core/kernel/world.ts';
-import { behavioursOf, headlineOf, protocolsOf } from '../core/kernel/folds.ts';
+import { behavioursOf, headlineOf, isOfRealProcesses, protocolsOf } from '../core/kernel/folds.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../core/model/intervention.ts';
 import type { ProtocolEntry, Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
@@ -83,7 +83,8 @@ export class Run {
     );
     const figures = folds.some((fold) => fold.lately);
     const chartTabs = folds.flatMap(({ tab }) => tab ?? []).toSorted((a, b) => a.place - b.place);
-    const fixed = entries.some(({ view }) => view.recorded);
+    const isCapture = entries.some(({ view }) => view.recorded);
+    const fixed = isCapture || isOfRealProcesses(scenario, registry);
     const behaviours = behavioursOf(scenario, registry);
     const warnings = warningsOf(scenario, registry);
     const { texts, code } = entries.find((entry) => entry.texts) ?? {};
@@ -93,6 +94,7 @@ export class Run {
       ...(texts && { texts }),
       ...(code && { codeLines: code.keys }),
       ...(fixed && { fixed }),
+      ...(isCapture && { isCapture }),
       bugs,
       subject: headlineOf(scenario, protocolsOf(scenario, registry)).subject,
       charts,

@@ -2,6 +2,8 @@
  * Searches for violations, by random faults or in every order of events. They do not yield, because they run in a
  * worker of their own.
  */
+import { isOfRealProcesses } from '../core/kernel/folds.ts';
+import { InputError } from '../io/text/input-error.ts';
 import { counterexample } from '../analysis/hunt/counterexample.ts';
 import { Explorer, type Exploration } from '../analysis/explore/explore.ts';
 import { recordWay } from '../analysis/explore/record.ts';
@@ -59,7 +61,9 @@ export class Searches {
   }
 
   async #huntOf({ faults, ...request }: HuntRequest): Promise<Hunt> {
-    return { ...(await requestedScenario(request, this.#catalog)), faults };
+    const requested = await requestedScenario(request, this.#catalog);
+    if (isOfRealProcesses(requested.scenario, requested.registry)) throw new InputError('node.recorded');
+    return { ...requested, faults };
   }
 
   async #linked(way: Omit<Counterexample, 'link'> | null): Promise<Counterexample | null> {

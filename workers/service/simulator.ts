@@ -60,7 +60,7 @@ import { checkMemory } from '../io/scenarios/size.ts';
 import { Follower } from './tape-follower.ts';
 import { Jobs, Urgency } from './jobs.ts';
 import { KEYFRAME_BUDGET } from '../core/tape/keyframes.ts';
-import { protocolsOf } from '../core/kernel/folds.ts';
+import { isOfRealProcesses, protocolsOf } from '../core/kernel/folds.ts';
 import { recordChunk } from '../core/tape/event-chunk.ts';
 import { findNode, type Setup } from '../core/kernel/world.ts';
 import type { Json, JsonObject } from '../core/util/json.ts';
@@ -105,6 +105,7 @@ async function answered<Value>(work: () => Value | Promise<Value>): Promise<Answ
 function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): void {
   const { scenario, interventions } = setup;
   if (protocolsOf(scenario, setup.registry).some(({ view }) => view.recorded)) throw new InputError('capture.fixed');
+  if (isOfRealProcesses(scenario, setup.registry)) throw new InputError('node.recorded');
   if (edit.kind === 'draw') {
     const after = drawn(scenario, edit.do, registry);
     checkMemory(after, registry, after.horizon);

@@ -4,7 +4,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { OpenRequestContext } from './OpenFile.tsx';
 import type { Session } from '../../run/state/types.ts';
 
-/** Says that nothing can be done to what was captured, and leads to a run in which it can. */
+/** Says that nothing can be done to what was recorded. From a capture it leads to a run in which it can. */
 export function RecordedChips({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const open = use(OpenRequestContext);
@@ -19,12 +19,17 @@ export function RecordedChips({ session }: { readonly session: Session }): React
       await open({ name: `${answer.value.id}.json`, bytes: new TextEncoder().encode(JSON.stringify(answer.value)) });
     } else if (answer) store.setState({ problem: answer.problem });
   };
+  const { isCapture } = session.store.getState().info;
+  const said = (
+    <span className="chip">
+      <Icon name="eye" size={13} />
+      <span>{text(isCapture ? 'open.recorded.fixed' : 'open.recorded.processes')}</span>
+    </span>
+  );
+  if (!isCapture) return said;
   return (
     <>
-      <span className="chip">
-        <Icon name="eye" size={13} />
-        <span>{text('open.recorded.fixed')}</span>
-      </span>
+      {said}
       <button
         type="button"
         className="chip"

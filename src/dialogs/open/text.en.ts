@@ -39,6 +39,7 @@ export const texts = {
   'open.divide': 'Divide the costs by',
   'open.divide.why': 'Link-State costs are whole numbers from 1 to 65,535: costs are divided by this and rounded.',
   'open.recorded.fixed': 'Recorded, cannot be cut',
+  'open.recorded.processes': 'Real processes, cannot be branched',
   'open.recorded.simulate': 'Simulate this setting',
   'open.recorded.simulate.why': 'Each host in its role, at the recorded rates, in a run that you can change',
   'open.run': 'Open',

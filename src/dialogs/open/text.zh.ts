@@ -41,6 +41,7 @@ export const texts = {
   'open.divide': '把代价除以',
   'open.divide.why': '链路状态协议的代价是 1 到 65,535 的整数：文件中的代价先除以这个数，再取整。',
   'open.recorded.fixed': '已录下，不能切断',
+  'open.recorded.processes': '录自真实进程，不能分支',
   'open.recorded.simulate': '模拟这个环境',
   'open.recorded.simulate.why': '每台主机保持原有角色，速率取自记录，而且可以修改',
   'open.run': '打开',

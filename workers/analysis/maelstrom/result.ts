@@ -1,15 +1,20 @@
 /** What a finished test says: both verdicts, each finding as a sentence with its operations, and the figures. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
+import type { WorldView } from '../../core/model/invariant.ts';
 import { lookUp } from '../../core/util/names.ts';
+import { newest } from '../../core/util/newest.ts';
 import { filled, InputError } from '../../io/text/input-error.ts';
 import type { Challenge, Figure } from '../../protocols/maelstrom/challenges.ts';
 import { nodesRun, validity } from '../../protocols/maelstrom/maelstrom/checks.ts';
 import { verdictOf, type History } from '../../protocols/maelstrom/maelstrom/history.ts';
+import { LOG_LINES_KEPT } from '../../protocols/maelstrom/maelstrom/nodes.ts';
+import { protocolOf } from '../../protocols/maelstrom/maelstrom/protocol.ts';
 import { configIn } from '../../protocols/maelstrom/maelstrom/settings.ts';
 import { programNetwork } from '../../protocols/maelstrom/maelstrom/state.ts';
 import { texts } from '../../protocols/maelstrom/maelstrom/text.en.ts';
 import type { Finding, Moment, Operation, Validity } from '../../protocols/maelstrom/workloads/workload.ts';
+import { stateOf } from '../../protocols/shared/folds/access.ts';
 
 /** One fault mostly has hundreds of findings of its kind. */
 const FINDINGS_OF_KIND_MAX = 3;
@@ -27,6 +32,8 @@ export type ShownFinding = {
   /** Its place on the tape. */
   readonly at: Moment;
   readonly operations: readonly ShownOperation[];
+  /** Of a node that has failed: the end of its log, which mostly says why. */
+  readonly log?: readonly string[];
 };
 
 const sentenceOf = (key: string, args: NoteArgs): string =>
@@ -54,14 +61,30 @@ function shownFindings(findings: readonly Finding[], nodes: number, end: Moment)
   );
 }
 
+function logOf(worldView: WorldView, node: string): readonly string[] {
+  const state = stateOf(
+    protocolOf(() => null),
+    worldView,
+    node,
+  );
+  return state?.role === 'node' ? newest(state.log).slice(-LOG_LINES_KEPT) : [];
+}
+
 /** Why a test has not come to its verdict. */
-function failureOf({ world, halt }: Kernel, end: Moment): ShownFinding {
+function failureOf({ world, worldView, halt }: Kernel, end: Moment): ShownFinding {
   const usual = { stricter: false, count: 1, operations: [] };
   const failed = world.violations.find(({ invariant }) => invariant === nodesRun.name);
   if (failed) {
     const { args, event, time } = failed;
     const text = sentenceOf(String(args['sentence']), args);
-    return { kind: 'node-failed', text, valid: false, at: { event, time }, ...usual };
+    return {
+      kind: 'node-failed',
+      text,
+      valid: false,
+      at: { event, time },
+      log: logOf(worldView, String(args['node'])),
+      ...usual,
+    };
   }
   const text = halt ? new InputError(halt.key, halt.args).message : 'The test was ended before its verdict.';
   return { kind: 'unfinished', text, valid: 'unknown', at: end, ...usual };

@@ -61,6 +61,11 @@ export function trySeed(test: Test, seed: number, registry: Registry): SeedOutco
     // A run that has stopped itself has no verdict, and its result says why.
     if (!(error instanceof InputError)) throw error;
   }
-  const { valid, strictlyValid, thresholds } = resultOf(kernel, test.below);
+  return outcomeOf(kernel, test);
+}
+
+/** @param kernel one at the end of its test */
+export function outcomeOf(kernel: Kernel, test: Test): SeedOutcome {
+  const { seed, valid, strictlyValid, thresholds } = resultOf(kernel, test.below);
   return { seed, valid, strictlyValid, missesThreshold: thresholds.some(({ met }) => !met) };
 }

@@ -1,3 +1,5 @@
+import { isOfRealProcesses } from '../../core/kernel/folds.ts';
+import { InputError } from '../../io/text/input-error.ts';
 import type { HuntOutcome, Recording } from '../../service/contract.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
@@ -98,6 +100,7 @@ async function recordSeed(
 
 async function hunted(name: string, options: HuntOptions, catalog: Catalog, context: Context): Promise<HuntResult> {
   const { scenario, registry } = prepared(await findScenario(name, catalog), options);
+  if (isOfRealProcesses(scenario, registry)) throw new InputError('node.recorded');
   warn(warningsOf(scenario, registry), context.terminal);
   const faults = faultsOf(options.faults);
   const seeds = seedsOf(options.seeds);

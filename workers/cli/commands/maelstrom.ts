@@ -5,6 +5,7 @@ import {
   endOfTest,
   kernelOfTest,
   registryOfTest,
+  outcomeOf,
   scenarioOfTest,
   type SeedOutcome,
   type Test,
@@ -15,13 +16,17 @@ import { firstViolations } from '../../core/model/invariant.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { RECORDING_VERSION } from '../../core/model/recording.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { MILLISECOND } from '../../core/model/time.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { clientCountOf, configIn } from '../../protocols/maelstrom/maelstrom/settings.ts';
 import { programNetwork } from '../../protocols/maelstrom/maelstrom/state.ts';
+import { SERVICES } from '../../protocols/maelstrom/services.ts';
 import type { Recording } from '../../service/contract.ts';
-import { codeOfBin } from '../maelstrom/bin.ts';
+import { codeOfBin, commandOfBin, isNativeGo } from '../maelstrom/bin.ts';
 import { dashWarnings, optionsOf, type MaelstromOptions } from '../maelstrom/options.ts';
-import { logLines, reportText, type Report, type SeedsResult } from '../maelstrom/report.ts';
+import type { Command } from '../maelstrom/process.ts';
+import { LATE, runInRealTime } from '../maelstrom/real-time.ts';
+import { logLine, logLines, reportText, type Report, type SeedsResult } from '../maelstrom/report.ts';
 import { wholeNumber } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
@@ -35,7 +40,12 @@ import type { WorkerPool } from './worker-pool.ts';
 type Range = ReturnType<typeof seedsOf>;
 
 /** A run that has ended. */
-type Finished = { readonly kernel: Kernel; readonly digest: string };
+type Finished = {
+  readonly kernel: Kernel;
+  readonly digest: string;
+  /** What repeats the run, where the kernel's own scenario does not. */
+  readonly scenario?: Scenario;
+};
 
 /** Each batch loads the program again. */
 const BATCH_MAX = 32;
@@ -60,7 +70,12 @@ async function trySeeds(test: Test, range: Range, context: Context): Promise<See
   };
   const start = performance.now();
   await inBatches(all, BATCH_MAX, context, async (workerPool, batch) => workerPool.test(test, batch, report));
-  outcomes.sort((a, b) => a.seed - b.seed);
+  return seedsResultOf(range, outcomes, start);
+}
+
+/** @param start when the first seed began, by `performance.now` */
+function seedsResultOf(range: Range, tried: readonly SeedOutcome[], start: number): SeedsResult {
+  const outcomes = tried.toSorted((a, b) => a.seed - b.seed);
   const where = (holds: (outcome: SeedOutcome) => boolean) => outcomes.filter(holds).map(({ seed }) => seed);
   return {
     ...range,
@@ -97,8 +112,8 @@ async function runVirtual(
 }
 
 /** The recording of a failure opens at the broken check, and any other at its start. */
-function recordingOf({ kernel: { setup, world }, digest }: Finished): Recording {
-  const { scenario, seed, interventions, registry } = setup;
+function recordingOf({ kernel: { setup, world }, digest, scenario = setup.scenario }: Finished): Recording {
+  const { seed, interventions, registry } = setup;
   return {
     netsplit: RECORDING_VERSION,
     scenario,
@@ -149,6 +164,79 @@ async function testVirtual(
   return { finished, ...(seeds && { seeds }), ...(small && { shrunk: shrunkOf(small) }) };
 }
 
+/** From this share of late messages on, the machine has changed the figures. */
+const LATE_SHARE_MAX = 0.01;
+
+async function runReal(
+  command: Command,
+  scenario: Scenario,
+  registry: Registry,
+  flags: MaelstromOptions,
+  { terminal, signal }: Context,
+): Promise<Finished> {
+  const kernel = kernelOfTest(scenario, registry);
+  const digest = nativeDigest();
+  const { logStderr, ...netFlags } = flags;
+  const { workload, late } = await runInRealTime(kernel, command, {
+    terminal,
+    signal,
+    visit(event) {
+      digest.add(event);
+      for (const line of logLines(event, netFlags)) terminal.fail(line);
+    },
+    log(node, time, lines) {
+      for (const line of logStderr ? lines : []) terminal.fail(logLine(time, `${node}: ${line}`));
+    },
+  });
+  if (late > LATE_SHARE_MAX) {
+    const found = `${Math.round(100 * late)}% of the messages came more than ${LATE / MILLISECOND} ms late`;
+    terminal.fail(`netsplit: the machine did not keep up: ${found}, which adds to the latencies`);
+  }
+  // The short form does not hold what the processes have printed.
+  const { source: _source, ...expanded } = scenario;
+  return { kernel, digest: digest.value(), scenario: { ...expanded, workload } };
+}
+
+/** Runs one seed after the other, up to the first that fails: its run cannot be had again. */
+async function testReal(
+  command: Command,
+  test: Test,
+  range: Range,
+  registry: Registry,
+  flags: MaelstromOptions,
+  context: Context,
+): Promise<Pick<Report, 'seeds' | 'shrunk' | 'real'> & { readonly finished: Finished }> {
+  const outcomes: SeedOutcome[] = [];
+  const start = performance.now();
+  for (let seed = range.first; ; seed++) {
+    const finished = await runReal(command, scenarioOfTest(test, seed, registry), registry, flags, context);
+    const outcome = outcomeOf(finished.kernel, test);
+    outcomes.push(outcome);
+    if (seed < range.last && outcome.valid === true && !outcome.missesThreshold) continue;
+    return { finished, real: true, ...(range.last > range.first && { seeds: seedsResultOf(range, outcomes, start) }) };
+  }
+}
+
+/** The test of a program that runs as real processes. Nobody knows which services it uses. */
+function realTestOf(challenge: Test, { bin = '', shrink }: MaelstromOptions, warn: (text: string) => void): Test {
+  if (isNativeGo(bin)) {
+    warn(
+      'this Go program runs in real time. For virtual time, seeds and --shrink, build it with ' +
+        'GOOS=wasip1 GOARCH=wasm go build -o node.wasm, and give --bin node.wasm',
+    );
+  }
+  if (shrink) {
+    throw new CommandError(
+      '--shrink repeats a run, which real processes cannot; JavaScript, TypeScript and Go as .wasm can',
+    );
+  }
+  const { options } = challenge;
+  if (process.platform === 'win32' && Array.isArray(options['nemesis']) && options['nemesis'].includes('pause')) {
+    throw new CommandError('--nemesis pause needs SIGSTOP for real processes, which Windows does not have');
+  }
+  return { ...challenge, options: { services: [...SERVICES], ...options } };
+}
+
 /** Maelstrom's: 0 valid, 1 invalid, 2 unknown. A missed threshold is 1 too. */
 function statusOf({ valid, thresholds }: Report): number {
   if (valid === false || thresholds.some(({ met }) => !met)) return 1;
@@ -172,13 +260,15 @@ export async function maelstrom(
   if (flags.bin === undefined) throw new CommandError('--bin is expected, with the program of the node');
   const [challenge, range] = [optionsOf(flags, warn), rangeOf(flags)];
   checkOutputs({ '--out': flags.out }, [flags.bin]);
-  const code = codeOfBin(flags.bin, args);
-  if (code === null) throw new CommandError('{bin} is no .js, .mjs, .ts or .wasm file', { bin: flags.bin });
-  const test: Test = { ...challenge, code };
+  const code = flags.real ? null : codeOfBin(flags.bin, args);
+  const command = code === null && commandOfBin(flags.bin, args);
+  const test: Test = code === null ? realTestOf(challenge, flags, warn) : { ...challenge, code };
   const registry = await registryOfTest(test);
   clientWarnings(scenarioOfTest(test, range.first, registry)).forEach(warn);
   const context = { terminal, newWorkerPool, signal: terminal.catchInterrupt?.() };
-  const { finished, ...found } = await testVirtual(test, range, registry, flags, context);
+  const { finished, ...found } = command
+    ? await testReal(command, test, range, registry, flags, context)
+    : await testVirtual(test, range, registry, flags, context);
   const report: Report = {
     ...resultOf(finished.kernel, found.shrunk ? undefined : test.below),
     digest: finished.digest,

@@ -14,6 +14,7 @@ type SettingName = Exclude<keyof typeof maelstromSettings, 'clientsPerNode' | 'e
 
 export type MaelstromOptions = { readonly [name in SettingName]?: string } & {
   readonly bin?: string;
+  readonly real?: true;
   readonly testCount?: string;
   readonly logStderr?: true;
   readonly logNetSend?: true;

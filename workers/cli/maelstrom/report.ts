@@ -24,6 +24,8 @@ export type SeedsResult = {
 export type Report = TestResult & {
   readonly digest: string;
   readonly interrupted?: true;
+  /** The nodes were real processes. */
+  readonly real?: true;
   readonly challenge?: string;
   /** With `--seeds`; the rest is then the result of the first seed that fails, or else of the first seed. */
   readonly seeds?: SeedsResult;
@@ -59,11 +61,12 @@ function findingsText(findings: readonly ShownFinding[]): string {
   const firsts = findings.filter(({ kind, stricter }, at) => {
     return findings[at - 1]?.kind !== kind || findings[at - 1]?.stricter !== stricter;
   });
-  const blocks = firsts.map(({ kind, text, stricter, count, at, operations }) => [
+  const blocks = firsts.map(({ kind, text, stricter, count, at, operations, log = [] }) => [
     `${stricter ? 'Stricter than Maelstrom: ' : ''}${text}${count > 1 ? ` (${count - 1} more of this kind)` : ''}`,
     ...(operations.length > 0
       ? operations.flatMap((operation, index) => operationLines(operation, kind === 'cycle' ? `T${index + 1}  ` : ''))
       : [`  ${seconds(at.time)}, event ${at.event}`]),
+    ...(log.length > 0 ? ['  Its log ends:', ...log.map((line) => `  | ${line}`)] : []),
   ]);
   return blocks.map((lines) => `\n${lines.map(oneLine).join('\n')}\n`).join('');
 }
@@ -105,6 +108,7 @@ export function reportText(report: Report): string {
   const rows: readonly Row[] = [
     ...(seeds ? seedRows(seeds) : []),
     ['seed', String(report.seed)],
+    ...(report.real ? [['nodes', 'real processes in real time: the same seed gives another run'] as const] : []),
     ...(shrunk
       ? [
           [
@@ -134,6 +138,8 @@ export function reportText(report: Report): string {
   return table(['workload', `${report.workload} on ${nodes}`], rows) + findingsText(report.findings);
 }
 
+export const logLine = (time: number, line: string): string => oneLine(`${seconds(time)} ${line}`);
+
 /** What `--log-stderr`, `--log-net-send` and `--log-net-recv` print of an event. */
 export function logLines(event: TapeEvent, { logStderr, logNetSend, logNetRecv }: MaelstromOptions): readonly string[] {
   if (!logStderr && !logNetSend && !logNetRecv) return [];
@@ -145,5 +151,5 @@ export function logLines(event: TapeEvent, { logStderr, logNetSend, logNetRecv }
     ...logged.map((line) => `${node}: ${line}`),
     ...sent.map((message) => `send ${withLongs(JSON.stringify(message))}`),
   ];
-  return lines.map((line) => oneLine(`${seconds(time)} ${line}`));
+  return lines.map((line) => logLine(time, line));
 }

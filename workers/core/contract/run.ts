@@ -50,8 +50,9 @@ export type RunFacts = {
   readonly warnings?: readonly Problem[];
   /** The bug switches of the scenario's protocols. */
   readonly bugs?: readonly BugSwitch[];
-  /** The run replays a capture, and accepts no interventions. */
+  /** The run replays a capture or real processes, and accepts no interventions. */
   readonly fixed?: boolean;
+  readonly isCapture?: boolean;
   /** What the live metrics measure. */
   readonly subject?: HeadlineSubject;
   /** The run has charts. */

@@ -122,6 +122,11 @@ export function protocolsOf(scenario: Scenario, registry: Registry): readonly Pr
   return names.map((name) => findEntry(registry, name));
 }
 
+/** Whether a scenario repeats what real processes have done. */
+export function isOfRealProcesses(scenario: Scenario, registry: Registry): boolean {
+  return protocolsOf(scenario, registry).some(({ isRecorded }) => isRecorded?.(scenario));
+}
+
 /** The headline of a scenario's highest layer, and the key metric of the highest layer that has one. */
 export function headlineOf(
   scenario: Scenario,

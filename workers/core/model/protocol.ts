@@ -255,6 +255,8 @@ export interface ProtocolEntry {
    * Each `key` is a text `warning.CODE` in `workers/io/text/`.
    */
   readonly warnings?: (scenario: Scenario) => readonly ProtocolWarning[];
+  /** Whether a scenario repeats what real processes have done. Nothing would answer a change, so it accepts none. */
+  readonly isRecorded?: (scenario: Scenario) => boolean;
   /**
    * Of somebody's own algorithm: the first and last line of each key of its definition, and the short scenario in which
    * it runs unless a scenario says otherwise.

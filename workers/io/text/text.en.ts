@@ -89,6 +89,7 @@ const plain = {
     'The algorithm does something else when the same run is repeated: it keeps a variable outside its state. Stepping back, hunting and links will not show the same run.',
   'warning.code-unportable':
     'Line {line} calls {what}, whose result differs between JavaScript engines: a module and the sandbox may give different digests.',
+  'node.recorded': 'This run was recorded from real processes: it can be stepped through, but not changed or branched.',
   'node.bundle': '{place}: this comment says where a file of the program ends, and is damaged.',
   'node.import': '{place}: “{specifier}” was not found; a package must be installed beside the program (npm install).',
   'node.no-bin': '--bin {file}: there is no such file, or it cannot be read.',

@@ -79,6 +79,7 @@ const plain: Plain = {
     '同一次运行重复一遍，算法的行为却变了：它在状态之外保存了变量。后退、查找缺陷和分享链接都无法重现同一次运行。',
   'warning.code-unportable':
     '第 {line} 行调用了 {what}，它的结果因 JavaScript 引擎而异：作为模块运行和在沙箱里运行，摘要可能不同。',
+  'node.recorded': '这次运行录自真实进程：可以逐步查看，但不能修改或分支。',
   'node.bundle': '{place}：这行注释标记程序中一个文件的结尾，但已损坏。',
   'node.import': '{place}：找不到“{specifier}”；依赖包需要先安装在程序旁边（npm install）。',
   'node.no-bin': '--bin {file}：文件不存在或无法读取。',

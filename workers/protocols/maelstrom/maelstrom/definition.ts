@@ -1,4 +1,5 @@
 import { defineProtocol, type ProtocolEntry } from '../../../core/model/protocol.ts';
+import { isObject } from '../../../core/util/json.ts';
 import { maelstromBytes } from './bytes.ts';
 import { headline, invariants, metrics } from './checks.ts';
 import { examples } from './examples.ts';
@@ -22,6 +23,7 @@ export function definitionWith(programs: Programs): ProtocolEntry {
     bytes: maelstromBytes,
     limit: { nodes: 50 },
     family: MAELSTROM,
+    isRecorded: ({ workload }) => workload.some(({ request }) => isObject(request) && request['kind'] === 'write'),
   });
 }
 
