@@ -138,6 +138,30 @@ test('each file has an address of its own; a capture of 16 MB survives a reload,
   await expect(title(page)).toHaveText('big.pcap');
 });
 
+test('a capture that is too large for JSON survives a reload, and opens from what is saved and exported', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
+  await openFile(page, { ...capture('many.pcap', 0), buffer: Buffer.from(udpCapture(100_001, 0)) });
+  await expect(title(page)).toHaveText('many.pcap');
+  await page.reload();
+  await expect(title(page)).toHaveText('many.pcap');
+  await button(page, 'Share').click();
+  const saved = await downloaded(page, 'Save as a file');
+  await page.keyboard.press('Escape');
+  await page.goto('#/');
+  const exported = await downloaded(page, 'Export all');
+  await openFile(page, saved);
+  await expect(title(page)).toHaveText('many.pcap');
+
+  const other = await browser.newPage({ baseURL: baseURL!, serviceWorkers: 'block' });
+  await openFile(other, exported);
+  await keptRuns(other).click();
+  await expect(title(other)).toHaveText('many.pcap');
+  await other.close();
+});
+
 /** From now on the storage is full, also after a reload. */
 async function fillStorage(page: Page): Promise<void> {
   const refuse = (): void => {

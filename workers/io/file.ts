@@ -1,4 +1,12 @@
 import type { CaptureOptions, Recording } from '../core/contract/types.ts';
+import {
+  attachedParts,
+  withAttachment,
+  withAttachments,
+  type AttachmentReader,
+  type CaptureReader,
+} from './recordings/attached.ts';
+import type { FileBytes } from './file-bytes.ts';
 import { isHar, readHar } from './captures/har.ts';
 import { readCapture } from './captures/read.ts';
 import { readShiViz } from './captures/shiviz.ts';
@@ -107,14 +115,15 @@ const SAVED_START = /^\s*\{\s*"(netsplit|\$schema|version)"/;
 /** `[12:00:00.001] INFO`: no list of JSON has text behind it. */
 const LOG_START = /^\[[^\]\n{["]+\](?!\s*$)/;
 
-function parseFile(fileName: string, bytes: Uint8Array, options: CaptureOptions = {}): Parsed {
-  const head = new TextDecoder().decode(bytes.subarray(0, 100));
+const headOf = (file: FileBytes): string => new TextDecoder().decode(file.subarray(0, 100));
+
+/** Any file but one of packets. */
+function parseFile(fileName: string, file: FileBytes): Parsed {
+  const head = headOf(file);
   if (head.startsWith('{"netsplitRuns"')) throw new InputError('file.runs');
-  const saved = SAVED_START.test(head);
-  const captured = saved ? null : readCapture(fileName, bytes, options);
-  if (captured) return { kind: 'capture', scenario: captured };
-  if (Object.keys(options).length > 0) throw new InputError('capture.options');
-  const text = decodeText(bytes, saved ? SAVED_BYTES_MAX : BYTES_MAX);
+  const maximum = SAVED_START.test(head) ? SAVED_BYTES_MAX : BYTES_MAX;
+  if (file.length > maximum) throw new InputError('file.too-large', { bytes: file.length, maximum });
+  const text = decodeText(file.subarray(0, file.length), maximum);
   if (isCodeFile(fileName)) return { kind: 'code', text };
   const start = text.slice(0, 10_000).trimStart();
   if (start.startsWith('<')) return { kind: 'graph', graph: readXml(composed(text), baseName(fileName)) };
@@ -149,21 +158,45 @@ function validatedFile(parsed: Parsed, registry: Registry, second?: Registry): O
  * @throws InputError that says where it is wrong and what was expected
  */
 export function openFile(fileName: string, bytes: Uint8Array, registry: Registry): Opened {
-  return validatedFile(parseFile(fileName, bytes), registry);
+  const scenario = readCapture(fileName, bytes);
+  return scenario ? { kind: 'capture', scenario } : validatedFile(parseFile(fileName, bytes), registry);
 }
 
+export type LoadOptions = {
+  /** Reads the source file that a short scenario names as its `code`. */
+  readonly readBeside?: (name: string) => Promise<string>;
+  readonly capture?: CaptureOptions | undefined;
+  /** For a caller that shows progress. */
+  readonly readPackets?: CaptureReader;
+};
+
 /**
- * `openFile`, which loads the protocols that the file names, and reads the short form, algorithms and configuration files too.
- * @param readBeside reads the source file that a short scenario names as its `code`
+ * `openFile`, which loads the protocols that the file names, and reads the short form, algorithms, configuration files
+ * and attachments too.
  */
 export async function loadFile(
   fileName: string,
-  bytes: Uint8Array,
+  file: FileBytes,
   catalog: Catalog,
-  readBeside?: (name: string) => Promise<string>,
-  options?: CaptureOptions,
+  { readBeside, capture = {}, readPackets = async (...read) => readCapture(...read) }: LoadOptions = {},
 ): Promise<Opened> {
-  const parsed = parseFile(fileName, bytes, options);
+  const scenario = await readPackets(fileName, file, capture);
+  if (scenario) return { kind: 'capture', scenario };
+  if (Object.keys(capture).length > 0) throw new InputError('capture.options');
+  const parts = attachedParts(headOf(file), file);
+  const opened = await loadParsed(fileName, parseFile(fileName, parts?.json ?? file), catalog, readBeside);
+  const read: AttachmentReader = async ({ name, size, options }) =>
+    parts?.attached.length === size ? readPackets(name, parts.attached, options) : null;
+  if (opened.kind === 'recording') return { ...opened, recording: await withAttachments(opened.recording, read) };
+  return opened.kind === 'scenario' ? { ...opened, scenario: await withAttachment(opened.scenario, read) } : opened;
+}
+
+async function loadParsed(
+  fileName: string,
+  parsed: Parsed,
+  catalog: Catalog,
+  readBeside: LoadOptions['readBeside'],
+): Promise<Opened> {
   if (parsed.kind === 'short') {
     const { loadShort } = await import('./scenarios/short/yaml.ts');
     return { kind: 'scenario', scenario: (await loadShort(composed(parsed.text), catalog, readBeside)).scenario };

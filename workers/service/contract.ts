@@ -68,7 +68,7 @@ export interface Simulator {
   expand(document: JsonObject): Promise<Answer<Scenario>>;
   /** Decodes a text file in any supported encoding. */
   readText(bytes: Uint8Array): Promise<Answer<string>>;
-  summarize(name: string, bytes: Uint8Array): Promise<Answer<FileSummary>>;
+  summarize(name: string, bytes: OpenFileRequest['bytes']): Promise<Answer<FileSummary>>;
   openFile(request: OpenFileRequest): Promise<Answer<RunInfo>>;
   /**
    * Reads an event chunk. With a `port`, the chunk's lists arrive through the port in parts, followed by null, and are
@@ -87,7 +87,8 @@ export interface Simulator {
   progress(task: Task): Promise<Progress | null>;
   /**
    * Stops a task early. A recording that is being opened, and a branch that is being made, are still complete
-   * (`BranchInfo.early`); `export` and `share` leave out the digest; `digest` and `capture` answer with null.
+   * (`BranchInfo.early`); `export` and `share` leave out the digest; `digest` and `capture` answer with null; a
+   * capture that is being read is refused.
    */
   stop(task: Task): Promise<void>;
   branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Answer<BranchInfo>>;

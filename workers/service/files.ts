@@ -1,7 +1,13 @@
 /** What the service loads with the first file that is opened or saved. */
+import type { Json } from '../core/util/json.ts';
+import { savedFile } from '../io/file.ts';
+import { registryFor, secondRegistryFor } from '../io/scenarios/needs.ts';
+import type { Catalog } from '../protocols/catalog.ts';
+
 export { simulated } from '../io/simulate/simulate.ts';
-export { summarizeCapture } from '../io/captures/read.ts';
-export { loadFile, savedFile } from '../io/file.ts';
-export { scenarioOf } from '../io/scenarios/graph-scenario.ts';
-export { summaryOf } from '../io/scenarios/graph-summary.ts';
+export { FileLoader } from './file-loader.ts';
 export { decodeText } from '../io/text/decode.ts';
+
+export async function saved(document: Json, catalog: Catalog): Promise<Uint8Array<ArrayBuffer>> {
+  return savedFile(document, await registryFor(document, catalog), await secondRegistryFor(document, catalog));
+}

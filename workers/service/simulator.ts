@@ -53,7 +53,7 @@ import {
 import { drawn } from '../io/scenarios/drawn.ts';
 import { readFilter } from '../io/scenarios/filter.ts';
 import { InputError } from '../io/text/input-error.ts';
-import { graphProtocolsOf, offersOf } from '../io/scenarios/placement.ts';
+import { offersOf } from '../io/scenarios/placement.ts';
 import { scenarioFindings } from '../io/recordings/replay-report.ts';
 import { checkIntervention, namesOf } from '../io/scenarios/scenario.ts';
 import { checkMemory } from '../io/scenarios/size.ts';
@@ -74,10 +74,12 @@ import type { Nanoseconds } from '../core/model/time.ts';
 import type { LinkId, NodeId } from '../core/model/topology.ts';
 import { partsOf, withoutLists } from './chunk-parts.ts';
 import { Runs } from './runs.ts';
+import type { FileLoader } from './file-loader.ts';
+import { attachmentOf } from '../core/model/attachment.ts';
 import type { Searches } from './searches.ts';
 import { progressOf, progressUntil, Tasks, type Track } from './tasks.ts';
 import type { Catalog } from '../protocols/catalog.ts';
-import { registryFor, secondRegistryFor } from '../io/scenarios/needs.ts';
+import { registryFor } from '../io/scenarios/needs.ts';
 import { requestedScenario } from './requested-scenario.ts';
 
 // The first picture does without files, packets and analyses, which are two thirds of the worker's code. A run may be
@@ -131,6 +133,7 @@ class Service implements Simulator {
   readonly #operations = new Follower(async (setup) => new (await loadAnalyses()).OperationsReader(setup));
   readonly #traffic = new Follower(async (setup) => new (await loadPackets()).TrafficReader(setup));
   #searches: Searches | null = null;
+  #files: FileLoader | null = null;
 
   constructor(catalog: Catalog, keyframeBudget: number) {
     this.#catalog = catalog;
@@ -144,7 +147,8 @@ class Service implements Simulator {
 
   async open(request: OpenRequest): Promise<Answer<RunInfo>> {
     return answered(async () => {
-      const { scenario, registry } = await requestedScenario(request, this.#catalog);
+      const { scenario: requested, registry } = await requestedScenario(request, this.#catalog);
+      const scenario = attachmentOf(requested) ? await (await this.#loadFiles()).attach(requested) : requested;
       return this.#runs.start(scenario, registry, request.keyframeBudget);
     });
   }
@@ -176,28 +180,22 @@ class Service implements Simulator {
     return answered(() => decodeText(bytes));
   }
 
-  async summarize(name: string, bytes: Uint8Array): Promise<Answer<FileSummary>> {
-    return answered(async (): Promise<FileSummary> => {
-      const { loadFile, summarizeCapture, summaryOf } = await loadFiles();
-      const packets = summarizeCapture(bytes);
-      if (packets) return packets;
-      const opened = await loadFile(name, bytes, this.#catalog);
-      if (opened.kind === 'graph') return summaryOf(opened.graph, graphProtocolsOf(await this.#catalog.registry()));
-      const scenario = opened.kind === 'recording' ? opened.recording.scenario : opened.scenario;
-      return { kind: opened.kind, title: scenario.text.en.title };
-    });
+  async #loadFiles(): Promise<FileLoader> {
+    const files = await loadFiles();
+    return (this.#files ??= new files.FileLoader(this.#jobs, this.#tasks));
+  }
+
+  async summarize(name: string, bytes: OpenFileRequest['bytes']): Promise<Answer<FileSummary>> {
+    return answered(async () => (await this.#loadFiles()).summarize({ name, bytes }, this.#catalog));
   }
 
   async openFile(request: OpenFileRequest): Promise<Answer<RunInfo>> {
     // Taken before anything is awaited, so that a stop during that time counts.
     const track = this.#tasks.stoppable('run');
     return answered(async () => {
-      const { loadFile, scenarioOf } = await loadFiles();
-      const opened = await loadFile(request.name, request.bytes, this.#catalog, undefined, request.capture);
-      if (opened.kind === 'recording') return this.#reopen(opened.recording, track);
-      const scenario =
-        opened.kind === 'graph' ? scenarioOf(opened.graph, request, await this.#catalog.registry()) : opened.scenario;
-      return this.#runs.start(scenario, await registryFor(scenario, this.#catalog));
+      const opened = await (await this.#loadFiles()).open(request, this.#catalog);
+      if ('netsplit' in opened) return this.#reopen(opened, track);
+      return this.#runs.start(opened, await registryFor(opened, this.#catalog));
     });
   }
 
@@ -210,7 +208,11 @@ class Service implements Simulator {
   async openRecording(recording: Json): Promise<Answer<RunInfo>> {
     const track = this.#tasks.stoppable('run');
     const read = await this.readRecording(recording);
-    return read.ok ? answered(() => this.#reopen(read.value, track)) : read;
+    if (!read.ok) return read;
+    const { value } = read;
+    return answered(async () =>
+      this.#reopen(attachmentOf(value.scenario) ? await (await this.#loadFiles()).attachAll(value) : value, track),
+    );
   }
 
   async readRecording(recording: Json): Promise<Answer<Recording>> {
@@ -219,10 +221,7 @@ class Service implements Simulator {
   }
 
   async save(document: Json): Promise<Answer<Uint8Array<ArrayBuffer>>> {
-    const { savedFile } = await loadFiles();
-    return answered(async () =>
-      savedFile(document, await registryFor(document, this.#catalog), await secondRegistryFor(document, this.#catalog)),
-    );
+    return answered(async () => (await loadFiles()).saved(document, this.#catalog));
   }
 
   async #reopen(recording: Recording, track: Track): Promise<RunInfo> {
@@ -394,20 +393,25 @@ class Service implements Simulator {
     fields: readonly string[] = [],
   ): Promise<Answer<PacketList>> {
     const { tape } = this.#runs.find(run, branch).branch;
-    const filter = await answered(() => (text.trim() === '' ? null : readFilter(text)));
-    return filter.ok
-      ? this.#traffic.ask(tape, (reader) =>
-          this.#jobs.finish(Urgency.answer, reader.list(tape.events, filter.value, first, fields)),
-        )
-      : filter;
+    // The file of a large capture may have changed since it was opened.
+    const list = await answered(() => {
+      const filter = text.trim() === '' ? null : readFilter(text);
+      return this.#traffic.ask(tape, (reader) =>
+        this.#jobs.finish(Urgency.answer, reader.list(tape.events, filter, first, fields)),
+      );
+    });
+    return list.ok ? list.value : list;
   }
 
   async packet(run: RunId, branch: BranchId, packet: PacketId, event = Infinity): Promise<PacketDetail | null> {
     const { tape } = this.#runs.find(run, branch).branch;
-    return this.#traffic.ask(
-      tape,
-      (reader) => this.#jobs.run(Urgency.answer, reader.detail(tape.events, packet, event)).done,
+    const detail = await answered(() =>
+      this.#traffic.ask(
+        tape,
+        (reader) => this.#jobs.run(Urgency.answer, reader.detail(tape.events, packet, event)).done,
+      ),
     );
+    return detail.ok ? detail.value : null;
   }
 
   async simulate(run: RunId): Promise<Answer<Scenario>> {

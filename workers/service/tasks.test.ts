@@ -29,7 +29,7 @@ async function firstProgress(simulator: Simulator, task: Task): Promise<Progress
 test('a far chunk reports its progress until it is called off', async () => {
   const { simulator, run } = await opened();
   const chunk = simulator.chunk({ run, branch: 0, first: 1e12, length: 10, watch: null }, 'current');
-  const { event, fraction } = await firstProgress(simulator, 'run');
+  const { event = 0, fraction } = await firstProgress(simulator, 'run');
   expect(fraction).toBe((event + 1) / 1e12);
   await simulator.interrupt(run);
   expect(await chunk).toBeNull();

@@ -12,7 +12,7 @@ import type {
   RunInfo,
   Simulator,
 } from '../../../workers/service/contract.ts';
-import { BRANCHES_MAX, HORIZONS_MAX } from '../../../workers/core/model/recording-limits.ts';
+import { BRANCHES_MAX, HORIZONS_MAX } from '../../../workers/core/model/recording.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';

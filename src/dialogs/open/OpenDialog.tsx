@@ -1,5 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { FileSummary, OpenFileRequest, Problem, Simulator } from '../../../workers/service/contract.ts';
+import { ATTACHED_START } from '../../../workers/core/model/attachment.ts';
+import { randomId } from '../../base/util/random-id.ts';
 import { Progress } from '../../run/progress/Progress.tsx';
 import { formatCount } from '../../base/i18n/format.ts';
 import { loadProtocols, useText } from '../../base/i18n/text.ts';
@@ -15,7 +17,7 @@ import { limits } from '../../base/util/file-limits.ts';
 
 type Props = {
   readonly file: File;
-  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress'>;
+  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress' | 'stop'>;
   readonly open: (request: OpenFileRequest) => Promise<void>;
   readonly choose: () => void;
   readonly close: () => void;
@@ -25,7 +27,7 @@ type Stage =
   | { readonly kind: 'reading' }
   | {
       readonly kind: 'read';
-      readonly bytes: Uint8Array;
+      readonly bytes: OpenFileRequest['bytes'];
       readonly summary: FileSummary;
       readonly problem: Problem | null;
       readonly opening: boolean;
@@ -40,6 +42,7 @@ export function OpenDialog({ file, simulator, open, choose, close }: Props): Rea
   const stopped = useRef(false);
   const stop = (): void => {
     stopped.current = true;
+    simulator.stop('read').catch(() => {});
     close();
   };
 
@@ -114,22 +117,22 @@ function limitTexts(): { readonly [slot: string]: string } {
 const magics = new Set([0xa1b2c3d4, 0xd4c3b2a1, 0xa1b23c4d, 0x4d3cb2a1, 0xa1b2cd34, 0x34cdb2a1, 0x0a0d0d0a]);
 const isPackets = (head: ArrayBuffer): boolean => head.byteLength >= 4 && magics.has(new DataView(head).getUint32(0));
 
+const isGzip = (head: ArrayBuffer): boolean => head.byteLength >= 2 && new DataView(head).getUint16(0) === 0x1f8b;
+
 async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promise<Stage> {
   try {
     const head = await file.slice(0, 100).arrayBuffer();
     const start = new TextDecoder().decode(head);
     const count = countOfRuns(start);
     if (count !== null) return { kind: 'runs', count };
+    // The worker reads these piece by piece, and knows their limits.
+    const isCapture = isPackets(head) || isGzip(head) || start.startsWith(ATTACHED_START);
     // Refused before it is read: a film that was dropped by mistake must not fill the memory.
-    const maximum = start.trimStart().startsWith('{')
-      ? limits.savedBytes
-      : isPackets(head)
-        ? limits.captureFileBytes
-        : limits.captureBytes;
-    if (file.size > maximum) {
+    const maximum = start.trimStart().startsWith('{') ? limits.savedBytes : limits.bytes;
+    if (!isCapture && file.size > maximum) {
       return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum } } };
     }
-    const bytes = new Uint8Array(await file.arrayBuffer());
+    const bytes = isCapture ? { id: randomId(), blob: file } : new Uint8Array(await file.arrayBuffer());
     const answer = await simulator.summarize(file.name, bytes);
     if (answer.ok && answer.value.kind === 'graph') {
       await loadProtocols(answer.value.protocols.map(({ name }) => name));

@@ -25,7 +25,7 @@ export const OpenFileContext = createContext<() => void>(() => {});
 export const OpenRequestContext = createContext<(request: OpenFileRequest) => Promise<void>>(async () => {});
 
 type Props = {
-  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress'>;
+  readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress' | 'stop'>;
   /** Goes to the run of a file that is known to open. */
   readonly open: (request: OpenFileRequest) => Promise<void>;
   readonly children: ReactNode;
@@ -51,7 +51,7 @@ export function OpenFile({ simulator, open, children }: Props): ReactNode {
       <FileInput
         ref={input}
         label={text('open.file')}
-        accept=".graphml,.gexf,.gml,.dot,.gv,.mmd,.md,.csv,.tsv,.edges,.edgelist,.json,.yaml,.yml,.properties,.conf,.cfg,.jsonl,.cyjs,.gns3,.xml,.pcapng,.pcap,.cap,.gz,.har,.log,.txt,.js,.mjs,.ts,.mts"
+        accept=".graphml,.gexf,.gml,.dot,.gv,.mmd,.md,.csv,.tsv,.edges,.edgelist,.json,.yaml,.yml,.properties,.conf,.cfg,.jsonl,.cyjs,.gns3,.xml,.pcapng,.pcap,.cap,.netsplit,.gz,.har,.log,.txt,.js,.mjs,.ts,.mts"
         take={setFile}
       />
       {hovering ? (

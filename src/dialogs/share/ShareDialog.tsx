@@ -1,7 +1,6 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import type { Problem } from '../../../workers/service/contract.ts';
-import { EVENTS_MAX } from '../../../workers/core/model/recording-limits.ts';
-import { COMMENT_LENGTH_MAX } from '../../../workers/core/model/recording.ts';
+import { COMMENT_LENGTH_MAX, EVENTS_MAX } from '../../../workers/core/model/recording.ts';
 import { Progress } from '../../run/progress/Progress.tsx';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';

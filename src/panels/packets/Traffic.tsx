@@ -6,6 +6,7 @@ import { SECOND } from '../../../workers/core/model/time.ts';
 import { describeMessage } from './info.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
+import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { Glyph } from '../../base/protocols/Glyph.tsx';
@@ -96,6 +97,7 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
         </button>
         <ColumnsMenu names={list?.names ?? []} />
       </div>
+      {list?.isCut ? <p className="listcut">{text('packets.cut', { count: formatCount(list.all) })}</p> : null}
       {list || problem ? null : <p className="empty">{text('packets.reading')}</p>}
       {list?.events.length === 0 ? <p className="empty">{text('packets.none')}</p> : null}
       {list && list.events.length > 0 ? <Rows session={session} list={list} ask={setFirst} columns={columns} /> : null}

@@ -2,6 +2,7 @@
 export const texts = {
   'packets.filter': 'Display filter',
   'packets.count': '{matching} of {all}',
+  'packets.cut': 'The list, its filter and CSV cover only the first {count} packets.',
   'packets.words': 'Shows packets: {conditions}',
   'packets.words.and': ', ',
   'packets.words.from': 'from {host}',

@@ -3,6 +3,7 @@ import type { texts as english } from './text.en.ts';
 export const texts: { readonly [Key in keyof typeof english]: string } = {
   'packets.filter': '显示过滤器',
   'packets.count': '共 {all} 个，匹配 {matching} 个',
+  'packets.cut': '列表、过滤和 CSV 只涵盖前 {count} 个数据包。',
   'packets.words': '显示的数据包：{conditions}',
   'packets.words.and': '，',
   'packets.words.from': '来自 {host}',

@@ -3,6 +3,7 @@
  * step.
  */
 import type { Recording } from '../../../workers/service/contract.ts';
+import { attachmentOf } from '../../../workers/core/model/attachment.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { KeptRun } from '../state/source.ts';
@@ -27,6 +28,8 @@ export function withScenarios(recording: Recording, [first, second]: readonly Sc
 }
 
 function lengthOf(scenario: Scenario): number {
+  // Only IndexedDB can hold the file of an attachment.
+  if (attachmentOf(scenario)) return Infinity;
   try {
     return JSON.stringify(scenario).length;
   } catch {

@@ -1,9 +1,14 @@
 /**
  * All kept runs as one file, in JSON Lines: a header, then a run a line. No line has to wait in memory for the others.
+ * The attachment of a run follows its line, which says how many bytes that has.
  */
 import type { Problem, Simulator } from '../../../workers/service/contract.ts';
+import { attachmentOf } from '../../../workers/core/model/attachment.ts';
 import { isObject, type Json } from '../../../workers/core/util/json.ts';
 import { limits } from '../../base/util/file-limits.ts';
+import { randomId } from '../../base/util/random-id.ts';
+import { attachedFile } from '../saving/attached-file.ts';
+import { scenariosOf } from './outline.ts';
 import { withRecent } from './run-list.ts';
 import type { RecentRun } from './types.ts';
 
@@ -19,7 +24,11 @@ export async function exportRuns(runs: readonly RecentRun[]): Promise<Blob> {
     const run = await withRecent((recent) => recent.completed(record));
     if (!run) throw new Error(`The scenario of run ${record.id} is not stored`);
     const { id, hash, at, name, own, viewed, recording } = run;
-    lines.push(new Blob([JSON.stringify({ id, hash, at, name, own, viewed, recording }), '\n']));
+    const attached = attachedFile(recording.scenario);
+    lines.push(
+      new Blob([JSON.stringify({ id, hash, at, name, own, viewed, recording, attached: attached?.size }), '\n']),
+    );
+    if (attached) lines.push(attached);
   }
   return new Blob(lines, { type: 'application/jsonl' });
 }
@@ -44,26 +53,35 @@ const damaged: Problem = { key: 'open.runs.damaged', args: {} };
 export async function importRuns(file: Blob, simulator: Reader): Promise<Imported> {
   const failures = [];
   let [line, count] = [0, 0];
-  for await (const bytes of linesOf(file)) {
+  for (let rest = file; rest.size > 0;) {
+    const bytes = await firstLineOf(rest);
+    rest = rest.slice(bytes.size + 1);
     if (++line === 1 || bytes.size === 0) continue;
-    const problem = await importRun(bytes, simulator);
+    const entry: Json = bytes.size > limits.savedBytes ? null : await new Response(bytes).json().catch(() => null);
+    const attached = rest.slice(0, isObject(entry) && typeof entry['attached'] === 'number' ? entry['attached'] : 0);
+    rest = rest.slice(attached.size);
+    const problem = tooLarge(bytes) ?? (await importRun(entry, attached, simulator));
     if (problem) failures.push({ line, problem });
     else count++;
   }
   return { count, failures };
 }
 
-async function importRun(line: Blob, simulator: Reader): Promise<Problem | null> {
-  if (line.size > limits.savedBytes) {
-    return { key: 'file.too-large', args: { bytes: line.size, maximum: limits.savedBytes } };
-  }
-  const entry: Json = await new Response(line).json().catch(() => null);
+function tooLarge({ size: bytes }: Blob): Problem | null {
+  return bytes > limits.savedBytes ? { key: 'file.too-large', args: { bytes, maximum: limits.savedBytes } } : null;
+}
+
+async function importRun(entry: Json, attached: Blob, simulator: Reader): Promise<Problem | null> {
   if (!isObject(entry)) return damaged;
   const { id, hash, at, name, own, viewed, recording = null } = entry;
   if (typeof id !== 'string' || typeof hash !== 'string' || !hash.startsWith('#/')) return damaged;
   if (typeof at !== 'number' || Number.isNaN(new Date(at).getTime())) return damaged;
   const read = await simulator.readRecording(recording);
   if (!read.ok) return read.problem;
+  const attachments = scenariosOf(read.value).flatMap((scenario) => attachmentOf(scenario) ?? []);
+  if (attachments.some(({ size }) => size !== attached.size)) return damaged;
+  const picked = { id: randomId(), blob: attached };
+  for (const attachment of attachments) Object.assign(attachment, { picked });
   const run = { id, writer: 'import', hash, at, own: own === true, viewed: viewed === true, recording: read.value };
   try {
     await withRecent((recent) =>
@@ -76,16 +94,12 @@ async function importRun(line: Blob, simulator: Reader): Promise<Problem | null>
 }
 
 const NEWLINE = 0x0a;
+const PIECE_BYTES = 1_000_000;
 
-async function* linesOf(file: Blob): AsyncGenerator<Blob> {
-  const reader = file.stream().getReader();
-  let [start, offset] = [0, 0];
-  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
-    for (let end = piece.value.indexOf(NEWLINE); end >= 0; end = piece.value.indexOf(NEWLINE, end + 1)) {
-      yield file.slice(start, offset + end);
-      start = offset + end + 1;
-    }
-    offset += piece.value.length;
+async function firstLineOf(file: Blob): Promise<Blob> {
+  for (let start = 0; start < file.size; start += PIECE_BYTES) {
+    const end = new Uint8Array(await file.slice(start, start + PIECE_BYTES).arrayBuffer()).indexOf(NEWLINE);
+    if (end >= 0) return file.slice(0, start + end);
   }
-  yield file.slice(start);
+  return file;
 }

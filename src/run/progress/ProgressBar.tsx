@@ -40,11 +40,15 @@ export function ProgressBar({ simulator, task, stop }: ProgressProps): ReactNode
     setStopping(true);
     stop();
   };
-  const name = text(stopping ? 'app.task.stopping' : `app.task.${task}`);
+  // A run may begin with reading its capture.
+  const doing = progress && progress.event === undefined ? 'read' : task;
+  const name = text(stopping ? 'app.task.stopping' : `app.task.${doing}`);
   return (
     <div className="progress">
       <p>
-        {progress && !stopping ? text('app.task.at', { task: name, step: formatCount(progress.event) }) : `${name}…`}
+        {progress?.event !== undefined && !stopping
+          ? text('app.task.at', { task: name, step: formatCount(progress.event) })
+          : `${name}…`}
       </p>
       <progress value={progress?.fraction} aria-label={name} />
       <button type="button" className="btn primary" onClick={press}>

@@ -1,4 +1,6 @@
 import type { Problem } from '../../../workers/service/contract.ts';
+import { attachedHeader } from '../../../workers/core/model/attachment.ts';
+import { attachedFile } from './attached-file.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import { download } from '../../base/ui/download.ts';
 import { extrasOf, sharedEvent } from '../state/view-state.ts';
@@ -49,9 +51,12 @@ export function saveScenario(session: Session): Promise<Problem | null> {
 }
 
 /** @returns why nothing was saved; null where it was */
-export async function saveJson({ simulator }: Session, document: Json, name: string): Promise<Problem | null> {
+export async function saveJson({ simulator, store }: Session, document: Json, name: string): Promise<Problem | null> {
   const file = await simulator.save(document);
   if (!file.ok) return file.problem;
-  download(new Blob([file.value], { type: 'application/json' }), name);
+  const attached = attachedFile(store.getState().info.scenario);
+  if (attached) {
+    download(new Blob([attachedHeader(file.value.length), file.value, attached]), name.replace(/json$/, 'netsplit'));
+  } else download(new Blob([file.value], { type: 'application/json' }), name);
   return null;
 }

@@ -1,5 +1,5 @@
 import type { RecordingExtras, ViewState } from '../../../workers/service/contract.ts';
-import { EVENTS_MAX } from '../../../workers/core/model/recording-limits.ts';
+import { EVENTS_MAX } from '../../../workers/core/model/recording.ts';
 import type { Lesson } from '../../../workers/core/model/presentation/lesson.ts';
 import { findBranch } from './branches.ts';
 import { isAuthoring } from './lesson.ts';

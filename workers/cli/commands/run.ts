@@ -142,7 +142,7 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
     throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
   }
   checkOutputs(outputsOf(options), await inputsOf(name, options, catalog));
-  const { recording, ...found } = await findRun(name, catalog, captureOptionsOf(options));
+  const { recording, ...found } = await findRun(name, catalog, { capture: captureOptionsOf(options), terminal });
   const { scenario, registry } = prepared(found, options);
   const end = endOf(options, scenario, recording);
   const interventions = interventionsOf(scenario, addedInterventions(options.with, scenario, registry));

@@ -1,8 +1,10 @@
+import { attachmentOf } from '../../core/model/attachment.ts';
+import { INLINE_BYTES_MAX, INLINE_PACKETS_MAX } from '../../io/captures/file.ts';
 import { simulated } from '../../io/simulate/simulate.ts';
 import { readScenario } from '../../io/scenarios/scenario.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { findScenario } from '../system/input.ts';
-import { jsonText } from '../system/terminal.ts';
+import { CommandError, jsonText } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { captureOptionsOf, type CaptureFlags } from './capture-options.ts';
 import { warn } from './warnings.ts';
@@ -19,7 +21,13 @@ export async function show(
   terminal: Terminal,
   catalog: Catalog,
 ): Promise<number> {
-  const found = await findScenario(name, catalog, captureOptionsOf(flags));
+  const found = await findScenario(name, catalog, { capture: captureOptionsOf(flags), terminal });
+  if (!simulate && attachmentOf(found.scenario)) {
+    throw new CommandError(
+      '{name}: a scenario in JSON holds at most {maximum} packets ({megabytes} MB); run the capture itself, or select a part with --from, --to or --filter',
+      { name, maximum: INLINE_PACKETS_MAX, megabytes: INLINE_BYTES_MAX / 1e6 },
+    );
+  }
   const registry = simulate || (short && !found.scenario.source) ? await catalog.registry() : found.registry;
   // As it would be read from a file: the keys in the order of the schema.
   const scenario = readScenario(simulate ? simulated(found.scenario, registry) : found.scenario, registry);

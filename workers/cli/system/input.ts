@@ -1,17 +1,19 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { isCodeFile } from '../../io/scenarios/short/detect.ts';
 import type { CaptureOptions, Recording } from '../../service/contract.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
 import { asRecording, asScenario, loadFile, type Opened } from '../../io/file.ts';
-import { CAPTURE_FILE_BYTES_MAX } from '../../io/captures/file.ts';
+import type { CaptureReader } from '../../io/recordings/attached.ts';
+import { readCapture } from '../../io/captures/read.ts';
+import { BLOCK_BYTES, BlockCache, type FileBytes } from '../../io/file-bytes.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import { recordedScenario } from '../../io/recordings/recording.ts';
 import { LINK_LENGTH_MAX, readLink } from '../../io/recordings/share.ts';
 import { parseDuration } from '../../core/model/time.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { CommandError } from './terminal.ts';
+import { CommandError, type Terminal } from './terminal.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import type { LoadedScenario } from '../../service/requested-scenario.ts';
@@ -65,13 +67,43 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
   return inFile(file, () => {
     const { size } = statSync(file);
     // Whoever reads it may take less.
-    const maximum = /\.(pcapng|pcap|cap)\d*$/i.test(file) ? CAPTURE_FILE_BYTES_MAX : SAVED_BYTES_MAX;
-    if (size > maximum) throw new InputError('file.too-large', { bytes: size, maximum });
+    if (size > SAVED_BYTES_MAX) throw new InputError('file.too-large', { bytes: size, maximum: SAVED_BYTES_MAX });
     return read(file, readFileSync(file));
   });
 }
 
 export const readSource = (file: string): string => readFile(file, (_name, bytes) => decodeText(bytes));
+
+/** Opens the file for each read, so that nobody has to close it. */
+function readRange(file: string, start: number, end: number): Uint8Array {
+  const [descriptor, bytes] = [openSync(file, 'r'), new Uint8Array(end - start)];
+  try {
+    if (readSync(descriptor, bytes, 0, bytes.length, start) < bytes.length) throw new InputError('file.changed');
+    return bytes;
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** A pipe has no size, and is read at once. */
+function bytesOfFile(file: string): FileBytes {
+  const { size } = statSync(file);
+  if (size <= BLOCK_BYTES) return readFileSync(file);
+  return new BlockCache(size, (start, end) => readRange(file, start, end));
+}
+
+/** How a capture is read, and where its progress is shown. */
+export type Reading = { readonly capture?: CaptureOptions; readonly terminal?: Terminal };
+
+function readWithProgress(terminal: Terminal | undefined): CaptureReader {
+  return async (name, bytes, options) => {
+    try {
+      return readCapture(name, bytes, options, (done) => terminal?.progress?.(`reading: ${Math.floor(100 * done)}%`));
+    } finally {
+      terminal?.progress?.('');
+    }
+  };
+}
 
 /**
  * Reads a file of any kind, and loads the protocols that it names.
@@ -82,7 +114,7 @@ export async function load<Value>(
   file: string,
   catalog: Catalog,
   take: (opened: Opened) => Value,
-  options?: CaptureOptions,
+  { capture, terminal }: Reading = {},
   readCode = readSource,
 ): Promise<Value> {
   const readBeside = async (name: string): Promise<string> => {
@@ -91,7 +123,8 @@ export async function load<Value>(
     return source;
   };
   if (isCodeFile(file)) (await import('./algorithm.ts')).trust(file, readSource(file));
-  const loading = readFile(file, (name, bytes) => loadFile(name, bytes, catalog, readBeside, options));
+  const bytes = inFile(file, () => bytesOfFile(file));
+  const loading = loadFile(file, bytes, catalog, { readBeside, capture, readPackets: readWithProgress(terminal) });
   return loading.then(take).catch((error: unknown) => Promise.reject(inFileError(file, error)));
 }
 
@@ -111,12 +144,8 @@ export async function inputsOf(
  * A scenario by its id, or from a file.
  * @throws CommandError
  */
-export async function findScenario(
-  name: string,
-  catalog: Catalog,
-  options: CaptureOptions = {},
-): Promise<LoadedScenario> {
-  const scenario = (await findBuiltin(name, catalog, options)) ?? (await load(name, catalog, asScenario, options));
+export async function findScenario(name: string, catalog: Catalog, reading: Reading = {}): Promise<LoadedScenario> {
+  const scenario = (await findBuiltin(name, catalog, reading)) ?? (await load(name, catalog, asScenario, reading));
   return { scenario, registry: await registryFor(scenario, catalog) };
 }
 
@@ -140,32 +169,32 @@ export async function findRecording(name: string, catalog: Catalog): Promise<Rec
 export async function findRun(
   name: string,
   catalog: Catalog,
-  options: CaptureOptions = {},
+  reading: Reading = {},
 ): Promise<LoadedScenario & { readonly recording?: Recording }> {
   const take = (opened: Opened) => (opened.kind === 'recording' ? opened.recording : asScenario(opened));
   // A file with the name of a built-in scenario is not looked at.
   const link = existsSync(name) && (await catalog.scenario(name)) ? undefined : linkOf(name);
-  if (link) refuseOptions(options);
+  if (link) refuseOptions(reading);
   const found = link
     ? await readLink(link, catalog)
-    : ((await findBuiltin(name, catalog, options)) ?? (await load(name, catalog, take, options)));
+    : ((await findBuiltin(name, catalog, reading)) ?? (await load(name, catalog, take, reading)));
   const registry = await registryFor(found, catalog);
   if (!('netsplit' in found)) return { scenario: found, registry };
   return { scenario: recordedScenario(found, registry), registry, recording: found };
 }
 
 /** For what is no file. @throws InputError */
-function refuseOptions(options: CaptureOptions): void {
-  if (Object.keys(options).length > 0) throw new InputError('capture.options');
+function refuseOptions({ capture = {} }: Reading): void {
+  if (Object.keys(capture).length > 0) throw new InputError('capture.options');
 }
 
 /**
  * @returns undefined for the name of a file
  * @throws CommandError for a name that is neither an id nor a file
  */
-async function findBuiltin(name: string, catalog: Catalog, options: CaptureOptions): Promise<Scenario | undefined> {
+async function findBuiltin(name: string, catalog: Catalog, reading: Reading): Promise<Scenario | undefined> {
   const builtin = await catalog.scenario(name);
-  if (builtin) refuseOptions(options);
+  if (builtin) refuseOptions(reading);
   if (builtin || existsSync(name) || /[/\\]|\.(json|ya?ml|m?[jt]s)$/i.test(name)) return builtin;
   const ids = (await catalog.scenarios()).map(({ id }) => id);
   const meant = nearest(name, ids);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { EVENTS_MAX } from '../../core/model/recording-limits.ts';
+import { EVENTS_MAX } from '../../core/model/recording.ts';
 import { catalog, registry } from '../../protocols/registry.ts';
 import { findRecording } from './input.ts';
 import { temporaryFile } from '../testing/terminal.ts';

@@ -1,4 +1,5 @@
 /** Requests to open a run, and summaries of files. */
+import type { CaptureOptions, PickedFile } from '../model/attachment.ts';
 import type { Json } from '../util/json.ts';
 import type { PlacementText, RoleChoice } from '../model/placement.ts';
 import type { Runs } from '../model/scenario.ts';
@@ -23,7 +24,8 @@ export type OpenRequest = {
 /** Opens a file. The optional fields only apply to a graph. */
 export type OpenFileRequest = {
   readonly name: string;
-  readonly bytes: Uint8Array;
+  /** A capture is handed over unread, so that it need not be in memory. */
+  readonly bytes: Uint8Array | PickedFile;
   /** The routing protocol to run. Default: the first that is offered. */
   readonly protocol?: string;
   readonly source?: NodeId;
@@ -34,16 +36,7 @@ export type OpenFileRequest = {
   readonly capture?: CaptureOptions;
 };
 
-/** How a file of packets (pcap, pcapng) is opened. */
-export type CaptureOptions = {
-  /** Each is `PORT=PROTOCOL`. */
-  readonly decodeAs?: readonly string[];
-  /** Only the packets in this range of nanoseconds since the first packet. */
-  readonly from?: number;
-  readonly to?: number;
-  /** Only the packets that match this display filter. */
-  readonly filter?: string;
-};
+export type { CaptureOptions };
 
 /** A file of packets, and whether all of them fit into a run. */
 export type PacketsSummary = {

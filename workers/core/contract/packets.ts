@@ -46,6 +46,8 @@ export type PacketList = {
   readonly first: number;
   readonly rows: readonly PacketRow[];
   readonly all: number;
+  /** The run goes on behind the last packet that is listed and filtered. */
+  readonly isCut?: true;
   /** The ids of all matching packets; null without a filter. */
   readonly packets: readonly PacketId[] | null;
   /** The export formats that apply to this run. */

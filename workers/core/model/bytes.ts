@@ -99,13 +99,13 @@ export type Hints = {
 export interface CapturedBytes<Message, Config = JsonObject> {
   readonly captured: true;
   /**
-   * A packet's link type (tcpdump.org/linktypes.html), its bytes in hexadecimal, and its length on the wire; null if
+   * A packet's link type (tcpdump.org/linktypes.html), its bytes, and its length on the wire; null if
    * the bytes are unknown.
    */
   readonly packetOf: (
     message: Message,
     config: Config,
-  ) => ({ readonly link: number; readonly bytes: string; readonly length: number } & Hints) | null;
+  ) => ({ readonly link: number; readonly bytes: Uint8Array; readonly length: number } & Hints) | null;
 }
 
 /** The three ways in which a protocol's messages become bytes. */

@@ -6,6 +6,12 @@ export const u16At = (bytes: Uint8Array, at: number): number => (bytes[at]! << 8
 
 export const u32At = (bytes: Uint8Array, at: number): number => u16At(bytes, at) * 0x1_0000 + u16At(bytes, at + 2);
 
+/** `u32At`, or with the lowest byte first. */
+export function u32In(bytes: Uint8Array, at: number, little: boolean): number {
+  if (!little) return u32At(bytes, at);
+  return (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)) >>> 0;
+}
+
 export function hasAt(bytes: Uint8Array, at: number, text: string): boolean {
   for (let index = 0; index < text.length; index++) if (bytes[at + index] !== text.charCodeAt(index)) return false;
   return true;

@@ -6,6 +6,7 @@ import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Sender } from '../../wire/wire.ts';
 import type { Header } from './headers.ts';
+import { nameOfRequest } from './naming.ts';
 
 export type HttpHeader = { readonly name: string; readonly value: string };
 
@@ -105,9 +106,24 @@ const isFinal = ({ status }: HttpMessage): boolean => status >= 200 || status ==
 /** Types of frames (RFC 9113, section 6). */
 const [DATA, HEADERS] = [0, 1];
 
+const noHeaders: readonly HttpHeader[] = [];
+
 export class Exchanges {
   readonly all: Exchange[] = [];
   readonly #connections = new Map<string, Connection>();
+  readonly #isBrief: boolean;
+
+  /** @param detail `brief` keeps no bodies, and headers only where a path is no name for its request */
+  constructor(detail: 'whole' | 'brief' = 'whole') {
+    this.#isBrief = detail === 'brief';
+  }
+
+  #kept(message: HttpMessage): HttpMessage {
+    if (!this.#isBrief) return message;
+    const { method, path, status, bytes } = message;
+    const headers = method !== '' && nameOfRequest(path, '') === '' ? message.headers : noHeaders;
+    return { method, path, status, phrase: '', version: '', headers, body: '', bytes };
+  }
 
   take(packet: Passing): void {
     const { time, header, sender, format, messages } = packet;
@@ -143,7 +159,7 @@ export class Exchanges {
     const exchange = {
       client: from,
       server: to,
-      request,
+      request: this.#kept(request),
       sent: time,
       connect: connection.connect,
       first: null,
@@ -159,7 +175,11 @@ export class Exchanges {
     if (message.method !== '') connection.waiting.push(this.#ask(packet, connection, message));
     const answered = isFinal(message) ? connection.waiting.shift() : undefined;
     if (answered) {
-      Object.assign(answered, { first: answered.first ?? packet.time, last: packet.time, response: message });
+      Object.assign(answered, {
+        first: answered.first ?? packet.time,
+        last: packet.time,
+        response: this.#kept(message),
+      });
     }
   }
 
@@ -170,11 +190,11 @@ export class Exchanges {
     if (head.method !== '') connection.streams.set(streamid, this.#ask(packet, connection, head));
     const exchange = connection.streams.get(streamid);
     if (!exchange) return;
-    if (isFinal(head)) Object.assign(exchange, { first: packet.time, response: head });
+    if (isFinal(head)) Object.assign(exchange, { first: packet.time, response: this.#kept(head) });
     const message = packet.sender === 'client' ? exchange.request : exchange.response;
     if (!message) return;
     message.bytes += length;
-    if (packet.sender === 'client') message.body += textOf(frame['data']);
-    else exchange.last = packet.time;
+    if (packet.sender === 'server') exchange.last = packet.time;
+    else if (!this.#isBrief) message.body += textOf(frame['data']);
   }
 }

@@ -11,29 +11,39 @@ export type CapturedPacket = {
   readonly bytes: Uint8Array;
   /** With what was not captured. */
   readonly length: number;
-  /** Where it stands in the file. */
+  /** Where its bytes begin in the file. */
   readonly offset: number;
 };
 
 export type CaptureFile = {
-  readonly packets: readonly CapturedPacket[];
   /** Names of addresses, where the file tells them. */
   readonly names: ReadonlyMap<string, string>;
   /** It ends in the middle of a packet, as when whoever wrote it was stopped. */
   readonly isCutOff: boolean;
 };
 
-/** Whether a packet is kept. A reader asks this of each packet, in the order of the file. */
-export type Keep = (packet: CapturedPacket) => boolean;
+/** The packets of a file in their order, and at their end what else the file tells. */
+export type Packets = Generator<CapturedPacket, CaptureFile, void>;
 
-/** The largest file of which a part can be opened. It stays in memory while its packets are chosen. */
+/** Long work that pauses often, with the fraction that is done. */
+export type Reading<Result> = Generator<number, Result, void>;
+
+/** Packets between two pauses. */
+export const PAUSE_PACKETS = 1024;
+
+/** The largest file of which a part can be opened. The browser stores all of it with the run. */
 export const CAPTURE_FILE_BYTES_MAX = 750_000_000;
 
-/** The most bytes of packets in a run, and of a file that is unpacked: as many packets as below, of usual lengths. */
-export const CAPTURE_BYTES_MAX = 64_000_000;
+/** The most packets in a run, and the most bytes of them. */
+export const PACKETS_MAX = 1_000_000;
+export const CAPTURE_BYTES_MAX = 500_000_000;
 
-/** More packets than anybody steps through, and few enough for a phone. */
-export const PACKETS_MAX = 100_000;
+/** So many packets, and bytes of them, are part of a scenario's JSON. More stay in their file, as an attachment. */
+export const INLINE_PACKETS_MAX = 100_000;
+export const INLINE_BYTES_MAX = 64_000_000;
+
+/** A gzipped file is unpacked in memory. */
+export const UNPACKED_BYTES_MAX = 64_000_000;
 
 /** Longer than any packet (`MAXIMUM_SNAPLEN` of libpcap): what says so is damaged. */
 export const PACKET_BYTES_MAX = 262_144;

@@ -1,24 +1,24 @@
 /** The network of a capture: hosts, and a link between each two that speak with each other. */
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { defaultDirection, type LinkSpec, type NodeSpec } from '../../core/model/topology.ts';
-import type { Seen } from './sightings.ts';
+import { senderOfFlow, type Flow } from './flows.ts';
 
 /** Addresses of everybody, and of groups (RFC 1112, RFC 4291). */
 const group = /^(22[4-9]|23\d)\.|^ff|\.255$/i;
 const isGroup = (address: string): boolean => group.test(address);
 
 /** Who has spoken to a group also listens to it. Where nobody else has, the group itself stands for whoever listens. */
-export function receiversOf(seen: readonly Seen[]): (one: Seen) => readonly string[] {
+export function receiversOf(flows: readonly Flow[]): (flow: Flow) => readonly string[] {
   const members = new Map<string, Set<string>>();
-  const keyOf = ({ header: { dst, dstPort }, packet: { place } }: Seen): string => `${dst} ${dstPort} ${place}`;
-  for (const one of seen) {
-    const { tcp, src, dst } = one.header;
-    if (!tcp && isGroup(dst)) members.set(keyOf(one), (members.get(keyOf(one)) ?? new Set()).add(src));
+  const groupOf = ({ dst, dstPort, transport }: Flow): string | null =>
+    'seenAt' in transport && isGroup(dst) ? `${dst} ${dstPort} ${transport.seenAt}` : null;
+  for (const flow of flows) {
+    const key = groupOf(flow);
+    if (key !== null) members.set(key, (members.get(key) ?? new Set()).add(flow.src));
   }
-  return (one) => {
-    if (one.header.tcp || members.size === 0) return [one.header.dst];
-    const others = [...(members.get(keyOf(one)) ?? [])].filter((address) => address !== one.header.src);
-    return others.length > 0 ? others : [one.header.dst];
+  return (flow) => {
+    const others = [...(members.get(groupOf(flow) ?? '') ?? [])].filter((address) => address !== flow.src);
+    return others.length > 0 ? others : [flow.dst];
   };
 }
 
@@ -26,16 +26,13 @@ export function receiversOf(seen: readonly Seen[]): (one: Seen) => readonly stri
  * What hosts call themselves; one from which several programs speak, each by another name, keeps its address. Clients
  * without a name have that of their machine.
  */
-export function introduced(seen: readonly Seen[]): ReadonlyMap<string, string> {
+export function introduced(flows: readonly Flow[]): ReadonlyMap<string, string> {
   const names = new Map<string, Set<string>>();
-  for (const {
-    header: { src },
-    named: { speaker },
-  } of seen) {
-    if (speaker !== undefined) names.set(src, (names.get(src) ?? new Set()).add(speaker));
+  for (const { src, speakers } of flows) {
+    for (const speaker of speakers) names.set(src, (names.get(src) ?? new Set()).add(speaker));
   }
-  const machines = seen.flatMap(({ machine, sender, header }) =>
-    machine === null ? [] : [[sender === 'client' ? header.src : header.dst, machine] as const],
+  const machines = flows.flatMap((flow) =>
+    flow.machine === null ? [] : [[senderOfFlow(flow) === 'client' ? flow.src : flow.dst, flow.machine] as const],
   );
   return new Map([
     ...machines,
@@ -47,12 +44,10 @@ export function introduced(seen: readonly Seen[]): ReadonlyMap<string, string> {
  * Programs on one machine: a server is where it listens. Clients that call themselves alike are one program, and so are
  * all that give no name, except subscribers.
  */
-export function withPrograms(seen: readonly Seen[]): readonly Seen[] {
-  if (seen.every(({ machine }) => machine === null)) return seen;
-  const names = introduced(seen);
-  const subscribers = new Set(
-    seen.filter(({ named }) => /Subscribe Request|basic\.consume/.test(named.name)).map(({ header }) => header.src),
-  );
+export function withPrograms(flows: readonly Flow[]): readonly Flow[] {
+  if (flows.every(({ machine }) => machine === null)) return flows;
+  const names = introduced(flows);
+  const subscribers = new Set(flows.filter(({ subscribes }) => subscribes).map(({ src }) => src));
   const first = new Map<string, string>();
   const program = (machine: string, client: string): string => {
     if (subscribers.has(client) && names.get(client) === machine) return client;
@@ -60,11 +55,10 @@ export function withPrograms(seen: readonly Seen[]): readonly Seen[] {
     if (!first.has(key)) first.set(key, client);
     return first.get(key)!;
   };
-  return seen.map((one) => {
-    const { header, machine, sender } = one;
-    if (machine === null) return one;
-    const end = sender === 'client' ? 'src' : 'dst';
-    return { ...one, header: { ...header, [end]: program(machine, header[end]) } };
+  return flows.map((flow) => {
+    if (flow.machine === null) return flow;
+    const end = senderOfFlow(flow) === 'client' ? 'src' : 'dst';
+    return { ...flow, [end]: program(flow.machine, flow[end]) };
   });
 }
 

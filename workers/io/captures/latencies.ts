@@ -59,6 +59,11 @@ export class Ways {
     return null;
   }
 
+  /** Forgets a connection after its last segment. */
+  close(connection: Connection): void {
+    this.#directions.delete(connection);
+  }
+
   #answered(asker: string, answerer: string, time: Nanoseconds): void {
     const times = this.#shortest.get(asker) ?? this.#shortest.set(asker, new Map()).get(asker)!;
     times.set(answerer, Math.min(time, times.get(answerer) ?? Infinity));

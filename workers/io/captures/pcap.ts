@@ -1,6 +1,8 @@
 /** The classic format of captures (IETF draft-ietf-opsawg-pcap). */
 import { InputError } from '../text/input-error.ts';
-import { PACKET_BYTES_MAX, type CapturedPacket, type CaptureFile, type Keep } from './file.ts';
+import type { FileBytes } from '../file-bytes.ts';
+import { u32At, u32In } from './bytes.ts';
+import { PACKET_BYTES_MAX, type Packets } from './file.ts';
 
 const FILE_HEAD = 24;
 
@@ -20,36 +22,33 @@ const forms: { readonly [magic: number]: Form } = {
   0x34cdb2a1: { little: true, unit: 1000, head: 24 },
 };
 
-export function isPcap(bytes: Uint8Array): boolean {
-  return bytes.length >= 4 && new DataView(bytes.buffer, bytes.byteOffset).getUint32(0) in forms;
-}
+export const isPcap = (file: FileBytes): boolean => file.length >= 4 && u32At(file.subarray(0, 4), 0) in forms;
 
 /** @throws InputError where it is damaged */
-export function readPcap(bytes: Uint8Array, keep: Keep = () => true): CaptureFile {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const { little, unit, head } = forms[view.getUint32(0)]!;
-  if (bytes.length < FILE_HEAD) return { packets: [], names: new Map(), isCutOff: true };
+export function* readPcap(file: FileBytes): Packets {
+  const header = file.subarray(0, FILE_HEAD);
+  const { little, unit, head } = forms[u32At(header, 0)]!;
+  if (file.length < FILE_HEAD) return { names: new Map(), isCutOff: true };
   // The upper bits say how long the checksum of a frame is.
-  const link = view.getUint32(20, little) & 0xffff;
-  const packets: CapturedPacket[] = [];
+  const link = u32In(header, 20, little) & 0xffff;
   let at = FILE_HEAD;
-  for (let number = 1; at + head <= bytes.length; number++) {
-    const [fraction, captured] = [view.getUint32(at + 4, little), view.getUint32(at + 8, little)];
+  for (let number = 1; at + head <= file.length; number++) {
+    const offset = at + head;
+    const record = file.subarray(at, offset);
+    const [fraction, captured] = [u32In(record, 4, little), u32In(record, 8, little)];
     if (captured > PACKET_BYTES_MAX || fraction * unit >= 1e9) {
       throw new InputError('capture.damaged', { packet: number, offset: at });
     }
-    const start = at + head;
-    if (start + captured > bytes.length) break;
-    const packet = {
-      at: BigInt(view.getUint32(at, little)) * 1_000_000_000n + BigInt(fraction * unit),
+    if (offset + captured > file.length) break;
+    yield {
+      at: BigInt(u32In(record, 0, little)) * 1_000_000_000n + BigInt(fraction * unit),
       link,
       place: 0,
-      bytes: bytes.subarray(start, start + captured),
-      length: Math.max(view.getUint32(at + 12, little), captured),
-      offset: at,
+      bytes: file.subarray(offset, offset + captured),
+      length: Math.max(u32In(record, 12, little), captured),
+      offset,
     };
-    if (keep(packet)) packets.push(packet);
-    at = start + captured;
+    at = offset + captured;
   }
-  return { packets, names: new Map(), isCutOff: at < bytes.length };
+  return { names: new Map(), isCutOff: at < file.length };
 }

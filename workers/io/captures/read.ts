@@ -1,156 +1,77 @@
 /** Files of captured packets: what they hold becomes a run. */
-import { Gunzip } from 'fflate';
 import { InputError } from '../text/input-error.ts';
+import type { FileBytes } from '../file-bytes.ts';
 import type { Warning } from '../scenarios/warnings.ts';
-import type { CaptureOptions, PacketsSummary } from '../../core/contract/types.ts';
-import { MILLISECOND } from '../../core/model/time.ts';
+import type { CaptureOptions } from '../../core/contract/types.ts';
+import type { PickedFile } from '../../core/model/attachment.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
-import { joined } from '../../wire/joined.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
+import type { Config } from '../../protocols/messaging/capture/state.ts';
 import { hexOfPacket } from './bytes.ts';
 import { isKnownLink } from './transport/encapsulation.ts';
 import { headerIn } from './exchanges.ts';
-import { CAPTURE_BYTES_MAX, PACKETS_MAX, type CapturedPacket, type CaptureFile, type Keep } from './file.ts';
+import type { Reading } from './file.ts';
+import type { Flow } from './flows.ts';
 import { idOf, introduced, linkOf, nodesOf, receiversOf, withPrograms } from './hosts.ts';
 import { nameOfRequest } from './naming.ts';
-import { isPcap, readPcap } from './pcap.ts';
-import { isPcapng, readPcapng } from './pcapng.ts';
+import type { PacketIndex } from './packet-index.ts';
+import { Report } from './report.ts';
+import { scanOf, type Scan } from './scan.ts';
 import { scenarioOf } from './scenario.ts';
-import { decodeAsOf, selectorOf } from './selection.ts';
-import { noHints, sightingsOf, type Seen, type Sightings } from './sightings.ts';
+import { decodeAsOf } from './selection.ts';
+import { sightingsOf, type Draft, type Sightings } from './sightings.ts';
+import { surveyOf } from './survey.ts';
 
-const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
-
-/** Packed bytes that are unpacked at once: they grow by a factor of 1,032 at most. */
-const PIECE_BYTES = 16_384;
-
-/** As much as can be unpacked: the file may have been cut off. Nothing is unpacked beyond the limit. */
-function unpacked(bytes: Uint8Array): Uint8Array {
-  const pieces: Uint8Array[] = [];
-  let size = 0;
-  const stream = new Gunzip((piece) => {
-    pieces.push(piece);
-    size += piece.length;
-    if (size > CAPTURE_BYTES_MAX) throw new InputError('capture.unpacked', { maximum: CAPTURE_BYTES_MAX });
-  });
-  try {
-    for (let at = 0; at < bytes.length; at += PIECE_BYTES) stream.push(bytes.subarray(at, at + PIECE_BYTES));
-  } catch (error) {
-    // Where it is damaged, what came before is read.
-    if (error instanceof InputError) throw error;
-  }
-  return joined(pieces);
-}
-
-/** How many packets a file has, or a selection of them, their captured bytes, and the time between first and last. */
-class Extent {
-  packets = 0;
-  bytes = 0;
-  #first = 0n;
-  #last = 0n;
-
-  get fits(): boolean {
-    return this.packets <= PACKETS_MAX && this.bytes <= CAPTURE_BYTES_MAX;
-  }
-
-  get seconds(): number {
-    return Math.ceil(Number(this.#last - this.#first) / MILLISECOND) / 1000;
-  }
-
-  add({ at, bytes }: CapturedPacket): void {
-    if (this.packets === 0 || at < this.#first) this.#first = at;
-    if (this.packets === 0 || at > this.#last) this.#last = at;
-    this.packets += 1;
-    this.bytes += bytes.length;
-  }
-}
-
-function fileIn(packed: Uint8Array, keep: Keep): CaptureFile | null {
-  // The parts of a Node buffer are slower to make than those of a plain array.
-  const bytes = isGzip(packed) ? unpacked(packed) : new Uint8Array(packed.buffer, packed.byteOffset, packed.length);
-  return isPcap(bytes) ? readPcap(bytes, keep) : isPcapng(bytes) ? readPcapng(bytes, keep) : null;
-}
-
-/**
- * What is in a capture, without reading any packet; null where the file is none.
- * @throws InputError where it is damaged
- */
-export function summarizeCapture(bytes: Uint8Array): PacketsSummary | null {
-  const all = new Extent();
-  const file = fileIn(bytes, (packet) => {
-    all.add(packet);
-    return false;
-  });
-  return file && { kind: 'packets', packets: all.packets, seconds: all.seconds, fits: all.fits };
-}
-
-/** The packets that are asked for. Nothing is kept of the others, so the file may be far larger than a run. */
-function selectedIn(bytes: Uint8Array, options: CaptureOptions): { file: CaptureFile; all: number } | null {
-  const [isWanted, wanted] = [selectorOf(options), new Extent()];
-  let all = 0;
-  const file = fileIn(bytes, (packet) => {
-    all += 1;
-    if (!isWanted(packet)) return false;
-    wanted.add(packet);
-    return wanted.fits;
-  });
-  if (!wanted.fits) {
-    const { packets, seconds } = wanted;
-    const sizes = { megabytes: Math.ceil(wanted.bytes / 1e6), maximumMegabytes: CAPTURE_BYTES_MAX / 1e6 };
-    throw new InputError('capture.select', { packets, seconds, maximum: PACKETS_MAX, ...sizes });
-  }
-  if (all > 0 && wanted.packets === 0) throw new InputError('capture.none-selected', { all });
-  return file && { file, all };
-}
-
-function reportOf({ packets, isCutOff }: CaptureFile, all: number, { report }: Sightings): readonly Warning[] {
+function warningsOf({ packets: { count }, all, isCutOff, fitsInline }: Scan, report: Report): readonly Warning[] {
   const warnings = [...report.warnings];
-  if (packets.length < all) warnings.push({ key: 'warning.capture-selected', args: { count: packets.length, all } });
+  if (count < all) warnings.push({ key: 'warning.capture-selected', args: { count, all } });
+  if (count < all && !fitsInline) warnings.push({ key: 'warning.capture-saved-whole', args: {} });
   if (isCutOff) warnings.push({ key: 'warning.capture-cut-off', args: {} });
   return [...warnings, { key: 'warning.capture-estimated', args: {} }];
 }
 
-type Draft = { -readonly [Key in keyof Sighting]: Sighting[Key] };
+/** The nodes at the ends of each flow. Flows with the same ends share them. */
+function endsOf(flows: readonly Flow[]): readonly { readonly from: NodeId; readonly to: readonly NodeId[] }[] {
+  const receivers = receiversOf(flows);
+  const known = new Map<string, { readonly from: NodeId; readonly to: readonly NodeId[] }>();
+  return flows.map((flow) => {
+    const to = receivers(flow);
+    const key = `${flow.src} ${to.join(' ')}`;
+    if (!known.has(key)) known.set(key, { from: idOf(flow.src), to: to.map(idOf) });
+    return known.get(key)!;
+  });
+}
 
-/** Packets in the order in which they left. No spreads: they would take a fifth of the time of opening. */
-function packetsOf({ seen, ways }: Sightings): readonly Sighting[] {
-  const receivers = receiversOf(seen);
-  const { lost } = ways;
-  const leaves = seen.map(({ at, header: { src, dst } }) => at - ways.to(src, dst));
-  const order = seen.map((_, at) => at).toSorted((a, b) => leaves[a]! - leaves[b]! || a - b);
-  const first = leaves[order[0]!]!;
+/**
+ * Completes the drafts, in place: copies would double the memory.
+ * @returns their places in the order in which they left, and when the first one left
+ */
+function settle({ drafts, flowNumbers, flows, ways }: Sightings): {
+  readonly order: number[];
+  readonly begin: Nanoseconds;
+} {
+  const [ends, delays] = [endsOf(flows), flows.map(({ src, dst }) => ways.to(src, dst))];
+  const leaves = new Float64Array(drafts.length).map((_, at) => drafts[at]!.time - delays[flowNumbers[at]!]!);
+  const order = drafts.map((_, at) => at).sort((a, b) => leaves[a]! - leaves[b]! || a - b);
+  const begin = leaves[order[0]!]!;
   const numbers = new Int32Array(order.length);
   order.forEach((at, place) => (numbers[at] = place + 1));
-  const ids = new Map<string, string>();
-  const id = (address: string): string => ids.get(address) ?? ids.set(address, idOf(address)).get(address)!;
-  return order.map((at): Sighting => {
-    const one = seen[at]!;
-    const { packet, header, protocol, named, repeats, moves, hints } = one;
-    const sighting: Draft = {
-      time: leaves[at]! - first,
-      from: id(header.src),
-      to: receivers(one).map(id),
-      protocol,
-      name: named.name,
-      length: packet.length,
-      link: packet.link,
-      bytes: hexOfPacket(packet.bytes),
-    };
-    if (named.about !== '') sighting.about = named.about;
-    if (repeats !== null) sighting.repeats = numbers[repeats]!;
-    if (lost.has(at)) sighting.lost = true;
-    if (moves.length > 0) sighting.moves = moves;
-    if (hints !== noHints) sighting.hints = hints;
-    return sighting;
+  drafts.forEach((draft, at) => {
+    ({ from: draft.from, to: draft.to } = ends[flowNumbers[at]!]!);
+    draft.time = leaves[at]! - begin;
+    if (draft.repeats !== undefined) draft.repeats = numbers[draft.repeats]!;
   });
+  for (const at of ways.lost) drafts[at]!.lost = true;
+  return { order, begin };
 }
 
 /**
  * The requests of HTTP as their clients saw them: each answer is later by the way from the place of the capture and
  * back.
  */
-function requestsOf({ seen, ways, exchanges }: Sightings): Config['requests'] {
-  const begin = seen.reduce((least, { at, header: { src, dst } }) => Math.min(least, at - ways.to(src, dst)), Infinity);
+function requestsOf({ ways, exchanges }: Sightings, begin: Nanoseconds): Config['requests'] {
   const requests = exchanges.map(
     ({ client, server, request: { path, headers }, response, sent, connect, first, last }) => {
       const way = ways.to(client, server);
@@ -168,14 +89,14 @@ function requestsOf({ seen, ways, exchanges }: Sightings): Config['requests'] {
   return requests.toSorted((a, b) => a.start - b.start);
 }
 
-function pairsOf(seen: readonly Seen[]): readonly (readonly [string, string])[] {
-  const receivers = receiversOf(seen);
+function pairsOf(flows: readonly Flow[]): readonly (readonly [string, string])[] {
+  const receivers = receiversOf(flows);
   const peers = new Map<string, Set<string>>();
   const pairs: (readonly [string, string])[] = [];
-  for (const one of seen) {
-    const { src } = one.header;
+  for (const flow of flows) {
+    const { src } = flow;
     const own = peers.get(src) ?? peers.set(src, new Set()).get(src)!;
-    for (const to of receivers(one)) {
+    for (const to of receivers(flow)) {
       if (to !== src && !own.has(to) && !peers.get(to)?.has(src)) pairs.push([src, to]);
       own.add(to);
     }
@@ -183,31 +104,81 @@ function pairsOf(seen: readonly Seen[]): readonly (readonly [string, string])[] 
   return pairs;
 }
 
+function withoutPackets(packets: PacketIndex): InputError {
+  for (let index = 0; index < packets.count; index++) {
+    const { link } = packets.at(index);
+    if (!isKnownLink(link)) return new InputError('capture.link', { link });
+  }
+  return new InputError('capture.no-packets');
+}
+
+/** A function of its own, so that the closure keeps nothing else of the reading alive. */
+function readerOf(packets: PacketIndex, indices: Uint32Array): (number: number) => Uint8Array {
+  return (number) => packets.at(indices[number - 1]!).bytes;
+}
+
+/** One pass, as a part of the whole reading. */
+function* part<Result>(pass: Reading<Result>, from: number, to: number): Reading<Result> {
+  for (let next = pass.next(); ; next = pass.next()) {
+    if (next.done === true) return next.value;
+    yield from + (to - from) * next.value;
+  }
+}
+
+/** The fractions of the usual time at which the first passes are done. */
+const [SCANNED, SURVEYED] = [0.1, 0.3];
+
 /**
- * The run that a capture tells; null where the file is none.
+ * The run that a capture tells; null where the file is none. The run of a large capture goes on reading from `bytes`.
+ * @param picked the same file as the page knows it
  * @throws InputError where it is damaged, or larger than can be shown
  */
-export function readCapture(name: string, bytes: Uint8Array, options: CaptureOptions = {}): Scenario | null {
-  const decodeAs = decodeAsOf(options);
-  const selected = selectedIn(bytes, options);
-  if (!selected) return null;
-  const { file, all } = selected;
-  const unknown = file.packets.find(({ link }) => !isKnownLink(link));
-  const sightings = sightingsOf(file.packets, decodeAs);
-  const { ways } = sightings;
-  const seen = withPrograms(sightings.seen);
-  if (seen.length === 0) {
-    throw unknown ? new InputError('capture.link', { link: unknown.link }) : new InputError('capture.no-packets');
-  }
-  const pairs = pairsOf(seen);
+export function* readingCapture(
+  name: string,
+  bytes: FileBytes,
+  options: CaptureOptions = {},
+  picked?: PickedFile,
+): Reading<Scenario | null> {
+  const [decodeAs, report] = [decodeAsOf(options), new Report()];
+  const scan = yield* part(scanOf(bytes, options), 0, SCANNED);
+  if (!scan) return null;
+  const survey = yield* part(surveyOf(scan.packets, report), SCANNED, SURVEYED);
+  if (survey.indices.length === 0) throw withoutPackets(scan.packets);
+  const found = yield* part(sightingsOf(scan.packets, survey, decodeAs, report), SURVEYED, 1);
+  const sightings = { ...found, flows: withPrograms(found.flows) };
+  const { drafts, flows, ways } = sightings;
+  const { order, begin } = settle(sightings);
+  const packets: readonly Draft[] = order.map((at) => drafts[at]!);
+  const bytesOf = readerOf(
+    scan.packets,
+    survey.indices.map((_, place) => survey.indices[order[place]!]!),
+  );
+  if (scan.fitsInline) packets.forEach((packet, at) => (packet.bytes = hexOfPacket(bytesOf(at + 1))));
+  const [title, requests, pairs] = [name.replace(/^.*[/\\]/, ''), requestsOf(sightings, begin), pairsOf(flows)];
+  const attachment = { name: title, size: bytes.length, options, ...(picked && { picked }) };
   // A host may speak only to itself.
-  const addresses = [...new Set([...pairs.flat(), ...seen.map(({ header }) => header.src)])];
+  const addresses = [...new Set([...pairs.flat(), ...flows.map(({ src }) => src)])];
   return scenarioOf({
-    title: name.replace(/^.*[/\\]/, ''),
-    nodes: nodesOf(addresses, new Map([...introduced(seen), ...file.names])),
+    title,
+    nodes: nodesOf(addresses, new Map([...introduced(flows), ...scan.names])),
     links: pairs.map(([a, b]) => linkOf(a, b, ways.to(a, b) + ways.to(b, a))),
-    packets: packetsOf({ ...sightings, seen }),
-    ...(sightings.exchanges.length > 0 && { requests: requestsOf(sightings) }),
-    warnings: reportOf(file, all, sightings),
+    packets,
+    ...(requests.length > 0 && { requests }),
+    ...(!scan.fitsInline && { attachment: new IndexedCapture(attachment, { packets, requests }, bytesOf) }),
+    warnings: warningsOf(scan, report),
   });
+}
+
+/** `readingCapture` without pauses. @param progress is told the fraction that is done */
+export function readCapture(
+  name: string,
+  bytes: FileBytes,
+  options?: CaptureOptions,
+  progress?: (fraction: number) => void,
+): Scenario | null {
+  const reading = readingCapture(name, bytes, options);
+  for (let next = reading.next(); ; next = reading.next()) {
+    if (next.done === true) return next.value;
+    progress?.(next.value);
+  }
 }

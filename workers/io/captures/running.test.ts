@@ -240,12 +240,8 @@ describe('"Decode as"', () => {
   });
 });
 
-describe('of more packets than a run holds', () => {
-  const file = udpCapture(100_001, 0);
-
-  test('the refusal says what to select from', () => {
-    expect(() => read(file)).toThrow(/100001 packets .* in 10 s.*--from/);
-  });
+describe('a selection', () => {
+  const file = udpCapture(101, 0);
 
   test('a range of time and the packets of a filter open', () => {
     const { packets, report } = read(file, {
@@ -254,7 +250,7 @@ describe('of more packets than a run holds', () => {
       filter: 'udp.port == 9999 && frame.number != 15',
     });
     expect(packets).toHaveLength(10);
-    expect(report['selected']).toBe('Of the 100001 packets of the file, 10 were selected.');
+    expect(report['selected']).toBe('Of the 101 packets of the file, 10 were selected.');
   });
 
   test('a filter on messages is refused, not answered with nothing', () => {

@@ -8,6 +8,7 @@ import type { JsonObject } from '../../core/util/json.ts';
 import { SCENARIO_VERSION, type Scenario, type ScenarioText } from '../../core/model/scenario.ts';
 import { DAY, MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
+import type { IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
 
 /** What a file of any kind has seen. */
@@ -20,6 +21,8 @@ export type CapturedRun = {
   readonly packets: readonly Sighting[];
   /** Requests of HTTP, in the order in which they began. */
   readonly requests?: Config['requests'];
+  /** Stands in the scenario in place of the packets and requests. */
+  readonly attachment?: IndexedCapture;
   /** What was understood, left out and estimated. The page and the command line say them whenever the run opens. */
   readonly warnings: readonly Warning[];
 };
@@ -57,10 +60,11 @@ const brokersOf = ({ from, to, moves = [] }: Sighting): readonly NodeId[] =>
 
 /** Who is a broker, who publishes there, and all others; nothing where no packet shows a queue. */
 function partsOf(nodes: readonly NodeId[], packets: readonly Sighting[]): JsonObject {
-  const brokers = new Set(packets.flatMap(brokersOf));
+  const moving = packets.filter(({ moves }) => moves !== undefined);
+  const brokers = new Set(moving.flatMap(brokersOf));
   if (brokers.size === 0) return {};
   const publishers = new Set(
-    packets.flatMap(({ from, moves = [] }) =>
+    moving.flatMap(({ from, moves = [] }) =>
       moves.some(({ does }) => does === 'put') && !brokers.has(from) ? [from] : [],
     ),
   );
@@ -71,12 +75,15 @@ function partsOf(nodes: readonly NodeId[], packets: readonly Sighting[]): JsonOb
   };
 }
 
+/** The public fields of an attachment are JSON; the page's handle of its file passes for an empty object. */
+const asJson = (attachment: object): JsonObject => attachment as JsonObject;
+
 /** Virtual time ends after 104 days. A machine that sets its clock while it captures makes a capture of decades. */
 export const DAYS_MAX = 100;
 
 /** @throws InputError where there are more hosts or days than can be shown */
 export function scenarioOf(story: CapturedRun): Scenario {
-  const { title, nodes, links, packets, requests, warnings } = story;
+  const { title, nodes, links, packets, requests, attachment, warnings } = story;
   if (nodes.length > NODES_MAX || links.length > LINKS_MAX) {
     throw new InputError('capture.hosts', {
       count: nodes.length,
@@ -85,17 +92,13 @@ export function scenarioOf(story: CapturedRun): Scenario {
       maximumLinks: LINKS_MAX,
     });
   }
-  const latencies = new Map<string, Nanoseconds>(
-    links.flatMap(
-      ({ ends: [a, b], directions: [there] }) =>
-        [
-          [`${a} ${b}`, there.latency],
-          [`${b} ${a}`, there.latency],
-        ] as const,
-    ),
-  );
+  const latencies = new Map(nodes.map(({ id }) => [id, new Map<NodeId, Nanoseconds>()]));
+  for (const { ends, directions } of links) {
+    latencies.get(ends[0])?.set(ends[1], directions[0].latency);
+    latencies.get(ends[1])?.set(ends[0], directions[0].latency);
+  }
   const latencyOf = (from: NodeId, to: readonly NodeId[]): Nanoseconds =>
-    to.reduce((most, one) => Math.max(most, latencies.get(`${from} ${one}`) ?? 0), 0);
+    to.reduce((most, one) => Math.max(most, latencies.get(from)?.get(one) ?? 0), 0);
   const received = (requests ?? []).reduce(
     (last, { start, phases }) =>
       Math.max(
@@ -121,8 +124,7 @@ export function scenarioOf(story: CapturedRun): Scenario {
         protocol: 'capture',
         nodes: 'all',
         config: {
-          packets,
-          ...(requests && { requests }),
+          ...(attachment ? { attachment: asJson(attachment) } : { packets, ...(requests && { requests }) }),
           ...(warnings.length > 0 && { warnings }),
           ...partsOf(
             nodes.map(({ id }) => id),

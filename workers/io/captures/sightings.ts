@@ -1,56 +1,43 @@
-/** What the packets of a capture say, who sent them to whom, and when they left. */
+/** The second pass over the packets of a capture: what they say, and who sent them to whom. */
 import { prefixOf, type Hints } from '../../core/model/bytes.ts';
-import { DAY, SECOND, type Nanoseconds } from '../../core/model/time.ts';
-import type { Sender } from '../../wire/wire.ts';
-import { beganBefore, Connections, senderOf, type Place } from './transport/connections.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import type { Sighting } from '../../protocols/messaging/capture/state.ts';
+import { beganBefore, senderOf, type Place } from './transport/connections.ts';
 import type { Message } from './transport/conversation.ts';
-import { Duplicates } from './transport/duplicates.ts';
 import { Exchanges, type Exchange } from './exchanges.ts';
-import type { CapturedPacket } from './file.ts';
+import { PAUSE_PACKETS, type Reading } from './file.ts';
+import { Flows, type Flow } from './flows.ts';
 import { Fragments, type Datagram } from './transport/fragments.ts';
-import { gapsIn } from './transport/gaps.ts';
 import { headerOf, type Header } from './headers.ts';
 import { Ways } from './latencies.ts';
 import type { Named } from './naming.ts';
-import { Queues, type Move } from './queues.ts';
+import type { IndexedPacket, PacketIndex } from './packet-index.ts';
+import { Queues } from './queues.ts';
 import { transportName } from './recognition.ts';
-import { Report } from './report.ts';
-import { DAYS_MAX } from './scenario.ts';
+import type { Report } from './report.ts';
 import { payloadOf, Streams, type Heard } from './streams.ts';
+import type { Survey } from './survey.ts';
 
-/** A packet as one event of a run; addresses stand for nodes. */
-export type Seen = {
-  readonly packet: CapturedPacket;
-  /** When it passed the place of the capture, since the first packet. */
-  readonly at: Nanoseconds;
-  readonly header: Header;
-  /** The machine on which both ends are; null where they are on two. */
-  readonly machine: string | null;
-  readonly sender: Sender;
-  readonly protocol: string;
-  readonly named: Named;
-  /** The place in the list of the packet that it sends again. */
-  readonly repeats: number | null;
-  /** What it does to a broker's queues. */
-  readonly moves: readonly Move[];
-  readonly hints: Hints;
-};
+/**
+ * A packet at the place of the capture. Its time and its nodes are set when all packets are known; until then,
+ * `repeats` is a place in the survey.
+ */
+export type Draft = { -readonly [Key in keyof Sighting]: Sighting[Key] };
 
 export type Sightings = {
-  readonly seen: readonly Seen[];
+  /** In the order of the survey. */
+  readonly drafts: readonly Draft[];
+  /** For each packet, the place of its flow in `flows`. */
+  readonly flowNumbers: Uint32Array;
+  readonly flows: readonly Flow[];
   readonly ways: Ways;
   /** Requests of HTTP, with their times at the place of the capture. */
   readonly exchanges: readonly Exchange[];
-  readonly report: Report;
 };
 
 /** The names of codecs by port. */
 export type DecodeAs = ReadonlyMap<number, string>;
-
-/** A packet of IP. The last fragment of a datagram has the headers and the payload of the whole. */
-type Passed = Datagram & Pick<Seen, 'packet' | 'at' | 'machine'> & { readonly place: Place | null };
-
-const SHORTENED_PAUSE = 60 * SECOND;
 
 /** How an analyser calls a packet in which no message ends. */
 function nameOfSegment({ tcp, fragment, length }: Header): string {
@@ -72,6 +59,10 @@ function together(header: Header, all: readonly Message[]): Named {
   return first.speaker === undefined ? named : { ...named, speaker: first.speaker };
 }
 
+function protocolOf({ length, protocol }: Header, { format, messages }: Heard): string {
+  return format !== null && (length > 0 || messages.length > 0) ? prefixOf(format) : transportName(protocol);
+}
+
 /** Programs on one machine that speak with each other share its address: their ports tell them apart. */
 function apart(header: Header): Header {
   const { src, dst, srcPort, dstPort } = header;
@@ -80,52 +71,10 @@ function apart(header: Header): Header {
   return { ...header, src: end(srcPort), dst: end(dstPort) };
 }
 
-/**
- * The time of each packet since the first. Files that were put together, and clocks that were set, make captures of
- * years, which virtual time cannot hold: their long pauses are shortened.
- */
-function timesOf(ordered: readonly CapturedPacket[], report: Report): readonly Nanoseconds[] {
-  const isTooLong = ordered.length > 0 && ordered.at(-1)!.at - ordered[0]!.at > DAYS_MAX * DAY;
-  let time = 0;
-  return ordered.map(({ at }, index) => {
-    const pause = Number(at - (ordered[index - 1]?.at ?? at));
-    const isShortened = isTooLong && pause > DAY;
-    if (isShortened) report.count('pauses');
-    return (time += isShortened ? SHORTENED_PAUSE : pause);
-  });
-}
-
-/** The packets of IP in the order of their times, each once. */
-function passedIn(packets: readonly CapturedPacket[], report: Report): readonly Passed[] {
-  const ordered = packets.toSorted((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));
-  const [duplicates, fragments, connections] = [new Duplicates(), new Fragments(), new Connections()];
-  const passed: Passed[] = [];
-  const times = timesOf(ordered, report);
-  for (const [index, packet] of ordered.entries()) {
-    const at = times[index]!;
-    const own = headerOf(packet.link, packet.bytes, packet.length);
-    if (!own) report.count('not-ip');
-    else if (duplicates.has({ at, packet, header: own })) report.count('duplicates');
-    else {
-      const captured = payloadOf(packet.bytes, own);
-      if (captured.length < own.length) report.count('truncated');
-      const { header, payload } = fragments.take(own, captured) ?? { header: own, payload: captured };
-      const [machine, place] = [
-        header.src === header.dst ? header.src : null,
-        header.tcp && connections.placeOf(header),
-      ];
-      passed.push({ packet, at, header: apart(header), payload, machine, place });
-    }
-  }
-  report.count('fragments', fragments.incomplete);
-  connections.findServers();
-  return passed;
-}
-
-export const noHints: Hints = {};
+const noHints: Hints = {};
 const senderHints = { client: { sender: 'client' }, server: { sender: 'server' } } as const;
 
-function hintsOf({ header: { srcPort, dstPort }, place }: Passed, missed: number | undefined, as: DecodeAs): Hints {
+function hintsOf({ srcPort, dstPort }: Header, place: Place | null, missed: number | undefined, as: DecodeAs): Hints {
   const format = as.get(dstPort) ?? as.get(srcPort);
   if (format === undefined) return missed === undefined ? noHints : { missed };
   const isGuess = place !== null && beganBefore(place.connection);
@@ -136,44 +85,108 @@ function hintsOf({ header: { srcPort, dstPort }, place }: Passed, missed: number
   };
 }
 
-type Draft = { -readonly [Key in keyof Seen]: Seen[Key] };
-
 const unheard: Heard = { messages: [], format: null, sender: 'client', position: 0 };
+const nobody: readonly NodeId[] = [];
 
 /** Which end of a connection is its client may show only in a later packet. */
-function settleSender(one: Draft, place: Place | null): void {
+function settleSender(draft: Draft, place: Place | null): void {
   if (!place || !beganBefore(place.connection)) return;
-  one.sender = senderOf(place);
-  one.hints = one.hints === noHints ? senderHints[one.sender] : { ...one.hints, sender: one.sender };
+  const sender = senderOf(place);
+  draft.hints = draft.hints ? { ...draft.hints, sender } : senderHints[sender];
 }
 
-export function sightingsOf(packets: readonly CapturedPacket[], decodeAs: DecodeAs = new Map()): Sightings {
-  const report = new Report();
-  const passed = passedIn(packets, report);
-  const gaps = gapsIn(passed);
-  const [streams, ways, queues, exchanges] = [new Streams('brief'), new Ways(), new Queues(), new Exchanges()];
-  const seen: Draft[] = [];
-  for (const [index, one] of passed.entries()) {
-    const { packet, at, header, payload, machine, place } = one;
-    const hints = hintsOf(one, gaps.get(index), decodeAs);
-    const heard = place
-      ? streams.takeSegment(place, header, payload, hints)
-      : header.fragment
-        ? unheard
-        : streams.take(header, payload, hints);
-    const { messages, format, sender } = heard;
-    report.take(header, place, heard, hints);
-    exchanges.take({ messages, format, sender, time: at, from: header.src, to: header.dst, header });
-    const repeats = ways.take(index, at, header, place);
-    const isData = header.length > 0 || messages.length > 0;
-    const protocol = format !== null && isData ? prefixOf(format) : transportName(header.protocol);
-    // What was heard before says nothing new: it is called as it was then.
-    const before = repeats !== null && messages.length === 0 && isData ? seen[repeats] : undefined;
-    const named = before?.named ?? together(header, messages);
-    const moves = queues.take(header, heard);
-    seen.push({ packet, at, header, machine, sender, protocol, named, repeats, moves, hints });
+/** Reads the packets of a survey, in its order. */
+class Reader {
+  readonly drafts: Draft[] = [];
+  readonly flowNumbers: Uint32Array;
+  readonly flows = new Flows();
+  readonly ways = new Ways();
+  readonly exchanges = new Exchanges('brief');
+  readonly #streams = new Streams('brief');
+  readonly #fragments = new Fragments();
+  readonly #queues = new Queues();
+  readonly #texts = new Map<string, string>();
+  readonly #survey: Survey;
+  readonly #decodeAs: DecodeAs;
+  readonly #report: Report;
+
+  constructor(survey: Survey, decodeAs: DecodeAs, report: Report) {
+    this.flowNumbers = new Uint32Array(survey.indices.length);
+    this.#survey = survey;
+    this.#decodeAs = decodeAs;
+    this.#report = report;
   }
-  report.count('incomplete', streams.unfinished);
-  seen.forEach((one, index) => settleSender(one, passed[index]!.place));
-  return { seen, ways, exchanges: exchanges.all, report };
+
+  take(packet: IndexedPacket): void {
+    const index = this.drafts.length;
+    const [time, place] = [this.#survey.times[index]!, this.#survey.places[index] ?? null];
+    const { header: addressed, payload } = this.#datagramIn(packet);
+    const header = apart(addressed);
+    const hints = hintsOf(header, place, this.#survey.gaps.get(index), this.#decodeAs);
+    const heard = this.#hear(header, payload, place, hints);
+    const { messages, format, sender } = heard;
+    this.#report.take(header, place, heard, hints);
+    this.exchanges.take({ messages, format, sender, time, from: header.src, to: header.dst, header });
+    const repeats = this.ways.take(index, time, header, place);
+    const named = this.#nameOf(header, messages, repeats);
+    const machine = addressed.src === addressed.dst ? addressed.src : null;
+    this.flowNumbers[index] = this.flows.take(header, place ?? { seenAt: packet.place, sender }, machine, named);
+    const draft = this.#draftOf(time, packet, protocolOf(header, heard), named);
+    const moves = this.#queues.take(header, heard);
+    if (repeats !== null) draft.repeats = repeats;
+    if (moves.length > 0) draft.moves = moves;
+    if (hints !== noHints) draft.hints = hints;
+    this.drafts.push(draft);
+    if (place && this.#survey.lastPackets[place.connection.number] === index) this.#close(place);
+  }
+
+  /** The last fragment of a datagram has the headers and the payload of the whole. */
+  #datagramIn({ link, bytes, length }: IndexedPacket): Datagram {
+    const header = headerOf(link, bytes, length)!;
+    const payload = payloadOf(bytes, header);
+    return this.#fragments.take(header, payload) ?? { header, payload };
+  }
+
+  #hear(header: Header, payload: Uint8Array, place: Place | null, hints: Hints): Heard {
+    if (place) return this.#streams.takeSegment(place, header, payload, hints);
+    return header.fragment ? unheard : this.#streams.take(header, payload, hints);
+  }
+
+  /** What was heard before says nothing new: it is called as it was then. */
+  #nameOf(header: Header, messages: readonly Message[], repeats: number | null): Named {
+    const before = repeats !== null && messages.length === 0 && header.length > 0 ? this.drafts[repeats] : undefined;
+    return before ? { name: before.name, about: before.about ?? '' } : together(header, messages);
+  }
+
+  #draftOf(time: Nanoseconds, { length, link }: IndexedPacket, spoken: string, named: Named): Draft {
+    const [protocol, name] = [this.#interned(spoken), this.#interned(named.name)];
+    // Two literals: a key that is added later takes more memory.
+    return named.about === ''
+      ? { time, from: '', to: nobody, protocol, name, length, link }
+      : { time, from: '', to: nobody, protocol, name, length, link, about: this.#interned(named.about) };
+  }
+
+  /** One string for equal texts: most packets say what others have said. */
+  #interned(text: string): string {
+    const known = this.#texts.get(text);
+    if (known === undefined) this.#texts.set(text, text);
+    return known ?? text;
+  }
+
+  #close({ connection }: Place): void {
+    this.#report.count('incomplete', this.#streams.close(connection));
+    this.ways.close(connection);
+  }
+}
+
+export function* sightingsOf(packets: PacketIndex, survey: Survey, as: DecodeAs, report: Report): Reading<Sightings> {
+  const { indices, places } = survey;
+  const reader = new Reader(survey, as, report);
+  for (let index = 0; index < indices.length; index++) {
+    if (index % PAUSE_PACKETS === 0) yield index / indices.length;
+    reader.take(packets.at(indices[index]!));
+  }
+  const { drafts, flowNumbers, flows, ways, exchanges } = reader;
+  drafts.forEach((draft, index) => settleSender(draft, places[index] ?? null));
+  return { drafts, flowNumbers, flows: flows.all, ways, exchanges: exchanges.all };
 }

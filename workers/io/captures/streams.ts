@@ -4,7 +4,7 @@ import { decodeBeginning } from '../../wire/codec.ts';
 import { codecs } from '../../wire/codecs.ts';
 import { valuesOf } from '../../wire/field.ts';
 import type { Sender } from '../../wire/wire.ts';
-import { Connections, senderOf, setSender, type Place } from './transport/connections.ts';
+import { Connections, senderOf, setSender, type Connection, type Place } from './transport/connections.ts';
 import { Conversation, type Message } from './transport/conversation.ts';
 import { Fragments } from './transport/fragments.ts';
 import { ALONE, type Header } from './headers.ts';
@@ -30,7 +30,7 @@ type Stream = { readonly conversation: Conversation; readonly directions: readon
 export class Streams {
   readonly #connections = new Connections();
   readonly #fragments = new Fragments();
-  readonly #streams: Stream[] = [];
+  readonly #streams = new Map<number, Stream>();
   readonly #isBrief: boolean;
 
   /** @param detail `brief` leaves out the bodies of messages, which their names do not need */
@@ -38,9 +38,11 @@ export class Streams {
     this.#isBrief = detail === 'brief';
   }
 
-  /** The number of messages that have begun and not ended. */
-  get unfinished(): number {
-    return this.#streams.flatMap(({ conversation }) => conversation.splitters).filter((one) => one.isWaiting).length;
+  /** Forgets a connection after its last segment. @returns the number of its messages that have begun and not ended */
+  close({ number }: Connection): number {
+    const splitters = this.#streams.get(number)?.conversation.splitters ?? [];
+    this.#streams.delete(number);
+    return splitters.filter((one) => one.isWaiting).length;
   }
 
   /** @param payload what was captured behind the headers */
@@ -62,7 +64,7 @@ export class Streams {
 
   /** `take`, for a caller that has found the connections itself. */
   takeSegment(place: Place, header: Header, payload: Uint8Array, hints: Hints): Heard {
-    const { conversation, directions } = (this.#streams[place.connection.number] ??= this.#open(place, hints));
+    const { conversation, directions } = this.#streams.get(place.connection.number) ?? this.#open(place, hints);
     const { side } = place;
     const splitter = conversation.splitters[side];
     const { seq, flags } = header.tcp!;
@@ -87,7 +89,9 @@ export class Streams {
     if (sender) setSender(place, sender);
     const conversation = new Conversation(place.connection, this.#isBrief);
     if (format !== undefined) conversation.decodeAs(format === 'dns' ? 'dns-tcp' : format);
-    return { conversation, directions: [new Reassembly(), new Reassembly()] };
+    const stream: Stream = { conversation, directions: [new Reassembly(), new Reassembly()] };
+    this.#streams.set(place.connection.number, stream);
+    return stream;
   }
 }
 

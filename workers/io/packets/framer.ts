@@ -20,7 +20,6 @@ import { NODES_MAX } from '../graphs/graph.ts';
 import type { Source } from '../captures/transport/conversation.ts';
 import { payloadOf, Streams, type Heard } from '../captures/streams.ts';
 import { joined } from '../../wire/joined.ts';
-import { bytesOfHex } from '../../wire/kinds/hex.ts';
 import type { Sender } from '../../wire/wire.ts';
 import { WireError } from '../../wire/wire-error.ts';
 import { Addresses, groupMac } from './addresses.ts';
@@ -42,7 +41,7 @@ export type Payload = {
   readonly begun?: Uint8Array;
 };
 
-function payloadIn({ format, sender, messages, position }: Heard): Payload {
+export function payloadIn({ format, sender, messages, position }: Heard): Payload {
   const sources = messages.flatMap(({ source }) => source ?? []);
   return { format, sender, conversation: null, read: { sources, position } };
 }
@@ -243,10 +242,9 @@ export class Framer {
     // What a log tells has no bytes to be saved, but it is listed.
     const found =
       kept.packetOf(message, this.#configs.get(process!) ?? {}) ??
-      (this.#reads ? { link: MESSAGE_LINK, bytes: '', length: 0 } : null);
-    const bytes = found && (bytesOfHex(found.bytes) ?? new Uint8Array());
-    if (!found || !bytes || flight === null) return [];
-    const { link: captured, length, bytes: _digits, ...hints } = found;
+      (this.#reads ? { link: MESSAGE_LINK, bytes: new Uint8Array(), length: 0 } : null);
+    if (!found || flight === null) return [];
+    const { link: captured, length, bytes, ...hints } = found;
     const header = headerOf(captured, bytes, length);
     const payload: Payload = header
       ? payloadIn(this.#streams.take(header, payloadOf(bytes, header), hints))

@@ -42,7 +42,11 @@ export function saidIn({
   return [{ process, message }, ...carried];
 }
 
-export function layersIn({ bytes, payload, captured }: Frame): readonly Layer[] {
+export function layersIn({
+  bytes,
+  payload,
+  captured,
+}: Pick<Frame, 'bytes' | 'payload' | 'captured'>): readonly Layer[] {
   const { layers, start, end } = headerLayers(bytes, captured);
   return [...layers, ...payloadLayers(bytes, start, end, payload)];
 }

@@ -26,6 +26,9 @@ import {
   valuesUnder,
   type Seen,
 } from './lookup.ts';
+import { unlistedPacket } from './unlisted.ts';
+import { attachmentOf } from '../../core/model/attachment.ts';
+import { IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
 import { ETHERNET } from './pcapng.ts';
 
 /** Packets that are kept, and events between two pauses. */
@@ -156,6 +159,7 @@ export class TrafficReader {
       })),
       events: Int32Array.from(found, (at) => this.#frames[at]!.event),
       all: this.#frames.length,
+      ...(this.#frames.length >= PACKETS_MAX && this.#kernel.world.event < end && { isCut: true }),
       packets: filter ? [...new Set(found.map((at) => this.#frames[at]!.packet))] : null,
       forms: [
         'pcapng',
@@ -192,7 +196,7 @@ export class TrafficReader {
     yield* this.#follow(end);
     const at = this.#frames.findIndex((frame) => frame.packet === packet && frame.message !== null);
     const frame = this.#frames[at];
-    if (!frame) return null;
+    if (!frame) return yield* this.#unlisted(packet);
     const between = (one: Frame): boolean =>
       (one.from === frame.from && one.to === frame.to) || (one.from === frame.to && one.to === frame.from);
     const conversation = this.#frames.flatMap((one, index) =>
@@ -204,10 +208,20 @@ export class TrafficReader {
     return {
       number: (done?.place ?? at) + 1,
       bytes: shown.bytes,
-      layers: layersIn(shown).map((layer) => ({ ...layer, spelling: spellingOf(layer.name) })),
+      layers: spelledLayers(shown),
       conversation,
     };
   }
+
+  *#unlisted(packet: PacketId): Steps<PacketDetail | null> {
+    const capture = attachmentOf(this.#kernel.setup.scenario);
+    const found = capture instanceof IndexedCapture ? yield* unlistedPacket(capture, packet) : null;
+    return found && { number: found.number, bytes: found.bytes, layers: spelledLayers(found), conversation: [] };
+  }
+}
+
+function spelledLayers(frame: Parameters<typeof layersIn>[0]): PacketDetail['layers'] {
+  return layersIn(frame).map((layer) => ({ ...layer, spelling: spellingOf(layer.name) }));
 }
 
 function rowOf(

@@ -5,8 +5,10 @@
  * What comes back from a link is as untrusted as a file.
  */
 import type { Recording } from '../../core/contract/types.ts';
+import { attachmentOf } from '../../core/model/attachment.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { joined } from '../../wire/joined.ts';
+import { withAttachments } from './attached.ts';
 import { canonicalText } from '../text/canonical.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { parseJson } from '../text/json-text.ts';
@@ -23,6 +25,7 @@ export const UNPACKED_MAX = 4_000_000;
 /** @returns null where it would be too long */
 export async function writeLink(recording: Recording, catalog: Catalog): Promise<string | null> {
   const { scenario, beside } = recording;
+  if (attachmentOf(scenario)) return null;
   const builtin = await catalog.scenario(scenario.id);
   const revision = scenario.revision ?? builtin?.revision;
   const base = builtin && revision !== undefined ? await definitionAt(builtin, revision) : null;
@@ -56,7 +59,8 @@ export async function readLink(link: string, catalog: Catalog): Promise<Recordin
   const code = /#\/[^?#]*\?(?:.*&)?r=([^&#]*)$/.exec(link.trim())?.[1];
   if (code === undefined || code === '') throw new InputError('link.none');
   const document = parseJson(new TextDecoder().decode(await unpacked(fromText(code))));
-  return loadRecording(await completed(document, catalog), catalog);
+  // No link holds an attachment.
+  return withAttachments(await loadRecording(await completed(document, catalog), catalog), async () => null);
 }
 
 /** The link's document as a recording: each scenario whole, where the link holds only differences. */

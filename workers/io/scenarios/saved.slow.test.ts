@@ -1,12 +1,17 @@
 // Whatever can be saved can be opened, up to the limits of every format; beyond them, saving says why not.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { CAPTURE_BYTES_MAX, PACKETS_MAX } from '../captures/file.ts';
+import { INLINE_BYTES_MAX, INLINE_PACKETS_MAX } from '../captures/file.ts';
 import { captured, udpCapture } from '../captures/testing/files.ts';
 import type { Answer, RecordedBranch, Recording } from '../../core/contract/types.ts';
 import { canonicalText } from '../text/canonical.ts';
-import { BRANCHES_MAX, EVENTS_MAX, HORIZONS_MAX } from '../../core/model/recording-limits.ts';
-import { COMMENT_LENGTH_MAX, RECORDING_VERSION } from '../../core/model/recording.ts';
+import {
+  BRANCHES_MAX,
+  COMMENT_LENGTH_MAX,
+  EVENTS_MAX,
+  HORIZONS_MAX,
+  RECORDING_VERSION,
+} from '../../core/model/recording.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { builtinScenarios, catalog, registry } from '../../protocols/registry.ts';
 import { createSimulator } from '../../service/simulator.ts';
@@ -68,12 +73,12 @@ function valueOf<Value>(answer: Answer<Value>): Value {
 }
 
 describe('what is saved opens again', () => {
-  test('the largest capture, beside itself', () => {
-    const file = udpCapture(PACKETS_MAX, CAPTURE_BYTES_MAX / PACKETS_MAX - 45);
-    expect(file.length).toBeGreaterThan(0.99 * CAPTURE_BYTES_MAX);
+  test('the largest capture in JSON, beside itself', () => {
+    const file = udpCapture(INLINE_PACKETS_MAX, INLINE_BYTES_MAX / INLINE_PACKETS_MAX - 45);
+    expect(file.length).toBeGreaterThan(0.99 * INLINE_BYTES_MAX);
     const one = recordingOf(openScenario('largest.pcap', file, registry));
     // Saving has read the file back.
-    expect(savedFile({ ...one, beside: one }, registry).length).toBeGreaterThan(3 * CAPTURE_BYTES_MAX);
+    expect(savedFile({ ...one, beside: one }, registry).length).toBeGreaterThan(3 * INLINE_BYTES_MAX);
   });
 
   test('a capture of 16 MB, also as earlier versions indented it', () => {

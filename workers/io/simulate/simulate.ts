@@ -50,13 +50,17 @@ function leftOutOf(hosts: readonly NodeSpec[], { calls }: Traffic, setting: Sett
   return names.length > LEFT_OUT_MAX ? [...names.slice(0, LEFT_OUT_MAX), `… +${names.length - LEFT_OUT_MAX}`] : names;
 }
 
-function textsOf({ id, text: { en, zh } }: Scenario): JsonObject {
+function textsOf({ id, text: { en, zh } }: Scenario, { sampled }: Traffic): JsonObject {
+  const from =
+    sampled === undefined
+      ? { en: 'it', zh: '记录' }
+      : { en: `its first ${sampled} packets`, zh: `记录的前 ${sampled} 个数据包` };
   return {
     id: `${id.slice(0, 80)}-simulated`,
     title: { en: `${en.title}, simulated`, zh: `${zh.title}（模拟）` },
     watch: {
-      en: 'Each host has the role that the recording shows. Rates, sizes and times are estimated from it.',
-      zh: '每台主机的角色与记录中相同，速率、大小和耗时都根据记录估算。',
+      en: `Each host has the role that the recording shows. Rates, sizes and times are estimated from ${from.en}.`,
+      zh: `每台主机的角色与记录中相同，速率、大小和耗时都根据${from.zh}估算。`,
     },
     try: {
       en: 'Cut a link or crash a host, and see what would have happened.',
@@ -71,7 +75,7 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
   const traffic = trafficIn(capture);
   const setting = brokerSetting(traffic, hosts, registry) ?? systemSetting(traffic, partNames(hosts));
   if (!setting) throw new InputError('capture.no-setting');
-  const document = { ...textsOf(capture), ...setting.document };
+  const document = { ...textsOf(capture, traffic), ...setting.document };
   const leftOut = leftOutOf(hosts, traffic, setting);
   const recorded = {
     compared: compared(setting, expandShort(document, registry).scenario, registry),

@@ -2,7 +2,10 @@
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import type { Config } from '../../protocols/messaging/capture/state.ts';
+import { IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
+import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
+import { hexOfPacket } from '../captures/bytes.ts';
+import { INLINE_BYTES_MAX, INLINE_PACKETS_MAX } from '../captures/file.ts';
 import { callsIn, listedCalls, type Call } from './calls.ts';
 import { grouped, segmentsIn, type LatencyOf, type Message } from './messages.ts';
 import { isBrokers, transfersIn } from './transfers.ts';
@@ -13,6 +16,8 @@ export type Traffic = {
   /** Those of brokers and their clients. */
   readonly messages: readonly Message[];
   readonly latencyOf: LatencyOf;
+  /** Only so many of the first packets were looked at. */
+  readonly sampled?: number;
 };
 
 /** DNS, DHCP, NTP, NetBIOS, SSDP, mDNS and LLMNR: every host speaks them beside its work. */
@@ -28,13 +33,27 @@ function latenciesOf({ topology }: Scenario): LatencyOf {
 
 const byTime = (calls: readonly Call[]): readonly Call[] => calls.toSorted((a, b) => a.time - b.time);
 
+/** As many of the first packets of a large capture as a small one has, with their bytes: all their fields are decoded. */
+function firstPackets(attachment: IndexedCapture): readonly Sighting[] {
+  const first: Sighting[] = [];
+  let size = 0;
+  for (const packet of attachment.contents.packets.slice(0, INLINE_PACKETS_MAX)) {
+    const bytes = attachment.bytesOf(first.length + 1);
+    size += bytes.length;
+    if (size > INLINE_BYTES_MAX) break;
+    first.push({ ...packet, bytes: hexOfPacket(bytes) });
+  }
+  return first;
+}
+
 export function trafficIn(capture: Scenario): Traffic {
   const latencyOf = latenciesOf(capture);
   // Judged when the scenario was read.
   const config = (capture.processes.find(({ protocol }) => protocol === 'capture')?.config ?? {}) as Partial<Config>;
   const listed = listedCalls(config.requests ?? []);
   if (listed.length > 0) return { calls: byTime(listed), messages: [], latencyOf };
-  const segments = segmentsIn(config.packets ?? []);
+  const sample = config.attachment instanceof IndexedCapture ? firstPackets(config.attachment) : undefined;
+  const segments = segmentsIn(sample ?? config.packets ?? []);
   const ofBrokers = segments.filter(({ format }) => isBrokers(format));
   const messages = ofBrokers.flatMap((segment) => segment.messages);
   const transfers = transfersIn(messages, latencyOf);
@@ -44,7 +63,8 @@ export function trafficIn(capture: Scenario): Traffic {
   const others = segments.filter(({ from, to }) => !brokers.has(from) && !brokers.has(to));
   const work = others.filter(({ port }) => !BACKGROUND_PORTS.includes(port));
   const calls = callsIn(work.length > 0 || transfers.length > 0 ? work : others, latencyOf);
-  return { calls: byTime([...calls, ...transfers]).filter(({ from, to }) => from !== to), messages, latencyOf };
+  const between = byTime([...calls, ...transfers]).filter(({ from, to }) => from !== to);
+  return { calls: between, messages, latencyOf, ...(sample && { sampled: sample.length }) };
 }
 
 /** The calls of one program to one server, or all that it publishes or consumes. */

@@ -214,6 +214,10 @@ const plain = {
   'warning.capture-estimated': 'Delays and losses are estimated from the answers.',
   'capture.select':
     'There are {packets} packets ({megabytes} MB) in {seconds} s, and a run holds at most {maximum} ({maximumMegabytes} MB). Select a range of time or a filter: on the command line --from, --to or --filter.',
+  'capture.not-attached': 'The capture {name} ({bytes} bytes) of this run is missing or cut off.',
+  'capture.stopped': 'Reading was stopped.',
+  'file.changed': 'The file has changed. Open it again.',
+  'warning.capture-saved-whole': 'Saved, this run holds the whole file, with the packets that were not selected.',
   'capture.none-selected': 'None of the {all} packets of the capture is in this range of time and matches the filter.',
   'capture.decode-as':
     '“Decode as” is {found}; PORT=PROTOCOL is expected, such as 29092=kafka, with one of {protocols}.',

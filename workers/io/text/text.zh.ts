@@ -187,6 +187,10 @@ const plain: Plain = {
   'warning.capture-estimated': '时延和丢包是根据应答估算的。',
   'capture.select':
     '{seconds} s 内共有 {packets} 个数据包（{megabytes} MB），而一次运行最多容纳 {maximum} 个（{maximumMegabytes} MB）。请选择时间范围或填写过滤条件；命令行中用 --from、--to 或 --filter。',
+  'capture.not-attached': '这次运行的抓包文件 {name}（{bytes} 字节）缺失或不完整。',
+  'capture.stopped': '已停止读取抓包文件。',
+  'file.changed': '文件已经变了，请重新打开。',
+  'warning.capture-saved-whole': '保存这次运行时会带上整个文件，包括没有选中的数据包。',
   'capture.none-selected': '抓包文件的 {all} 个数据包里，没有一个既在这个时间范围内又符合过滤条件。',
   'capture.decode-as': '“解码为”填的是 {found}；应写成“端口=协议”，如 29092=kafka，协议可以是 {protocols}。',
   'capture.filter-field': '选取数据包时还没有解析消息，所以过滤条件不能用 {name}；可以用 {names}。',

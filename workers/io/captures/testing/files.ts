@@ -15,7 +15,7 @@ export function captured(scenario: Scenario, events: number, form: CaptureForm =
   );
 }
 
-export const packetsIn = (file: Uint8Array): readonly CapturedPacket[] => readPcapng(file).packets;
+export const packetsIn = (file: Uint8Array): readonly CapturedPacket[] => [...readPcapng(file)];
 
 /**
  * The classic format: numbers with their lowest byte first or last, and fractions of a second of so many nanoseconds.

@@ -3,10 +3,10 @@
  * mirrored two of its ports.
  */
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import type { CapturedPacket } from '../file.ts';
 import type { Header } from '../headers.ts';
+import type { IndexedPacket } from '../packet-index.ts';
 
-type Sighted = { readonly at: Nanoseconds; readonly packet: CapturedPacket; readonly header: Header };
+export type Sighted = { readonly at: Nanoseconds; readonly packet: IndexedPacket; readonly header: Header };
 
 const ELSEWHERE_WITHIN = 10 * SECOND;
 const MIRRORED_WITHIN = MILLISECOND;
@@ -60,13 +60,19 @@ function isDuplicate(before: Sighted, now: Sighted): boolean {
 }
 
 export class Duplicates {
-  readonly #first = new Map<number, Sighted>();
+  /** The numbers of packets, by their hashes. */
+  readonly #first = new Map<number, number>();
+  readonly #readAgain: (number: number) => Sighted;
 
-  has(now: Sighted): boolean {
+  constructor(readAgain: (number: number) => Sighted) {
+    this.#readAgain = readAgain;
+  }
+
+  has(number: number, now: Sighted): boolean {
     const hash = hashOf(now);
     const before = this.#first.get(hash);
-    if (before && isDuplicate(before, now)) return true;
-    this.#first.set(hash, now);
+    if (before !== undefined && isDuplicate(this.#readAgain(before), now)) return true;
+    this.#first.set(hash, number);
     return false;
   }
 }

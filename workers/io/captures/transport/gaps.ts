@@ -3,32 +3,42 @@ import type { Place } from './connections.ts';
 import type { Header } from '../headers.ts';
 import { ahead } from './sequence.ts';
 
-/** `offset` counts from the first segment of its direction, and does not wrap around. */
-type Segment = { readonly index: number; readonly seq: number; readonly offset: number; readonly size: number };
+/** Segments that follow each other, called by the packet of the first. Offsets do not wrap around. */
+type Range = { readonly index: number; readonly start: number; end: number };
 
-/** @returns by the index of a packet, the number of such bytes right before its segment */
-export function gapsIn(
-  packets: readonly { readonly header: Header; readonly place: Place | null }[],
-): ReadonlyMap<number, number> {
-  const directions = new Map<Place, Segment[]>();
-  packets.forEach(({ header: { tcp, length }, place }, index) => {
+/** `seq` and `offset` are those of the last segment; offsets count from the first one. */
+type Direction = { seq: number; offset: number; readonly ranges: Range[] };
+
+export class Gaps {
+  readonly #directions = new Map<Place, Direction>();
+
+  take(index: number, { tcp, length }: Header, place: Place): void {
     // The sequence number of a reset may be anything.
-    if (!tcp || !place || tcp.flags.reset) return;
-    const segments = directions.get(place) ?? [];
-    const last = segments.at(-1);
+    if (!tcp || tcp.flags.reset) return;
     const size = length + Number(tcp.flags.syn) + Number(tcp.flags.fin);
-    if (!last) {
+    const direction = this.#directions.get(place);
+    if (!direction) {
       // A keep-alive probe is one byte behind.
-      if (size > 0) directions.set(place, [{ index, seq: tcp.seq, offset: 0, size }]);
-    } else segments.push({ index, seq: tcp.seq, offset: last.offset + ahead(tcp.seq, last.seq), size });
-  });
-  const gaps = new Map<number, number>();
-  for (const segments of directions.values()) {
-    let covered = 0;
-    for (const { index, offset, size } of segments.sort((a, b) => a.offset - b.offset)) {
-      if (offset > covered) gaps.set(index, offset - covered);
-      covered = Math.max(covered, offset + size);
+      if (size > 0) this.#directions.set(place, { seq: tcp.seq, offset: 0, ranges: [{ index, start: 0, end: size }] });
+      return;
     }
+    const start = (direction.offset += ahead(tcp.seq, direction.seq));
+    direction.seq = tcp.seq;
+    const last = direction.ranges.at(-1)!;
+    if (start >= last.start && start <= last.end) last.end = Math.max(last.end, start + size);
+    else direction.ranges.push({ index, start, end: start + size });
   }
-  return gaps;
+
+  /** @returns by the index of a packet, the number of missing bytes right before its segment */
+  found(): ReadonlyMap<number, number> {
+    const gaps = new Map<number, number>();
+    for (const { ranges } of this.#directions.values()) {
+      let covered = 0;
+      for (const { index, start, end } of ranges.sort((a, b) => a.start - b.start)) {
+        if (start > covered) gaps.set(index, start - covered);
+        covered = Math.max(covered, end);
+      }
+    }
+    return gaps;
+  }
 }

@@ -1,11 +1,13 @@
 import type { CapturedBytes } from '../../../core/model/bytes.ts';
+import { bytesOfPacket, contentsOf } from './contents.ts';
 import type { Config, Recorded } from './state.ts';
 
-/** Captured packets stand in their list with their bytes. */
 export const captureBytes: CapturedBytes<Recorded, Config> = {
   captured: true,
-  packetOf({ number }, { packets }) {
-    const { link, bytes, length = 0, hints } = packets[number - 1] ?? {};
-    return link === undefined || bytes === undefined ? null : { link, bytes, length, ...hints };
+  packetOf({ number }, config) {
+    const { link, length = 0, hints } = contentsOf(config).packets[number - 1] ?? {};
+    if (link === undefined) return null;
+    const bytes = bytesOfPacket(config, number);
+    return bytes && { link, bytes, length, ...hints };
   },
 };

@@ -1,6 +1,7 @@
 import type { Protocol, Self } from '../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { contentsOf, nextFrom } from './contents.ts';
 import { after, queuesOf } from './queues.ts';
 import type { Config, Count, Recorded, Sighting, State } from './state.ts';
 
@@ -9,16 +10,14 @@ type Node = Self<Config, Recorded, 'next'>;
 const none: Count = { packets: 0, bytes: 0 };
 const more = ({ packets, bytes }: Count, length: number): Count => ({ packets: packets + 1, bytes: bytes + length });
 const milliseconds = (time: Nanoseconds): number => Math.round((time / MILLISECOND) * 1000) / 1000;
+const packetAt = (config: Config, number: number): Sighting | undefined => contentsOf(config).packets[number - 1];
 
 /** Looks for the node's next packet behind this one, and waits until it is time for it. */
 function waitBehind(self: Node, number: number): number | null {
-  const { packets } = self.config;
-  for (let at = number; at < packets.length; at++) {
-    if (packets[at]!.from !== self.id) continue;
-    self.setTimer('next', Math.max(0, packets[at]!.time - self.monotonic));
-    return at + 1;
-  }
-  return null;
+  const { packets } = contentsOf(self.config);
+  const next = nextFrom(packets, self.id, number);
+  if (next !== null) self.setTimer('next', Math.max(0, packets[next - 1]!.time - self.monotonic));
+  return next;
 }
 
 function noteSent(
@@ -33,7 +32,7 @@ function noteSent(
       ...((to.length > 1 || about !== '') && { form: to.length > 1 ? 'group' : 'about' }),
     });
   }
-  const first = self.config.packets[repeats - 1];
+  const first = packetAt(self.config, repeats);
   self.note('capture.again', {
     ...args,
     first: repeats,
@@ -56,7 +55,7 @@ export const capture: Protocol<Config, State, Recorded, 'next', never> = {
   header: 0,
   settling: () => 0,
   size: ({ length }) => length,
-  shouldDrop: ({ number }, { packets }) => packets[number - 1]?.lost === true,
+  shouldDrop: ({ number }, config) => packetAt(config, number)?.lost === true,
   start: (self, config) => ({
     part: partOf(config, self.id),
     queues: queuesOf(config, self.id),
@@ -67,7 +66,7 @@ export const capture: Protocol<Config, State, Recorded, 'next', never> = {
   }),
   expire(self, state) {
     const { next: number, sent } = state;
-    const packet = number === null ? undefined : self.config.packets[number - 1];
+    const packet = number === null ? undefined : packetAt(self.config, number);
     if (number === null || !packet) return state;
     const { name: kind, about = '', protocol, length, repeats } = packet;
     const message: Recorded = { kind, about, protocol, length, number, ...(repeats !== undefined && { repeats }) };
@@ -90,7 +89,7 @@ export const capture: Protocol<Config, State, Recorded, 'next', never> = {
       bytes: length,
       ...(about !== '' && { form: 'about' }),
     });
-    const packet = self.config.packets[number - 1];
+    const packet = packetAt(self.config, number);
     return {
       ...state,
       ...(packet && { queues: after(state.queues, packet, false) }),

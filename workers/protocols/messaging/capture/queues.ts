@@ -1,6 +1,7 @@
 /** The queues of a broker, as far as the packets that it sends and gets show them. */
 import { emptyTable, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { contentsOf } from './contents.ts';
 import type { Config, Queue, Sighting } from './state.ts';
 
 type Move = NonNullable<Sighting['moves']>[number];
@@ -10,9 +11,9 @@ const DIGITS = 9;
 /** Messages are handed over by the broker; everything else is said to it. */
 const isToBroker = ({ does }: Move): boolean => does === 'put' || does === 'done';
 
-export function queuesOf({ packets, brokers }: Config, node: NodeId): readonly Queue[] {
-  if (!brokers.includes(node)) return [];
-  const names = packets.flatMap(({ from, to, moves = [] }) =>
+export function queuesOf(config: Config, node: NodeId): readonly Queue[] {
+  if (!config.brokers.includes(node)) return [];
+  const names = contentsOf(config).packets.flatMap(({ from, to, moves = [] }) =>
     moves.flatMap((move) => ((isToBroker(move) ? to.includes(node) : from === node) ? [move.queue] : [])),
   );
   return [...new Set(names)].map((name) => ({ name, messages: emptyTable() }));

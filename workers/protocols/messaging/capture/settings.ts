@@ -78,6 +78,22 @@ const request = {
 /** A sentence of `workers/io/text/`, and what fills its slots. */
 const warning = { key: { type: 'text' }, args: { type: 'json' } } as const;
 
+/** An `Attachment`: the file of a large capture, and how it is read. */
+const attachment = {
+  name: { type: 'text' },
+  size: { type: 'integer', minimum: 0 },
+  options: {
+    type: 'object',
+    fields: {
+      decodeAs: { type: 'text', list: true, optional: true },
+      from: { type: 'number', optional: true },
+      to: { type: 'number', optional: true },
+      filter: { type: 'text', optional: true },
+    },
+  },
+  picked: { type: 'json', optional: true },
+} as const;
+
 /** Packets in the order in which they were sent; each is called by its place, counted from 1. */
 export const captureSettings = {
   /** Hosts whose queues the packets show; around them, who publishes, and all others. */
@@ -86,6 +102,8 @@ export const captureSettings = {
   consumers: { type: 'node', list: true, default: [], fixed: true },
   packets: { type: 'object', list: true, fields: sighting, default: [], fixed: true },
   requests: { type: 'object', list: true, fields: request, default: [], fixed: true },
+  /** In place of `packets` and `requests`. */
+  attachment: { type: 'object', fields: attachment, default: null, fixed: true },
   /** The report of the file's reader: what it understood, left out and estimated. */
   warnings: { type: 'object', list: true, fields: warning, default: [], fixed: true },
 } as const satisfies Settings;

@@ -3,6 +3,7 @@ import type { ActivityRow, ChartFold } from '../../../core/model/presentation/ch
 import { millisecondsOf } from '../../../core/model/time.ts';
 import type { Span } from '../../shared/charts/spans.ts';
 import { configOf } from '../../shared/folds/access.ts';
+import { contentsOf } from './contents.ts';
 import { capture } from './protocol.ts';
 import type { Config } from './state.ts';
 
@@ -46,12 +47,13 @@ function rowOf({ name, status, outcome, start, phases }: Config['requests'][numb
 export const captureWaterfall: ChartFold<null, Config> = {
   name: 'capture.waterfall',
   activity: true,
-  concerns: (config) => (config.requests ?? []).length > 0,
+  concerns: (config) => (contentsOf(config).requests ?? []).length > 0,
   on: [],
   initial: null,
   step: (value) => value,
   read(_value, time, worldView) {
-    const { requests = [] } = configOf(capture, worldView, worldView.nodes[0] ?? '') ?? {};
+    const config: Partial<Config> = configOf(capture, worldView, worldView.nodes[0] ?? '') ?? {};
+    const { requests = [] } = contentsOf(config);
     const current = requests.findLastIndex(({ start }) => start <= time);
     const first = ROWS_MAX * Math.floor(Math.max(0, current) / ROWS_MAX);
     return {

@@ -1,0 +1,50 @@
+/** Packets with the same ends, which the network of a capture need not tell apart. */
+import type { Sender } from '../../wire/wire.ts';
+import type { Header } from './headers.ts';
+import type { Named } from './naming.ts';
+import { senderOf, type Place } from './transport/connections.ts';
+
+/** Of packets outside any connection. `seenAt` is the number of an interface. */
+type Connectionless = { readonly seenAt: number; readonly sender: Sender };
+
+/** One direction of a connection, or the datagrams from one address to a port of another. */
+export type Flow = {
+  readonly src: string;
+  readonly dst: string;
+  readonly dstPort: number;
+  readonly transport: Place | Connectionless;
+  /** The machine on which both ends are; null where they are on two. */
+  readonly machine: string | null;
+  /** What its sender calls itself. Two names are as good as many. */
+  speakers: readonly string[];
+  subscribes: boolean;
+};
+
+export const senderOfFlow = ({ transport }: Flow): Sender =>
+  'connection' in transport ? senderOf(transport) : transport.sender;
+
+const unnamed: readonly string[] = [];
+
+export class Flows {
+  /** In the order of their first packets. */
+  readonly all: Flow[] = [];
+  readonly #numbers = new Map<Place | string, number>();
+
+  /** @returns the place of the packet's flow in `all` */
+  take({ src, dst, dstPort }: Header, transport: Flow['transport'], machine: string | null, named: Named): number {
+    const key =
+      'connection' in transport ? transport : `${src} ${dst} ${dstPort} ${transport.seenAt} ${transport.sender}`;
+    const number = this.#numbers.get(key) ?? this.all.length;
+    if (number === this.all.length) {
+      this.#numbers.set(key, number);
+      this.all.push({ src, dst, dstPort, transport, machine, speakers: unnamed, subscribes: false });
+    }
+    const flow = this.all[number]!;
+    const { name, speaker } = named;
+    if (speaker !== undefined && flow.speakers.length < 2 && flow.speakers[0] !== speaker) {
+      flow.speakers = [...flow.speakers, speaker];
+    }
+    flow.subscribes ||= machine !== null && /Subscribe Request|basic\.consume/.test(name);
+    return number;
+  }
+}

@@ -1,0 +1,141 @@
+/** Goes through a file of packets, and notes where those stand that are asked for. No packet is decoded. */
+import { Gunzip } from 'fflate';
+import type { CaptureOptions, PacketsSummary } from '../../core/contract/types.ts';
+import { MILLISECOND } from '../../core/model/time.ts';
+import { joined } from '../../wire/joined.ts';
+import type { FileBytes } from '../file-bytes.ts';
+import { InputError } from '../text/input-error.ts';
+import { u16At } from './bytes.ts';
+import {
+  CAPTURE_BYTES_MAX,
+  CAPTURE_FILE_BYTES_MAX,
+  INLINE_BYTES_MAX,
+  INLINE_PACKETS_MAX,
+  PACKETS_MAX,
+  PAUSE_PACKETS,
+  UNPACKED_BYTES_MAX,
+  type CapturedPacket,
+  type CaptureFile,
+  type Reading,
+} from './file.ts';
+import { PacketIndex } from './packet-index.ts';
+import { isPcap, readPcap } from './pcap.ts';
+import { isPcapng, readPcapng } from './pcapng.ts';
+import { selectorOf } from './selection.ts';
+
+const isGzip = (file: FileBytes): boolean => u16At(file.subarray(0, 2), 0) === 0x1f8b;
+
+/** Packed bytes that are unpacked at once: they grow by a factor of 1,032 at most. */
+const PIECE_BYTES = 16_384;
+
+/** As much as can be unpacked: the file may have been cut off. Nothing is unpacked beyond the limit. */
+function unpacked(bytes: FileBytes): Uint8Array {
+  const pieces: Uint8Array[] = [];
+  let size = 0;
+  const stream = new Gunzip((piece) => {
+    pieces.push(piece);
+    size += piece.length;
+    if (size > UNPACKED_BYTES_MAX) throw new InputError('capture.unpacked', { maximum: UNPACKED_BYTES_MAX });
+  });
+  try {
+    for (let at = 0; at < bytes.length; at += PIECE_BYTES) stream.push(bytes.subarray(at, at + PIECE_BYTES));
+  } catch (error) {
+    // Where it is damaged, what came before is read.
+    if (error instanceof InputError) throw error;
+  }
+  return joined(pieces);
+}
+
+/** How many packets a file has, or a selection of them, their captured bytes, and the time between first and last. */
+class Extent {
+  packets = 0;
+  bytes = 0;
+  #first = 0n;
+  #last = 0n;
+
+  get fits(): boolean {
+    return this.packets <= PACKETS_MAX && this.bytes <= CAPTURE_BYTES_MAX;
+  }
+
+  get fitsInline(): boolean {
+    return this.packets <= INLINE_PACKETS_MAX && this.bytes <= INLINE_BYTES_MAX;
+  }
+
+  get seconds(): number {
+    return Math.ceil(Number(this.#last - this.#first) / MILLISECOND) / 1000;
+  }
+
+  add({ at, bytes }: CapturedPacket): void {
+    if (this.packets === 0 || at < this.#first) this.#first = at;
+    if (this.packets === 0 || at > this.#last) this.#last = at;
+    this.packets += 1;
+    this.bytes += bytes.length;
+  }
+}
+
+/** @returns null where the file is no capture */
+function captureIn(packed: FileBytes): FileBytes | null {
+  const file = isGzip(packed) ? unpacked(packed) : packed;
+  if (!isPcap(file) && !isPcapng(file)) return null;
+  if (file.length > CAPTURE_FILE_BYTES_MAX) {
+    throw new InputError('file.too-large', { bytes: file.length, maximum: CAPTURE_FILE_BYTES_MAX });
+  }
+  // The parts of a Node buffer are slower to make than those of a plain array.
+  return file instanceof Uint8Array ? new Uint8Array(file.buffer, file.byteOffset, file.length) : file;
+}
+
+function* eachPacket(file: FileBytes, take: (packet: CapturedPacket) => void): Reading<CaptureFile> {
+  const packets = isPcap(file) ? readPcap(file) : readPcapng(file);
+  for (let count = 0; ; count++) {
+    const next = packets.next();
+    if (next.done === true) return next.value;
+    take(next.value);
+    if (count % PAUSE_PACKETS === 0) yield next.value.offset / file.length;
+  }
+}
+
+/**
+ * What is in a capture; null where the file is none.
+ * @throws InputError where it is damaged
+ */
+export function* summarizeCapture(bytes: FileBytes): Reading<PacketsSummary | null> {
+  const [file, all] = [captureIn(bytes), new Extent()];
+  if (!file) return null;
+  yield* eachPacket(file, (packet) => all.add(packet));
+  return { kind: 'packets', packets: all.packets, seconds: all.seconds, fits: all.fits };
+}
+
+export type Scan = CaptureFile & {
+  readonly packets: PacketIndex;
+  /** How many packets the file has, with those that were not asked for. */
+  readonly all: number;
+  readonly fitsInline: boolean;
+};
+
+/**
+ * @returns null where the file is no capture
+ * @throws InputError where it is damaged, or where more packets are asked for than a run holds
+ */
+export function* scanOf(bytes: FileBytes, options: CaptureOptions): Reading<Scan | null> {
+  const [isWanted, file] = [selectorOf(options), captureIn(bytes)];
+  if (!file) return null;
+  const [packets, wanted] = [new PacketIndex(file), new Extent()];
+  let all = 0;
+  const facts = yield* eachPacket(file, (packet) => {
+    all += 1;
+    if (!isWanted(packet)) return;
+    wanted.add(packet);
+    if (wanted.fits) packets.add(packet);
+  });
+  if (!wanted.fits) {
+    const sizes = { megabytes: Math.ceil(wanted.bytes / 1e6), maximumMegabytes: CAPTURE_BYTES_MAX / 1e6 };
+    throw new InputError('capture.select', {
+      packets: wanted.packets,
+      seconds: wanted.seconds,
+      maximum: PACKETS_MAX,
+      ...sizes,
+    });
+  }
+  if (all > 0 && wanted.packets === 0) throw new InputError('capture.none-selected', { all });
+  return { ...facts, packets, all, fitsInline: wanted.fitsInline };
+}

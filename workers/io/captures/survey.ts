@@ -1,0 +1,64 @@
+/** The first pass over the packets of a capture: all that must be known of later packets to read earlier ones. */
+import { PAUSE_PACKETS, type Reading } from './file.ts';
+import { headerOf } from './headers.ts';
+import type { PacketIndex } from './packet-index.ts';
+import type { Report } from './report.ts';
+import { payloadOf } from './streams.ts';
+import { Connections, type Place } from './transport/connections.ts';
+import { Duplicates, type Sighted } from './transport/duplicates.ts';
+import { Fragments } from './transport/fragments.ts';
+import { Gaps } from './transport/gaps.ts';
+
+/** The packets of IP in the order of their times, each once. The first three lists have an entry for each. */
+export type Survey = {
+  /** Their places in the index. */
+  readonly indices: Uint32Array;
+  /** When they passed the place of the capture, since the first packet. */
+  readonly times: Float64Array;
+  readonly places: readonly (Place | null)[];
+  /** The last packet of each connection, by its number. */
+  readonly lastPackets: readonly number[];
+  readonly gaps: ReadonlyMap<number, number>;
+};
+
+export function* surveyOf(packets: PacketIndex, report: Report): Reading<Survey> {
+  const { order, times } = packets.inOrder(report);
+  // Packets that count move to the front of both lists, over those that do not.
+  const sighted = (number: number): Sighted | null => {
+    const packet = packets.at(order[number]!);
+    const header = headerOf(packet.link, packet.bytes, packet.length);
+    return header && { at: times[number]!, packet, header };
+  };
+  const duplicates = new Duplicates((number) => sighted(number)!);
+  const [fragments, connections, gaps] = [new Fragments(), new Connections(), new Gaps()];
+  const [places, lastPackets]: [(Place | null)[], number[]] = [[], []];
+  for (let next = 0; next < order.length; next++) {
+    if (next % PAUSE_PACKETS === 0) yield next / order.length;
+    const number = places.length;
+    order[number] = order[next]!;
+    times[number] = times[next]!;
+    const one = sighted(number);
+    if (!one || duplicates.has(number, one)) {
+      report.count(one ? 'duplicates' : 'not-ip');
+      continue;
+    }
+    const { packet, header: own } = one;
+    if (own.end - own.start < own.length) report.count('truncated');
+    const header = (own.fragment && fragments.take(own, payloadOf(packet.bytes, own))?.header) ?? own;
+    const place = header.tcp && connections.placeOf(header);
+    places.push(place);
+    if (!place) continue;
+    gaps.take(number, header, place);
+    lastPackets[place.connection.number] = number;
+  }
+  report.count('fragments', fragments.incomplete);
+  connections.findServers();
+  const { length } = places;
+  return {
+    indices: order.subarray(0, length),
+    times: times.subarray(0, length),
+    places,
+    lastPackets,
+    gaps: gaps.found(),
+  };
+}

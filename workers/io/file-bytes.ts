@@ -1,0 +1,52 @@
+/** The bytes of a file that need not be in memory as a whole. */
+
+/** A `Uint8Array` is one. */
+export interface FileBytes {
+  readonly length: number;
+  /** Fewer bytes where the file ends before `end`. */
+  subarray(start: number, end: number): Uint8Array;
+}
+
+export const BLOCK_BYTES = 262_144;
+
+/** Room for a reader that alternates between many places, as in captures that were appended to each other. */
+const BLOCKS_MAX = 64;
+
+/** A file that is read on demand, in blocks, of which the last ones are cached. */
+export class BlockCache implements FileBytes {
+  readonly length: number;
+  readonly #read: (start: number, end: number) => Uint8Array;
+  readonly #blocks = new Map<number, Uint8Array>();
+
+  /** @param read returns a new array each time: callers keep parts of a block */
+  constructor(length: number, read: (start: number, end: number) => Uint8Array) {
+    this.length = length;
+    this.#read = read;
+  }
+
+  subarray(start: number, wanted: number): Uint8Array {
+    const end = Math.min(wanted, this.length);
+    if (start >= end) return new Uint8Array();
+    const first = start - (start % BLOCK_BYTES);
+    if (end <= first + BLOCK_BYTES) return this.#blockAt(first).subarray(start - first, end - first);
+    if (end > first + 2 * BLOCK_BYTES) return this.#read(start, end);
+    const bytes = new Uint8Array(end - start);
+    bytes.set(this.subarray(start, first + BLOCK_BYTES));
+    bytes.set(this.subarray(first + BLOCK_BYTES, end), first + BLOCK_BYTES - start);
+    return bytes;
+  }
+
+  #blockAt(start: number): Uint8Array {
+    const cached = this.#blocks.get(start);
+    if (cached) return cached;
+    const block = this.#read(start, Math.min(this.length, start + BLOCK_BYTES));
+    if (this.#blocks.size === BLOCKS_MAX) this.#blocks.delete(this.#blocks.keys().next().value!);
+    this.#blocks.set(start, block);
+    return block;
+  }
+}
+
+/** A file from an offset on. */
+export function bytesFrom(file: FileBytes, offset: number): FileBytes {
+  return { length: file.length - offset, subarray: (start, end) => file.subarray(offset + start, offset + end) };
+}

@@ -1,0 +1,117 @@
+/** Reads the files that the page hands over. Captures are read in slices, with progress, and can be stopped. */
+import type { PickedFile } from '../core/model/attachment.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Steps } from '../core/tape/tape.ts';
+import {
+  withAttachment,
+  withAttachments,
+  type AttachmentReader,
+  type CaptureReader,
+} from '../io/recordings/attached.ts';
+import type { Reading } from '../io/captures/file.ts';
+import { readingCapture } from '../io/captures/read.ts';
+import { summarizeCapture } from '../io/captures/scan.ts';
+import { BlockCache, type FileBytes } from '../io/file-bytes.ts';
+import { loadFile, type Opened } from '../io/file.ts';
+import { scenarioOf } from '../io/scenarios/graph-scenario.ts';
+import { summaryOf } from '../io/scenarios/graph-summary.ts';
+import { graphProtocolsOf } from '../io/scenarios/placement.ts';
+import { InputError } from '../io/text/input-error.ts';
+import type { Catalog } from '../protocols/catalog.ts';
+import type { CaptureOptions, FileSummary, OpenFileRequest, Progress, Recording } from './contract.ts';
+import { Urgency, type Jobs } from './jobs.ts';
+import type { Tasks } from './tasks.ts';
+
+/** Browsers have it in workers, and Node has none. */
+declare const FileReaderSync: undefined | (new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer });
+
+function readRange(blob: Blob, start: number, end: number): Uint8Array {
+  try {
+    return new Uint8Array(new FileReaderSync!().readAsArrayBuffer(blob.slice(start, end)));
+  } catch {
+    throw new InputError('file.changed');
+  }
+}
+
+/** Only workers can wait for a part of a `Blob`. */
+async function bytesOf(file: Uint8Array | PickedFile): Promise<FileBytes> {
+  if (file instanceof Uint8Array) return file;
+  const blob = file.blob as Blob;
+  if (typeof FileReaderSync === 'undefined') return new Uint8Array(await blob.arrayBuffer());
+  return new BlockCache(blob.size, (start, end) => readRange(blob, start, end));
+}
+
+export class FileLoader {
+  readonly #jobs: Jobs;
+  readonly #tasks: Tasks;
+  /** The capture that was read last: the page tries a file before it opens the file. */
+  #last: { readonly key: string; readonly scenario: Scenario } | null = null;
+
+  constructor(jobs: Jobs, tasks: Tasks) {
+    this.#jobs = jobs;
+    this.#tasks = tasks;
+  }
+
+  async summarize(request: OpenFileRequest, catalog: Catalog): Promise<FileSummary> {
+    const packets = await this.#perform(summarizeCapture(await bytesOf(request.bytes)));
+    if (packets) return packets;
+    const opened = await this.#load(request, catalog);
+    if (opened.kind === 'graph') return summaryOf(opened.graph, graphProtocolsOf(await catalog.registry()));
+    const scenario = opened.kind === 'recording' ? opened.recording.scenario : opened.scenario;
+    return { kind: opened.kind, title: scenario.text.en.title };
+  }
+
+  async open(request: OpenFileRequest, catalog: Catalog): Promise<Scenario | Recording> {
+    const opened = await this.#load(request, catalog);
+    if (opened.kind === 'recording') return opened.recording;
+    return opened.kind === 'graph' ? scenarioOf(opened.graph, request, await catalog.registry()) : opened.scenario;
+  }
+
+  /** For a scenario that comes back from the page, or from its storage. */
+  attach(scenario: Scenario): Promise<Scenario> {
+    return withAttachment(scenario, this.#readAttachment);
+  }
+
+  attachAll(recording: Recording): Promise<Recording> {
+    return withAttachments(recording, this.#readAttachment);
+  }
+
+  async #load({ name, bytes: file, capture }: OpenFileRequest, catalog: Catalog): Promise<Opened> {
+    const readPackets: CaptureReader = (title, bytes, options) => {
+      if (file instanceof Uint8Array) return this.#perform(readingCapture(title, bytes, options));
+      // An attachment is the end of its file.
+      const blob = (file.blob as Blob).slice(file.blob.size - bytes.length);
+      return this.#read(title, bytes, options, { id: file.id, blob });
+    };
+    return loadFile(name, await bytesOf(file), catalog, { capture, readPackets });
+  }
+
+  readonly #readAttachment: AttachmentReader = async ({ name, options, picked }) =>
+    picked?.blob instanceof Blob ? this.#read(name, await bytesOf(picked), options, picked) : null;
+
+  async #read(name: string, bytes: FileBytes, options: CaptureOptions, picked: PickedFile): Promise<Scenario | null> {
+    const key = JSON.stringify([picked.id, bytes.length, options.decodeAs, options.from, options.to, options.filter]);
+    if (this.#last?.key === key) return this.#last.scenario;
+    const scenario = await this.#perform(readingCapture(name, bytes, options, picked));
+    if (scenario) this.#last = { key, scenario };
+    return scenario;
+  }
+
+  /** @throws InputError where it was stopped */
+  async #perform<Result>(reading: Reading<Result>): Promise<Result> {
+    let fraction = 0;
+    function* steps(): Steps<{ readonly result: Result }> {
+      for (let next = reading.next(); ; next = reading.next()) {
+        if (next.done === true) return { result: next.value };
+        fraction = next.value;
+        yield;
+      }
+    }
+    // The dialog that opens a file shows and stops the task `read`; a screen that waits for its run, the task `run`.
+    const [read, run] = [this.#tasks.stoppable('read'), this.#tasks.stoppable('run')];
+    const progress = (): Progress => ({ fraction });
+    const done = await this.#jobs.run(Urgency.answer, run(read(steps(), progress), progress)).done;
+    if (!done) throw new InputError('capture.stopped');
+    return done.result;
+  }
+}
