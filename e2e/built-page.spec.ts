@@ -95,7 +95,8 @@ test('no scenario asks for more script ahead of its first picture than its limit
     bytes: own.reduce((sum, at) => sum + sizes[at]!, ofPage),
   }));
   expect(totals.length).toBeGreaterThan(100);
-  const limitOf = (id: string): number => (/^(system|algorithm|maelstrom)-/.test(id) ? SHORT_FORM_MAX : ANY_SCENARIO_MAX);
+  const limitOf = (id: string): number =>
+    /^(system|algorithm|maelstrom)-/.test(id) ? SHORT_FORM_MAX : ANY_SCENARIO_MAX;
   expect(totals.filter(({ id, bytes }) => bytes > limitOf(id))).toEqual([]);
 });
 

@@ -1,3 +1,4 @@
+import { LINKS_MAX, NODES_MAX } from './limits.ts';
 import type { DrawingPosition, GeographicPosition } from '../../core/model/topology.ts';
 import { Attributes, plainly } from './attributes.ts';
 import type { Attribute } from './attributes.ts';
@@ -11,9 +12,7 @@ import { placedError } from '../text/placed-error.ts';
 import type { FilePosition } from '../text/placed-error.ts';
 import { placesOf } from './places.ts';
 
-/** Ten times the largest network of the Internet Topology Zoo; beyond it a picture is no longer one. */
-export const NODES_MAX = 5_000;
-export const LINKS_MAX = 20_000;
+export { LINKS_MAX, NODES_MAX };
 
 /** Characters of an id; ids of links are made of two. */
 const ID_LENGTH_MAX = 200;

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { FILTER_LENGTH_MAX } from '../../core/model/filter.ts';
-import { LINKS_MAX, NODES_MAX } from '../graphs/graph.ts';
+import { LINKS_MAX, NODES_MAX } from '../graphs/limits.ts';
 import {
   amount,
   clockDrift,
