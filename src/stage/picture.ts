@@ -1,9 +1,11 @@
 import { withoutHidden } from '../run/frames/hidden.ts';
 import type { Frame, SessionState } from '../run/state/types.ts';
 import type { PacketId } from '../../workers/core/model/packet.ts';
+import type { Scenario } from '../../workers/core/model/scenario.ts';
 import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
 import type { View } from '../../workers/core/model/presentation/view.ts';
 import { currentLanguage, translate } from '../base/i18n/text.ts';
+import { appearanceOf } from '../base/protocols/appearance.ts';
 import { importWithRetry } from '../base/util/lazy-import.ts';
 import { packetName } from './scene/packet-name.ts';
 import type { Arrangement } from './arrangement.ts';
@@ -163,7 +165,7 @@ export class StagePicture {
       lanes,
       search,
       outlineChanged: this.reducedMotion.matches,
-      showsLatency: !lanes && (state.info.scenario.runs ?? state.info.scenario.source) !== undefined,
+      showsLatency: !lanes && showsLatency(state.info.scenario),
     });
     if (this.appearance.apart && !this.cuts) {
       this.loadCuts();
@@ -326,4 +328,8 @@ export class StagePicture {
       focused && focus.shown !== null,
     );
   }
+}
+
+function showsLatency({ runs, source, processes }: Scenario): boolean {
+  return (runs ?? source) !== undefined && !processes.some(({ protocol }) => appearanceOf(protocol)?.hidesLatency);
 }

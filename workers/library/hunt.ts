@@ -1,7 +1,8 @@
 import { counterexample } from '../analysis/hunt/counterexample.ts';
 import { huntSeed } from '../analysis/hunt/hunt.ts';
 import { tally } from '../analysis/hunt/tally.ts';
-import { faultKinds, survivableFaults, type FaultKind } from '../core/model/fault.ts';
+import { protocolsOf } from '../core/kernel/folds.ts';
+import { faultKinds, usualFaults, type FaultKind } from '../core/model/fault.ts';
 import { InputError, shown } from '../io/text/input-error.ts';
 import { prepared, seedsOf } from './scenario.ts';
 import type { HuntOptions, HuntResult, Runnable } from './types.ts';
@@ -19,7 +20,7 @@ export async function hunt<State>(
   { seeds = 100, faults: named, shrink = false, ...options }: HuntOptions,
 ): Promise<HuntResult> {
   const { scenario, registry, warnings } = await prepared(protocol, options);
-  const faults = named?.map(faultOf) ?? survivableFaults;
+  const faults = named?.map(faultOf) ?? usualFaults(protocolsOf(scenario, registry).map(({ view }) => view));
   const hunting = { scenario, registry, faults };
   const found = tally(seedsOf(seeds).map((seed) => huntSeed(hunting, seed).outcome));
   const [first] = found.violations;

@@ -1,11 +1,12 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Counterexample, HuntRequest } from '../../../workers/service/contract.ts';
-import { faultKinds, survivableFaults, type FaultKind } from '../../../workers/core/model/fault.ts';
+import { faultKinds, usualFaults, type FaultKind } from '../../../workers/core/model/fault.ts';
 import { invariantLine } from '../../run/checks/violations.ts';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { initialHuntState, hunt, type HuntState } from './hunter.ts';
@@ -27,7 +28,8 @@ const COUNT_MAX = 100_000;
 export function HuntDialog({ session, close }: { readonly session: Session; readonly close: () => void }): ReactNode {
   const text = useText();
   const { scenario } = useStore(session.store, (state) => state.info);
-  const [asked, setAsked] = useState<Asked>({ first: '1', count: '200', faults: survivableFaults, off: scenario.bugs });
+  const usual = usualFaults(scenario.processes.map(({ protocol }) => appearanceOf(protocol) ?? {}));
+  const [asked, setAsked] = useState<Asked>({ first: '1', count: '200', faults: usual, off: scenario.bugs });
   const [total, setTotal] = useState(0);
   const { state, start, stop } = useSearch<HuntState>();
 

@@ -76,10 +76,11 @@ function firstCopy(facts: Facts, event: number): Loss | undefined {
 }
 
 /** Why what began at `from` has not come to a node: the packet that had it was lost, or came too late. */
-export function wayOfMissing(facts: Facts, at: number, { node, from }: Missing): readonly number[] {
+export function wayOfMissing(facts: Facts, at: number, { node, from, relayed }: Missing): readonly number[] {
   const later = facts.losses.slice(firstLoss(facts.losses, from));
   const lost =
     later.find(({ event, to }) => to === node && facts.follows(event, from)) ??
+    later.find(({ event }) => relayed && facts.follows(event, from)) ??
     later.findLast(({ event, to }) => to === node && event < at);
   if (lost) return [at, ...wayBack(facts, lost.event)];
   for (let event = from + 1; event < facts.events; event++) {

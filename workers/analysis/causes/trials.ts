@@ -1,6 +1,7 @@
 /** What would have helped: the same run is played with one thing changed, and only what happens there is told. */
 import type { Change, Trial } from '../../core/contract/types.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
+import { protocolsOf } from '../../core/kernel/folds.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { copyWorld } from '../../core/kernel/world.ts';
@@ -27,7 +28,8 @@ type Operation = { readonly node: string; readonly process: string; readonly key
  * @param cause the event to which the loss goes back; where that was done to the network, the run is played without it
  */
 export function* trialsOf(tape: Tape, loss: Violation, cause: number | null): Steps<readonly Trial[]> {
-  const operation = yield* operationOf(tape, loss);
+  const isTest = protocolsOf(tape.setup.scenario, tape.setup.registry).some((entry) => entry.isTest);
+  const operation = isTest ? null : yield* operationOf(tape, loss);
   const trials: Trial[] = [];
   const done = cause === null ? null : yield* eventAt(tape, cause);
   if (done?.input.kind === 'intervention') {
@@ -46,7 +48,7 @@ export function* trialsOf(tape: Tape, loss: Violation, cause: number | null): St
       );
     }
   }
-  for (const parameter of tape.setup.scenario.parameters) {
+  for (const parameter of isTest ? [] : tape.setup.scenario.parameters) {
     // What a statement measures by is no remedy.
     if (parameter.name in loss.args) continue;
     for (const value of otherValues(parameter)) {

@@ -49,6 +49,11 @@ export function calmAfter(horizon: Nanoseconds): Nanoseconds {
   return Math.floor(horizon * RESTLESS);
 }
 
+/** The horizon whose faults end at this time at the latest. */
+export function horizonWithCalm(calm: Nanoseconds): Nanoseconds {
+  return Math.floor(calm / RESTLESS);
+}
+
 /** Faults of one seed: 1 to 2^(EXPONENTS). */
 const COUNT_EXPONENTS = 5;
 

@@ -3,6 +3,7 @@
  * and its faults, so a failure can be reproduced on any machine.
  */
 import type { HuntOutcome } from '../../core/contract/types.ts';
+import { protocolsOf } from '../../core/kernel/folds.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { World } from '../../core/kernel/world.ts';
 import type { FaultKind } from '../../core/model/fault.ts';
@@ -12,7 +13,7 @@ import type { Violation } from '../../core/model/invariant.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { calmAfter, drawFaults, type FaultAction, type Step } from './faults.ts';
+import { calmAfter, drawFaults, horizonWithCalm, type FaultAction, type Step } from './faults.ts';
 
 /** What is hunted in: the scenario with its settings and bug switches, and the kinds of fault that may be on. */
 export type Hunt = { readonly scenario: Scenario; readonly registry: Registry; readonly faults: readonly FaultKind[] };
@@ -37,6 +38,8 @@ class Course {
   /** The kernel reads its next intervention from this list, so interventions can be added while it runs. */
   readonly #interventions: AddressedIntervention[];
   readonly #calm: Nanoseconds;
+  /** Nodes that no fault touches, and neither their packets. */
+  readonly #spared: ReadonlySet<string>;
   /** In the order of their times. */
   readonly #pending: Pending[];
   /** Steps that are due, but still wait for a suitable event. */
@@ -47,9 +50,15 @@ class Course {
   constructor({ scenario, registry, faults }: Hunt, seed: number) {
     this.#interventions = scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
     this.kernel = new Kernel({ scenario, seed, registry, interventions: this.#interventions, folds: 'invariants' });
-    this.#calm = calmAfter(scenario.horizon);
+    const scope = protocolsOf(scenario, registry)
+      .find((entry) => entry.faultScope)
+      ?.faultScope?.(scenario);
+    const exposed = scope ? { ...scenario, topology: scope.topology, horizon: horizonWithCalm(scope.until) } : scenario;
+    const exposedNodes = new Set(exposed.topology.nodes.map(({ id }) => id));
+    this.#spared = new Set(scenario.topology.nodes.map(({ id }) => id).filter((id) => !exposedNodes.has(id)));
+    this.#calm = calmAfter(exposed.horizon);
     this.#order = scenario.interventions.length;
-    this.#pending = drawFaults(scenario, seed, faults).flatMap(({ steps }, fault) =>
+    this.#pending = drawFaults(exposed, seed, faults).flatMap(({ steps }, fault) =>
       steps.map((step) => ({ step, fault })),
     );
     this.#pending.sort((a, b) => a.step.time - b.step.time || a.fault - b.fault);
@@ -75,10 +84,10 @@ class Course {
 
   /** What waits is asked after every event. */
   #askAll(event: TapeEvent): void {
-    if (this.#waiting.length === 0) return;
+    if (this.#waiting.length === 0 || this.#spared.has(event.node ?? '')) return;
     const { world } = this.kernel;
     this.#waiting = this.#waiting.filter(({ step, fault }) => {
-      const action = step.choose({ world, event });
+      const action = this.#unlessSpared(step.choose({ world, event }));
       if (action) this.#place(action, fault, { time: world.time, done: world.done });
       return action === null;
     });
@@ -87,9 +96,19 @@ class Course {
   /** Its time has come, before whatever happens at that time. */
   #ask(pending: Pending): void {
     const { step, fault } = pending;
-    const action = step.choose({ world: this.kernel.world, event: null });
+    const action = this.#unlessSpared(step.choose({ world: this.kernel.world, event: null }));
     if (action) this.#place(action, fault, { time: step.time, done: 0 });
     else if (step.time < this.#calm) this.#waiting.push(pending);
+  }
+
+  #unlessSpared(action: FaultAction | null): FaultAction | null {
+    if (!action || this.#spared.size === 0 || !('packet' in action.do)) return action;
+    const { packet } = action.do;
+    const isSpared = this.kernel.world.eventQueue.entries().some(({ work }) => {
+      if (work.kind !== 'transit' || work.packet.id !== packet) return false;
+      return this.#spared.has(work.flight.from) || this.#spared.has(work.flight.to);
+    });
+    return isSpared ? null : action;
   }
 
   #place(

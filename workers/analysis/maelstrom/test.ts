@@ -21,10 +21,17 @@ export type Test = {
   readonly below?: Challenge['below'];
 };
 
+/** A thread gets the same code with each batch of seeds. */
+let last: { readonly code: string; readonly registry: Registry } | undefined;
+
 /** The protocol alone, for runs that only go forward. @throws InputError where the source is no program */
 export async function registryOfTest({ code }: Test): Promise<Registry> {
   if (code === undefined) return [maelstromDefinition];
-  return [await (await import('../../io/maelstrom/load.ts')).nodeProtocolOf(code, false)];
+  if (last?.code === code) return last.registry;
+  const { nodeProtocolOf } = await import('../../io/maelstrom/load.ts');
+  const registry = [await nodeProtocolOf(code, false)];
+  last = { code, registry };
+  return registry;
 }
 
 /** @throws InputError for options that do not fit */

@@ -5,7 +5,8 @@ import { shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
-import { faultKinds, survivableFaults, type FaultKind } from '../../core/model/fault.ts';
+import { faultKinds, usualFaults, type FaultKind } from '../../core/model/fault.ts';
+import { protocolsOf } from '../../core/kernel/folds.ts';
 import { SECOND } from '../../core/model/time.ts';
 import type { WorkerPool, Hunting } from './worker-pool.ts';
 import { merged, rate, readResult, type HuntResult } from './hunt-result.ts';
@@ -43,8 +44,8 @@ export type HuntOptions = {
   readonly json?: true;
 };
 
-function faultsOf(text: string | undefined): readonly FaultKind[] {
-  if (text === undefined) return survivableFaults;
+function faultsOf(text: string | undefined, protocols: Registry): readonly FaultKind[] {
+  if (text === undefined) return usualFaults(protocols.map(({ view }) => view));
   const named = text.split(',').map((part) => part.trim());
   const kinds = faultKinds.filter((kind) => named.includes(kind));
   const unknown = named.find((part) => !kinds.some((kind) => kind === part) && part !== 'none');
@@ -102,7 +103,7 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
   const { scenario, registry } = prepared(await findScenario(name, catalog), options);
   if (isOfRealProcesses(scenario, registry)) throw new InputError('node.recorded');
   warn(warningsOf(scenario, registry), context.terminal);
-  const faults = faultsOf(options.faults);
+  const faults = faultsOf(options.faults, protocolsOf(scenario, registry));
   const seeds = seedsOf(options.seeds);
   const shard = shardOf(options.shard);
   const hunting = { scenario, faults };

@@ -47,8 +47,7 @@ type Finished = {
   readonly scenario?: Scenario;
 };
 
-/** Each batch loads the program again. */
-const BATCH_MAX = 32;
+const BATCH_MAX = 16;
 
 function rangeOf({ seed, seeds, testCount }: MaelstromOptions): Range {
   if (seeds !== undefined && (seed ?? testCount) !== undefined) {

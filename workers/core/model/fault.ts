@@ -21,6 +21,13 @@ export type FaultKind = (typeof faultKinds)[number];
  */
 export const survivableFaults: readonly FaultKind[] = faultKinds.filter((kind) => kind !== 'disk-lost');
 
+/** The faults of a hunt by default, without those that are fatal to one of its protocols. */
+export function usualFaults(
+  protocols: readonly { readonly fatalFaults?: readonly FaultKind[] }[],
+): readonly FaultKind[] {
+  return survivableFaults.filter((kind) => !protocols.some(({ fatalFaults }) => fatalFaults?.includes(kind)));
+}
+
 /** What an algorithm's author has done wrong. Each has the text `code.KIND` in `workers/io/text/`. */
 export type MistakeKind =
   | 'error'

@@ -50,7 +50,12 @@ export interface WorldView {
 }
 
 /** `node` never received the data that event number `from` produced. "Why?" starts its search there. */
-export type Missing = { readonly node: NodeId; readonly from: number };
+export type Missing = {
+  readonly node: NodeId;
+  readonly from: number;
+  /** Other nodes pass the data on, so it may have been lost on the way to one of them. */
+  readonly relayed?: true;
+};
 
 /** Optional details of a violation. */
 export type Circumstances = {

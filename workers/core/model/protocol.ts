@@ -232,6 +232,10 @@ export interface ProtocolEntry {
   readonly parts?: (worldView: WorldView) => readonly PartLoad[];
   readonly charts?: readonly ChartFold[];
   readonly bugs: readonly BugSwitch[];
+  /** The settings say what is tested and how, so "What would have helped?" tries no other values. */
+  readonly isTest?: true;
+  /** The part of the network that a hunt may disturb, and when it repairs all faults. Default: all, by the horizon. */
+  readonly faultScope?: (scenario: Scenario) => { readonly topology: Topology; readonly until: Nanoseconds };
   /** How messages are encoded in packets. Without this, the protocol's messages do not appear in captures. */
   readonly bytes?: AnyMessageBytes;
   /** The network size that the protocol runs well. Only the small protocols of tests have no limit. */

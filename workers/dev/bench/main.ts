@@ -6,6 +6,7 @@ import { benchGrowth } from './growth.ts';
 import { benchKernel } from './kernel.ts';
 import { benchExplore } from './explore.ts';
 import { benchLinearizability } from './linearizability.ts';
+import { benchMaelstrom } from './maelstrom.ts';
 import { benchMessages } from './messages.ts';
 import { benchNs3 } from './peers/ns-3.ts';
 import { benchPathVector } from './peers/path-vector.ts';
@@ -30,6 +31,7 @@ const parts: readonly {
   { name: 'start', title: 'Starting the command line', run: benchStart },
   { name: 'sweep', title: 'A sweep of 150 runs of 2,000 requests', run: benchSweep },
   { name: 'sandbox', title: 'An own algorithm in the sandbox, and as a module', run: benchSandbox },
+  { name: 'maelstrom', title: 'Challenges of Gossip Glomers in the sandbox', run: benchMaelstrom },
   { name: 'simpy', title: '4 servers and 30,000 requests, beside SimPy', run: benchSimPy },
   { name: 'ns-3', title: 'TCP, 50,000 segments and 0.1% loss, beside ns-3', run: benchNs3 },
   { name: 'spin', title: 'Two-phase commit with 7 managers, beside Spin', run: benchSpin },

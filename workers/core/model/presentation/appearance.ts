@@ -1,5 +1,6 @@
 import type { InEachLanguage } from './language.ts';
 import type { Task } from './lesson.ts';
+import type { FaultKind } from '../fault.ts';
 import type { Json, JsonObject } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
 import type { Version, View } from './view.ts';
@@ -133,6 +134,10 @@ export interface ProtocolAppearance<Message, Request = Json> {
   readonly streams?: true;
   /** The protocol depends on its disk, so the menu offers crashes that lose data. Implied if a view has a `strip`. */
   readonly remembers?: true;
+  /** Faults that the protocol does not promise to survive. A hunt injects them only where they are asked for. */
+  readonly fatalFaults?: readonly FaultKind[];
+  /** The links' latencies follow from one setting, so the stage does not write them on the links. */
+  readonly hidesLatency?: true;
   /** The requests that the inspector offers, in order. */
   readonly asks?: readonly Ask[];
   readonly challenges?: readonly Challenge[];

@@ -1,4 +1,5 @@
 /** For each protocol, a scenario in which any number of nodes run it. */
+import { scenarioOfTest } from '../../../analysis/maelstrom/test.ts';
 import { place } from '../../../io/scenarios/placement.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { Json } from '../../../core/util/json.ts';
@@ -7,6 +8,7 @@ import type { ProcessSpec, Scenario } from '../../../core/model/scenario.ts';
 import { sheetOf } from '../../../core/model/sheet.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { challenges } from '../../../protocols/maelstrom/challenges.ts';
 import { builtinScenarios, registry } from '../../../protocols/registry.ts';
 import { routingIfNeeded } from '../../../protocols/shared/scenarios/reachability.ts';
 import { link, nodesOf } from '../../../protocols/shared/scenarios/topology.ts';
@@ -52,6 +54,11 @@ export function sizedScenarios(
   // These two run on every node, under or over another protocol.
   if (name === 'dijkstra') return [onGraph('balance', random)];
   if (name === 'probe') return [withProbes(onGraph('link-state', random))];
+  if (name === 'maelstrom') {
+    // One node holds the clients.
+    const options = { ...challenges['3d'].options, example: 'retry', nodeCount: nodes - 1 };
+    return [scenarioOfTest({ options }, 1, registry)];
+  }
   const [placement] = placements;
   if (placement?.routes) return [onGraph(placement.name, random)];
   if (placement) return [random, ring(nodes)].map((graph) => onGraph(placement.name, graph));

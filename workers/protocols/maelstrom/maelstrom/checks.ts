@@ -1,11 +1,11 @@
 /** The verdict of a test as invariants, and its figures as metrics. */
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import type { Circumstances, Invariant, Metric } from '../../../core/model/invariant.ts';
 import { isObject } from '../../../core/util/json.ts';
 import { timedByNotes } from '../../shared/folds/headline.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 import type { Finding } from '../workloads/workload.ts';
-import { historyFold, verdictOf, type History } from './history.ts';
+import { arrivalOf, historyFold, verdictOf, type History } from './history.ts';
 import { isClient } from './message.ts';
 
 const failures = ['maelstrom.failed', 'maelstrom.not-ready'];
@@ -25,11 +25,11 @@ export const nodesRun: Invariant<null> = {
   },
 };
 
-/** "Why?" follows what an operation added to the node that lacks it, or else the operation to its answer. */
-function missingOf({ missing, operations }: Finding, clients: string) {
-  if (missing) return { missing: { node: missing.node, from: missing.added.invoked.event } };
+/** "Why?" follows what an operation added to the node that lacks it. Any other finding leads to its last operation. */
+function circumstancesOf({ missing, operations }: Finding, history: History): Circumstances {
+  if (missing) return { missing: { node: missing.node, from: arrivalOf(history, missing.added), relayed: true } };
   const last = operations.at(-1);
-  return last ? { missing: { node: last.answer ? clients : last.node, from: last.invoked.event } } : {};
+  return last ? { missing: { node: '', from: (last.returned ?? last.invoked).event } } : {};
 }
 
 /** The history is judged once, when the test ends. Faults are repaired by then, so the sense is "eventually". */
@@ -41,9 +41,10 @@ function verdictCheck(name: string, isStricter: boolean): Invariant<History> {
     sense: 'eventually',
     step(before, event, worldView, broken) {
       const history = historyFold.step(before, event);
+      if (history === before) return history;
       const findings = verdictOf(history, worldView)?.findings ?? [];
       const first = findings.find((finding) => finding.valid === false && (finding.isStricter ?? false) === isStricter);
-      if (first) broken({ ...first.args, sentence: first.key }, missingOf(first, history.endedAt ?? ''));
+      if (first) broken({ ...first.args, sentence: first.key }, circumstancesOf(first, history));
       return history;
     },
     unknown: ({ endedAt }) => endedAt === null,

@@ -6,7 +6,8 @@ import { examples } from './examples.ts';
 import type { Programs } from './nodes.ts';
 import { viewOf } from './panels.ts';
 import { protocolOf } from './protocol.ts';
-import { MAELSTROM, maelstromRequests, maelstromSettings } from './settings.ts';
+import { configIn, MAELSTROM, maelstromRequests, maelstromSettings } from './settings.ts';
+import { programNetwork } from './state.ts';
 import { Transcripts } from './transcript.ts';
 
 export function definitionWith(programs: Programs): ProtocolEntry {
@@ -20,6 +21,11 @@ export function definitionWith(programs: Programs): ProtocolEntry {
     headline,
     keyMetric: 'messagesPerOperation',
     bugs: [],
+    isTest: true,
+    faultScope(scenario) {
+      const config = configIn(scenario);
+      return { topology: programNetwork(scenario.topology, config), until: config.timeLimit };
+    },
     bytes: maelstromBytes,
     limit: { nodes: 50 },
     family: MAELSTROM,

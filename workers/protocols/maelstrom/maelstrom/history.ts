@@ -9,6 +9,7 @@ import { numberKey } from '../../shared/streams/message-id.ts';
 import { judge, type Verdict } from '../workloads/judge.ts';
 import type { Operation } from '../workloads/workload.ts';
 import { workloads } from '../workloads/workloads.ts';
+import { isClient } from './message.ts';
 import { protocolOf } from './protocol.ts';
 
 export type History = {
@@ -16,6 +17,8 @@ export type History = {
   readonly operations: Table<Operation>;
   /** By client, the key of its last operation. */
   readonly last: Table<string>;
+  /** By the event of an invocation, the event in which the node received the request. */
+  readonly arrivals: Table<number>;
   /** The node of the clients, once the test has ended. */
   readonly endedAt: string | null;
 };
@@ -24,7 +27,7 @@ const phases: readonly Operation['phase'][] = ['setup', 'main', 'follow-up', 'fi
 
 const bodyOf = (message: Json): JsonObject => (isObject(message) && isObject(message['body']) ? message['body'] : {});
 
-function withEvent(history: History, { event, time, node, input, effects }: TapeEvent): History {
+function withNotes(history: History, { event, time, node, input, effects }: TapeEvent): History {
   let { operations, last, endedAt } = history;
   for (const [at, effect] of effects.entries()) {
     if (effect.kind !== 'note') continue;
@@ -51,12 +54,26 @@ function withEvent(history: History, { event, time, node, input, effects }: Tape
       });
     } else if (key === 'maelstrom.end') endedAt = node;
   }
-  return { operations, last, endedAt };
+  return { operations, last, arrivals: history.arrivals, endedAt };
+}
+
+function withEvent(history: History, event: TapeEvent): History {
+  if (history.endedAt !== null) return history;
+  const { input, effects, cause } = event;
+  const first = effects.find((effect) => effect.kind === 'note');
+  if (first?.key !== 'maelstrom.step') return withNotes(history, event);
+  if (input.kind !== 'receive' || cause === null || !isClient(String(first.args['from']))) return history;
+  return { ...history, arrivals: tableSet(history.arrivals, numberKey(cause), event.event) };
+}
+
+/** The event in which the node began to work on an operation, or else the invocation. */
+export function arrivalOf({ arrivals }: History, { invoked }: Operation): number {
+  return tableGet(arrivals, numberKey(invoked.event)) ?? invoked.event;
 }
 
 export const historyFold: Fold<History> = {
-  on: ['maelstrom.invoke', 'maelstrom.complete', 'maelstrom.end'],
-  initial: { operations: emptyTable(), last: emptyTable(), endedAt: null },
+  on: ['maelstrom.invoke', 'maelstrom.complete', 'maelstrom.end', 'maelstrom.step'],
+  initial: { operations: emptyTable(), last: emptyTable(), arrivals: emptyTable(), endedAt: null },
   step: sharedStep(withEvent),
 };
 

@@ -90,9 +90,9 @@ export const texts = {
 
   'invariant.maelstrom.nodes-run': 'Every node starts and keeps running',
   'invariant.maelstrom.nodes-run.broken': '<n>{node}</n> has failed.',
-  'invariant.maelstrom.valid': 'Valid by Maelstrom’s checks',
+  'invariant.maelstrom.valid': 'Maelstrom’s checks',
   'invariant.maelstrom.valid.broken': 'The history is not valid.',
-  'invariant.maelstrom.strictly-valid': 'Valid by the stricter checks',
+  'invariant.maelstrom.strictly-valid': 'Stricter checks',
   'invariant.maelstrom.strictly-valid.broken': 'The history fails a check that Maelstrom does not make.',
   'metric.serverMessages': 'Messages between servers',
   'metric.messagesPerOperation': 'Messages per operation',

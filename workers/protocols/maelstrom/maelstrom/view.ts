@@ -26,6 +26,8 @@ const formsOf = (...names: readonly string[]) => Object.fromEntries(names.map((n
 export const maelstromAppearance: ProtocolAppearance<Message, NodeRequest> = {
   spelling: 'Maelstrom',
   models: 'Maelstrom 0.2.4',
+  fatalFaults: ['crash'],
+  hidesLatency: true,
   nodes: {
     program: { name: 'maelstrom.node.program', outline: 'circle' },
     'test-clients': { name: 'maelstrom.node.clients', outline: 'tag', setting: 'clients' },
