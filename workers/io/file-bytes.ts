@@ -10,7 +10,10 @@ export interface FileBytes {
 export const BLOCK_BYTES = 262_144;
 
 /** Room for a reader that alternates between many places, as in captures that were appended to each other. */
-const BLOCKS_MAX = 64;
+const BLOCKS_MAX = 128;
+
+/** Blocks that are read at once where a reader goes straight on: in a browser, each read waits for another process. */
+const READ_AHEAD = 16;
 
 /** A file that is read on demand, in blocks, of which the last ones are cached. */
 export class BlockCache implements FileBytes {
@@ -39,10 +42,14 @@ export class BlockCache implements FileBytes {
   #blockAt(start: number): Uint8Array {
     const cached = this.#blocks.get(start);
     if (cached) return cached;
-    const block = this.#read(start, Math.min(this.length, start + BLOCK_BYTES));
-    if (this.#blocks.size === BLOCKS_MAX) this.#blocks.delete(this.#blocks.keys().next().value!);
-    this.#blocks.set(start, block);
-    return block;
+    const count = this.#blocks.has(start - BLOCK_BYTES) ? READ_AHEAD : 1;
+    const bytes = this.#read(start, Math.min(this.length, start + count * BLOCK_BYTES));
+    for (let at = 0; at < bytes.length; at += BLOCK_BYTES) {
+      this.#blocks.delete(start + at);
+      if (this.#blocks.size === BLOCKS_MAX) this.#blocks.delete(this.#blocks.keys().next().value!);
+      this.#blocks.set(start + at, bytes.subarray(at, at + BLOCK_BYTES));
+    }
+    return this.#blocks.get(start)!;
   }
 }
 

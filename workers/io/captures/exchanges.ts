@@ -6,7 +6,6 @@ import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Sender } from '../../wire/wire.ts';
 import type { Header } from './headers.ts';
-import { nameOfRequest } from './naming.ts';
 
 export type HttpHeader = { readonly name: string; readonly value: string };
 
@@ -113,7 +112,7 @@ export class Exchanges {
   readonly #connections = new Map<string, Connection>();
   readonly #isBrief: boolean;
 
-  /** @param detail `brief` keeps no bodies, and headers only where a path is no name for its request */
+  /** @param detail `brief` keeps no bodies, and headers only of a request for the root, which is named after its host */
   constructor(detail: 'whole' | 'brief' = 'whole') {
     this.#isBrief = detail === 'brief';
   }
@@ -121,7 +120,7 @@ export class Exchanges {
   #kept(message: HttpMessage): HttpMessage {
     if (!this.#isBrief) return message;
     const { method, path, status, bytes } = message;
-    const headers = method !== '' && nameOfRequest(path, '') === '' ? message.headers : noHeaders;
+    const headers = method !== '' && /^\/*(\?|$)/.test(path) ? message.headers : noHeaders;
     return { method, path, status, phrase: '', version: '', headers, body: '', bytes };
   }
 

@@ -50,8 +50,20 @@ export function ipText(bytes: Uint8Array): string {
   return bytes.length === 4 ? bytes.join('.') : ipv6Text(bytes);
 }
 
-const ipv4At = (bytes: Uint8Array, at: number): string =>
-  `${bytes[at]}.${bytes[at + 1]}.${bytes[at + 2]}.${bytes[at + 3]}`;
+const ADDRESSES_MAX = 20_000;
+
+/** The same string for the same address is faster to compare and to look up. */
+const addresses = new Map<number, string>();
+
+function ipv4At(bytes: Uint8Array, at: number): string {
+  const key = u32At(bytes, at) | 0;
+  const known = addresses.get(key);
+  if (known !== undefined) return known;
+  if (addresses.size === ADDRESSES_MAX) addresses.clear();
+  const text = ipText(bytes.subarray(at, at + 4));
+  addresses.set(key, text);
+  return text;
+}
 
 function draftOf(src: string, dst: string, protocol: number, ip: number): Draft {
   return {
