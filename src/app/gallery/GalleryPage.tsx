@@ -14,7 +14,7 @@ import { scenarioHash } from '../../run/persistence/route.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import { LanguageButton, ThemeButton } from '../shell/Choices.tsx';
 import { NewerPage } from '../shell/NewerPage.tsx';
-import { LessonCards } from './LessonCards.tsx';
+import { LessonCards, NextLesson } from './LessonCards.tsx';
 import { MakeYourOwn } from './MakeYourOwn.tsx';
 import { usePosters, type Posters } from './posters.ts';
 import { KeptNotice, Recent } from './Recent.tsx';
@@ -93,7 +93,9 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
         ) : (
           <>
             <KeptNotice kept={kept} />
-            <StartHere path={path} posters={posters} recent={recent} />
+            <StartHere path={path} posters={posters} recent={recent}>
+              <NextLesson course={course} recent={recent} />
+            </StartHere>
             <MakeYourOwn />
             <Recent kept={kept} posters={posters} />
             {isLoaded ? (

@@ -20,6 +20,22 @@ function progressText({ steps }: CourseLesson, progress: LessonProgress | undefi
   return text('gallery.lesson.begun', { step: progress.step + 1, steps: steps.length });
 }
 
+function progressIn(lesson: CourseLesson, recent: readonly RecentRun[]): LessonProgress | undefined {
+  return recent.find(({ hash }) => hash === lessonHash(lesson))?.recording.progress;
+}
+
+/** Leads to the first lesson that has not been finished. */
+export function NextLesson({ course, recent }: Pick<Props, 'course' | 'recent'>): ReactNode {
+  const text = useText();
+  const index = course.findIndex((lesson) => !progressIn(lesson, recent)?.finished);
+  const lesson = course[index];
+  return lesson ? (
+    <a className="btn ghost" href={lessonHash(lesson)}>
+      {text('gallery.lesson.next', { number: index + 1, lessons: course.length })}
+    </a>
+  ) : null;
+}
+
 /** The course, with how far each lesson has been taken in this browser. */
 export function LessonCards({ course, scenarios, posters, recent }: Props): ReactNode {
   const text = useText();
@@ -33,7 +49,6 @@ export function LessonCards({ course, scenarios, posters, recent }: Props): Reac
       <ul>
         {course.map((lesson) => {
           const scenario = scenarios.find(({ id }) => id === lesson.scenario);
-          const kept = recent.find(({ hash }) => hash === lessonHash(lesson));
           return (
             <li key={lesson.id}>
               <a href={lessonHash(lesson)}>
@@ -41,7 +56,7 @@ export function LessonCards({ course, scenarios, posters, recent }: Props): Reac
                   {scenario ? <Thumbnail scenario={scenario} poster={posters.get(scenario.id) ?? undefined} /> : null}
                 </div>
                 <strong>{lesson.title[language]}</strong>
-                <span>{progressText(lesson, kept?.recording.progress, text)}</span>
+                <span>{progressText(lesson, progressIn(lesson, recent), text)}</span>
               </a>
             </li>
           );

@@ -23,9 +23,14 @@ export function pathOf(families: readonly Family[]): readonly PathStep[] {
   return families.flatMap(stepsOf).toSorted((a, b) => a.number - b.number);
 }
 
-type Props = { readonly path: readonly PathStep[]; readonly posters: Posters; readonly recent: readonly RecentRun[] };
+type Props = {
+  readonly path: readonly PathStep[];
+  readonly posters: Posters;
+  readonly recent: readonly RecentRun[];
+  readonly children: ReactNode;
+};
 
-export function StartHere({ path, posters, recent }: Props): ReactNode {
+export function StartHere({ path, posters, recent, children }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const isVisited = ({ scenario }: PathStep): boolean => recent.some(({ hash }) => hash === scenarioHash(scenario.id));
@@ -36,6 +41,7 @@ export function StartHere({ path, posters, recent }: Props): ReactNode {
         <h2 id="path">
           {text('gallery.path')} <span>{text('gallery.path.lead')}</span>
         </h2>
+        {children}
         <Continue last={recent[0]} first={path[0]?.scenario} />
       </header>
       <ol>

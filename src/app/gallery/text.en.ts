@@ -26,6 +26,7 @@ export const texts = {
   'gallery.lesson': '{steps} steps',
   'gallery.lesson.begun': 'Continue at {step} of {steps}',
   'gallery.lesson.finished': '✓ Finished',
+  'gallery.lesson.next': 'Take lesson {number} of {lessons}',
   'gallery.lesson.kept': 'Lesson: {title}',
   'gallery.search': 'Search {count} scenarios',
   'gallery.path': 'Start here',

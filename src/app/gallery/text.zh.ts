@@ -26,6 +26,7 @@ export const texts = {
   'gallery.lesson': '共 {steps} 步',
   'gallery.lesson.begun': '学到第 {step} 步，共 {steps} 步',
   'gallery.lesson.finished': '✓ 已学完',
+  'gallery.lesson.next': '去上第 {number} 课（共 {lessons} 课）',
   'gallery.lesson.kept': '课程：{title}',
   'gallery.search': '在 {count} 个场景中查找',
   'gallery.path': '从这里开始',

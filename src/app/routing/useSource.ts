@@ -10,7 +10,7 @@ import type { Source, KeptRun } from '../../run/state/source.ts';
 import type { OpenedFile } from '../../run/persistence/pending-file.ts';
 import { completedRun, recentRuns, withRecent } from '../../run/persistence/run-list.ts';
 import { isReturn, keptRun } from '../../run/persistence/tab-run.ts';
-import { FILE_HASH, fileHash, parseRoute, useHash } from '../../run/persistence/route.ts';
+import { FILE_HASH, fileHash, parseRoute, scenarioHash, useHash } from '../../run/persistence/route.ts';
 
 /** What is open at an address; each opening has its number. */
 type Place = {
@@ -65,7 +65,8 @@ export function useSource(simulator: Simulator): Navigation & Found {
       left = true;
     };
   }, [hash, known, wanted, simulator]);
-  const { kind } = parseRoute(hash);
+  const route = parseRoute(hash);
+  const { kind } = route;
   return {
     source: kind === 'gallery' ? null : source,
     isMissing: source === null && kind === 'file' && hash !== FILE_HASH,
@@ -78,7 +79,12 @@ export function useSource(simulator: Simulator): Navigation & Found {
       location.hash = to;
       go(to, { kind: 'file', request });
     },
-    settle: (request) => go(hash, { kind: 'scenario', request }),
+    settle: (request) => {
+      // With other settings the run is no longer the lesson's, and must not replace it at the lesson's address.
+      const to = route.kind === 'scenario' && route.lesson !== undefined ? scenarioHash(route.id) : hash;
+      if (to !== hash) location.hash = to;
+      go(to, { kind: 'scenario', request });
+    },
     startAfresh: (scenario) => {
       // What was done to an algorithm's run goes, and its code stays.
       const original = codeOf(scenario) === undefined ? sourceOf(hash, file.current) : null;

@@ -16,7 +16,8 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { Curves } from './Curves.tsx';
 import type { Experiment } from './experiment.ts';
 import { findingOf } from './finding.ts';
-import { metricName, settingName, worded } from './names.ts';
+import { metricName } from '../../panels/shared/metric-name.ts';
+import { settingName, worded } from './names.ts';
 import { PointCard } from './PointCard.tsx';
 import { ResultTable } from './ResultTable.tsx';
 

@@ -37,11 +37,6 @@ export function worded(scenario: Scenario, axes: readonly SweepAxis[], text: Tra
   }));
 }
 
-/** With its unit. */
-export function metricName(metric: string): string {
-  return translateOr(`experiment.metric.${metric}`, translateOr(`metric.${metric}`, metric));
-}
-
 /** A measured value, or a dash where there is none. */
 export function figure(value: number | null | undefined): string {
   return typeof value === 'number' ? rounded(value).toLocaleString('en-US', { maximumSignificantDigits: 15 }) : '–';

@@ -107,9 +107,15 @@ function Navigation({ session, loaded, progress, exit }: StepProps): ReactNode {
       </button>
       <Rail session={session} loaded={loaded} progress={progress} />
       {isGraded && (isLast || progress.responses.length > 0) ? (
-        <button type="button" className="btn" onClick={() => setSaving(true)}>
+        <button
+          type="button"
+          className="btn saveresult"
+          data-last={isLast}
+          aria-label={text('lesson.result.save')}
+          onClick={() => setSaving(true)}
+        >
           <Icon name="save" />
-          {text('lesson.result.save')}
+          <span>{text('lesson.result.save')}</span>
         </button>
       ) : null}
       {isLast && loaded.next ? (

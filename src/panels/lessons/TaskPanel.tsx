@@ -5,6 +5,10 @@ import type { Permission, Task } from '../../../workers/core/model/presentation/
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
+import { actionsOn } from '../../run/actions/actions.ts';
+import { actionText } from '../../run/interventions/sentences.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { useFrame } from '../../run/state/useFrame.ts';
 import { readValue } from '../../run/settings/values.ts';
 import { noProgress } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -43,6 +47,7 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
           {done ? text(branch === solution ? 'lesson.shown' : 'lesson.done') : null}
           {verdict ? null : wasDone ? text('lesson.done') : toolsText(task.allow, text)}
         </output>
+        {done ? null : <Tools session={session} allow={task.allow} />}
         {done ? (
           <button type="button" className="btn" onClick={watch}>
             <Icon name="play" size={14} />
@@ -62,6 +67,29 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
       </div>
     </>
   );
+}
+
+/** Where a task allows anything: the actions that fit into a line. */
+const USUAL_ACTIONS: readonly string[] = ['crash', 'restart', 'cut', 'restore', 'drop', 'delay', 'duplicate'];
+
+/** What the task allows on the selected node, link or packet: a phone and a frame have no inspector in view. */
+function Tools({ session, allow }: Pick<Props, 'session'> & { readonly allow: Task['allow'] }): ReactNode {
+  const text = useText();
+  const frame = useFrame(session);
+  const selection = useStore(session.store, (state) => state.selection);
+  if (!selection) return null;
+  const kinds = allow?.flatMap((each) => (each.kind === 'action' ? [each.action] : [])) ?? USUAL_ACTIONS;
+  const offered = actionsOn(selection, frame);
+  const names = sessionNames(session);
+  // Of the ways to crash a node or to cut a link, the plain one comes first.
+  return kinds
+    .flatMap((kind) => offered.find(({ intervention }) => intervention.kind === kind) ?? [])
+    .map(({ id, icon, intervention }) => (
+      <button key={id} type="button" className="btn primary" onClick={() => void session.act(intervention)}>
+        <Icon name={icon} size={14} />
+        {selection.kind === 'packet' ? text(`act.${id}`) : actionText(intervention, names)}
+      </button>
+    ));
 }
 
 function toolsText(allow: Task['allow'], text: Translate): string {

@@ -5,8 +5,10 @@ import { textIn, type LessonText } from '../../../workers/core/model/presentatio
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { slotText, type DisplayNames } from '../../base/i18n/names.ts';
 import { currentLanguage, translate, translateOr, useText } from '../../base/i18n/text.ts';
+import { invariantText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
+import { metricName } from '../shared/metric-name.ts';
 
 /** A lesson's text in the reader's language. Braces that name no slot stay as the author wrote them. */
 export function filledText(text: LessonText, slots: NoteArgs, names: DisplayNames): string {
@@ -39,6 +41,11 @@ export function actionName(action: string): string {
 }
 
 export function problemText({ key, args }: Problem): string {
-  const { action } = args;
-  return translate(runtimeKey(key), typeof action === 'string' ? { ...args, action: actionName(action) } : args);
+  const { action, metric, check } = args;
+  return translate(runtimeKey(key), {
+    ...args,
+    ...(typeof action === 'string' && { action: actionName(action) }),
+    ...(typeof metric === 'string' && { metric: metricName(metric) }),
+    ...(typeof check === 'string' && { check: invariantText(check, translate) }),
+  });
 }

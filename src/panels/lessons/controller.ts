@@ -200,6 +200,7 @@ export class LessonController {
     const planned = loaded.plan[step];
     if (!planned) return;
     await this.#turnTo(loaded, planned, planned, step === this.#progress.step + 1);
+    this.#session.select(null);
     this.store.setState({ verdict: null, solution: null });
     updateProgress(this.#session, { step, ...(step === loaded.plan.length - 1 && { finished: true }) });
   }

@@ -98,7 +98,10 @@ describe.each(course.map((lesson) => [lesson.id, lesson] as const))('%s', (_id, 
       if (planned.answer) await controller.reveal(planned.answer.correct[0]!);
       if (!step.task) continue;
       const unaided = await simulator.judgeTask(run, home, step.task, planned, { interventions: [] });
-      expect({ index, unaided }).toMatchObject({ index, unaided: { why: { key: 'lesson.not-reached' } } });
+      expect({ index, unaided }).toMatchObject({
+        index,
+        unaided: { why: { key: expect.stringMatching(/not-reached|missed/) } },
+      });
       await solve(session, step, planned);
       expect({ index, ...controller.store.getState().verdict }).toEqual({ index, done: expect.any(Object) });
     }

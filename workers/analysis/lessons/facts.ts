@@ -9,6 +9,7 @@ import { flightsOf } from '../../core/tape/event-chunk.ts';
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { isSame } from '../../io/text/canonical.ts';
+import { InputError } from '../../io/text/input-error.ts';
 
 /** The arguments of each note of an event that matches. */
 export function notesOf({ effects }: TapeEvent, { note, slots = {} }: NotePattern): NoteArgs[] {
@@ -65,6 +66,19 @@ export class FactWatch {
   /** No fact is no condition that could be met. */
   allHold(facts: readonly Fact[]): boolean {
     return facts.length > 0 && facts.every((fact) => this.#holds(fact));
+  }
+
+  /** Says what is missing, where a number or a name helps the learner. */
+  shortfall(facts: readonly Fact[]): InputError {
+    const fact = facts.find((each) => !this.#holds(each));
+    if (fact?.kind === 'metric') {
+      const value = this.#metric(fact.name);
+      const rounded = typeof value === 'number' ? Number(value.toPrecision(6)) : '–';
+      return new InputError('lesson.metric-missed', { metric: fact.name, value: rounded });
+    }
+    const check =
+      fact?.kind === 'check' && !fact.violated && (fact.invariant ?? this.#kernel.world.violations[0]?.invariant);
+    return check ? new InputError('lesson.check-failed', { check }) : new InputError('lesson.not-reached');
   }
 
   #holds(fact: Fact): boolean {

@@ -93,7 +93,7 @@ function* reach(run: LessonRun, task: Task, start: TaskStart, attempt: Attempt):
   checkActions(counted, allow, start);
   if (isReached) return placeOf(kernel);
   if (kernel.halt) throw new InputError('lesson.halted');
-  if (!watch.allHold(goal)) throw new InputError('lesson.not-reached');
+  if (!watch.allHold(goal)) throw watch.shortfall(goal);
   return placeOf(kernel, Math.max(deadline, kernel.world.time));
 }
 

@@ -102,7 +102,7 @@ describe('a task', { timeout: 60_000 }, () => {
     const sets = [{ 'api.count': 5 }, { 'api.count': 1 }, { 'api.count': 6 }, { 'api.work': MILLISECOND }];
     expect(await verdicts(lesson, ...sets.map((set) => ({ interventions: [], set })))).toEqual([
       'passed',
-      'The goal is not reached.',
+      expect.stringMatching(/^The goal is not reached: delayP99Ms is \d{3,}/),
       'api.count may be at most 5.',
       expect.stringMatching(/does not allow changing .?api\.work/),
     ]);
@@ -124,7 +124,7 @@ describe('a task', { timeout: 60_000 }, () => {
     const codes = [codeWith(mended, check), codeWith('true', ''), codeWith(mended, check, 'other'), 'export default {'];
     expect(await verdicts(lesson, ...codes.map((code) => ({ interventions: [], code })))).toEqual([
       'passed',
-      'The goal is not reached.',
+      'The goal is not reached: the check “one leader” fails.',
       'The algorithm must keep its name, boss.',
       expect.stringMatching(/^code:1/),
     ]);

@@ -65,7 +65,7 @@ export const texts = {
   'lesson.editor.allow.any': 'The learner may act on any node, link or message',
   'lesson.editor.allow.add': 'Choose what is allowed',
   'lesson.editor.allow.remove': 'Remove from what is allowed',
-  'lesson.editor.allow.setting': 'Change a setting',
+  'lesson.editor.allow.setting': 'Run with another setting',
   'lesson.editor.allow.code': 'Edit the code',
   'lesson.editor.trial.trivial': 'This goal is reached even if the learner does nothing.',
   'lesson.editor.trial.solved': 'Your run solves this task. The learner starts without what you did after this moment.',

@@ -65,7 +65,7 @@ export const texts = {
   'lesson.editor.allow.any': '学生可以操作任何节点、链路和消息',
   'lesson.editor.allow.add': '指定允许的操作',
   'lesson.editor.allow.remove': '不再允许这项操作',
-  'lesson.editor.allow.setting': '修改一项设置',
+  'lesson.editor.allow.setting': '换一项设置重新运行',
   'lesson.editor.allow.code': '修改代码',
   'lesson.editor.trial.trivial': '学生什么都不做，这个目标也会达成。',
   'lesson.editor.trial.solved': '你的操作完成了这个任务。学生开始时，不会带上你在这一刻之后的操作。',

@@ -10,6 +10,7 @@ import { sessionNames } from '../../../run/state/session-names.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { describeParameter } from '../../settings/groups.ts';
 import { nameOf } from '../../settings/names.ts';
+import { metricName } from '../../shared/metric-name.ts';
 import type { Option } from './fields.tsx';
 
 export type Vocabulary = {
@@ -70,10 +71,7 @@ export function useVocabulary(session: Session): Vocabulary {
     notes: [...notes]
       .toSorted(([, a], [, b]) => b.weight - a.weight)
       .map(([key, { slots }]) => [key, noteName(key, slots, text)]),
-    metrics: metrics.map((name) => [
-      name,
-      translateOr(`experiment.metric.${name}`, translateOr(`metric.${name}`, name)),
-    ]),
+    metrics: metrics.map((name) => [name, metricName(name)]),
     checks: invariants.map(({ name }) => [name, invariantText(name, text)]),
     settings: settings.map((parameter) => [parameter.name, nameOf(describeParameter(scenario, parameter), text)]),
   };
