@@ -155,6 +155,8 @@ function Exits({ session, isLoaded }: Props & { readonly isLoaded: boolean }): R
   if (!lesson) return null;
   const edit = (): void => void lessonController(session).edit();
   const isPreview = lesson.progress.mode === 'preview';
+  // Editing would discard a learner's responses.
+  const isEditable = typeof lesson.content !== 'string' && lesson.progress.responses.length === 0;
   return (
     <span className="lessonexits">
       {isPreview && isLoaded ? (
@@ -163,7 +165,7 @@ function Exits({ session, isLoaded }: Props & { readonly isLoaded: boolean }): R
           {text('lesson.preview.end')}
         </button>
       ) : null}
-      {!isPreview && isLoaded && typeof lesson.content !== 'string' ? (
+      {!isPreview && isLoaded && isEditable ? (
         <IconButton icon="pen" name={text('lesson.edit')} onClick={edit} />
       ) : null}
       <IconButton

@@ -10,7 +10,6 @@ import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { readValue } from '../../run/settings/values.ts';
-import { noProgress } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
 import { formValuesOf, isSame } from '../settings/form-values.ts';
 import { describeParameter } from '../settings/groups.ts';
@@ -33,7 +32,6 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
   const branch = useStore(session.store, (state) => state.branch);
   const done = verdict?.done;
   const hasSolution = task.solution !== undefined || (planned.solution?.length ?? 0) > 0;
-  const restart = (): void => void controller.goTo((session.store.getState().lesson?.progress ?? noProgress).step);
   const watch = (): void => {
     session.player.pause();
     if (done) session.player.passTo(done.event, done.at.time, PASSING);
@@ -55,7 +53,7 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
           </button>
         ) : null}
         {verdict ? (
-          <button type="button" className="btn" onClick={restart}>
+          <button type="button" className="btn" onClick={() => void controller.restart()}>
             {text('lesson.again')}
           </button>
         ) : null}

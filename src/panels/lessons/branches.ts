@@ -2,7 +2,7 @@
 import type { Answer, BranchEdit, BranchId, BranchInfo, TaskStart } from '../../../workers/service/contract.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import type { Attempt, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
-import { codeOf, type Scenario } from '../../../workers/core/model/scenario.ts';
+import { codeOf, type Scenario, type Source } from '../../../workers/core/model/scenario.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import { canonicalText, isSame } from '../../../workers/io/text/canonical.ts';
 import { loadProtocols, setAlgorithmTexts } from '../../base/i18n/text.ts';
@@ -36,6 +36,10 @@ function without(all: Interventions, others: Interventions): Interventions {
   });
 }
 
+function rerunWith(source: Source): BranchEdit {
+  return { kind: 'draw', do: { kind: 'source', source, rerun: true } };
+}
+
 /** Makes branches one from the other, without turning to them. */
 async function edited(session: Session, from: BranchInfo, edits: readonly BranchEdit[]): Promise<Answer<BranchInfo>> {
   const { simulator, store } = session;
@@ -58,22 +62,29 @@ export function findHome(session: Session, { mode, source }: LessonProgress): Pr
   const base = baseOf(branches, mode ? branch : 0);
   const hasSource = ({ facts }: BranchInfo): boolean => !source || isSame(facts?.scenario.source, source);
   const home = [base, ...branches].find(hasSource);
-  const restoring = source && !home ? [{ kind: 'draw', do: { kind: 'source', source, rerun: true } } as const] : [];
-  return edited(session, home ?? base, restoring);
+  return edited(session, home ?? base, source && !home ? [rerunWith(source)] : []);
 }
 
-/** The branch of the lesson's scenario with exactly these interventions and settings. It is made where there is none. */
-export async function branchWith(
-  session: Session,
-  home: BranchId,
-  { interventions, set }: Attempt,
-): Promise<Answer<BranchInfo>> {
-  const all = (): readonly BranchInfo[] => session.store.getState().branches;
-  const known = all().find(
-    (info) => info.facts && baseOf(all(), info.branch).branch === home && isSame(settingsOf(info), set),
+/** The lesson's scenario with the settings or the code of an attempt. */
+function draftWith(session: Session, home: BranchId, { set, code }: Attempt): Promise<Answer<BranchInfo>> {
+  const { branches } = session.store.getState();
+  const original = findBranch(branches, home)!;
+  if (code !== undefined) {
+    const written = branches.find(({ facts }) => facts && codeOf(facts.scenario) === code);
+    const source = { document: { ...original.facts?.scenario.source?.document, code } };
+    return edited(session, written ?? original, written ? [] : [rerunWith(source)]);
+  }
+  const known = branches.find(
+    (info) => info.facts && baseOf(branches, info.branch) === original && isSame(settingsOf(info), set),
   );
-  const setting = known || !set ? [] : [{ kind: 'draw', do: { kind: 'settings', set } } as const];
-  const draft = await edited(session, known ?? findBranch(all(), home)!, setting);
+  return edited(session, known ?? original, known || !set ? [] : [{ kind: 'draw', do: { kind: 'settings', set } }]);
+}
+
+/** The branch of the lesson's scenario with exactly these interventions and changes. It is made where there is none. */
+export async function branchWith(session: Session, home: BranchId, run: Attempt): Promise<Answer<BranchInfo>> {
+  const { interventions } = run;
+  const all = (): readonly BranchInfo[] => session.store.getState().branches;
+  const draft = await draftWith(session, home, run);
   if (!draft.ok) return draft;
   const editsFor = (info: BranchInfo): BranchEdit[] => [
     ...without(info.interventions, interventions).map(({ id }) => ({ kind: 'remove', id }) as const),

@@ -63,6 +63,8 @@ export class LessonController {
   readonly store = createStore<ControllerState>(() => ({ loaded: null, verdict: null, solution: null, problem: null }));
   readonly #session: Session;
   #queue: Promise<void> = Promise.resolve();
+  /** The learner's last attempt at each task, solved or not, by step. */
+  readonly #attempts = new Map<number, Attempt>();
   /** A run that was opened in the middle of a lesson stays where it was left. */
   #resumes: boolean;
 
@@ -83,7 +85,7 @@ export class LessonController {
     return this.#queue;
   }
 
-  /** Goes to the beginning of a step, by its index. */
+  /** Goes to a step, by its index. A task is shown as the learner has left it. */
   goTo(step: number): Promise<void> {
     return this.#whenLoaded((loaded) => this.#show(loaded, step));
   }
@@ -91,6 +93,16 @@ export class LessonController {
   /** Goes on, or back, from the step that is current when its turn comes. */
   move(by: 1 | -1): Promise<void> {
     return this.#whenLoaded((loaded) => this.#show(loaded, this.#progress.step + by));
+  }
+
+  /** Goes to the beginning of the current task. A point that the task has earned stays. */
+  restart(): Promise<void> {
+    return this.#whenLoaded(async (loaded) => {
+      const planned = loaded.plan[this.#progress.step]!;
+      await this.#turnTo(loaded, planned, planned, false);
+      this.#attempts.delete(this.#progress.step);
+      this.store.setState({ verdict: null, solution: null });
+    });
   }
 
   /** Plays on to the answer of the current question. Only the first prediction counts. */
@@ -109,8 +121,7 @@ export class LessonController {
     return this.#whenLoaded(async (loaded) => {
       const planned = loaded.plan[this.#progress.step]!;
       const own = attemptIn(this.#session, loaded.home, planned)?.interventions ?? [];
-      await this.#switchTo(loaded, { interventions: [...planned.interventions, ...own], set });
-      this.#session.player.seekTime(planned.at.time);
+      await this.#showAttempt(loaded, planned, { interventions: own, set });
       this.store.setState({ solution: null });
       await this.#judge(loaded);
     });
@@ -120,13 +131,10 @@ export class LessonController {
   showSolution(): Promise<void> {
     return this.#whenLoaded(async (loaded) => {
       const { step } = this.#progress;
-      const { interventions, solution = [], at } = loaded.plan[step]!;
+      const planned = loaded.plan[step]!;
       const set = loaded.lesson.steps[step]?.task?.solution;
-      const branch = await this.#switchTo(loaded, {
-        interventions: [...interventions, ...solution],
-        ...(set && { set }),
-      });
-      this.#session.player.seekTime((solution.at(-1)?.at ?? at).time);
+      const solution = { interventions: planned.solution ?? [], ...(set && { set }) };
+      const branch = await this.#showAttempt(loaded, planned, solution);
       this.store.setState({ solution: branch });
       await this.#judge(loaded);
     });
@@ -166,7 +174,8 @@ export class LessonController {
   }
 
   #load(): void {
-    this.store.setState({ loaded: null, problem: null });
+    this.store.setState({ loaded: null, verdict: null, problem: null });
+    this.#attempts.clear();
     void this.#enqueue(async () => {
       const { store, player } = this.#session;
       const { lesson: state, info } = store.getState();
@@ -178,9 +187,9 @@ export class LessonController {
       });
       const resumes = this.#resumes && state.progress.step < loaded.plan.length;
       this.#resumes = false;
-      if (resumes) await this.#judge(loaded);
-      else await this.#show(loaded, Math.min(state.progress.step, loaded.plan.length - 1));
+      if (!resumes) await this.#show(loaded, Math.min(state.progress.step, loaded.plan.length - 1));
       this.store.setState({ loaded });
+      if (resumes) await this.#judge(loaded);
     });
   }
 
@@ -199,10 +208,23 @@ export class LessonController {
   async #show(loaded: LoadedLesson, step: number): Promise<void> {
     const planned = loaded.plan[step];
     if (!planned) return;
-    await this.#turnTo(loaded, planned, planned, step === this.#progress.step + 1);
+    const attempt = this.#attempts.get(step) ?? this.#progress.responses.find((each) => each.step === step)?.attempt;
+    if (attempt) await this.#showAttempt(loaded, planned, attempt);
+    else await this.#turnTo(loaded, planned, planned, step === this.#progress.step + 1);
     this.#session.select(null);
     this.store.setState({ verdict: null, solution: null });
     updateProgress(this.#session, { step, ...(step === loaded.plan.length - 1 && { finished: true }) });
+    if (attempt) void this.#whenLoaded(() => this.#judge(loaded), false);
+  }
+
+  /** Stands where the last intervention of an attempt was made. */
+  async #showAttempt(loaded: LoadedLesson, { interventions, at }: PlannedStep, attempt: Attempt): Promise<BranchId> {
+    const branch = await this.#switchTo(loaded, {
+      ...attempt,
+      interventions: [...interventions, ...attempt.interventions],
+    });
+    this.#session.player.seekTime((attempt.interventions.at(-1)?.at ?? at).time);
+    return branch;
   }
 
   /** @param passes what lies before the place is seen to pass, where the branch stays the same */
@@ -232,7 +254,10 @@ export class LessonController {
     if (!attempt) return this.store.setState({ verdict: { done: null, why: { key: 'lesson.changed', args: {} } } });
     const isEmpty = attempt.interventions.length === 0 && !attempt.set && attempt.code === undefined;
     const verdict = isEmpty ? null : await simulator.judgeTask(info.run, home, task, planned, attempt);
-    if (verdict?.done && branch !== this.store.getState().solution) this.#respond({ step, attempt });
+    if (verdict && branch !== this.store.getState().solution) {
+      this.#attempts.set(step, attempt);
+      if (verdict.done) this.#respond({ step, attempt });
+    }
     this.store.setState({ verdict });
   }
 

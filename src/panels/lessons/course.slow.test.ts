@@ -138,6 +138,19 @@ describe('a task', () => {
     expect(lessonController(session).store.getState().verdict).toEqual({ done: null, why });
   });
 
+  test('comes back as the learner has left it, until it is started again', async () => {
+    const session = await atTask();
+    const controller = lessonController(session);
+    await session.act({ kind: 'crash', node: 'S1' });
+    const { branch } = session.store.getState();
+    await Promise.all([controller.move(1), controller.move(-1)]);
+    await settled(session);
+    expect(session.store.getState().branch).toBe(branch);
+    expect(controller.store.getState().verdict).toMatchObject({ why: { key: 'lesson.not-reached' } });
+    await controller.restart();
+    expect([session.store.getState().branch, controller.store.getState().verdict]).toEqual([0, null]);
+  });
+
   test('is shared as it stands, and is judged again where the link is opened', async () => {
     const session = await atTask();
     await session.act({ kind: 'crash', node: 'S4' });
