@@ -209,8 +209,10 @@ export class LessonController {
     const planned = loaded.plan[step];
     if (!planned) return;
     const attempt = this.#attempts.get(step) ?? this.#progress.responses.find((each) => each.step === step)?.attempt;
+    // A learner who acted on the way to a task would act before the task begins.
+    const passes = step === this.#progress.step + 1 && !loaded.lesson.steps[step]?.task;
     if (attempt) await this.#showAttempt(loaded, planned, attempt);
-    else await this.#turnTo(loaded, planned, planned, step === this.#progress.step + 1);
+    else await this.#turnTo(loaded, planned, planned, passes);
     this.#session.select(null);
     this.store.setState({ verdict: null, solution: null });
     updateProgress(this.#session, { step, ...(step === loaded.plan.length - 1 && { finished: true }) });
