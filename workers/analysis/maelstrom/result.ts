@@ -2,8 +2,10 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { WorldView } from '../../core/model/invariant.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { newest } from '../../core/util/newest.ts';
+import { FINAL_HEAL } from '../../io/maelstrom/nemesis.ts';
 import { filled, InputError } from '../../io/text/input-error.ts';
 import type { Challenge, Figure } from '../../protocols/maelstrom/challenges.ts';
 import { nodesRun, validity } from '../../protocols/maelstrom/maelstrom/checks.ts';
@@ -90,6 +92,14 @@ function failureOf({ world, worldView, halt }: Kernel, end: Moment): ShownFindin
   return { kind: 'unfinished', text, valid: 'unknown', at: end, ...usual };
 }
 
+/** What the nemesis does, and until when. The id of a repair is that of its fault with `.1`. */
+export function faultsIn({ interventions }: Pick<Scenario, 'interventions'>) {
+  const byId = new Map(interventions.map((intervention) => [intervention.id, intervention]));
+  return interventions
+    .filter(({ id }) => id !== FINAL_HEAL && !id.endsWith('.1'))
+    .map(({ id, at, do: action }) => ({ from: at.time, until: byId.get(`${id}.1`)?.at.time ?? null, do: action }));
+}
+
 const FIGURES: readonly Figure[] = ['messagesPerOperation', 'stableLatencyMedianMs', 'stableLatencyMaxMs'];
 
 export type TestResult = ReturnType<typeof resultOf>;
@@ -115,6 +125,7 @@ export function resultOf(kernel: Kernel, below?: Challenge['below']) {
     valid,
     strictlyValid: verdict?.strictlyValid ?? valid,
     findings,
+    faults: faultsIn(setup.scenario).filter(({ from }) => from <= world.time),
     operations: verdict?.counts ?? null,
     serverMessages: metrics['serverMessages'] ?? 0,
     messagesPerOperation: metrics['messagesPerOperation'] ?? null,

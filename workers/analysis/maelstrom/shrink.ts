@@ -11,7 +11,7 @@ import { configIn } from '../../protocols/maelstrom/maelstrom/settings.ts';
 import { programNetwork } from '../../protocols/maelstrom/maelstrom/state.ts';
 import { runOn, type Trial } from '../hunt/hunt.ts';
 import { shrink } from '../hunt/shrink.ts';
-import { scenarioOfTest, type Test } from './test.ts';
+import { registryOfTest, scenarioOfTest, type Test } from './test.ts';
 
 /** A test with its faults apart from its scenario. */
 type Case = { readonly scenario: Scenario; readonly faults: Trial['faults'] };
@@ -74,7 +74,8 @@ function asCut(intervention: AddressedIntervention, all: readonly AddressedInter
 }
 
 /** @returns the small test's scenario with its faults; null where no check breaks */
-export function shrinkTest(test: Test, seed: number, registry: Registry): Scenario | null {
+export async function shrinkTest(test: Test, seed: number): Promise<Scenario | null> {
+  const registry = await registryOfTest(test);
   const original = caseOf(test, null, seed, registry);
   const wanted = violationIn(whole(original), registry);
   if (!wanted) return null;

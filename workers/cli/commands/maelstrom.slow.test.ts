@@ -126,6 +126,12 @@ test('a scenario file with the same options gives the same run, and a hunt in it
   expect(hunt.faults).not.toContain('crash');
 });
 
+test('--nodes names the nodes, and the result says which links were cut when', async () => {
+  const { status, out } = await run(nodes.echo, '-w echo --nodes a,b --time-limit 2 --nemesis one-way');
+  expect(status).toBe(0);
+  expect(out).toMatch(/^ {2}0\.001 to 2 s +cut a-b \(from [ab]\)$/m);
+});
+
 test('a flag with an en dash is pointed out', async () => {
   const { status, error } = await run(nodes.echo, `${ECHO} –-nemesis partition`);
   expect(status).toBe(0);
@@ -141,6 +147,7 @@ test('--log-stderr and --log-net-send print to standard error', async () => {
 test.each([
   ['-w brodcast', '--workload is "brodcast"'],
   ['--node-count 0', '--node-count'],
+  ['--nodes n1,c2', 'A node cannot be called "c2"'],
   ['--rate fast', '--rate'],
   ['--nemesis kill', '--nemesis'],
   ['--consistency-models serialisable', '--consistency-models'],

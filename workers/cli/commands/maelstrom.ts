@@ -1,6 +1,6 @@
 /** `netsplit maelstrom test`. */
-import { resultOf } from '../../analysis/maelstrom/result.ts';
-import { cutCount, shrinkTest } from '../../analysis/maelstrom/shrink.ts';
+import { faultsIn, resultOf } from '../../analysis/maelstrom/result.ts';
+import { cutCount } from '../../analysis/maelstrom/shrink.ts';
 import {
   endOfTest,
   kernelOfTest,
@@ -34,7 +34,7 @@ import { CommandError, jsonText, oneLine, type Terminal } from '../system/termin
 import { nativeDigest, runUntilInterrupted } from './execution.ts';
 import { rate } from './hunt-result.ts';
 import { saveRecording } from '../system/save-recording.ts';
-import { inBatches, seedsOf, share, type Context } from './shards.ts';
+import { inBatches, seedsOf, share, withWorkerPool, type Context } from './shards.ts';
 import type { WorkerPool } from './worker-pool.ts';
 
 type Range = ReturnType<typeof seedsOf>;
@@ -139,8 +139,15 @@ function clientWarnings(scenario: Scenario): readonly string[] {
 }
 
 function shrunkOf(scenario: Scenario): NonNullable<Report['shrunk']> {
-  const own = scenario.interventions.filter(({ id }) => id !== 'final-heal' && !id.endsWith('.1'));
-  return { timeLimit: configIn(scenario).timeLimit, faults: own.length, cuts: cutCount(scenario) };
+  return { timeLimit: configIn(scenario).timeLimit, faults: faultsIn(scenario).length, cuts: cutCount(scenario) };
+}
+
+/** In a thread, which Ctrl+C can end. */
+async function shrunk(test: Test, seed: number, context: Context): Promise<Scenario | null> {
+  context.terminal.progress?.(`making seed ${seed} small`);
+  const small = await withWorkerPool(context, async (workerPool) => workerPool.shrinkTest(test, seed));
+  if (small === null) context.terminal.fail('netsplit: no check is broken, so there is nothing to shrink');
+  return small ?? null;
 }
 
 /** Tries the seeds, shrinks the first failure, and runs the test that is reported. */
@@ -153,11 +160,9 @@ async function testVirtual(
 ): Promise<Pick<Report, 'seeds' | 'shrunk'> & { readonly finished: Finished }> {
   const seeds = range.last > range.first ? await trySeeds(test, range, context) : undefined;
   const seed = seeds ? firstFailing(seeds) : range.first;
-  const isInterrupted = context.signal?.aborted === true;
-  if (flags.shrink) context.terminal.progress?.(`making seed ${seed} small`);
-  const small = flags.shrink && !isInterrupted ? shrinkTest(test, seed, registry) : null;
-  // What interrupted seeds have found is still reported.
-  const signal = isInterrupted ? undefined : context.signal;
+  const small = flags.shrink && !context.signal?.aborted ? await shrunk(test, seed, context) : null;
+  // What was found before an interruption is still reported.
+  const signal = context.signal?.aborted ? undefined : context.signal;
   const scenario = small ?? scenarioOfTest(test, seed, registry);
   const finished = await runVirtual(scenario, registry, flags, { ...context, signal });
   return { finished, ...(seeds && { seeds }), ...(small && { shrunk: shrunkOf(small) }) };

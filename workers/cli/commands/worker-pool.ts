@@ -25,12 +25,13 @@ export interface WorkerPool {
   measure(scenario: Scenario, method: SweepMethod): Promise<Measurement>;
   /** Runs a test of Maelstrom with each seed. */
   test(test: Test, seeds: readonly number[], report: (outcome: SeedOutcome) => void): Promise<void>;
+  shrinkTest(test: Test, seed: number): Promise<Scenario | null>;
   /** Stops whatever is under way. */
   end(): Promise<void>;
 }
 
 /** What a thread can be asked to do. */
-function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record' | 'measure' | 'test'> {
+function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record' | 'measure' | 'test' | 'shrinkTest'> {
   const huntOf = async (hunting: Hunting) => ({ ...hunting, registry: await registryFor(hunting.scenario, catalog) });
   return {
     async hunt(hunting, seeds, report = workerpool.workerEmit) {
@@ -43,6 +44,10 @@ function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record' | 'meas
       const { registryOfTest, trySeed } = await import('../../analysis/maelstrom/test.ts');
       const registry = await registryOfTest(test);
       for (const seed of seeds) report(trySeed(test, seed, registry));
+    },
+    async shrinkTest(test, seed) {
+      const { shrinkTest } = await import('../../analysis/maelstrom/shrink.ts');
+      return shrinkTest(test, seed);
     },
   };
 }
@@ -62,6 +67,7 @@ export function threads(script: string): WorkerPool {
     record: async (...args) => pool.exec('record', args),
     measure: async (...args) => pool.exec('measure', args),
     test: async (test, seeds, report) => pool.exec('test', [test, seeds], { on: report }),
+    shrinkTest: async (...args) => pool.exec('shrinkTest', args),
     async end() {
       await pool.terminate(true);
     },

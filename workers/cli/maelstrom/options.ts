@@ -3,6 +3,7 @@ import { misfitOfSetting, type Setting } from '../../core/model/setting.ts';
 import { MILLISECOND, parseDuration, SECOND } from '../../core/model/time.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { refusal } from '../../io/scenarios/parameter.ts';
+import { omitted } from '../../io/scenarios/short/reader.ts';
 import { writtenSettings } from '../../io/scenarios/short/values.ts';
 import { isSame } from '../../io/text/canonical.ts';
 import { shown } from '../../io/text/input-error.ts';
@@ -10,7 +11,10 @@ import { CHALLENGES, challenges, type Challenge } from '../../protocols/maelstro
 import { maelstromSettings, NEMESES } from '../../protocols/maelstrom/maelstrom/settings.ts';
 import { CommandError } from '../system/terminal.ts';
 
-type SettingName = Exclude<keyof typeof maelstromSettings, 'clientsPerNode' | 'example' | 'clients'>;
+/** The flags that set an option. */
+type SettingName =
+  | Exclude<keyof typeof maelstromSettings, 'clientsPerNode' | 'names' | 'example' | 'clients'>
+  | 'nodes';
 
 export type MaelstromOptions = { readonly [name in SettingName]?: string } & {
   readonly bin?: string;
@@ -47,6 +51,7 @@ function faults(text: string): Json {
 const readers: { readonly [name in SettingName]: (text: string) => Json } = {
   workload: String,
   nodeCount: number,
+  nodes: list,
   timeLimit: time(SECOND),
   rate: number,
   concurrency: (text) => number(text.replace(/(?<=\d)n$/, '')),
@@ -72,7 +77,7 @@ function givenOptions(flags: MaelstromOptions): JsonObject {
   const entries = Object.entries(readers).flatMap(([name, read]) => {
     const text = texts[name];
     if (typeof text !== 'string') return [];
-    const key = name === 'concurrency' && /\dn$/.test(text) ? 'clientsPerNode' : name;
+    const key = name === 'nodes' ? 'names' : name === 'concurrency' && /\dn$/.test(text) ? 'clientsPerNode' : name;
     const value = read(text);
     const misfit = misfitOfSetting(settings[key]!, value, flagOf(name), null);
     if (misfit) throw refusal(misfit);
@@ -90,16 +95,18 @@ function challengeOf(name: string): Challenge {
 /** A flag replaces the challenge's option. The thresholds hold only for the challenge as it is. */
 export function optionsOf(flags: MaelstromOptions, warn: (text: string) => void): Challenge {
   const given = givenOptions(flags);
+  if ('names' in given && 'nodeCount' in given) warn('--nodes is ignored, because --node-count names the nodes');
   if (flags.challenge === undefined) return { options: given };
   const { options, below } = challengeOf(flags.challenge);
   const free = ['topology', 'services'];
   const changed = Object.keys(given).filter((key) => !free.includes(key) && !isSame(given[key], options[key]));
   if (below && changed.length > 0) {
-    warn(
-      `the thresholds of challenge ${flags.challenge} are not judged, because ${flagOf(changed[0]!)} changes the test`,
-    );
+    warn(`the thresholds of challenge ${flags.challenge} are not judged, because other flags change the test`);
   }
-  return { options: { ...options, ...given }, ...(below && changed.length === 0 && { below }) };
+  return {
+    options: { ...omitted(options, 'names' in given ? ['nodeCount'] : []), ...given },
+    ...(below && changed.length === 0 && { below }),
+  };
 }
 
 /** Web pages turn two hyphens into a dash. */

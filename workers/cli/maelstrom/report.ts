@@ -1,6 +1,7 @@
 /** The result of a test as text, and the logs while it runs. */
 import type { ShownFinding, ShownOperation, TestResult } from '../../analysis/maelstrom/result.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
+import type { Intervention } from '../../core/model/intervention.ts';
 import { SECOND } from '../../core/model/time.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { Figure } from '../../protocols/maelstrom/challenges.ts';
@@ -36,7 +37,8 @@ export type Report = TestResult & {
 type Row = readonly [string, string];
 
 const BODY_LENGTH_MAX = 100;
-const SEEDS_NAMED_MAX = 8;
+/** Seeds, faults and links that are named one by one. */
+const NAMED_MAX = 8;
 
 const seconds = (time: number): string => `${(time / SECOND).toFixed(4)} s`;
 const rounded = (value: number | null): string => (value === null ? '–' : String(Number(value.toFixed(2))));
@@ -73,7 +75,7 @@ function findingsText(findings: readonly ShownFinding[]): string {
 
 function seedRows({ first, last, tried, seedsPerSecond, ...failed }: SeedsResult): readonly Row[] {
   const row = (name: string, seeds: readonly number[]): readonly Row[] => {
-    const named = `${seeds.slice(0, SEEDS_NAMED_MAX).join(', ')}${seeds.length > SEEDS_NAMED_MAX ? ', …' : ''}`;
+    const named = `${seeds.slice(0, NAMED_MAX).join(', ')}${seeds.length > NAMED_MAX ? ', …' : ''}`;
     return seeds.length === 0 ? [] : [[`  ${name}`, `${seeds.length}: ${named}`]];
   };
   return [
@@ -83,6 +85,28 @@ function seedRows({ first, last, tried, seedsPerSecond, ...failed }: SeedsResult
     ...row('fail stricter checks', failed.stricter),
     ...row('miss a threshold', failed.missingThreshold),
   ];
+}
+
+function faultText(fault: Intervention): string {
+  if (fault.kind === 'request') return `${fault.node} is paused`;
+  if (fault.kind === 'crash') return `${fault.node} is down`;
+  if (fault.kind === 'redraw') {
+    const isLoss = fault.changes.some((change) => change.kind === 'set-link' && 'loss' in change.set);
+    return isLoss ? 'messages are lost' : 'messages are duplicated';
+  }
+  const cuts = fault.kind === 'partition' ? fault.cuts : fault.kind === 'cut' ? [fault] : [];
+  const named = cuts
+    .slice(0, NAMED_MAX)
+    .map(({ link, from }) => (from === undefined ? link : `${link} (from ${from})`));
+  return `cut ${named.join(', ')}${cuts.length > NAMED_MAX ? ` and ${cuts.length - NAMED_MAX} more` : ''}`;
+}
+
+function faultRows({ faults }: Report): readonly Row[] {
+  if (faults.length === 0) return [];
+  const rows = faults.slice(0, NAMED_MAX).map(({ from, until, do: fault }): Row => {
+    return [`  ${from / SECOND} to ${until === null ? '…' : until / SECOND} s`, faultText(fault)];
+  });
+  return [['faults', String(faults.length)], ...rows];
 }
 
 const figureNames: { readonly [figure in Figure]: string } = {
@@ -117,6 +141,7 @@ export function reportText(report: Report): string {
           ] as const,
         ]
       : []),
+    ...faultRows(report),
     ...figureRows(report),
     ['events', String(report.events)],
     ['digest', report.digest],

@@ -10,7 +10,9 @@ const call = (dest, body) => new Promise((resolve) => {
 handlers.init = (body) => ((me = body.node_id), (nodes = body.node_ids), {});
 require('readline').createInterface({ input: process.stdin }).on('line', async (line) => {
   const { src, body } = JSON.parse(line);
-  if (body.in_reply_to) return waiting.get(body.in_reply_to)?.(body);
+  const resolve = waiting.get(body.in_reply_to);
+  waiting.delete(body.in_reply_to);
+  if (body.in_reply_to) return resolve?.(body);
   const answer = await handlers[body.type](body, src);
   if (body.msg_id) send(src, { type: body.type + '_ok', ...answer, in_reply_to: body.msg_id });
 });

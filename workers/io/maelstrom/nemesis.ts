@@ -19,6 +19,9 @@ type Network = { readonly nodes: readonly NodeId[]; readonly links: readonly Lin
 /** Whether the node at one place in that order does not hear the node at another. */
 type Deafness = (receiver: number, sender: number) => boolean;
 
+/** The id of the intervention that heals all links before the final reads. */
+export const FINAL_HEAL = 'final-heal';
+
 const LOSS = 0.3;
 const DUPLICATION = 0.5;
 

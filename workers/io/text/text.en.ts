@@ -77,6 +77,8 @@ const plain = {
   'code.unknown-key': '{place}: defineProtocol has no key “{what}”; expected: {meant}.',
   'code.definition': '{place}: “{what}” is missing from defineProtocol, or its value does not fit.',
   'code.too-long': 'The code has more than {maximum} characters.',
+  'short.name-of-node':
+    'A node cannot be called {found}: a test has up to {maximum} nodes with different names, none of which is a service’s or begins with c, as those of clients do.',
   'short.of-maelstrom': '{path} does not go with maelstrom, whose nodes follow from nodeCount.',
   'code.not-text': 'code is the source of an algorithm, or the name of its .js or .ts file.',
   'code.consent':

@@ -69,6 +69,8 @@ const plain: Plain = {
   'code.unknown-key': '{place}：defineProtocol 没有“{what}”这个键；应为：{meant}。',
   'code.definition': '{place}：defineProtocol 缺少“{what}”，或者它的值不符合要求。',
   'code.too-long': '代码超过了 {maximum} 个字符。',
+  'short.name-of-node':
+    '节点不能叫 {found}：一次测试最多 {maximum} 个节点，名字不能重复，不能与服务同名，也不能像客户端那样以 c 开头。',
   'short.of-maelstrom': '{path} 不能和 maelstrom 一起用：节点由 nodeCount 决定。',
   'code.not-text': 'code 应是算法的源代码，或者它的 .js、.ts 文件名。',
   'code.consent': '其中含有你尚未同意运行的代码。请以文件或链接的形式打开，先读一读代码。',

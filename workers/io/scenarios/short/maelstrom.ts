@@ -4,19 +4,22 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND, writeDuration } from '../../../core/model/time.ts';
 import type { NodeId, NodeSpec } from '../../../core/model/topology.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { isClient } from '../../../protocols/maelstrom/maelstrom/message.ts';
 import { LATENCY_MIN } from '../../../protocols/maelstrom/maelstrom/protocol.ts';
 import {
   configIn,
   horizonOf,
   MAELSTROM,
   maelstromSettings,
+  TEST_NODES_MAX,
   withDefaults,
   type Config,
 } from '../../../protocols/maelstrom/maelstrom/settings.ts';
-import { programNetwork } from '../../../protocols/maelstrom/maelstrom/state.ts';
+import { programNetwork, serviceNamed } from '../../../protocols/maelstrom/maelstrom/state.ts';
 import { SERVICES } from '../../../protocols/maelstrom/services.ts';
 import { workloads } from '../../../protocols/maelstrom/workloads/workloads.ts';
-import { nemesisOf } from '../../maelstrom/nemesis.ts';
+import { FINAL_HEAL, nemesisOf } from '../../maelstrom/nemesis.ts';
+import { shown } from '../../text/input-error.ts';
 import { itemsOf, Reader } from './reader.ts';
 import { entriesOfRun } from './run.ts';
 import { readSettings } from './values.ts';
@@ -61,6 +64,17 @@ function linksOf(config: Config, nodes: readonly NodeId[], services: readonly No
   };
 }
 
+function nodesOf(reader: Reader, { nodeCount, names }: Config): readonly NodeId[] {
+  if (nodeCount !== null) return Array.from({ length: nodeCount }, (_node, index) => `n${index}`);
+  const isFree = (name: string, index: number): boolean =>
+    !isClient(name) && !serviceNamed(name) && names.indexOf(name) === index && index < TEST_NODES_MAX;
+  const taken = names.find((name, index) => !isFree(name, index));
+  if (taken !== undefined) {
+    reader.report(['run', MAELSTROM, 'names'], 'short.name-of-node', { found: shown(taken), maximum: TEST_NODES_MAX });
+  }
+  return names.filter(isFree);
+}
+
 /** Errors in the options are reported when `run` is read. */
 export function withDefaultsOfTest(reader: Reader, document: JsonObject): JsonObject {
   const given = entriesOfRun(document['run']).find(([name]) => name === MAELSTROM)?.[1];
@@ -68,8 +82,8 @@ export function withDefaultsOfTest(reader: Reader, document: JsonObject): JsonOb
   const { code = '', links = {} } = document;
   if (typeof code !== 'string') reader.report(['code'], 'code.not-text');
   for (const key of ['nodes', 'regions', 'parts']) if (key in document) reader.report([key], 'short.of-maelstrom');
-  const { nodeCount, workload, latency } = config;
-  const nodes = Array.from({ length: nodeCount ?? 5 }, (_node, index) => `n${nodeCount === null ? index + 1 : index}`);
+  const { workload, latency } = config;
+  const nodes = nodesOf(reader, config);
   const services = servicesOf(config, typeof code === 'string' ? code : '');
   return {
     title: { en: `Maelstrom: ${workload}`, zh: `Maelstrom：${workload}` },
@@ -87,7 +101,7 @@ function finalHeal(config: Config, { topology, interventions }: Scenario): reado
   const links = programNetwork(topology, config).links.map(({ id }) => id);
   if (!workloads[config.workload].final || links.length === 0) return [];
   const address = { time: config.timeLimit, done: 0, order: interventions.length + 1 };
-  return [{ id: 'final-heal', at: address, do: { kind: 'heal', links } }];
+  return [{ id: FINAL_HEAL, at: address, do: { kind: 'heal', links } }];
 }
 
 /** Adds the faults, and names the nodes that run no program. */

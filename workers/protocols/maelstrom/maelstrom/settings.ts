@@ -20,13 +20,16 @@ export const MAELSTROM = 'maelstrom';
 /** Maelstrom has only the first. */
 export const NEMESES = ['partition', 'one-way', 'loss', 'duplicate', 'pause', 'crash'] as const;
 
+export const TEST_NODES_MAX = 100;
 const HOUR = 3600 * SECOND;
 const fixed = true;
 
 export const maelstromSettings = {
   workload: { type: 'text', choices: WORKLOADS, default: 'lin-kv', fixed },
-  /** Without a count the nodes are n1 to n5, and with one they begin at n0. */
-  nodeCount: { type: 'integer', default: null, minimum: 1, maximum: 100, fixed },
+  /** The nodes n0, n1, and so on. */
+  nodeCount: { type: 'integer', default: null, minimum: 1, maximum: TEST_NODES_MAX, fixed },
+  /** The names of the nodes, where there is no count. */
+  names: { type: 'text', list: true, filled: true, default: ['n1', 'n2', 'n3', 'n4', 'n5'], fixed },
   timeLimit: { type: 'duration', default: 60 * SECOND, maximum: HOUR, fixed },
   rate: { type: 'number', default: 5, minimum: 0, least: 0.001, maximum: 100_000, fixed },
   clientsPerNode: { type: 'integer', default: 1, minimum: 1, maximum: 100, fixed },

@@ -101,6 +101,7 @@ export const texts = {
 
   'setting.maelstrom.workload': 'workload',
   'setting.maelstrom.nodeCount': 'number of nodes',
+  'setting.maelstrom.names': 'names of the nodes',
   'setting.maelstrom.timeLimit': 'time limit',
   'setting.maelstrom.rate': 'operations a second',
   'setting.maelstrom.clientsPerNode': 'clients for each node',

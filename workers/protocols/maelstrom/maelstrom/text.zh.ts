@@ -95,6 +95,7 @@ export const texts = {
 
   'setting.maelstrom.workload': '工作负载',
   'setting.maelstrom.nodeCount': '节点数',
+  'setting.maelstrom.names': '节点名称',
   'setting.maelstrom.timeLimit': '测试时长',
   'setting.maelstrom.rate': '每秒操作数',
   'setting.maelstrom.clientsPerNode': '每个节点的客户端数',
