@@ -5,6 +5,7 @@ import react from '@vitejs/plugin-react';
 import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import type { TestSequencer, TestSpecification } from 'vitest/node';
+import { helpPages } from './workers/dev/tools/help.js';
 import { keptOffline } from './workers/dev/tools/offline.js';
 import { prefetching } from './workers/dev/tools/prefetch.js';
 import { notePageSources } from './workers/dev/tools/sources.js';
@@ -127,7 +128,16 @@ const prefetch = prefetching();
 export default defineConfig({
   // Relative addresses: the built page works from any folder of any plain static host.
   base: './',
-  plugins: [globsAnew(), react(), prefetch.emit, strictPolicy(), licenses.append, keptOffline(), notePageSources()],
+  plugins: [
+    globsAnew(),
+    react(),
+    prefetch.emit,
+    strictPolicy(),
+    licenses.append,
+    helpPages(),
+    keptOffline(),
+    notePageSources(),
+  ],
   worker: {
     format: 'es',
     plugins: () => [shortFormOnDemand(), licenses.collect, prefetch.collect],

@@ -40,6 +40,12 @@ test.describe('without a network', () => {
     await expect(caption(page)).toContainText('You cut Denver–Kansas City');
     await button(page, 'Timeline').click();
     await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
+
+    await page.goto('#/');
+    await page.getByRole('link', { name: 'Help' }).click();
+    await expect(page.getByRole('main').getByRole('img').first()).toHaveJSProperty('naturalWidth', 1280);
+    await page.getByRole('link', { name: 'Glossary' }).first().click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Glossary');
   });
 });
 

@@ -275,7 +275,7 @@ describe('the repository', () => {
   test('names no document that it does not hold', () => {
     const known = new Set([...everything.map((file) => path.posix.basename(file.path)), 'licenses.md']);
     const named = everything.flatMap((file) =>
-      [...file.text.matchAll(/(?<![\w/*-])[\w-]+\.md\b/g)].map(([name]) => ({ file: file.path, name })),
+      [...file.text.matchAll(/(?<![\w/*.-])[\w-]+(\.zh-CN)?\.md\b/g)].map(([name]) => ({ file: file.path, name })),
     );
     expect(named.filter(({ name }) => !known.has(name)).map(({ file, name }) => `${file}: ${name}`)).toEqual([]);
   });

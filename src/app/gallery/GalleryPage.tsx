@@ -13,6 +13,7 @@ import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import { LanguageButton, ThemeButton } from '../shell/Choices.tsx';
+import { guideAddress } from '../routing/help.ts';
 import { NewerPage } from '../shell/NewerPage.tsx';
 import { LessonCards, NextLesson } from './LessonCards.tsx';
 import { MakeYourOwn } from './MakeYourOwn.tsx';
@@ -120,6 +121,7 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
 
 function GalleryBar({ children }: { readonly children: ReactNode }): ReactNode {
   const text = useText();
+  const language = useLanguage();
   return (
     <header className="bar">
       <a className="brand" href="#/" aria-label={text('app.brand')}>
@@ -133,6 +135,9 @@ function GalleryBar({ children }: { readonly children: ReactNode }): ReactNode {
       <h1>{text('gallery.title')}</h1>
       {children}
       <span className="grp">
+        <a className="btn ghost help" href={guideAddress(language)}>
+          {text('app.help')}
+        </a>
         <LanguageButton />
         <ThemeButton />
       </span>

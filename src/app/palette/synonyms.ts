@@ -17,6 +17,7 @@ export const synonyms: { readonly [id: string]: string } = {
   share: 'share export save download link recording embed iframe 嵌入 分享 导出 保存 下载',
   svg: 'export image picture screenshot download 导出 图片 截图',
   animation: 'video gif mp4 webm movie record 视频 动图 录制',
+  help: 'manual guide docs documentation glossary 手册 指南 文档 术语',
   png: 'export image picture screenshot download 导出 图片 截图',
   theme: 'theme dark mode light mode 主题 深色 浅色',
   language: 'language Chinese English 语言 中文 英文',

@@ -13,6 +13,7 @@ import { useTheme } from './Choices.tsx';
 import type { CommandActions } from '../commands/commands.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import { lessonItems } from './lesson-items.ts';
+import { guideAddress } from '../routing/help.ts';
 import { openMenuItems } from './open-menu-items.ts';
 import { keyName } from '../../base/ui/keys.ts';
 import { useHistory } from '../commands/useHistory.ts';
@@ -191,6 +192,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
       shortcut: keyName('K', 'command'),
       onSelect: () => ask('palette'),
     },
+    { id: 'help', name: text('app.help'), icon: 'about', onSelect: () => window.open(guideAddress(language)) },
     { id: 'shortcuts', name: text('app.shortcuts'), icon: 'about', shortcut: '?', onSelect: () => ask('shortcuts') },
     {
       id: 'keys',

@@ -25,6 +25,7 @@ export const texts = {
   'app.single-keys.on': 'Turn single-key shortcuts on',
   'app.find': 'Search or run',
   'app.shortcuts': 'Keyboard shortcuts…',
+  'app.help': 'Help',
   'app.picture.svg': 'Save as a picture (SVG)',
   'app.picture.png': 'Save as a picture (PNG)',
   'app.size.large': 'Large text',

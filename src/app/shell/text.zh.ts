@@ -25,6 +25,7 @@ export const texts = {
   'app.single-keys.on': '开启单键快捷键',
   'app.find': '查找或执行',
   'app.shortcuts': '键盘快捷键…',
+  'app.help': '帮助',
   'app.picture.svg': '存为图片（SVG）',
   'app.picture.png': '存为图片（PNG）',
   'app.size.large': '大字号',

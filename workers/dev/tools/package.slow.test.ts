@@ -1,12 +1,13 @@
 // The package as somebody else has it: packed, and installed in a folder that knows nothing of this one.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { build } from 'vite';
 import { ring } from '../../io/code/testing/ring.ts';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { documentedCommands, writeReadersFiles } from '../docs/testing/examples.ts';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'netsplit-package-'));
 const program = path.join(folder, 'node_modules/netsplit/workers/dev/tools/netsplit.js');
@@ -106,4 +107,32 @@ test('it serves the page until it is interrupted; a taken port is said in one li
   });
   server.kill('SIGINT');
   expect(await once(server, 'exit')).toEqual([0, null]);
+});
+
+test.each(['README.md', 'README.zh-CN.md'])('every link of its %s leads to a file that it has', (name) => {
+  const installed = path.join(folder, 'node_modules/netsplit');
+  const links = [...readFileSync(path.join(installed, name), 'utf8').matchAll(/\]\((?!https:)([^)#]+)/g)];
+  expect(links.length).toBeGreaterThan(15);
+  expect(links.map((match) => match[1]!).filter((file) => !existsSync(path.join(installed, file)))).toEqual([]);
+});
+
+describe('the commands in the documents run as they are written, with fewer seeds', () => {
+  const cwd = path.join(folder, 'reader');
+  const env = {
+    ...process.env,
+    PATH: `${path.join(folder, 'node_modules/.bin')}${path.delimiter}${process.env['PATH']}`,
+  };
+  beforeAll(async () => {
+    mkdirSync(cwd);
+    await writeReadersFiles(cwd);
+  });
+
+  // Status 1 is a finding, as several of them are meant to make.
+  test.each(documentedCommands())('%s', (command) => {
+    const { status, stderr } = spawnSync(command, { shell: true, cwd, env, encoding: 'utf8' });
+    expect({ status, stderr }).toMatchObject({
+      status: expect.toBeOneOf([0, 1]),
+      stderr: expect.not.stringMatching(/stopped itself|\n +at /),
+    });
+  });
 });

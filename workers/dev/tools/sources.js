@@ -15,6 +15,7 @@ const sources = {
     'package-lock.json',
     'src',
     'public',
+    'docs',
     'index.html',
     'tsconfig.base.json',
     'vite.config.ts',

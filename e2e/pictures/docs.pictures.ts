@@ -1,0 +1,160 @@
+// Each picture is set up in English, and then taken in both languages.
+import { writeFile } from 'node:fs/promises';
+import type { Page } from 'playwright/test';
+import { button, cutByScissors, drawer, goTo, node, openStoppedAt, pause, settle } from '../support/person.ts';
+import { expect, testInOpenPage as test } from '../support/test.ts';
+
+async function inEachLanguage(page: Page, take: (suffix: string) => Promise<void>): Promise<void> {
+  await take('');
+  await page.evaluate(() => {
+    const key = 'netsplit.preferences';
+    localStorage.setItem(key, localStorage.getItem(key)!.replace('"language":"en"', '"language":"zh"'));
+    dispatchEvent(new StorageEvent('storage', { key }));
+  });
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
+  await take('.zh-CN');
+}
+
+async function screenshot(page: Page, name: string): Promise<void> {
+  const devTools = await page.context().newCDPSession(page);
+  await page.mouse.move(0, 0);
+  await inEachLanguage(page, async (suffix) => {
+    await settle(page);
+    await page.screenshot({ animations: 'disabled' });
+    // Playwright writes no WebP, which has a third of a PNG's size.
+    const { data } = await devTools.send('Page.captureScreenshot', { format: 'webp', quality: 80 });
+    await writeFile(`docs/pictures/${name}${suffix}.webp`, data, 'base64');
+  });
+}
+
+async function choose(page: Page, item: string): Promise<void> {
+  await button(page, 'More').click();
+  await page.getByRole('menuitem', { name: item }).click();
+}
+
+async function animation(
+  page: Page,
+  name: string,
+  [from, to, seconds]: readonly [string, string, string],
+): Promise<void> {
+  await choose(page, 'Export animation');
+  await page.getByLabel(/^From /).fill(from);
+  await page.getByLabel(/^To /).fill(to);
+  await page.getByLabel('Length').fill(seconds);
+  await inEachLanguage(page, async (suffix) => {
+    await expect(page.getByRole('progressbar')).toBeHidden();
+    const download = page.waitForEvent('download', { timeout: 0 });
+    await page.getByRole('dialog').locator('[type=submit]').click();
+    await (await download).saveAs(`docs/pictures/${name}${suffix}.gif`);
+  });
+}
+
+/** A window in which the stage has the size of a picture in the README. */
+async function openAlone(page: Page, scenario: string, where: string): Promise<void> {
+  await page.setViewportSize({ width: 900, height: 680 });
+  await openStoppedAt(page, scenario, where);
+  await page.keyboard.press('Escape');
+  const close = button(page, 'Close the drawer');
+  if (await close.isVisible()) await close.click();
+}
+
+async function partition(page: Page, ...side: readonly string[]): Promise<void> {
+  await button(page, 'Partition').click();
+  for (const label of side) await page.getByRole('checkbox', { name: label }).check();
+  await page.getByRole('dialog').getByRole('button', { name: /^Cut / }).click();
+  await settle(page);
+}
+
+test('README: a Raft leader is cut off', async ({ page }) => {
+  await openAlone(page, 'raft-wrong-side', '2.6 s');
+  await partition(page, 'S1', 'S2');
+  await animation(page, 'raft', ['2.45 s', '3.45 s', '10']);
+});
+
+test('README: load balancing', async ({ page }) => {
+  await openAlone(page, 'balance-unequal', '3 s');
+  await animation(page, 'balancing', ['3 s', '3.2 s', '4']);
+});
+
+test('README: Kafka', async ({ page }) => {
+  await openAlone(page, 'broker-partitions', '1 s');
+  await animation(page, 'kafka', ['1 s', '1.4 s', '4']);
+});
+
+test('watch', async ({ page }) => {
+  await openStoppedAt(page, 'raft-wrong-side', '2.66 s');
+  await node(page, 'S1').press('Enter');
+  await screenshot(page, 'watch');
+});
+
+test('break', async ({ page }) => {
+  await openStoppedAt(page, 'routing-abilene', '10.3 s');
+  await cutByScissors(page, 'DNVR–KSCY', 0.4);
+  await goTo(page, '10.322 s');
+  await screenshot(page, 'break');
+});
+
+test('go back', async ({ page }) => {
+  await openStoppedAt(page, 'raft-wrong-side', '2.6 s');
+  await partition(page, 'S1', 'S2');
+  await goTo(page, '2.5 s');
+  await node(page, 'S1').focus();
+  await page.keyboard.press('k');
+  await settle(page);
+  await goTo(page, '3.1 s');
+  await drawer(page, 'Branches');
+  await screenshot(page, 'branches');
+});
+
+test('compare', async ({ page }) => {
+  await openStoppedAt(page, 'balance-unequal', '4 s');
+  await screenshot(page, 'compare');
+});
+
+test('build a system', async ({ page }) => {
+  await page.goto('#/system-checkout');
+  await pause(page);
+  await goTo(page, '10 s');
+  await button(page, 'Parts').click();
+  await button(page, /^api /).click();
+  await screenshot(page, 'system');
+});
+
+test('sweep', async ({ page }) => {
+  await openStoppedAt(page, 'balance-two-choices', '1 s');
+  await choose(page, 'Experiment…');
+  await page.getByLabel('Seeds').fill('3');
+  await page.getByLabel('Length of a run').fill('20s');
+  await button(page, 'Start').click();
+  await expect(page.getByText(/^(\d+) of \1 runs/)).toBeVisible({ timeout: 0 });
+  await screenshot(page, 'sweep');
+});
+
+test('open a capture', async ({ page }) => {
+  await page.goto('#/');
+  const chooser = page.waitForEvent('filechooser');
+  await button(page, 'Open a file').click();
+  await (await chooser).setFiles('workers/io/fixtures/recorded/running-other-port.pcap');
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await pause(page);
+  await goTo(page, '8');
+  await expect(await drawer(page, 'Packets')).toContainText('Kafka');
+  await screenshot(page, 'capture');
+});
+
+test('write an algorithm', async ({ page }) => {
+  await page.goto('#/');
+  await page.getByRole('link', { name: 'Write an algorithm' }).click();
+  await expect(page.getByRole('region', { name: 'Code', exact: true })).toContainText('No errors');
+  await pause(page);
+  await goTo(page, '8');
+  await screenshot(page, 'algorithm');
+});
+
+test('teach', async ({ page }) => {
+  await page.goto('#/raft-election?lesson=who-leads');
+  await button(page, 'Go to step 3 of the lesson').click();
+  await expect(page.getByRole('radio').first()).toBeVisible();
+  await screenshot(page, 'lesson');
+});

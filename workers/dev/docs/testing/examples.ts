@@ -1,0 +1,66 @@
+/** The commands and examples that the documents show, and the reader's own files that those commands name. */
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { catalog } from '../../../protocols/registry.ts';
+import { createSimulator } from '../../../service/simulator.ts';
+import { filesUnder, root } from '../../testing/sources.ts';
+
+const documents = filesUnder('.', /\.md$/).filter(({ path: file }) => /^(README|docs\/)/.test(file));
+
+export function blocksOf(language: string): readonly { readonly file: string; readonly text: string }[] {
+  const fence = new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'gms');
+  return documents.flatMap(({ path: file, text }) =>
+    [...text.matchAll(fence)].map((match) => ({ file, text: match[1]! })),
+  );
+}
+
+/** The same command with few seeds and short runs. A shard of GNU parallel becomes the only shard. */
+function shortened(command: string): string {
+  const isMerge = command.includes('--merge');
+  const line = command
+    .replace(/ --(seeds|until 600s)( \d\S*)?/g, (_flag, name) => (name === 'seeds' ? ' --seeds 1..3' : ''))
+    .replace('{}/20', '1/1')
+    .replace('/dev/null', 'shards/1.out');
+  if (line.startsWith('netsplit sweep') && !isMerge) return line.replace(/( >|$)/, ' --until 500ms$1');
+  return line.startsWith('netsplit hunt') && !isMerge && !line.includes('--seeds') ? `${line} --seeds 1..3` : line;
+}
+
+/** In the order of the documents. Left out: what never ends, takes minutes, or needs Go. */
+export function documentedCommands(): readonly string[] {
+  const lines = blocksOf('sh').flatMap(({ text }) => text.split('\n').map((line) => line.replace(/ +#.*/, '').trim()));
+  const commands = lines.map((line) => line.replace(/^npx /, '')).filter((line) => line.startsWith('netsplit '));
+  return [...new Set(commands.filter((line) => !/^netsplit (serve|bench)|\.wasm/.test(line)).map(shortened))];
+}
+
+/** A broadcast that tells no other node. */
+const FORGETFUL_NODE = `const messages = [];
+require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+  const { src, dest, body: { type, msg_id, message } } = JSON.parse(line);
+  if (type === 'broadcast') messages.push(message);
+  const body = { type: type + '_ok', in_reply_to: msg_id, ...(type === 'read' && { messages }) };
+  console.log(JSON.stringify({ src: dest, dest: src, body }));
+});`;
+
+export async function writeReadersFiles(folder: string): Promise<void> {
+  const write = (name: string, content: string | Uint8Array): void => writeFileSync(path.join(folder, name), content);
+  const copy = (name: string, source: string): void => copyFileSync(path.join(root, source), path.join(folder, name));
+  const first = (language: string, file: string): string => blocksOf(language).find((each) => each.file === file)!.text;
+  for (const name of ['results', 'shards']) mkdirSync(path.join(folder, name));
+  write('my-system.yaml', first('yaml', 'docs/guide.md'));
+  write('election.js', first('js', 'docs/algorithms.md'));
+  write('morning.csv', 'time\n0.1\n0.2\n');
+  write('messages.txt', '> c000\n< d000\n');
+  write('my-network.graphml', first('xml', 'docs/file-formats.md').replace('Bern', 'A').replace('Basel', 'B'));
+  write('node.js', FORGETFUL_NODE);
+  copy('large.pcap', 'workers/io/fixtures/recorded/kafka-4.pcap');
+  copy('orders.pcapng', 'workers/io/fixtures/recorded/running-broker.pcap');
+  copy('host.pcap', 'workers/io/fixtures/recorded/running-other-port.pcap');
+  const simulator = createSimulator(catalog);
+  const opened = await simulator.open({ scenario: 'raft-election' });
+  const run = opened.ok ? opened.value.run : '';
+  const [lesson, progress] = [JSON.parse(first('json', 'docs/lessons.md')), { step: 0, responses: [] }];
+  const saved = async (extras: object): Promise<string> => JSON.stringify(await simulator.export(run, 0, -1, extras));
+  write('week-6.lesson.json', await saved({ lesson }));
+  write('results/ada.json', await saved({ lesson, progress }));
+  write('ada.result.json', await saved({ lesson: 'who-leads', progress }));
+}
