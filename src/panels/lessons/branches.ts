@@ -4,7 +4,7 @@ import type { AddressedIntervention } from '../../../workers/core/model/interven
 import type { Attempt, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
 import { codeOf, type Scenario, type Source } from '../../../workers/core/model/scenario.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
-import { canonicalText, isSame } from '../../../workers/io/text/canonical.ts';
+import { canonicalText, isSame } from '../../../workers/core/util/canonical.ts';
 import { loadProtocols, setAlgorithmTexts } from '../../base/i18n/text.ts';
 import { findBranch, lineage } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';

@@ -8,7 +8,7 @@ import type { View } from '../../core/model/presentation/view.ts';
 import { flightsOf } from '../../core/tape/event-chunk.ts';
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
-import { isSame } from '../../io/text/canonical.ts';
+import { isSame } from '../../core/util/canonical.ts';
 import { InputError } from '../../io/text/input-error.ts';
 
 /** The arguments of each note of an event that matches. */

@@ -6,7 +6,7 @@ import {
 } from '../../core/linearizability/history.ts';
 import { STEPS_MAX } from '../../core/linearizability/linearizability.ts';
 import type { Verdict } from '../../core/linearizability/register-search.ts';
-import { canonicalText } from '../../io/text/canonical.ts';
+import { canonicalText } from '../../core/util/canonical.ts';
 import { parseJson } from '../../io/text/json-text.ts';
 import { isList, type Value } from '../history/entry.ts';
 import { warn } from './warnings.ts';

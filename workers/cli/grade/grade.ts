@@ -8,7 +8,7 @@ import { csvOf } from '../../core/util/csv.ts';
 import type { Json } from '../../core/util/json.ts';
 import { changedProtocols } from '../../io/recordings/replay-report.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
-import { isSame } from '../../io/text/canonical.ts';
+import { isSame } from '../../core/util/canonical.ts';
 import { InputError, filled, shown } from '../../io/text/input-error.ts';
 import { texts as english } from '../../io/text/text.en.ts';
 import type { Catalog } from '../../protocols/catalog.ts';

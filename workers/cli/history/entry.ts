@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import type { HistoryEvent } from '../../core/linearizability/history.ts';
-import { canonicalText } from '../../io/text/canonical.ts';
+import { canonicalText } from '../../core/util/canonical.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { instantOf } from '../../io/text/instant.ts';
-import type { JsonWith } from '../../io/text/json-text.ts';
+import type { JsonWith } from '../../core/util/json.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import { validated, whole } from '../../io/text/validate.ts';
 import { CommandError } from '../system/terminal.ts';

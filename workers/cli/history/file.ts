@@ -5,7 +5,7 @@ import {
   type HistoryFault,
   type HistoryOperation,
 } from '../../core/linearizability/history.ts';
-import { canonicalText } from '../../io/text/canonical.ts';
+import { canonicalText } from '../../core/util/canonical.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import type { Warning } from '../../io/scenarios/warnings.ts';
 import { time, validated } from '../../io/text/validate.ts';

@@ -1,5 +1,5 @@
 /** Which register each line of a history speaks of. */
-import { canonicalText } from '../../io/text/canonical.ts';
+import { canonicalText } from '../../core/util/canonical.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { isList, type HistoryEntry, type Value } from './entry.ts';
 import type { Placed } from './order.ts';

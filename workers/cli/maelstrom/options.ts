@@ -5,7 +5,7 @@ import type { Json, JsonObject } from '../../core/util/json.ts';
 import { refusal } from '../../io/scenarios/parameter.ts';
 import { omitted } from '../../io/scenarios/short/reader.ts';
 import { writtenSettings } from '../../io/scenarios/short/values.ts';
-import { isSame } from '../../io/text/canonical.ts';
+import { isSame } from '../../core/util/canonical.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { CHALLENGES, challenges, type Challenge } from '../../protocols/maelstrom/challenges.ts';
 import { maelstromSettings, NEMESES } from '../../protocols/maelstrom/maelstrom/settings.ts';

@@ -6,6 +6,9 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 
 export type JsonObject = { readonly [key: string]: Json };
 
+/** JSON in which whole numbers that a `number` cannot hold are something else. */
+export type JsonWith<Long> = Json | Long | readonly JsonWith<Long>[] | { readonly [key: string]: JsonWith<Long> };
+
 /** Whether a value is an object: neither null nor an array. */
 export function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -44,7 +44,6 @@ const vocabulary = ['workers/core/model', 'workers/core/util'];
 const forPage = within(
   'workers/service/contract.ts',
   'workers/io/scenarios/search.ts',
-  'workers/io/text/canonical.ts',
   'workers/analysis/sweep/report',
   ...vocabulary,
 );
@@ -61,7 +60,7 @@ export const rules: readonly Rule[] = [
     allows: ({ target }) => !/^(react|react-dom|zustand|d3(-.*)?)(\/|$)/.test(target),
   },
   {
-    says: 'src/ knows of workers/ only contract.ts, model/, the search, canonical JSON, a sweep’s report, and a protocol’s view.ts, controls.ts, text.*.ts, scenarios.ts, and the course: ask the worker for the rest',
+    says: 'src/ knows of workers/ only contract.ts, model/, the search, a sweep’s report, and a protocol’s view.ts, controls.ts, text.*.ts, scenarios.ts, and the course: ask the worker for the rest',
     applies: product(within('src')),
     allows: ({ kind, target, specifier }) =>
       kind !== 'file' ||

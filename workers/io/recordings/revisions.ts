@@ -5,7 +5,7 @@
 import type { Patch } from 'rfc6902';
 import type { JsonObject } from '../../core/util/json.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { canonicalText } from '../text/canonical.ts';
+import { canonicalText } from '../../core/util/canonical.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 
 /** By the id of a scenario, then by the revision that the patch restores. */

@@ -9,7 +9,7 @@ import { attachmentOf } from '../../core/model/attachment.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { joined } from '../../wire/joined.ts';
 import { withAttachments } from './attached.ts';
-import { canonicalText } from '../text/canonical.ts';
+import { canonicalText } from '../../core/util/canonical.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { parseJson } from '../text/json-text.ts';
 import { impliedRevision, loadRecording } from './recording.ts';

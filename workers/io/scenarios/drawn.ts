@@ -10,7 +10,7 @@ import { place } from './placement.ts';
 import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
 import { applySettings } from './settings.ts';
 import { withSource } from './short/source.ts';
-import { isSame } from '../text/canonical.ts';
+import { isSame } from '../../core/util/canonical.ts';
 
 /**
  * The scenario with its network, or what runs on it, drawn otherwise.

@@ -3,7 +3,7 @@ import type { Setup } from '../../core/kernel/world.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { isSame } from '../text/canonical.ts';
+import { isSame } from '../../core/util/canonical.ts';
 import { InputError } from '../text/input-error.ts';
 import { bugsOf, checkIntervention, namesOf } from './scenario.ts';
 import { expansionOf } from './short/source.ts';

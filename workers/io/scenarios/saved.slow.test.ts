@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { INLINE_BYTES_MAX, INLINE_PACKETS_MAX } from '../captures/file.ts';
 import { captured, udpCapture } from '../captures/testing/files.ts';
 import type { Answer, RecordedBranch, Recording } from '../../core/contract/types.ts';
-import { canonicalText } from '../text/canonical.ts';
+import { canonicalText } from '../../core/util/canonical.ts';
 import {
   BRANCHES_MAX,
   COMMENT_LENGTH_MAX,

@@ -1,13 +1,10 @@
-import type { Json } from '../../core/util/json.ts';
+import type { Json, JsonWith } from '../../core/util/json.ts';
 import { placeAt } from './decode.ts';
 import { InputError, shown } from './input-error.ts';
 import type { ProblemKey } from './input-error.ts';
 
 /** Deeper than anything we read; enough to keep every recursive reader from running out of stack. */
 const DEPTH_MAX = 200;
-
-/** JSON in which whole numbers that a `number` cannot hold are something else. */
-export type JsonWith<Long> = Json | Long | readonly JsonWith<Long>[] | { readonly [key: string]: JsonWith<Long> };
 
 /** What may come next: in `key-or-end` and `value-or-end` the bracket just opened may also close. */
 type Expected =

@@ -1,7 +1,7 @@
 /** The four services that nodes can use besides each other. */
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../core/util/table.ts';
-import { contentOf } from './content.ts';
+import { canonicalText } from '../../core/util/canonical.ts';
 import type { Random } from './workloads/workload.ts';
 
 export interface Service<State extends Json = Json> {
@@ -19,7 +19,7 @@ type Cell = { readonly value: Json } | null;
 function apply(cell: Cell, body: JsonObject): Handled<Cell> | null {
   const { type, value = null, from, to = null } = body;
   const written = (next: Json): Handled<Cell> => ({
-    state: cell && contentOf(cell.value) === contentOf(next) ? cell : { value: next },
+    state: cell && canonicalText(cell.value) === canonicalText(next) ? cell : { value: next },
     answer: { type: type === 'cas' ? 'cas_ok' : 'write_ok' },
   });
   const refused = (code: number, text: string): Handled<Cell> => ({
@@ -30,14 +30,14 @@ function apply(cell: Cell, body: JsonObject): Handled<Cell> | null {
   if (type !== 'read' && type !== 'cas') return null;
   if (!cell) return type === 'cas' && body['create_if_not_exists'] ? written(to) : refused(20, 'key does not exist');
   if (type === 'read') return { state: cell, answer: { type: 'read_ok', value: cell.value } };
-  const [found, expected] = [contentOf(cell.value), contentOf(from)];
+  const [found, expected] = [canonicalText(cell.value), canonicalText(from)];
   return found === expected ? written(to) : refused(22, `current value ${found} is not ${expected}`);
 }
 
 const linearizable: Service<Table<Cell>> = {
   start: emptyTable(),
   handle(cells, _from, body) {
-    const key = contentOf(body['key']);
+    const key = canonicalText(body['key']);
     const done = apply(tableGet(cells, key) ?? null, body);
     return done && { state: done.state ? tableSet(cells, key, done.state) : cells, answer: done.answer };
   },
@@ -63,7 +63,7 @@ function cellAt({ cells, newest, replaced }: Versions, key: string, version: num
 const sequential: Service<Versions> = {
   start: { cells: emptyTable(), newest: 0, replaced: [], seen: emptyTable() },
   handle(state, from, body, random) {
-    const key = contentOf(body['key']);
+    const key = canonicalText(body['key']);
     const oldest = Math.max(tableGet(state.seen, from) ?? 0, state.newest - state.replaced.length);
     const version = oldest + random(state.newest - oldest + 1);
     const then = cellAt(state, key, version);
@@ -90,7 +90,7 @@ const unwritten: readonly Copy[] = Array.from({ length: REPLICAS }, () => ({ cel
 const lastWriteWins: Service<{ readonly keys: Table<readonly Copy[]>; readonly clock: number }> = {
   start: { keys: emptyTable(), clock: 0 },
   handle(state, _from, body, random) {
-    const key = contentOf(body['key']);
+    const key = canonicalText(body['key']);
     const before = tableGet(state.keys, key) ?? unwritten;
     const [told, listener, asked] = [before[random(REPLICAS)]!, random(REPLICAS), random(REPLICAS)];
     const merged = told.written > before[listener]!.written ? before.with(listener, told) : before;

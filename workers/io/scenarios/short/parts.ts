@@ -8,7 +8,7 @@ import { compose, type Composition } from '../../../protocols/systems/parts/comp
 import { kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { endOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { NODES_MAX } from '../../graphs/graph.ts';
-import { isSame } from '../../text/canonical.ts';
+import { isSame } from '../../../core/util/canonical.ts';
 import { placeInRegion, type Names } from './nodes.ts';
 import { itemsOf, objectOf, type Path, type Reader } from './reader.ts';
 import { checkBounds, readSettings } from './values.ts';

@@ -4,7 +4,7 @@ import type { Registry } from '../../../core/model/protocol.ts';
 import type { ProcessSpec, Scenario, Source, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { DEFAULT_DETECTION, defaultDirection, type LinkSpec, type NodeSpec } from '../../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { isSame } from '../../text/canonical.ts';
+import { isSame } from '../../../core/util/canonical.ts';
 import { InputError } from '../../text/input-error.ts';
 import { clockSettings, eventId } from './events.ts';
 import { expandShort, openingKeys, plainKeys, TEXT_KEYS } from './expand.ts';

@@ -3,7 +3,7 @@ import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts'
 import type { Parameter, Scenario, Source } from '../../../core/model/scenario.ts';
 import type { Setting, Settings } from '../../../core/model/setting.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { isSame } from '../../text/canonical.ts';
+import { isSame } from '../../../core/util/canonical.ts';
 import { InputError, shown } from '../../text/input-error.ts';
 import { nearest } from '../../text/nearest.ts';
 import { expandShort, plainKeys, type Expanded } from './expand.ts';

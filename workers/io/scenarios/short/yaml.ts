@@ -17,7 +17,7 @@ import type { PlacedProblem, Problem, ShortForm } from '../../../core/contract/t
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Source } from '../../../core/model/scenario.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
-import { isSame } from '../../text/canonical.ts';
+import { isSame } from '../../../core/util/canonical.ts';
 import { placesIn } from '../../text/decode.ts';
 import { InputError } from '../../text/input-error.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';

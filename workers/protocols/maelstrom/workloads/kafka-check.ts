@@ -2,7 +2,7 @@
 import { partitionPoint } from '../../../core/util/binary-search.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { shown } from '../../../core/util/shown.ts';
-import { contentOf } from '../content.ts';
+import { canonicalText } from '../../../core/util/canonical.ts';
 import { entriesOf, listOf } from './answers.ts';
 import type { Finding, Judged } from './workload.ts';
 
@@ -47,7 +47,7 @@ function logsOf(history: readonly Judged[]): readonly Log[] {
   for (const by of history) {
     const { type, key, msg: message = null } = by.request;
     if (type === 'send' && typeof key === 'string') {
-      logOf(key).sends.set(contentOf(message), by);
+      logOf(key).sends.set(canonicalText(message), by);
       if (by.outcome === 'ok') logOf(key).acknowledged.push({ offset: Number(by.answer!['offset']), message, by });
     }
     if (type !== 'poll' || by.outcome !== 'ok') continue;
@@ -70,7 +70,7 @@ function finding(name: string, { key }: Log, sighting: Sighting, earlier?: Sight
 function conflicts(log: Log, sightings: readonly Sighting[]): readonly Finding[] {
   const [atOffset, ofMessage] = [new Map<number, Sighting>(), new Map<string, Sighting>()];
   for (const sighting of sightings.toSorted((a, b) => a.by.returned!.event - b.by.returned!.event)) {
-    const content = contentOf(sighting.message);
+    const content = canonicalText(sighting.message);
     const [there, same] = [atOffset.get(sighting.offset), ofMessage.get(content)];
     if (there && there !== same) return [finding('offset-twice', log, sighting, there)];
     if (same && same !== there) return [finding('message-twice', log, sighting, same)];
@@ -82,7 +82,7 @@ function conflicts(log: Log, sightings: readonly Sighting[]): readonly Finding[]
 }
 
 function unsent(log: Log): readonly Finding[] {
-  const sendOf = ({ message }: Sighting): Judged | undefined => log.sends.get(contentOf(message));
+  const sendOf = ({ message }: Sighting): Judged | undefined => log.sends.get(canonicalText(message));
   const polled = log.polls.flat();
   const failed = polled.find((sighting) => sendOf(sighting)?.outcome === 'fail');
   if (failed) return [finding('failed-send-polled', log, failed, { ...failed, by: sendOf(failed)! })];
@@ -93,8 +93,8 @@ function unsent(log: Log): readonly Finding[] {
 /** An acknowledged message is lost if polls went past its offset, and unseen if none came so far. */
 function unpolled(log: Log, lastPoll: Judged | undefined): readonly Finding[] {
   const polled = log.polls.flat();
-  const seen = new Set(polled.map(({ message }) => contentOf(message)));
-  const missed = log.acknowledged.find(({ message }) => !seen.has(contentOf(message)));
+  const seen = new Set(polled.map(({ message }) => canonicalText(message)));
+  const missed = log.acknowledged.find(({ message }) => !seen.has(canonicalText(message)));
   if (!missed) return [];
   const past = polled.findLast(({ offset }) => offset > missed.offset);
   const by = past?.by ?? lastPoll ?? missed.by;

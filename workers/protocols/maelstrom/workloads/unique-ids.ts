@@ -1,5 +1,5 @@
 import { shown } from '../../../core/util/shown.ts';
-import { contentOf } from '../content.ts';
+import { canonicalText } from '../../../core/util/canonical.ts';
 import { isAny } from './answers.ts';
 import type { Finding, Judged, Workload } from './workload.ts';
 
@@ -12,8 +12,8 @@ export const uniqueIds: Workload<null> = {
     const findings: Finding[] = [];
     for (const operation of history.filter(({ outcome }) => outcome === 'ok')) {
       const id = operation.answer!['id'];
-      const first = given.get(contentOf(id));
-      if (!first) given.set(contentOf(id), operation);
+      const first = given.get(canonicalText(id));
+      if (!first) given.set(canonicalText(id), operation);
       else {
         const args = { id: shown(id), first: first.node, node: operation.node };
         findings.push({ key: 'maelstrom.finding.id-twice', args, operations: [first, operation], valid: false });

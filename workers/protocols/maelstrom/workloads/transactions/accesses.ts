@@ -1,6 +1,6 @@
 /** The reads and writes of a history, by key. */
 import type { Json } from '../../../../core/util/json.ts';
-import { contentOf } from '../../content.ts';
+import { canonicalText } from '../../../../core/util/canonical.ts';
 import { listOf } from '../answers.ts';
 import type { Judged } from '../workload.ts';
 
@@ -21,7 +21,7 @@ export type Accesses = { readonly key: number; readonly writes: Map<Json, Write>
 /** Whether the answer repeats the steps of the request, with nothing but the values of reads filled in. */
 export function repeatsRequest({ request, answer }: Judged): boolean {
   const blank = (step: Json): Json => (listOf(step)[0] === 'r' ? listOf(step).slice(0, 2) : step);
-  return contentOf(listOf(request['txn']).map(blank)) === contentOf(listOf(answer?.['txn']).map(blank));
+  return canonicalText(listOf(request['txn']).map(blank)) === canonicalText(listOf(answer?.['txn']).map(blank));
 }
 
 export function accessesOf(history: readonly Judged[]): readonly Accesses[] {

@@ -1,7 +1,7 @@
 /** The anomalies that show on one key, without a cycle. */
 import type { Json } from '../../../../core/util/json.ts';
 import { shown } from '../../../../core/util/shown.ts';
-import { contentOf } from '../../content.ts';
+import { canonicalText } from '../../../../core/util/canonical.ts';
 import type { Finding, Judged } from '../workload.ts';
 import type { Accesses, Read } from './accesses.ts';
 import type { DataType } from './data-types.ts';
@@ -35,7 +35,7 @@ function lostUpdates(type: DataType, { reads, writes }: Accesses): readonly Case
   return reads
     .filter(({ by, own, previous }) => writers.has(by) && own.length === 0 && !previous)
     .flatMap((read): readonly Case[] => {
-      const version = contentOf(type.valuesOf(read));
+      const version = canonicalText(type.valuesOf(read));
       if (first.has(version)) return [{ name: 'lost-update', read, by: first.get(version)!.by }];
       first.set(version, read);
       return [];

@@ -1,6 +1,6 @@
 /** What reads tell of the order of a key's versions. A list holds its whole past; a register tells little. */
 import type { Json } from '../../../../core/util/json.ts';
-import { contentOf } from '../../content.ts';
+import { canonicalText } from '../../../../core/util/canonical.ts';
 import { listOf } from '../answers.ts';
 import type { Accesses, Read, Write } from './accesses.ts';
 import type { Dependency } from './cycles.ts';
@@ -32,7 +32,7 @@ export const lists: DataType = {
   agrees({ value, own, previous }) {
     const list = listOf(value);
     if (!previous) return isPrefix(own.toReversed(), list.toReversed());
-    return contentOf(list) === contentOf([...listOf(previous.value), ...own.slice(previous.own.length)]);
+    return canonicalText(list) === canonicalText([...listOf(previous.value), ...own.slice(previous.own.length)]);
   },
   incompatible(reads) {
     const longest = longestOf(reads);
@@ -55,7 +55,7 @@ export const registers: DataType = {
   valuesOf: ({ value }) => (value === null ? [] : [value]),
   agrees({ value, own, previous }) {
     if (own.length > (previous?.own.length ?? 0)) return value === own.at(-1);
-    return !previous || contentOf(value) === contentOf(previous.value);
+    return !previous || canonicalText(value) === canonicalText(previous.value);
   },
   successions({ reads, writes }) {
     const installed = new Map([...writes.values()].filter(({ isLast }) => isLast).map((write) => [write.by, write]));
