@@ -30,6 +30,7 @@ export function Trials({ session, loss, cause }: Props): ReactNode {
       ? session.edit({ kind: 'remove', id: change.id })
       : compare({ [change.name]: change.value }));
   const useless = trials?.filter(({ helps }) => !helps).map(({ change }) => nameOfChange(session, change, text)) ?? [];
+  if (trials?.length === 0) return null;
   return (
     <section className="trials" aria-busy={trials === null}>
       <h3>{text('why.help')}</h3>

@@ -5,7 +5,7 @@ import { isObject } from '../../../core/util/json.ts';
 import { timedByNotes } from '../../shared/folds/headline.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 import type { Finding } from '../workloads/workload.ts';
-import { arrivalOf, historyFold, verdictOf, type History } from './history.ts';
+import { arrivalOf, departureOf, historyFold, verdictOf, type History } from './history.ts';
 import { isClient } from './message.ts';
 
 const failures = ['maelstrom.failed', 'maelstrom.not-ready'];
@@ -25,11 +25,14 @@ export const nodesRun: Invariant<null> = {
   },
 };
 
-/** "Why?" follows what an operation added to the node that lacks it. Any other finding leads to its last operation. */
+/**
+ * "Why?" follows what an operation added to the node that lacks it. Any other finding leads to the answer of its last
+ * operation, and names no node, so that no lost message is blamed.
+ */
 function circumstancesOf({ missing, operations }: Finding, history: History): Circumstances {
   if (missing) return { missing: { node: missing.node, from: arrivalOf(history, missing.added), relayed: true } };
   const last = operations.at(-1);
-  return last ? { missing: { node: '', from: (last.returned ?? last.invoked).event } } : {};
+  return last ? { missing: { node: '', from: departureOf(history, last) } } : {};
 }
 
 /** The history is judged once, when the test ends. Faults are repaired by then, so the sense is "eventually". */
@@ -108,8 +111,9 @@ export const headline = timedByNotes({
     'maelstrom.invoke'(watch, { client, phase }) {
       if (phase !== 'setup') watch.request(String(client));
     },
-    'maelstrom.complete'(watch, { client, outcome }) {
-      if (outcome === 'ok') watch.deliver(String(client));
+    'maelstrom.complete'(watch, { client, form, outcome }) {
+      // A definite error, such as a failed cas, is an answer too.
+      if (form === 'answer' && outcome !== 'info') watch.deliver(String(client));
       else watch.fail(String(client));
     },
   },

@@ -19,6 +19,8 @@ export type History = {
   readonly last: Table<string>;
   /** By the event of an invocation, the event in which the node received the request. */
   readonly arrivals: Table<number>;
+  /** By the event in which a client got an answer, the event in which the node sent it. */
+  readonly departures: Table<number>;
   /** The node of the clients, once the test has ended. */
   readonly endedAt: string | null;
 };
@@ -27,8 +29,8 @@ const phases: readonly Operation['phase'][] = ['setup', 'main', 'follow-up', 'fi
 
 const bodyOf = (message: Json): JsonObject => (isObject(message) && isObject(message['body']) ? message['body'] : {});
 
-function withNotes(history: History, { event, time, node, input, effects }: TapeEvent): History {
-  let { operations, last, endedAt } = history;
+function withNotes(history: History, { event, time, cause, node, input, effects }: TapeEvent): History {
+  let { operations, last, departures, endedAt } = history;
   for (const [at, effect] of effects.entries()) {
     if (effect.kind !== 'note') continue;
     const { key, args } = effect;
@@ -47,6 +49,7 @@ function withNotes(history: History, { event, time, node, input, effects }: Tape
     } else if (key === 'maelstrom.complete') {
       const number = tableGet(last, String(client))!;
       const answer = input.kind === 'receive' ? bodyOf(input.message) : null;
+      if (answer && cause !== null) departures = tableSet(departures, numberKey(event), cause);
       operations = tableSet(operations, number, {
         ...tableGet(operations, number)!,
         answer,
@@ -54,7 +57,7 @@ function withNotes(history: History, { event, time, node, input, effects }: Tape
       });
     } else if (key === 'maelstrom.end') endedAt = node;
   }
-  return { operations, last, arrivals: history.arrivals, endedAt };
+  return { operations, last, arrivals: history.arrivals, departures, endedAt };
 }
 
 function withEvent(history: History, event: TapeEvent): History {
@@ -71,9 +74,15 @@ export function arrivalOf({ arrivals }: History, { invoked }: Operation): number
   return tableGet(arrivals, numberKey(invoked.event)) ?? invoked.event;
 }
 
+/** The event in which the node answered an operation, or else received it. */
+export function departureOf(history: History, operation: Operation): number {
+  const { returned } = operation;
+  return (returned && tableGet(history.departures, numberKey(returned.event))) ?? arrivalOf(history, operation);
+}
+
 export const historyFold: Fold<History> = {
   on: ['maelstrom.invoke', 'maelstrom.complete', 'maelstrom.end', 'maelstrom.step'],
-  initial: { operations: emptyTable(), last: emptyTable(), arrivals: emptyTable(), endedAt: null },
+  initial: { operations: emptyTable(), last: emptyTable(), arrivals: emptyTable(), departures: emptyTable(), endedAt: null },
   step: sharedStep(withEvent),
 };
 
