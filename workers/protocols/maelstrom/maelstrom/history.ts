@@ -82,7 +82,13 @@ export function departureOf(history: History, operation: Operation): number {
 
 export const historyFold: Fold<History> = {
   on: ['maelstrom.invoke', 'maelstrom.complete', 'maelstrom.end', 'maelstrom.step'],
-  initial: { operations: emptyTable(), last: emptyTable(), arrivals: emptyTable(), departures: emptyTable(), endedAt: null },
+  initial: {
+    operations: emptyTable(),
+    last: emptyTable(),
+    arrivals: emptyTable(),
+    departures: emptyTable(),
+    endedAt: null,
+  },
   step: sharedStep(withEvent),
 };
 
