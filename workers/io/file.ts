@@ -54,6 +54,8 @@ type Parsed =
   /** A scenario in the short form, as YAML or JSON. */
   | { readonly kind: 'short'; readonly text: string }
   | { readonly kind: 'code'; readonly text: string }
+  /** A node for Maelstrom: its source, or a WebAssembly module. */
+  | { readonly kind: 'node'; readonly program: string | Uint8Array }
   | { readonly kind: 'traces'; readonly format: TraceFormat; readonly spans: Json }
   | { readonly kind: 'network'; readonly format: NetworkFormat; readonly text: string }
   | { readonly kind: 'config'; readonly format: ConfigFormat; readonly text: string };
@@ -117,14 +119,22 @@ const LOG_START = /^\[[^\]\n{["]+\](?!\s*$)/;
 
 const headOf = (file: FileBytes): string => new TextDecoder().decode(file.subarray(0, 100));
 
+/** A node reads its messages from stdin, and an algorithm gets them from Netsplit. */
+function parseCode(text: string): Parsed {
+  const isNode = /\bstdin\b/.test(text) && !/defineProtocol|export\s+default/.test(text);
+  return isNode ? { kind: 'node', program: text } : { kind: 'code', text };
+}
+
 /** Any file but one of packets. */
 function parseFile(fileName: string, file: FileBytes): Parsed {
   const head = headOf(file);
   if (head.startsWith('{"netsplitRuns"')) throw new InputError('file.runs');
   const maximum = SAVED_START.test(head) ? SAVED_BYTES_MAX : BYTES_MAX;
   if (file.length > maximum) throw new InputError('file.too-large', { bytes: file.length, maximum });
-  const text = decodeText(file.subarray(0, file.length), maximum);
-  if (isCodeFile(fileName)) return { kind: 'code', text };
+  const bytes = file.subarray(0, file.length);
+  if (head.startsWith('\0asm')) return { kind: 'node', program: bytes };
+  const text = decodeText(bytes, maximum);
+  if (isCodeFile(fileName)) return parseCode(text);
   const start = text.slice(0, 10_000).trimStart();
   if (start.startsWith('<')) return { kind: 'graph', graph: readXml(composed(text), baseName(fileName)) };
   const network = networkFormatOf(fileName, start, text);
@@ -201,12 +211,16 @@ async function loadParsed(
     const { loadShort } = await import('./scenarios/short/yaml.ts');
     return { kind: 'scenario', scenario: (await loadShort(composed(parsed.text), catalog, readBeside)).scenario };
   }
-  if (parsed.kind === 'code') {
+  if (parsed.kind === 'code' || parsed.kind === 'node') {
+    const short =
+      parsed.kind === 'code'
+        ? { code: parsed.text }
+        : (await import('./maelstrom/node-file.ts')).testOfNode(parsed.program);
     const [{ expandShort }, registry] = await Promise.all([
       import('./scenarios/short/expand.ts'),
-      registryFor({ code: parsed.text }, catalog),
+      registryFor(short, catalog),
     ]);
-    return { kind: 'scenario', scenario: expandShort({ code: parsed.text }, registry).scenario };
+    return { kind: 'scenario', scenario: expandShort(short, registry).scenario };
   }
   if (parsed.kind === 'traces') {
     const { readTraces } = await import('./traces/read.ts');

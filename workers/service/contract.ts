@@ -3,6 +3,7 @@ import type { Scenario } from '../core/model/scenario.ts';
 import type { FileSummary, Offer, OpenFileRequest, OpenRequest } from '../core/contract/open.ts';
 import type { PlannedStep, StepMark, TaskStart, Verdict } from '../core/contract/lesson.ts';
 import type { Attempt, Lesson, Response, Task as LessonTask } from '../core/model/presentation/lesson.ts';
+import type { NodeChallenge } from '../core/contract/node-challenge.ts';
 import type { OperationHistory } from '../core/contract/operations.ts';
 import type { CaptureForm, PacketDetail, PacketList } from '../core/contract/packets.ts';
 import type { Progress, Task } from '../core/contract/progress.ts';
@@ -66,6 +67,8 @@ export interface Simulator {
   readShort(text: string): Promise<Answer<Scenario>>;
   /** Expands a document in the short form. */
   expand(document: JsonObject): Promise<Answer<Scenario>>;
+  /** The challenges for which a node can be written. */
+  nodeChallenges(): Promise<readonly NodeChallenge[]>;
   /** Decodes a text file in any supported encoding. */
   readText(bytes: Uint8Array): Promise<Answer<string>>;
   summarize(name: string, bytes: OpenFileRequest['bytes']): Promise<Answer<FileSummary>>;

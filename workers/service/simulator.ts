@@ -18,6 +18,7 @@ import {
   type Inspection,
   type LargePart,
   type MayRun,
+  type NodeChallenge,
   type MeasuredAt,
   type Measurement,
   type Measures,
@@ -166,6 +167,10 @@ class Service implements Simulator {
   async readShort(text: string): Promise<Answer<Scenario>> {
     const { loadShort } = await import('../io/scenarios/short/describe.ts');
     return answered(async () => (await loadShort(text, this.#catalog)).scenario);
+  }
+
+  async nodeChallenges(): Promise<readonly NodeChallenge[]> {
+    return (await import('../io/maelstrom/starters/starters.ts')).nodeChallenges;
   }
 
   async expand(document: JsonObject): Promise<Answer<Scenario>> {

@@ -2,7 +2,7 @@ import { use, useId, useState, type ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
-import { newAlgorithm } from '../../run/code/addresses.ts';
+import { newAlgorithm, newNode } from '../../run/code/addresses.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import { newSheet } from '../../stage/editor/sheet.ts';
 
@@ -13,6 +13,7 @@ export function MakeYourOwn(): ReactNode {
   const [sheet] = useState(() => scenarioHash(newSheet()));
   const [system] = useState(() => scenarioHash(newSheet('my-system')));
   const [algorithm] = useState(() => scenarioHash(newAlgorithm()));
+  const [node] = useState(() => scenarioHash(newNode()));
   return (
     <section className="own" aria-labelledby={id}>
       <h2 id={id}>
@@ -32,6 +33,11 @@ export function MakeYourOwn(): ReactNode {
         <Icon name="code" />
         <strong>{text('app.write')}</strong>
         <span id={`${id}algorithm`}>{text('gallery.algorithm.lead')}</span>
+      </a>
+      <a href={node} aria-label={text('gallery.node')} aria-describedby={`${id}node`}>
+        <Icon name="network" />
+        <strong>{text('gallery.node')}</strong>
+        <span id={`${id}node`}>{text('gallery.node.lead')}</span>
       </a>
       <button type="button" onClick={openFile} aria-label={text('open.file')} aria-describedby={`${id}open`}>
         <Icon name="open" />

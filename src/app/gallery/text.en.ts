@@ -33,6 +33,8 @@ export const texts = {
   'gallery.path.lead': 'Eight topics, from routing to Kafka',
   'gallery.own': 'Make your own',
   'gallery.own.lead': 'Everything runs in your browser',
+  'gallery.node': 'Write a Maelstrom node',
+  'gallery.node.lead': 'The challenges of Gossip Glomers',
   'gallery.algorithm.lead': 'Some thirty lines of JavaScript or TypeScript',
   'gallery.system': 'Build a system',
   'gallery.system.lead': 'From clients, services, caches and brokers, or as text',

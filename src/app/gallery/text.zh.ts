@@ -33,6 +33,8 @@ export const texts = {
   'gallery.path.lead': '八个主题，从路由到 Kafka',
   'gallery.own': '自己动手',
   'gallery.own.lead': '全部在浏览器里运行',
+  'gallery.node': '编写 Maelstrom 节点',
+  'gallery.node.lead': 'Gossip Glomers 系列挑战题',
   'gallery.algorithm.lead': '三十来行 JavaScript 或 TypeScript 就够',
   'gallery.system': '搭建系统',
   'gallery.system.lead': '用客户端、服务、缓存和消息代理来搭，也可以写成文本',

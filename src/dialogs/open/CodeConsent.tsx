@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
+import { isCompiled } from '../../run/code/awaited-code.ts';
 import { agreeTo } from '../../run/code/consent.ts';
 import './consent.css';
 
@@ -16,7 +17,11 @@ export function CodeConsent({ code, agreed, declined }: Props): ReactNode {
     <section className="consent" aria-label={text('consent.title')}>
       <h2>{text('consent.title')}</h2>
       <p>{text('consent.what')}</p>
-      <textarea readOnly value={code} aria-label={text('consent.code')} spellCheck={false} />
+      {isCompiled(code) ? (
+        <p>{text('consent.compiled')}</p>
+      ) : (
+        <textarea readOnly value={code} aria-label={text('consent.code')} spellCheck={false} />
+      )}
       <div className="ways">
         <button type="button" className="btn ghost" onClick={declined}>
           {text('consent.decline')}

@@ -51,6 +51,7 @@ export const texts = {
   'consent.title': 'Run this code?',
   'consent.what':
     'This run brings its own algorithm, and none of it has run yet. It would run in a sandbox, without access to the network, your files or this page. It can still be slow, or show a result that is not true.',
+  'consent.compiled': 'The code is a compiled WebAssembly module, so there is nothing to read here.',
   'consent.code': 'The code',
   'consent.agree': 'Run the code',
   'consent.decline': 'Do not run it',

@@ -3,6 +3,7 @@ export const texts = {
   'consent.title': '要运行这段代码吗？',
   'consent.what':
     '这次运行自带算法，目前一行都还没有执行。代码会在沙箱里运行，接触不到网络、你的文件和这个页面；不过它仍可能很慢，或者给出不真实的结果。',
+  'consent.compiled': '代码是编译好的 WebAssembly 模块，这里无法显示源码。',
   'consent.code': '代码',
   'consent.agree': '运行代码',
   'consent.decline': '不运行',

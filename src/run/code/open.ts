@@ -1,7 +1,7 @@
-/** The first run at the address of a new algorithm, or of a served file. */
+/** The first run at the address of a new algorithm or node, or of a served file. */
 import type { Answer, RunInfo, Simulator } from '../../../workers/service/contract.ts';
 import type { Source } from '../../../workers/core/model/scenario.ts';
-import { exampleOf, isServed } from './addresses.ts';
+import { challengeOf, exampleOf, isServed } from './addresses.ts';
 import { agreeTo } from './consent.ts';
 import { EMPTY, exampleCode } from './examples.ts';
 import { servedNow } from './served.ts';
@@ -16,7 +16,15 @@ function openCode(simulator: Simulator, id: string, code: string): Promise<Answe
   return openSource(simulator, id, { document: { code } });
 }
 
+async function openNode(simulator: Simulator, id: string): Promise<Answer<RunInfo>> {
+  const challenges = await simulator.nodeChallenges();
+  const { title, run, code } = challenges.find(({ name }) => name === challengeOf(id)) ?? challenges[0]!;
+  agreeTo(code);
+  return openSource(simulator, id, { document: { title, run, code } });
+}
+
 export async function openOwnCode(simulator: Simulator, id: string): Promise<Answer<RunInfo>> {
+  if (challengeOf(id) !== undefined) return openNode(simulator, id);
   if (!isServed(id)) return openCode(simulator, id, await exampleCode(exampleOf(id)));
   const served = await servedNow(id);
   if (!served) return { ok: false, problem: { key: 'served.missing', args: {} } };

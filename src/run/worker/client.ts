@@ -193,6 +193,7 @@ export function connect(start: () => Worker): SimulatorClient {
       offers: () => ask((remote) => remote.offers()),
       shortForm: (run, branch) => askOf<ShortForm>(run, (remote) => remote.shortForm(run, branch)),
       readShort: (text) => ask<Answer<Scenario>>((remote) => remote.readShort(text)),
+      nodeChallenges: () => ask((remote) => remote.nodeChallenges()),
       expand: (document) => ask<Answer<Scenario>>((remote) => remote.expand(document)),
       readText: (bytes) => ask<Answer<string>>((remote) => remote.readText(bytes)),
       summarize: (name, bytes) => ask<Answer<FileSummary>>((remote) => remote.summarize(name, bytes)),

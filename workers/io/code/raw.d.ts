@@ -3,6 +3,10 @@ declare module '*.ts?raw' {
   const text: string;
   export default text;
 }
+declare module '*.txt?raw' {
+  const text: string;
+  export default text;
+}
 declare module '*.js?raw' {
   const text: string;
   export default text;

@@ -1,6 +1,7 @@
-import { use, useEffect, useMemo, type ReactNode } from 'react';
+import { use, useEffect, useMemo, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { codeOf } from '../../../../workers/core/model/scenario.ts';
+import type { NodeChallenge } from '../../../../workers/service/contract.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import { CodeEditor } from '../../../base/ui/code/CodeEditor.tsx';
@@ -9,48 +10,78 @@ import { IconButton } from '../../../base/ui/IconButton.tsx';
 import { Icon } from '../../../base/ui/icons.tsx';
 import { keyName } from '../../../base/ui/keys.ts';
 import { OpenMenuContext } from '../../../base/ui/open-menu.ts';
+import { isCompiled } from '../../../run/code/awaited-code.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { useFrame } from '../../../run/state/useFrame.ts';
 import { atItsLine, editingOf } from '../system/editing.ts';
+import { ChallengeChoice } from './ChallengeChoice.tsx';
 import { ExamplesButton } from './ExamplesButton.tsx';
-import { algorithmLanguage } from './language.ts';
+import { algorithmLanguage, nodeLanguage } from './language.ts';
 import { noMarks, stepMarks, violationNotes, type StepMarks } from './marks.ts';
 import './code.css';
 
 type Props = { readonly session: Session };
 
-/** An algorithm's code beside the stage. Code without errors becomes the run. */
+/** The code of an algorithm or a node beside the stage. */
 export function CodePane({ session }: Props): ReactNode {
   const text = useText();
   const openMenu = use(OpenMenuContext);
-  const editing = editingOf(session);
-  const { typed, served } = useStore(editing.store);
-  const { scenario } = useStore(session.store, (state) => state.info);
-  const running = codeOf(scenario) ?? '';
-  const code = typed ?? running;
-  const errors = useErrors(session, code === running ? running : null);
-  const { shaded, notes } = useMarks(session, code === running ? running : null);
-  const file = served ?? `${scenario.processes.at(-1)?.protocol}.ts`;
-  useEffect(() => onSaveKey(() => editing.save()), [editing]);
+  const { typed, served } = useStore(editingOf(session).store);
+  const { scenario, codeLines } = useStore(session.store, (state) => state.info);
+  const code = typed ?? codeOf(scenario) ?? '';
+  // Only an algorithm declares handlers, whose lines are known.
+  const isNode = codeLines === undefined;
+  const challenges = useChallenges(session, isNode);
+  const file =
+    served ?? (isCompiled(code) ? 'node.wasm' : isNode ? 'node.js' : `${scenario.processes.at(-1)?.protocol}.ts`);
   return (
     <section className="codepane" aria-label={text('algorithm.code')}>
       <header>
         <Icon name="code" />
         <h2>{file}</h2>
-        <IconButton
-          icon="save"
-          name={text('algorithm.download')}
-          onClick={() => download(new Blob([code], { type: 'text/plain' }), file)}
-        />
-        <ExamplesButton />
+        {isCompiled(code) ? null : (
+          <IconButton
+            icon="save"
+            name={text('algorithm.download')}
+            onClick={() => download(new Blob([code], { type: 'text/plain' }), file)}
+          />
+        )}
+        <ExamplesButton challenges={isNode ? challenges : null} />
         <button type="button" className="btn primary" onClick={() => openMenu('hunt')}>
           {text('algorithm.hunt')}
         </button>
       </header>
+      {isNode && served === null ? <ChallengeChoice session={session} challenges={challenges} /> : null}
+      {isCompiled(code) ? <p>{text('node.compiled')}</p> : <Editor session={session} file={file} isNode={isNode} />}
+    </section>
+  );
+}
+
+function useChallenges({ simulator }: Session, isNode: boolean): readonly NodeChallenge[] {
+  const [challenges, setChallenges] = useState<readonly NodeChallenge[]>([]);
+  useEffect(() => {
+    // That the worker has died is told elsewhere.
+    if (isNode) simulator.nodeChallenges().then(setChallenges, () => {});
+  }, [simulator, isNode]);
+  return challenges;
+}
+
+/** Code without errors becomes the run. */
+function Editor({ session, file, isNode }: Props & { readonly file: string; readonly isNode: boolean }): ReactNode {
+  const text = useText();
+  const editing = editingOf(session);
+  const { typed, served } = useStore(editing.store);
+  const running = useStore(session.store, (state) => codeOf(state.info.scenario)) ?? '';
+  const code = typed ?? running;
+  const errors = useErrors(session, code === running ? running : null);
+  const { shaded, notes } = useMarks(session, code === running ? running : null);
+  useEffect(() => onSaveKey(() => editing.save()), [editing]);
+  return (
+    <>
       <CodeEditor
-        name={text('algorithm.editor')}
+        name={text(isNode ? 'node.editor' : 'algorithm.editor')}
         code={code}
-        language={algorithmLanguage}
+        language={isNode ? nodeLanguage : algorithmLanguage}
         errors={errors}
         shaded={shaded}
         notes={notes}
@@ -71,7 +102,7 @@ export function CodePane({ session }: Props): ReactNode {
           </>
         )}
       </output>
-    </section>
+    </>
   );
 }
 
@@ -89,7 +120,7 @@ function onSaveKey(save: () => void): () => void {
 type CodeError = { readonly from: number; readonly to: number; readonly message: string };
 
 /**
- * Why the typed code does not run, or else why the run has halted.
+ * Why the typed code does not run, or else why the run has halted, or the line at which a node has failed.
  * @param running the run's code, while the editor shows that
  */
 function useErrors(session: Session, running: string | null): readonly CodeError[] {
@@ -97,13 +128,15 @@ function useErrors(session: Session, running: string | null): readonly CodeError
   const language = useLanguage();
   const problems = useStore(editingOf(session).store, (state) => state.problems);
   const halt = useStore(session.store, (state) => state.index?.problem);
+  const failed = useStore(session.store, (state) => state.index?.violations.find(({ args }) => 'line' in args));
   return useMemo(() => {
-    const ofRun = running !== null && halt ? [atItsLine(halt, running)] : [];
+    const problem = halt ?? (failed && { key: 'code.error', args: { ...failed.args, what: failed.args['error']! } });
+    const ofRun = running !== null && problem ? [atItsLine(problem, running)] : [];
     return (running === null ? problems : ofRun).map(({ key, args, line, from, to }) => {
       const place = line > 0 && language && { place: text('algorithm.line', { line }) };
       return { from, to, message: text(runtimeKey(key), { ...args, ...place }) };
     });
-  }, [problems, halt, running, text, language]);
+  }, [problems, halt, failed, running, text, language]);
 }
 
 /** @param running the run's code, while the editor shows that: the lines of other code mean nothing to the run */

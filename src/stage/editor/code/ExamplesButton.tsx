@@ -1,10 +1,11 @@
 import { useState, type ReactNode } from 'react';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
+import type { NodeChallenge } from '../../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import { loadFamilies } from '../../../base/protocols/scenarios.ts';
 import { Icon } from '../../../base/ui/icons.tsx';
 import { Menu, type MenuItem } from '../../../base/ui/Menu.tsx';
-import { newAlgorithm } from '../../../run/code/addresses.ts';
+import { newAlgorithm, newNode } from '../../../run/code/addresses.ts';
 import { EMPTY, hasExample } from '../../../run/code/examples.ts';
 import { scenarioHash } from '../../../run/persistence/route.ts';
 
@@ -14,13 +15,14 @@ const exampleOf = ({ id }: Scenario): string => id.replace(/^algorithm-/, '');
 /** A new algorithm: the one in the editor stays among the recent runs. */
 const begin = (example?: string) => () => location.assign(scenarioHash(newAlgorithm(example)));
 
-export function ExamplesButton(): ReactNode {
+/** @param challenges of a node, whose examples are their starting points */
+export function ExamplesButton({ challenges }: { readonly challenges: readonly NodeChallenge[] | null }): ReactNode {
   const text = useText();
   const language = useLanguage();
   const [opened, setOpened] = useState<Opened | null>(null);
   const open = async (button: HTMLElement): Promise<void> => {
     const { left, bottom } = button.getBoundingClientRect();
-    const all = (await loadFamilies()).flatMap(({ scenarios }) => scenarios);
+    const all = challenges ? [] : (await loadFamilies()).flatMap(({ scenarios }) => scenarios);
     setOpened({ at: { x: left, y: bottom + 4 }, scenarios: all.filter((each) => hasExample(exampleOf(each))) });
   };
   const items = (scenarios: readonly Scenario[]): readonly MenuItem[] => [
@@ -34,6 +36,11 @@ export function ExamplesButton(): ReactNode {
       onSelect: begin(exampleOf(scenario)),
     })),
   ];
+  const starters = challenges?.map(({ name, title }) => ({
+    id: name,
+    name: title[language],
+    onSelect: () => location.assign(scenarioHash(newNode(name))),
+  }));
   return (
     <>
       <button
@@ -49,7 +56,7 @@ export function ExamplesButton(): ReactNode {
       {opened ? (
         <Menu
           title={text('algorithm.examples')}
-          items={items(opened.scenarios)}
+          items={starters ?? items(opened.scenarios)}
           at={opened.at}
           close={() => setOpened(null)}
         />

@@ -91,9 +91,8 @@ const theme = EditorView.theme({
   '.cm-completionDetail': { margin: '0', fontStyle: 'normal' },
 });
 
-export const algorithmLanguage: Extension = [
+export const nodeLanguage: Extension = [
   javascript({ typescript: true }),
-  typescriptLanguage.data.of({ autocomplete: completeInterface }),
   autocompletion({ icons: false }),
   closeBrackets(),
   keymap.of(closeBracketsKeymap),
@@ -101,4 +100,9 @@ export const algorithmLanguage: Extension = [
   indentOnInput(),
   syntaxHighlighting(highlighting),
   Prec.high(theme),
+];
+
+export const algorithmLanguage: Extension = [
+  nodeLanguage,
+  typescriptLanguage.data.of({ autocomplete: completeInterface }),
 ];

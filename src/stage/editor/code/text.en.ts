@@ -17,6 +17,11 @@ export const texts = {
   'algorithm.sent': '{message} to {receivers}',
   'algorithm.sent.many': '{message} to {count} nodes',
   'algorithm.violated': 'violated at {time}',
+  'node.editor': 'The code of the node',
+  'node.challenge': 'Challenge',
+  'node.own-options': 'Options of its own',
+  'node.compiled':
+    'This node is a compiled Go program. To change it, build it again and drop the new file onto the page.',
   'served.missing': 'No “netsplit serve” shows this file now. Start it again, then reload.',
   'served.error': '{error}',
 } as const;

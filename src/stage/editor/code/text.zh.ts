@@ -16,6 +16,10 @@ export const texts = {
   'algorithm.sent': '向 {receivers} 发送 {message}',
   'algorithm.sent.many': '向 {count} 个节点发送 {message}',
   'algorithm.violated': '{time} 被违反',
+  'node.editor': '节点的代码',
+  'node.challenge': '挑战题',
+  'node.own-options': '自定义选项',
+  'node.compiled': '这个节点是编译好的 Go 程序。如需修改，请重新编译，再把新文件拖到页面上。',
   'served.missing': '现在没有“netsplit serve”在提供这个文件。请重新启动它，再刷新页面。',
   'served.error': '文件有误：{error}',
 };

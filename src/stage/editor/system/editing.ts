@@ -84,6 +84,14 @@ export class Editing {
     if (typed !== null) this.#enqueue(() => (this.#code === undefined ? this.#read(typed) : this.#readCode(typed)));
   }
 
+  /** Runs the same code in another scenario. What was done to the old run stays with that run. */
+  runCodeIn(scenario: JsonObject): void {
+    this.#enqueue(async () => {
+      const code = this.#code;
+      if (code !== undefined) await this.#apply({ document: { ...scenario, code } });
+    });
+  }
+
   /** Takes up the file of `netsplit serve` as it is now. */
   follow(served: Served): void {
     this.store.setState({ served: served.file });

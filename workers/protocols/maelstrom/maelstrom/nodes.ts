@@ -55,7 +55,9 @@ function withOutput(self: Me, state: NodeState, position: NodeState['position'],
   if (failure) {
     const { kind, what, place } = failure;
     const node = self.id;
-    self.note('maelstrom.failed', { form: kind, node, what: cut(place ? `${what} (${place})` : what) });
+    // The lines of code without a file name are those of the page's editor.
+    const inEditor = place?.startsWith('code:') && { line: Number(place.slice('code:'.length)), error: cut(what) };
+    self.note('maelstrom.failed', { form: kind, node, what: cut(place ? `${what} (${place})` : what), ...inEditor });
   }
   const timer = failure ? null : output.timer;
   if (timer === null) self.clearTimer('node');

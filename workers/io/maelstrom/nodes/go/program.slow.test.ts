@@ -34,6 +34,7 @@ describe.runIf(hasGo)(`a node in Go ${NEEDS_GO}`, () => {
 
   test.each([
     ['panic', { kind: 'exception', what: 'panic: on purpose', place: expect.stringMatching(/^node\.go:\d+$/) }],
+    ['file', { kind: 'missing', what: 'os.OpenFile("node.log")' }],
     ['exit', { kind: 'exit', what: '3' }],
     ['spin', { kind: 'never-rests' }],
     ['flood', { kind: 'flood' }],

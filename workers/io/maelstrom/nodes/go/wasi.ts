@@ -2,6 +2,8 @@
 import { Output, randomBlock, wallClockOffset } from '../environment.ts';
 
 const [SUCCESS, EAGAIN, EBADF, ENOSYS] = [0, 6, 8, 52];
+/** The descriptor of the root folder. Nothing in it can be opened, but the host learns what the program has wanted. */
+const ROOT = 3;
 const [SUBSCRIPTION_SIZE, EVENT_SIZE] = [48, 32];
 const [CLOCK_EVENT, READ_EVENT] = [0, 1];
 const CHARACTER_DEVICE = 2;
@@ -30,6 +32,8 @@ export class Wasi {
   /** The node's time (ns). Each reading adds one, so that no two are the same. */
   time = 0;
   exitStatus: number | undefined;
+  /** The file that the program has tried to open since its last line. */
+  refusedFile: string | undefined;
   memory: WebAssembly.Memory | undefined;
   private stdin: Uint8Array[] = [];
   private readonly decoders = { stdout: new TextDecoder(), stderr: new TextDecoder() };
@@ -52,6 +56,7 @@ export class Wasi {
   }
 
   receive(line: string): void {
+    this.refusedFile = undefined;
     this.stdin.push(encoder.encode(`${line}\n`));
   }
 
@@ -73,24 +78,22 @@ export class Wasi {
 
   /** The functions that a module imports. All others answer that they are not there. */
   imports(names: readonly string[]): WebAssembly.ModuleImports {
-    const sizes = (count: number, size: number) => (countAt: number, sizeAt: number) => {
-      this.view.setUint32(countAt, count, true);
-      this.view.setUint32(sizeAt, size, true);
-    };
+    const environment = [encoder.encode('HOME=/\0')];
     const provided: { readonly [name: string]: (...args: never[]) => number | void } = {
-      args_sizes_get: sizes(
-        this.args.length,
-        this.args.reduce((sum, { length }) => sum + length, 0),
-      ),
-      args_get: this.writeArguments.bind(this),
-      environ_sizes_get: sizes(0, 0),
-      environ_get: () => SUCCESS,
+      args_sizes_get: this.writeSizes.bind(this, this.args),
+      args_get: this.writeStrings.bind(this, this.args),
+      environ_sizes_get: this.writeSizes.bind(this, environment),
+      environ_get: this.writeStrings.bind(this, environment),
       clock_time_get: (clock: number, _precision: bigint, result: number) =>
         this.view.setBigUint64(result, (clock === 0 ? this.wallClock : UPTIME) + BigInt(this.time++), true),
       random_get: this.fillRandom.bind(this),
       fd_fdstat_get: this.describe.bind(this),
       fd_fdstat_set_flags: () => SUCCESS,
-      fd_prestat_get: () => EBADF,
+      fd_prestat_get: (descriptor: number, result: number) =>
+        descriptor === ROOT ? this.bytes(result, 8).set([0, 0, 0, 0, '/'.length, 0, 0, 0]) : EBADF,
+      fd_prestat_dir_name: (_descriptor: number, start: number) => this.bytes(start, 1).set(encoder.encode('/')),
+      path_open: (_descriptor: number, _flags: number, start: number, length: number) => this.refuse(start, length),
+      path_create_directory: (_descriptor: number, start: number, length: number) => this.refuse(start, length),
       fd_read: this.read.bind(this),
       fd_write: this.write.bind(this),
       poll_oneoff: this.poll.bind(this),
@@ -114,12 +117,22 @@ export class Wasi {
     return Array.from({ length: count }, (_, index) => this.bytes(word(2 * index), word(2 * index + 1)));
   }
 
-  private writeArguments(pointers: number, start: number): void {
+  private refuse(start: number, length: number): number {
+    this.refusedFile = new TextDecoder().decode(this.bytes(start, Math.min(length, 200)));
+    return ENOSYS;
+  }
+
+  private writeSizes(strings: readonly Uint8Array[], count: number, size: number): void {
+    this.view.setUint32(count, strings.length, true);
+    this.view.setUint32(size, strings.reduce((sum, { length }) => sum + length, 0), true);
+  }
+
+  private writeStrings(strings: readonly Uint8Array[], pointers: number, start: number): void {
     let at = start;
-    for (const [index, argument] of this.args.entries()) {
+    for (const [index, string] of strings.entries()) {
       this.view.setUint32(pointers + 4 * index, at, true);
-      this.bytes(at, argument.length).set(argument);
-      at += argument.length;
+      this.bytes(at, string.length).set(string);
+      at += string.length;
     }
   }
 

@@ -35,6 +35,10 @@ func obey(command string) {
 		fmt.Println(os.Args[1:])
 	case "panic":
 		panic("on purpose")
+	case "file":
+		if _, err := os.Create("node.log"); err != nil {
+			panic(err)
+		}
 	case "exit":
 		os.Exit(3)
 	case "spin":

@@ -31,12 +31,17 @@ function inspectObject(value: object, show: (inner: unknown) => string): string 
   return (name === 'Object' ? '' : `${name} `) + braced(fields);
 }
 
+/** Without the calls of the sandbox itself. */
+function withStack({ name, message, stack = '' }: Error): string {
+  return `${name}: ${message}\n${stack.replace(/^.*\((native|node:internal.*)\)\n?/gm, '')}`.trimEnd();
+}
+
 export function inspect(value: unknown, path: readonly unknown[] = []): string {
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value === 'function') return `[Function: ${value.name || '(anonymous)'}]`;
   if (typeof value !== 'object' || value === null || value instanceof RegExp) return String(value);
-  if (value instanceof Error) return `${value.name}: ${value.message}\n${value.stack}`.trimEnd();
+  if (value instanceof Error) return withStack(value);
   if (value instanceof Date) return value.toJSON();
   if (path.includes(value)) return '[Circular]';
   if (path.length > DEPTH_MAX) return Array.isArray(value) ? '[Array]' : '[Object]';

@@ -1,0 +1,25 @@
+// A node for Maelstrom on the page: from the gallery to the editor, the inspector, and another challenge.
+import { node } from './support/person.ts';
+import { expect, test } from './support/test.ts';
+
+test('a node is written, shows its variables, its log and its errors, and takes another challenge', async ({
+  page,
+}) => {
+  const pane = page.getByRole('region', { name: 'Code', exact: true });
+  const editor = page.getByRole('textbox', { name: 'The code of the node' });
+  await page.goto('#/');
+  await page.getByRole('link', { name: 'Write a Maelstrom node' }).click();
+  await expect(editor).toContainText('A partition drops messages');
+
+  await pane.getByRole('combobox', { name: 'Challenge' }).selectOption('3b');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('3b. Broadcast on five nodes');
+  await expect(editor).toContainText('A partition drops messages');
+
+  await editor.press('ControlOrMeta+a');
+  await page.keyboard.insertText("const motto = 'mine';\nconsole.error('about to fail');\nnull.length;");
+  await page.keyboard.press('ControlOrMeta+s');
+  await expect(pane.getByRole('status')).toContainText('Line 3: TypeError');
+  await node(page, 'n0').click();
+  await expect(page.getByText('"mine"', { exact: true })).toBeVisible();
+  await expect(page.getByRole('cell', { name: 'about to fail' })).toBeVisible();
+});
