@@ -16,7 +16,8 @@ import { firstViolations } from '../../core/model/invariant.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { RECORDING_VERSION } from '../../core/model/recording.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { MILLISECOND } from '../../core/model/time.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { clientCountOf, configIn } from '../../protocols/maelstrom/maelstrom/settings.ts';
 import { programNetwork } from '../../protocols/maelstrom/maelstrom/state.ts';
@@ -90,6 +91,23 @@ function seedsResultOf(range: Range, tried: readonly SeedOutcome[], start: numbe
 const firstFailing = ({ invalid, missingThreshold, unknown, stricter, first }: SeedsResult): number =>
   invalid[0] ?? missingThreshold[0] ?? unknown[0] ?? stricter[0] ?? first;
 
+/** More events than these in a quarter of a second are far beyond any challenge. */
+const CROWDED_EVENTS = 20_000;
+
+/** Says once that nodes keep each other so busy that time hardly passes. */
+function crowdWatch(terminal: Terminal): (event: TapeEvent) => void {
+  let since: number | null = 0;
+  return ({ event, time }) => {
+    if (since === null || event === 0 || event % CROWDED_EVENTS !== 0) return;
+    since = time - since < SECOND / 4 ? null : time;
+    if (since !== null) return;
+    terminal.fail(
+      `netsplit: ${CROWDED_EVENTS} events within 0.25 s: nodes may be answering each other without a pause. ` +
+        'In virtual time their work takes no time, so this test will be long; --latency or --real slows them down',
+    );
+  };
+}
+
 async function runVirtual(
   scenario: Scenario,
   registry: Registry,
@@ -98,8 +116,10 @@ async function runVirtual(
 ): Promise<Finished> {
   const kernel = kernelOfTest(scenario, registry);
   const digest = nativeDigest();
+  const watch = crowdWatch(terminal);
   try {
     await runUntilInterrupted(kernel, endOfTest(kernel), terminal, signal, (event) => {
+      watch(event);
       digest.add(event);
       for (const line of logLines(event, flags)) terminal.fail(line);
     });

@@ -24,9 +24,9 @@ import { itemsOf, Reader } from './reader.ts';
 import { entriesOfRun } from './run.ts';
 import { readSettings } from './values.ts';
 
-/** Services that nobody uses would only crowd the picture. Of a binary, or of a name made of parts, nothing is known. */
+/** Services that nobody uses would only crowd the picture. Of a name made of parts nothing is known. */
 function servicesOf({ services }: Config, code: string): readonly NodeId[] {
-  const mayUseAny = code.startsWith('data:') || /[}'"`]-(kv|tso)\b/.test(code);
+  const mayUseAny = /[}'"`]-(kv|tso)\b/.test(code);
   return SERVICES.filter((name) => mayUseAny || services.includes(name) || code.includes(name));
 }
 

@@ -1,6 +1,7 @@
 /** A WASI module and its arguments as one text, which a scenario can carry: a `data:` address. */
 import { gunzipSync, gzipSync } from 'fflate';
 import * as v from 'valibot';
+import { SERVICES } from '../../../../protocols/maelstrom/services.ts';
 import { bytesOf } from '../../../code/data-address.ts';
 import { InputError } from '../../../text/input-error.ts';
 
@@ -10,13 +11,23 @@ const tooLarge = (): InputError => new InputError('node.module-size', { maximum:
 
 export const isWebAssembly = (bytes: Uint8Array): boolean => String.fromCharCode(...bytes.subarray(0, 4)) === '\0asm';
 
+/**
+ * A test has the services that its code names, and the names in a module are packed away. Go's linker keeps only the
+ * strings that a program uses. A name that is put together from parts may be any.
+ */
+function servicesIn(module: Uint8Array): readonly string[] {
+  const text = new TextDecoder('latin1').decode(module);
+  return /(?<!lin|seq|lww)-kv/.test(text) ? SERVICES : SERVICES.filter((name) => text.includes(name));
+}
+
 /** @throws InputError */
 export function addressOf(module: Uint8Array, args: readonly string[] = []): string {
   if (module.length > MODULE_MAX) throw tooLarge();
   const packed = gzipSync(module, { level: 3, mtime: 0 });
   let binary = '';
   for (let at = 0; at < packed.length; at += 8192) binary += String.fromCharCode(...packed.subarray(at, at + 8192));
-  return `data:application/wasm+gzip;args=${encodeURIComponent(JSON.stringify(args))};base64,${btoa(binary)}`;
+  const about = `services=${servicesIn(module).join('+')};args=${encodeURIComponent(JSON.stringify(args))}`;
+  return `data:application/wasm+gzip;${about};base64,${btoa(binary)}`;
 }
 
 /** @throws InputError */

@@ -22,6 +22,10 @@ describe.runIf(hasGo)(`a node in Go ${NEEDS_GO}`, () => {
     expect(times).toEqual([0, 300, 600, 900]);
   });
 
+  test('has in its log what it writes into a file', () => {
+    expect(drive(program, ['file'])).toMatchObject({ log: ['into a file'], failure: undefined });
+  });
+
   test('has its arguments', () => {
     expect(drive(program, ['args']).lines).toEqual(['[-v a, b; c]']);
   });
@@ -34,7 +38,7 @@ describe.runIf(hasGo)(`a node in Go ${NEEDS_GO}`, () => {
 
   test.each([
     ['panic', { kind: 'exception', what: 'panic: on purpose', place: expect.stringMatching(/^node\.go:\d+$/) }],
-    ['file', { kind: 'missing', what: 'os.OpenFile("node.log")' }],
+    ['read', { kind: 'missing', what: 'os.ReadFile("settings.json")' }],
     ['exit', { kind: 'exit', what: '3' }],
     ['spin', { kind: 'never-rests' }],
     ['flood', { kind: 'flood' }],
@@ -42,6 +46,14 @@ describe.runIf(hasGo)(`a node in Go ${NEEDS_GO}`, () => {
   ])('fails by %s', (command, failure) => {
     expect(drive(program, [command]).failure).toMatchObject(failure);
   });
+});
+
+test.each([
+  ['notlin-kvseq-kvok', 'lin-kv+seq-kv'],
+  ['nothing', ''],
+  ['%s-kv', 'lin-kv+seq-kv+lww-kv+lin-tso'],
+])('the address of a module with the texts %s names the services %s', (texts, services) => {
+  expect(addressOf(new TextEncoder().encode(texts))).toContain(`;services=${services};`);
 });
 
 const EMPTY_MODULE = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);

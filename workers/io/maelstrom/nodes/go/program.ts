@@ -66,7 +66,7 @@ class GoNode implements NodeInstance {
     const output = wasi.output.take(deadline <= Number.MAX_SAFE_INTEGER ? deadline : null);
     this.notePanic(output.log);
     if (wasi.exitStatus === undefined) return output;
-    const failure: NodeFailure = wasi.refusedFile === undefined ? failureOf(wasi.exitStatus, this.report) : { kind: 'missing', what: `os.OpenFile("${wasi.refusedFile}")` };
+    const failure = failureOf(wasi.exitStatus, this.report);
     wasi.output.fail(failure);
     return { ...output, log: [...output.log, ...wasi.output.take(null).log], timer: null, failure };
   }

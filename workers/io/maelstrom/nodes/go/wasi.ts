@@ -1,9 +1,10 @@
-/** WASI preview 1 for one node: arguments, clocks, randomness and the three standard streams. No files, no sockets. */
+/** WASI preview 1 for one node: arguments, clocks, randomness and the three standard streams. No disk, no sockets. */
 import { Output, randomBlock, wallClockOffset } from '../environment.ts';
 
-const [SUCCESS, EAGAIN, EBADF, ENOSYS] = [0, 6, 8, 52];
-/** The descriptor of the root folder. Nothing in it can be opened, but the host learns what the program has wanted. */
-const ROOT = 3;
+const [SUCCESS, EAGAIN, EBADF, ENOENT, ENOSYS] = [0, 6, 8, 44, 52];
+/** Descriptors: the root folder, and the first file. Many nodes log into a file, so what is written there goes to the log. */
+const [ROOT, FIRST_FILE] = [3, 4];
+const O_CREAT = 1;
 const [SUBSCRIPTION_SIZE, EVENT_SIZE] = [48, 32];
 const [CLOCK_EVENT, READ_EVENT] = [0, 1];
 const CHARACTER_DEVICE = 2;
@@ -32,8 +33,6 @@ export class Wasi {
   /** The node's time (ns). Each reading adds one, so that no two are the same. */
   time = 0;
   exitStatus: number | undefined;
-  /** The file that the program has tried to open since its last line. */
-  refusedFile: string | undefined;
   memory: WebAssembly.Memory | undefined;
   private stdin: Uint8Array[] = [];
   private readonly decoders = { stdout: new TextDecoder(), stderr: new TextDecoder() };
@@ -42,6 +41,8 @@ export class Wasi {
   private readonly wallClock: bigint;
   private readonly args: readonly Uint8Array[];
   private blocks = 0;
+  /** The names of the files that have been created, by descriptor. */
+  private readonly files: string[] = [];
 
   constructor(seed: number, args: readonly string[]) {
     this.seed = seed;
@@ -56,7 +57,6 @@ export class Wasi {
   }
 
   receive(line: string): void {
-    this.refusedFile = undefined;
     this.stdin.push(encoder.encode(`${line}\n`));
   }
 
@@ -92,8 +92,12 @@ export class Wasi {
       fd_prestat_get: (descriptor: number, result: number) =>
         descriptor === ROOT ? this.bytes(result, 8).set([0, 0, 0, 0, '/'.length, 0, 0, 0]) : EBADF,
       fd_prestat_dir_name: (_descriptor: number, start: number) => this.bytes(start, 1).set(encoder.encode('/')),
-      path_open: (_descriptor: number, _flags: number, start: number, length: number) => this.refuse(start, length),
-      path_create_directory: (_descriptor: number, start: number, length: number) => this.refuse(start, length),
+      path_open: this.open.bind(this),
+      path_filestat_get: () => ENOENT,
+      path_create_directory: () => SUCCESS,
+      fd_close: () => SUCCESS,
+      fd_sync: () => SUCCESS,
+      fd_pread: (descriptor: number) => this.refuseToRead(this.files[descriptor]),
       fd_read: this.read.bind(this),
       fd_write: this.write.bind(this),
       poll_oneoff: this.poll.bind(this),
@@ -117,14 +121,32 @@ export class Wasi {
     return Array.from({ length: count }, (_, index) => this.bytes(word(2 * index), word(2 * index + 1)));
   }
 
-  private refuse(start: number, length: number): number {
-    this.refusedFile = new TextDecoder().decode(this.bytes(start, Math.min(length, 200)));
-    return ENOSYS;
+  private refuseToRead(file = ''): never {
+    this.output.fail({ kind: 'missing', what: `os.ReadFile("${file}")` });
+    throw LEAVE;
+  }
+
+  private open(
+    _folder: number,
+    _lookup: number,
+    start: number,
+    length: number,
+    flags: number,
+    ...rest: number[]
+  ): void {
+    const file = new TextDecoder().decode(this.bytes(start, Math.min(length, 200)));
+    if (!(flags & O_CREAT)) this.refuseToRead(file);
+    if (!this.files.includes(file)) this.files[Math.max(FIRST_FILE, this.files.length)] = file;
+    this.view.setUint32(rest.at(-1)!, this.files.indexOf(file), true);
   }
 
   private writeSizes(strings: readonly Uint8Array[], count: number, size: number): void {
     this.view.setUint32(count, strings.length, true);
-    this.view.setUint32(size, strings.reduce((sum, { length }) => sum + length, 0), true);
+    this.view.setUint32(
+      size,
+      strings.reduce((sum, { length }) => sum + length, 0),
+      true,
+    );
   }
 
   private writeStrings(strings: readonly Uint8Array[], pointers: number, start: number): void {
@@ -145,7 +167,6 @@ export class Wasi {
 
   /** Stdin must not block, so that Go waits in `poll_oneoff`, and its other goroutines run meanwhile. */
   private describe(descriptor: number, result: number): number {
-    if (descriptor > 2) return EBADF;
     this.bytes(result, 24)
       .fill(0)
       .set([CHARACTER_DEVICE, 0, descriptor === 0 ? NONBLOCK : 0]);
@@ -153,7 +174,7 @@ export class Wasi {
   }
 
   private read(descriptor: number, vectors: number, count: number, result: number): number {
-    if (descriptor !== 0) return EBADF;
+    if (descriptor !== 0) this.refuseToRead(this.files[descriptor]);
     const [line] = this.stdin;
     const [target] = this.vectors(vectors, count);
     if (!line || !target) return EAGAIN;
@@ -166,7 +187,6 @@ export class Wasi {
   }
 
   private write(descriptor: number, vectors: number, count: number, result: number): number {
-    if (descriptor !== 1 && descriptor !== 2) return EBADF;
     const stream = descriptor === 1 ? 'stdout' : 'stderr';
     let written = 0;
     for (const bytes of this.vectors(vectors, count)) {

@@ -73,6 +73,13 @@ test.each([
   expect((await run(`${LISTEN} console.log(${expression})`)).lines).toEqual([printed]);
 });
 
+test('what is written into a file goes to the log', async () => {
+  expect(await run(`${LISTEN} require('fs').appendFileSync('node.log', 'a\\n')`)).toMatchObject({
+    lines: [],
+    log: ['a'],
+  });
+});
+
 test('a bundle has files that import each other, wait at their top level, and get arguments', async () => {
   const code = bundle([
     {

@@ -36,9 +36,12 @@ func obey(command string) {
 	case "panic":
 		panic("on purpose")
 	case "file":
-		if _, err := os.Create("node.log"); err != nil {
-			panic(err)
-		}
+		home, _ := os.UserHomeDir()
+		os.MkdirAll(home+"logs", 0o755)
+		file, _ := os.OpenFile(home+"logs/node.log", os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o644)
+		fmt.Fprintln(file, "into a file")
+	case "read":
+		os.ReadFile("settings.json")
 	case "exit":
 		os.Exit(3)
 	case "spin":

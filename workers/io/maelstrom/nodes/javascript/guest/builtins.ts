@@ -33,23 +33,23 @@ const util = {
   TextEncoder,
 };
 
-function outputOf(file: unknown, method: string): typeof stdout {
-  if (file === 1 || file === '/dev/stdout') return stdout;
-  if (file === 2 || file === '/dev/stderr') return stderr;
-  return end('missing', `fs.${method}(${inspect(file)})`);
-}
+/** Many nodes log into a file, so what is written there goes to the log. */
+const outputOf = (file: unknown): typeof stdout => (file === 1 || file === '/dev/stdout' ? stdout : stderr);
 
-const writing =
-  (method: string) =>
-  (file: unknown, data: { length: number }, ...rest: unknown[]) => {
-    outputOf(file, method).write(data, rest.at(-1));
-    return data.length;
-  };
+function write(file: unknown, data: { length: number }, ...rest: unknown[]): number {
+  outputOf(file).write(data, rest.at(-1));
+  return data.length;
+}
 
 type StreamOptions = { readonly fd?: number; readonly encoding?: string };
 const fs = {
-  ...Object.fromEntries(['write', 'writeSync', 'writeFileSync', 'appendFileSync'].map((name) => [name, writing(name)])),
-  createWriteStream: (file: unknown, options?: StreamOptions) => outputOf(options?.fd ?? file, 'createWriteStream'),
+  ...Object.fromEntries(
+    ['write', 'writeFile', 'appendFile'].flatMap((name) => [
+      [name, write],
+      [`${name}Sync`, write],
+    ]),
+  ),
+  createWriteStream: (file: unknown, options?: StreamOptions) => outputOf(options?.fd ?? file),
   createReadStream(file: unknown, options?: StreamOptions) {
     if (options?.fd !== 0 && file !== '/dev/stdin') end('missing', `fs.createReadStream(${inspect(file)})`);
     return typeof options === 'string' || options?.encoding ? stdin.setEncoding() : stdin;
