@@ -10,6 +10,7 @@ test('a node is written, shows its variables, its log and its errors, and takes 
   await page.goto('#/');
   await page.getByRole('link', { name: 'Write a Maelstrom node' }).click();
   await expect(editor).toContainText('A partition drops messages');
+  await expect(pane.getByRole('status')).toContainText('violated at');
 
   await pane.getByRole('combobox', { name: 'Challenge' }).selectOption('3b');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('3b. Broadcast on five nodes');

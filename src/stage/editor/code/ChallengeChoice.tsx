@@ -1,26 +1,12 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { isObject, type Json } from '../../../../workers/core/util/json.ts';
+import { isSame } from '../../../../workers/core/util/canonical.ts';
 import type { NodeChallenge } from '../../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { editingOf } from '../system/editing.ts';
 
 type Props = { readonly session: Session; readonly challenges: readonly NodeChallenge[] };
-
-/** JSON with sorted keys. */
-const canonical = (value: Json | undefined): string =>
-  JSON.stringify(value, (_key, inner: Json) =>
-    isObject(inner)
-      ? Object.fromEntries(
-          Object.keys(inner)
-            .sort()
-            .map((key) => [key, inner[key]]),
-        )
-      : inner,
-  );
-
-const isSame = (a: Json, b: Json | undefined): boolean => canonical(a) === canonical(b);
 
 /** Puts the same node to another test. */
 export function ChallengeChoice({ session, challenges }: Props): ReactNode {

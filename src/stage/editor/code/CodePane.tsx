@@ -2,6 +2,7 @@ import { use, useEffect, useMemo, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { codeOf } from '../../../../workers/core/model/scenario.ts';
 import type { NodeChallenge } from '../../../../workers/service/contract.ts';
+import { formatInstant } from '../../../base/i18n/format.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import { CodeEditor } from '../../../base/ui/code/CodeEditor.tsx';
@@ -10,6 +11,7 @@ import { IconButton } from '../../../base/ui/IconButton.tsx';
 import { Icon } from '../../../base/ui/icons.tsx';
 import { keyName } from '../../../base/ui/keys.ts';
 import { OpenMenuContext } from '../../../base/ui/open-menu.ts';
+import { invariantText } from '../../../run/checks/violations.ts';
 import { isCompiled } from '../../../run/code/awaited-code.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { useFrame } from '../../../run/state/useFrame.ts';
@@ -33,7 +35,7 @@ export function CodePane({ session }: Props): ReactNode {
   const isNode = codeLines === undefined;
   const challenges = useChallenges(session, isNode);
   const file =
-    served ?? (isCompiled(code) ? 'node.wasm' : isNode ? 'node.js' : `${scenario.processes.at(-1)?.protocol}.ts`);
+    served ?? (isCompiled(code) ? 'my-node.wasm' : isNode ? 'my-node.js' : `${scenario.processes.at(-1)?.protocol}.ts`);
   return (
     <section className="codepane" aria-label={text('algorithm.code')}>
       <header>
@@ -75,6 +77,13 @@ function Editor({ session, file, isNode }: Props & { readonly file: string; read
   const code = typed ?? running;
   const errors = useErrors(session, code === running ? running : null);
   const { shaded, notes } = useMarks(session, code === running ? running : null);
+  // An algorithm's broken invariant is marked at its line. The checks of a node have no lines.
+  const broken = useStore(session.store, (state) =>
+    isNode && code === running ? state.index?.violations[0] : undefined,
+  );
+  const problem =
+    errors[0]?.message ??
+    (broken && text('node.broken', { check: invariantText(broken.invariant, text), time: formatInstant(broken.time) }));
   useEffect(() => onSaveKey(() => editing.save()), [editing]);
   return (
     <>
@@ -89,8 +98,8 @@ function Editor({ session, file, isNode }: Props & { readonly file: string; read
         change={(changed) => editing.type(changed)}
       />
       <output>
-        {errors[0] ? (
-          <span className="fieldproblem">{errors[0].message}</span>
+        {problem ? (
+          <span className="fieldproblem">{problem}</span>
         ) : (
           <>
             <b>{text(code === running ? 'algorithm.no-errors' : 'algorithm.changed')}</b>{' '}

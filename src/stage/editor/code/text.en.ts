@@ -18,6 +18,7 @@ export const texts = {
   'algorithm.sent.many': '{message} to {count} nodes',
   'algorithm.violated': 'violated at {time}',
   'node.editor': 'The code of the node',
+  'node.broken': '{check}: violated at {time}.',
   'node.challenge': 'Challenge',
   'node.own-options': 'Options of its own',
   'node.compiled':

@@ -17,6 +17,7 @@ export const texts = {
   'algorithm.sent.many': '向 {count} 个节点发送 {message}',
   'algorithm.violated': '{time} 被违反',
   'node.editor': '节点的代码',
+  'node.broken': '{check}：在 {time} 未通过。',
   'node.challenge': '挑战题',
   'node.own-options': '自定义选项',
   'node.compiled': '这个节点是编译好的 Go 程序。如需修改，请重新编译，再把新文件拖到页面上。',

@@ -26,7 +26,7 @@ const starters: { readonly [name in ChallengeName]: Starter } = {
     'Broadcast under partitions',
     '网络分区下的广播',
     flood,
-    'A partition drops messages. Send again until an answer comes: see rpc and reply.',
+    'A partition drops messages.\nSend again until an answer comes: see rpc and reply.',
   ],
   '3d': ['Fast broadcast', '低延迟广播', flood, 'Choose better neighbours than those of the grid.'],
   '3e': ['Broadcast with few messages', '少发消息的广播', flood, 'Send several messages at once, with setInterval.'],

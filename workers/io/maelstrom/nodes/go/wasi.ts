@@ -76,7 +76,7 @@ export class Wasi {
     return ready > 0;
   }
 
-  /** The functions that a module imports. All others answer that they are not there. */
+  /** The functions that a module imports. A call of any other ends the node: an error would lead to a wrong verdict. */
   imports(names: readonly string[]): WebAssembly.ModuleImports {
     const environment = [encoder.encode('HOME=/\0')];
     const provided: { readonly [name: string]: (...args: never[]) => number | void } = {
@@ -97,7 +97,7 @@ export class Wasi {
       path_create_directory: () => SUCCESS,
       fd_close: () => SUCCESS,
       fd_sync: () => SUCCESS,
-      fd_pread: (descriptor: number) => this.refuseToRead(this.files[descriptor]),
+      fd_filestat_get: () => ENOSYS,
       fd_read: this.read.bind(this),
       fd_write: this.write.bind(this),
       poll_oneoff: this.poll.bind(this),
@@ -108,7 +108,7 @@ export class Wasi {
       },
     };
     return Object.fromEntries(
-      names.map((name) => [name, Object.hasOwn(provided, name) ? provided[name]! : () => ENOSYS]),
+      names.map((name) => [name, Object.hasOwn(provided, name) ? provided[name]! : () => this.lack(`${name} (WASI)`)]),
     );
   }
 
@@ -121,9 +121,13 @@ export class Wasi {
     return Array.from({ length: count }, (_, index) => this.bytes(word(2 * index), word(2 * index + 1)));
   }
 
-  private refuseToRead(file = ''): never {
-    this.output.fail({ kind: 'missing', what: `os.ReadFile("${file}")` });
+  private lack(what: string): never {
+    this.output.fail({ kind: 'missing', what });
     throw LEAVE;
+  }
+
+  private refuseToRead(file = ''): never {
+    this.lack(`os.ReadFile("${file}")`);
   }
 
   private open(
