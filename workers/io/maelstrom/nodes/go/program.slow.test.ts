@@ -39,6 +39,7 @@ describe.runIf(hasGo)(`a node in Go ${NEEDS_GO}`, () => {
   test.each([
     ['panic', { kind: 'exception', what: 'panic: on purpose', place: expect.stringMatching(/^node\.go:\d+$/) }],
     ['read', { kind: 'missing', what: 'os.ReadFile("settings.json")' }],
+    ['seek', { kind: 'missing', what: 'fd_seek (WASI)' }],
     ['exit', { kind: 'exit', what: '3' }],
     ['spin', { kind: 'never-rests' }],
     ['flood', { kind: 'flood' }],

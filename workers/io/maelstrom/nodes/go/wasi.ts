@@ -7,7 +7,7 @@ const [ROOT, FIRST_FILE] = [3, 4];
 const O_CREAT = 1;
 const [SUBSCRIPTION_SIZE, EVENT_SIZE] = [48, 32];
 const [CLOCK_EVENT, READ_EVENT] = [0, 1];
-const CHARACTER_DEVICE = 2;
+const [CHARACTER_DEVICE, REGULAR_FILE] = [2, 4];
 const NONBLOCK = 4;
 /** Go takes a monotonic time of zero for a broken clock (ns). */
 const UPTIME = 1_000_000_000_000n;
@@ -97,7 +97,7 @@ export class Wasi {
       path_create_directory: () => SUCCESS,
       fd_close: () => SUCCESS,
       fd_sync: () => SUCCESS,
-      fd_filestat_get: () => ENOSYS,
+      fd_filestat_get: this.describeFile.bind(this),
       fd_read: this.read.bind(this),
       fd_write: this.write.bind(this),
       poll_oneoff: this.poll.bind(this),
@@ -174,6 +174,12 @@ export class Wasi {
     this.bytes(result, 24)
       .fill(0)
       .set([CHARACTER_DEVICE, 0, descriptor === 0 ? NONBLOCK : 0]);
+    return SUCCESS;
+  }
+
+  private describeFile(descriptor: number, result: number): number {
+    if (descriptor < FIRST_FILE) return ENOSYS;
+    this.bytes(result, 64).fill(0)[16] = REGULAR_FILE;
     return SUCCESS;
   }
 

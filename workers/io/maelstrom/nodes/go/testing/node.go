@@ -40,6 +40,9 @@ func obey(command string) {
 		os.MkdirAll(home+"logs", 0o755)
 		file, _ := os.OpenFile(home+"logs/node.log", os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o644)
 		fmt.Fprintln(file, "into a file")
+	case "seek":
+		file, _ := os.Create("wal")
+		file.Seek(0, 0)
 	case "read":
 		os.ReadFile("settings.json")
 	case "exit":
