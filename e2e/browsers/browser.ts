@@ -11,6 +11,8 @@ export interface Browser {
   /** Runs a function in the page. The function travels as text, and sees nothing but its arguments. */
   evaluate<Args extends unknown[], Value>(script: (...args: Args) => Value, ...args: Args): Promise<Awaited<Value>>;
   press(key: Key): Promise<void>;
+  /** Turns the wheel by `distance` (px) with the mouse at this place. */
+  wheel(place: Place, distance: number): Promise<void>;
   /** Presses the mouse button at the first place, moves along the others, and lets go. One place makes a click. */
   pointer(first: Place, ...way: readonly Place[]): Promise<void>;
   screenshot(): Promise<Buffer>;

@@ -33,6 +33,10 @@ export async function startFirefox(): Promise<Browser> {
     reload: async () => page.reload(),
     evaluate: async (script, ...args) => (await page.evaluate(callOf(script, args))) as never,
     press: async (key) => page.keyboard.press(key),
+    async wheel({ x, y }, deltaY) {
+      await page.mouse.move(x, y);
+      await page.mouse.wheel({ deltaY });
+    },
     async pointer(first, ...way) {
       await page.mouse.move(first.x, first.y);
       await page.mouse.down();

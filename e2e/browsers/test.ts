@@ -33,12 +33,16 @@ export async function takeErrors(browser: Browser): Promise<string> {
   }, ERRORS);
 }
 
+/** Somebody's own page, empty and long enough to scroll. */
+const HOST = '<!doctype html><body style="height: 3000px">';
+
 /** Serves the built page, with the collector of errors in front of its first script. */
 function pageServer(): Server {
   const files = sirv('dist');
   const first = `${callOf(collectErrors, [ERRORS])};\n${readFileSync('dist/theme.js', 'utf8')}`;
   return createServer((request, response) => {
     if (request.url === '/theme.js') response.setHeader('Content-Type', 'text/javascript').end(first);
+    else if (request.url === '/host.html') response.setHeader('Content-Type', 'text/html').end(HOST);
     else files(request, response);
   });
 }

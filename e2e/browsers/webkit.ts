@@ -48,6 +48,9 @@ function browserAt(session: string, stop: () => void): Browser {
       const actions = ['keyDown', 'keyUp'].map((type) => ({ type, value: codes[key] ?? key }));
       await act({ type: 'key', id: 'keyboard', actions });
     },
+    async wheel(place, deltaY) {
+      await act({ type: 'wheel', id: 'wheel', actions: [{ ...moveTo(place), type: 'scroll', deltaX: 0, deltaY }] });
+    },
     async pointer(first, ...way) {
       const [down, up] = ['pointerDown', 'pointerUp'].map((type) => ({ type, button: 0 }));
       await act({ type: 'pointer', id: 'mouse', actions: [moveTo(first), down, ...way.map(moveTo), up] });

@@ -1,6 +1,6 @@
 // Digests from a simulator in Node, or from the built worker in any browser.
 import { readdirSync } from 'node:fs';
-import type { BranchEdit, Simulator } from '../../workers/service/contract.ts';
+import type { BranchEdit, OpenRequest, Simulator } from '../../workers/service/contract.ts';
 
 /** The only scripts of the built page that are no part of its thread. */
 export function workerScripts(): readonly string[] {
@@ -12,7 +12,7 @@ type Digests = readonly { readonly events: number; readonly digest: string }[];
 
 export async function digestsFrom(
   simulator: Pick<Simulator, 'open' | 'branch' | 'digest' | 'index' | 'close'>,
-  scenario: string,
+  scenario: OpenRequest['scenario'],
   edit: BranchEdit | null,
 ): Promise<Digests> {
   const opened = await simulator.open({ scenario });

@@ -2,13 +2,14 @@
  * The file that is being opened, from the click on Open until its run is stored. That takes seconds for a large file,
  * and a reload meanwhile opens the file again.
  */
-import { createStore, del, get, set } from 'idb-keyval';
+import { del, get, set } from 'idb-keyval';
 import type { OpenFileRequest } from '../../../workers/service/contract.ts';
+import { storeIn } from './database.ts';
 
 /** A file at its address. */
 export type OpenedFile = { readonly hash: string; readonly request: OpenFileRequest };
 
-const store = createStore('netsplit-pending', 'files');
+const store = storeIn('netsplit-pending', 'files');
 
 /** One key for all files, so that openings that were given up do not pile up. */
 const KEY = 'file';

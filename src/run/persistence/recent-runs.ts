@@ -1,7 +1,8 @@
 /** The runs that this browser keeps in IndexedDB: each is a record of its own. */
-import { createStore, del, delMany, get, getMany, keys, set, update, values } from 'idb-keyval';
+import { del, delMany, get, getMany, keys, set, update, values } from 'idb-keyval';
 import type { Simulator } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { storeIn } from './database.ts';
 import { FILE_HASH, fileHash } from './route.ts';
 import { hasFailedSince } from './failed-writes.ts';
 import { takeLastRun } from './last-run.ts';
@@ -14,8 +15,8 @@ export { deletePendingFile, pendingFileAt, storePendingFile } from './pending-fi
 /** Of the runs that were only viewed, so many are kept: the newest. */
 const VIEWED_MAX = 30;
 
-const runStore = createStore('netsplit', 'runs');
-const scenarioStore = createStore('netsplit-scenarios', 'scenarios');
+const runStore = storeIn('netsplit', 'runs');
+const scenarioStore = storeIn('netsplit-scenarios', 'scenarios');
 
 /**
  * Keeps a run under its id, unless another tab has gone on with it since: then nothing is written.

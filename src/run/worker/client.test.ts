@@ -62,7 +62,7 @@ describe('connect', () => {
 
   test('hears of a worker that ends without a word, but not of one that it closed', async () => {
     const wanted: (() => void)[] = [];
-    vi.stubGlobal('navigator', { locks: { request: (_lock: string, got: () => void) => wanted.push(got) } });
+    vi.stubGlobal('navigator', { locks: { request: async (_lock: string, got: () => void) => wanted.push(got) } });
     onTestFinished(() => void vi.unstubAllGlobals());
     const workers = [new FakeWorker({ hello, digest: () => never }), new FakeWorker({ hello })];
     const [left, closed] = workers.map((worker) => connect(() => worker));

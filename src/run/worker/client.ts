@@ -72,7 +72,8 @@ class Connection {
     });
     worker.addEventListener('message', ({ data }: MessageEvent<Partial<Alive> | null>) => {
       if (data?.lock !== undefined) {
-        void navigator.locks.request(data.lock, () => this.die(new WorkerDied('The worker ended')));
+        // WebKit rejects the request when the page enters its back-forward cache; the worker lives on.
+        navigator.locks.request(data.lock, () => this.die(new WorkerDied('The worker ended'))).catch(() => {});
       }
     });
   }
