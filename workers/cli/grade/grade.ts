@@ -114,6 +114,11 @@ function remarksOf({ refused, steps, notes }: Row): string[] {
   return [...(refused === null ? [] : [refused]), ...reasons, ...notes];
 }
 
+/** The reason why a file cannot be read already begins with the file's name. */
+function about(recording: string, remark: string): string {
+  return remark.startsWith(`${recording}: `) ? remark : `${recording}: ${remark}`;
+}
+
 /** Runs each result again. @returns 1 where a recording is refused; wrong answers are no failure */
 export async function grade(
   name: string,
@@ -146,7 +151,7 @@ export async function grade(
     const csv = csvOf([[...heading, 'remarks'], ...rows.map((row) => [...cellsOf(row), remarksOf(row).join(' ')])]);
     writeFile(options.csv, new TextEncoder().encode(csv));
   }
-  const remarks = rows.flatMap((row) => remarksOf(row).map((remark) => `${row.recording}: ${remark}`));
+  const remarks = rows.flatMap((row) => remarksOf(row).map((remark) => about(row.recording, remark)));
   const footer = [...warnings.map(({ text }) => text), ...remarks].map((line) => `${oneLine(line)}\n`).join('');
   await terminal.write(
     options.json
