@@ -19,6 +19,8 @@ type Place = {
   readonly source: Source | null | undefined;
   /** The record to open, where it need not be the newest at the address. */
   readonly wanted?: KeptRun;
+  /** A link that somebody has just opened, not one that was loaded again. */
+  readonly isNewLink?: boolean;
   readonly number: number;
 };
 
@@ -48,12 +50,12 @@ export function useSource(simulator: Simulator): Navigation & Found {
     setPlace((before) => ({ hash: to, source, number: before.number + 1 }));
   const source = place.hash === hash ? place.source : undefined;
   const known = source !== undefined;
-  const wanted = place.hash === hash ? place.wanted : undefined;
+  const { wanted, isNewLink = false }: Partial<Place> = place.hash === hash ? place : {};
   useEffect(() => {
     if (known) return;
     let left = false;
     const look = async (): Promise<void> => {
-      const kept = (wanted && (await completedRun(wanted))) ?? (await keptAt(hash, simulator));
+      const kept = (wanted && (await completedRun(wanted))) ?? (await keptAt(hash, isNewLink, simulator));
       const pending = kept ? null : await pendingAt(hash);
       if (left) return;
       if (pending) file.current = pending;
@@ -64,7 +66,7 @@ export function useSource(simulator: Simulator): Navigation & Found {
     return () => {
       left = true;
     };
-  }, [hash, known, wanted, simulator]);
+  }, [hash, known, wanted, isNewLink, simulator]);
   const route = parseRoute(hash);
   const { kind } = route;
   return {
@@ -97,30 +99,32 @@ export function useSource(simulator: Simulator): Navigation & Found {
   };
 }
 
-/** The first picture of a built-in scenario or a link does not wait for IndexedDB. */
+/** The first picture of a built-in scenario does not wait for IndexedDB. */
 function firstPlace(hash: string): Place {
   const kept = keptRun();
   if (kept?.hash === hash && mayResume(kept)) {
     return { hash, source: kept.scenarioKeys ? undefined : sourceFrom(kept, null), wanted: kept, number: 0 };
   }
   const route = parseRoute(hash);
+  if (route.kind === 'link') return { hash, source: undefined, isNewLink: !isReturn(), number: 0 };
   const isOnlyKept = route.kind === 'file' || (route.kind === 'scenario' && (isSheet(route.id) || isOwnCode(route.id)));
   const hasProgress = route.kind === 'scenario' && route.lesson !== undefined;
   return { hash, source: isOnlyKept || hasProgress || isReturn() ? undefined : sourceOf(hash, null), number: 0 };
 }
 
 /** The newest run that is kept at an address. */
-async function keptAt(hash: string, simulator: Simulator): Promise<KeptRun | null> {
+async function keptAt(hash: string, isNewLink: boolean, simulator: Simulator): Promise<KeptRun | null> {
   if (parseRoute(hash).kind === 'gallery') return null;
   const isThere = (run: KeptRun): boolean =>
     hash === FILE_HASH ? parseRoute(run.hash).kind === 'file' : run.hash === hash;
-  const run = (await recentRuns(simulator)).find(isThere);
-  return run && mayResume(run) ? completedRun(run) : null;
+  const run = (await recentRuns(simulator)).find((each) => isThere(each) && mayResume(each, isNewLink));
+  return run ? completedRun(run) : null;
 }
 
-/** A frame shows what its author chose. Only a learner's progress in a lesson comes back. */
-function mayResume({ recording }: KeptRun): boolean {
-  return !embedding || (recording.lesson !== undefined && recording.progress?.mode === undefined);
+/** A frame and a new link show what their author chose. Only a learner's progress in a lesson comes back. */
+function mayResume({ recording }: KeptRun, isNewLink = false): boolean {
+  const isProgress = recording.lesson !== undefined && recording.progress?.mode === undefined;
+  return isProgress || (!embedding && !isNewLink);
 }
 
 async function pendingAt(hash: string): Promise<OpenedFile | null> {
