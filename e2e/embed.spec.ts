@@ -101,7 +101,7 @@ test('the parent, and no other frame, moves a lesson and hears of its steps and 
     { netsplit: 'error', text: 'The commands are go-to, play, pause and appearance.' },
   ]);
   await frame.getByRole('button', { name: /^S\d, leader/i }).click();
-  await frame.getByRole('button', { name: 'Crash', exact: true }).click();
+  await frame.getByRole('button', { name: /^Crash/ }).click();
   await expect.poll(() => heard(page)).toContainEqual({ netsplit: 'task-done', step: 6 });
 });
 

@@ -30,7 +30,7 @@ test('a story’s old address opens its lesson, whose task is checked and whose 
   await expect(lesson).toHaveCount(0);
 });
 
-test('a lesson is made on the page, solved from its link on a phone, and graded', async ({ page }) => {
+test('a lesson is made on the page, solved from its link on a phone, and graded', async ({ page, context }) => {
   await openStoppedAt(page, 'raft-election', '100ms');
   await button(page, 'More').click();
   await page.getByRole('menuitem', { name: 'Make a lesson' }).click();
@@ -59,8 +59,11 @@ test('a lesson is made on the page, solved from its link on a phone, and graded'
   const lesson = page.getByRole('region', { name: 'Elections' });
   await expect(lesson).toContainText('Who <b>wins</b>?');
   await lesson.getByRole('radio', { name: 'S4' }).check();
-  await press(lesson, 'See what happens');
+  await press(lesson, 'Next');
+  await expect(lesson).toContainText('Take S1 down.');
+  await press(lesson, 'Back');
   await expect(lesson).toContainText('Right.');
+  await press(lesson, 'See what happens');
   await press(lesson, 'Next');
   await expect(lesson).toContainText('Take S1 down.');
   await crash(page, 'S1');
@@ -71,4 +74,16 @@ test('a lesson is made on the page, solved from its link on a phone, and graded'
   const command = ['build/netsplit.js', 'grade', address, await result.inputValue(), '--json'];
   const out = execFileSync(process.execPath, command, { encoding: 'utf8' });
   expect(JSON.parse(out)).toMatchObject({ maximum: 2, results: [{ points: 2 }] });
+
+  // The gallery lists a run once all its changes are stored.
+  await page.goto('#/');
+  await expect(page.getByRole('region', { name: 'Recent' })).toBeVisible();
+  const nextVisit = await context.newPage();
+  await nextVisit.goto(address);
+  const resumed = nextVisit.getByRole('region', { name: 'Elections' });
+  await expect(resumed).toContainText('Points: 2 of 2.');
+  await press(resumed, 'Save result');
+  await press(resumed, 'Clear my answers');
+  await press(resumed, 'Press again to clear them');
+  await expect(resumed).toContainText('Predict first.');
 });

@@ -49,7 +49,7 @@ export function EmbedScreen({ session, pair, stages }: ScreenProps): ReactNode {
   const isLesson = useStore(session.store, isPlayingLesson);
   const warnings = useStore(session.store, (state) => state.info.warnings);
   const writes = useStore(session.store, (state) => isPlayingLesson(state) && hasCode(state));
-  // A learner's answers outlive a reload. A figure opens as its author left it.
+  // A learner's answers outlive the visit. A figure opens as its author left it.
   useEffect(() => (isLesson ? keepRun(first, pair) : undefined), [isLesson, first, pair]);
   useEffect(() => writePlayheadAttributes(main.current!, session), [session]);
   useEffect(() => leaveScrollingToHost(main.current!), []);
@@ -61,7 +61,7 @@ export function EmbedScreen({ session, pair, stages }: ScreenProps): ReactNode {
       <div className="embedwork">
         <section className={classes('stage', { two: pair !== null })}>
           <RunStages session={session} pair={pair} stages={stages} deferredUi={deferredUi} />
-          <SelectionActions session={session} />
+          {isLesson ? null : <SelectionActions session={session} />}
           <Computing session={session} />
         </section>
         {writes ? <CodePane session={session} /> : null}

@@ -8,15 +8,12 @@ import { useFrame } from '../../run/state/useFrame.ts';
 
 const OFFERED = ['crash', 'restart-node', 'cut', 'restore', 'drop', 'delay', 'duplicate'];
 
-/** A frame has no inspector: the usual actions on what the reader has selected stand on the stage. */
+/** A frame has no inspector: the usual actions on the selection stand on the stage. A lesson's task has its own. */
 export function SelectionActions({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const frame = useFrame(session);
   const selection = useStore(session.store, (state) => state.selection);
-  const canUndo = useStore(
-    session.store,
-    ({ branch, info, lesson }) => !lesson && branch !== (info.recorded?.branch ?? 0),
-  );
+  const canUndo = useStore(session.store, ({ branch, info }) => branch !== (info.recorded?.branch ?? 0));
   return (
     <div className="embedactions">
       <ActionButtons session={session} actions={actionsOn(selection, frame)} only={OFFERED} />

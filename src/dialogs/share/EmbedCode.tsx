@@ -1,24 +1,32 @@
 import { useState, type ReactNode } from 'react';
+import { textIn } from '../../../workers/core/model/presentation/lesson.ts';
 import { currentLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { escaped } from '../../panels/export/svg.ts';
 import type { Session } from '../../run/state/types.ts';
+import { hasCode } from '../../stage/useIsSheet.ts';
 import { copy } from '../../base/ui/clipboard.ts';
 
 const HEIGHT = 480;
 /** A lesson's words and the strip of metrics each need room beside the stage (px). */
 const LESSON_HEIGHT = 120;
 const METRICS_HEIGHT = 60;
+/** On a phone, a lesson's code stands below the stage (px). */
+const CODE_HEIGHT = 160;
 
 type Props = { readonly address: string; readonly session: Session };
 
 /** The script is optional: it passes the host page's theme and language on. */
 function codeOf({ address, session }: Props, metrics: boolean): string {
-  const { info, lesson } = session.store.getState();
-  const { title } = info.scenario.text[currentLanguage()];
+  const state = session.store.getState();
+  const lesson = state.lesson?.closed ? undefined : state.lesson?.content;
+  const language = currentLanguage();
+  const title =
+    (typeof lesson === 'object' && textIn(language, lesson.title)) || state.info.scenario.text[language].title;
   const url = new URL(address);
   url.search = metrics ? '?embed&metrics' : '?embed';
-  const height = HEIGHT + (lesson && !lesson.closed ? LESSON_HEIGHT : 0) + (metrics ? METRICS_HEIGHT : 0);
+  const lessonHeight = LESSON_HEIGHT + (hasCode(state) ? CODE_HEIGHT : 0);
+  const height = HEIGHT + (lesson ? lessonHeight : 0) + (metrics ? METRICS_HEIGHT : 0);
   const size = `width="800" height="${height}" style="max-width: 100%; border: 0"`;
   return [
     `<iframe src="${escaped(url.href)}" title="${escaped(title)}" ${size} loading="lazy" allow="clipboard-write"></iframe>`,

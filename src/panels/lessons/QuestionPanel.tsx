@@ -1,4 +1,5 @@
-import { useId, useState, type ReactNode } from 'react';
+import { useId, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import type { PlannedStep } from '../../../workers/service/contract.ts';
 import type { Question } from '../../../workers/core/model/presentation/lesson.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -19,11 +20,12 @@ type Props = {
 export function QuestionPanel({ session, question, planned, chosen }: Props): ReactNode {
   const text = useText();
   const name = useId();
-  const [picked, pick] = useState<number>();
+  const controller = lessonController(session);
+  const picked = useStore(controller.store, (state) => state.picked);
   const choice = chosen ?? picked;
   const correct = chosen === undefined ? [] : (planned.answer?.correct ?? []);
   const reveal = (): void => {
-    if (choice !== undefined) void lessonController(session).reveal(choice);
+    if (choice !== null) void controller.reveal(choice);
   };
   return (
     <>
@@ -35,7 +37,7 @@ export function QuestionPanel({ session, question, planned, chosen }: Props): Re
               name={name}
               checked={index === choice}
               disabled={chosen !== undefined}
-              onChange={() => pick(index)}
+              onChange={() => controller.pick(index)}
             />
             <span>
               <Words session={session} text={says} slots={planned.slots} />
@@ -56,7 +58,7 @@ export function QuestionPanel({ session, question, planned, chosen }: Props): Re
         <button
           type="button"
           className={chosen === undefined ? 'btn primary' : 'btn'}
-          aria-disabled={choice === undefined}
+          aria-disabled={choice === null}
           onClick={reveal}
         >
           <Icon name="play" size={14} />

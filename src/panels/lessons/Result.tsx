@@ -6,7 +6,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { noProgress } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
-import { updateProgress, type LoadedLesson } from './controller.ts';
+import { lessonController, updateProgress, type LoadedLesson } from './controller.ts';
 import { HandOver } from './HandOver.tsx';
 
 const NAME_LENGTH_MAX = 100;
@@ -44,6 +44,7 @@ export function ResultDialog({ session, loaded, close }: Props & { readonly clos
   const text = useText();
   const lesson = useStore(session.store, (state) => state.lesson);
   const { mode: _mode, source: _source, ...progress } = lesson?.progress ?? noProgress;
+  const isJudging = useStore(lessonController(session).store, (state) => state.isJudging);
   if (!lesson) return null;
   return (
     <Dialog title={text('lesson.result.save')} close={close}>
@@ -59,7 +60,27 @@ export function ResultDialog({ session, loaded, close }: Props & { readonly clos
         />
       </label>
       <p className="muted">{text('lesson.result.what')}</p>
-      <HandOver session={session} extras={{ scenarioOf: loaded.home, lesson: lesson.content, progress }} />
+      {isJudging ? (
+        <output>{text('lesson.judging')}</output>
+      ) : (
+        <HandOver session={session} extras={{ scenarioOf: loaded.home, lesson: lesson.content, progress }} />
+      )}
+      {progress.responses.length > 0 ? <ClearAnswers session={session} close={close} /> : null}
     </Dialog>
+  );
+}
+
+/** For the next learner at the same browser. The first press only asks. */
+function ClearAnswers({ session, close }: { readonly session: Session; readonly close: () => void }): ReactNode {
+  const text = useText();
+  const [isAsking, setAsking] = useState(false);
+  const clear = (): void => {
+    void lessonController(session).clear();
+    close();
+  };
+  return (
+    <button type="button" className="btn ghost" onClick={isAsking ? clear : () => setAsking(true)}>
+      {text(isAsking ? 'lesson.clear.confirm' : 'lesson.clear')}
+    </button>
   );
 }

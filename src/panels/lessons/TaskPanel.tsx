@@ -4,6 +4,7 @@ import type { PlannedStep } from '../../../workers/service/contract.ts';
 import type { Permission, Task } from '../../../workers/core/model/presentation/lesson.ts';
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
+import { embedding } from '../../base/preferences/embedding.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { actionsOn } from '../../run/actions/actions.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
@@ -14,6 +15,7 @@ import type { Session } from '../../run/state/types.ts';
 import { formValuesOf, isSame } from '../settings/form-values.ts';
 import { describeParameter } from '../settings/groups.ts';
 import { ParameterField } from '../settings/ParameterField.tsx';
+import { Keys } from '../timeline/Transport.tsx';
 import { attemptIn } from './branches.ts';
 import { lessonController } from './controller.ts';
 import { actionName, problemText } from './Words.tsx';
@@ -28,9 +30,8 @@ type Props = { readonly session: Session; readonly task: Task; readonly planned:
 export function TaskPanel({ session, task, planned, wasDone }: Props & { readonly wasDone: boolean }): ReactNode {
   const text = useText();
   const controller = lessonController(session);
-  const { verdict, solution } = useStore(controller.store);
-  const branch = useStore(session.store, (state) => state.branch);
-  const done = verdict?.done;
+  const { verdict, isJudging } = useStore(controller.store);
+  const done = isJudging ? null : verdict?.done;
   const hasSolution = task.solution !== undefined || (planned.solution?.length ?? 0) > 0;
   const watch = (): void => {
     session.player.pause();
@@ -40,11 +41,7 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
     <>
       {planned.settings?.length ? <Settings session={session} task={task} planned={planned} /> : null}
       <div className="lessonrow">
-        <output data-done={done ? branch !== solution : !verdict && wasDone}>
-          {verdict?.done === null ? problemText(verdict.why) : null}
-          {done ? text(branch === solution ? 'lesson.shown' : 'lesson.done') : null}
-          {verdict ? null : wasDone ? text('lesson.done') : toolsText(task.allow, text)}
-        </output>
+        <Status session={session} allow={task.allow} wasDone={wasDone} />
         {done ? null : <Tools session={session} allow={task.allow} />}
         {done ? (
           <button type="button" className="btn" onClick={watch}>
@@ -62,13 +59,38 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
             {text('lesson.show')}
           </button>
         ) : null}
+        {/* A frame has no other buttons that lead to the moment at which the learner wants to act. */}
+        {embedding && !done && actionsIn(task.allow).length > 0 ? <Keys session={session} /> : null}
       </div>
     </>
   );
 }
 
+type StatusProps = { readonly session: Session; readonly allow: Task['allow']; readonly wasDone: boolean };
+
+function Status({ session, allow, wasDone }: StatusProps): ReactNode {
+  const text = useText();
+  const { verdict, isJudging, solution } = useStore(lessonController(session).store);
+  const branch = useStore(session.store, (state) => state.branch);
+  if (isJudging) return <output>{text('lesson.judging')}</output>;
+  if (verdict?.done === null) return <output>{problemText(verdict.why)}</output>;
+  if (verdict && branch === solution) return <output>{text('lesson.shown')}</output>;
+  if (verdict || wasDone) return <output data-done>{text('lesson.done')}</output>;
+  return <output>{toolsText(allow, text)}</output>;
+}
+
 /** Where a task allows anything: the actions that fit into a line. */
 const USUAL_ACTIONS: readonly string[] = ['crash', 'restart', 'cut', 'restore', 'drop', 'delay', 'duplicate'];
+
+/** Only the inspector has a form for these. */
+const INSPECTOR_ACTIONS: readonly string[] = ['request', 'configure', 'set-link'];
+
+function actionsIn(allow: Task['allow']): readonly string[] {
+  return allow?.flatMap((each) => (each.kind === 'action' ? [each.action] : [])) ?? USUAL_ACTIONS;
+}
+
+/** In a low frame, the buttons appear below its edge. */
+const bringIntoView = (button: HTMLElement | null): void => button?.scrollIntoView({ block: 'nearest' });
 
 /** What the task allows on the selected node, link or packet: a phone and a frame have no inspector in view. */
 function Tools({ session, allow }: Pick<Props, 'session'> & { readonly allow: Task['allow'] }): ReactNode {
@@ -76,14 +98,19 @@ function Tools({ session, allow }: Pick<Props, 'session'> & { readonly allow: Ta
   const frame = useFrame(session);
   const selection = useStore(session.store, (state) => state.selection);
   if (!selection) return null;
-  const kinds = allow?.flatMap((each) => (each.kind === 'action' ? [each.action] : [])) ?? USUAL_ACTIONS;
   const offered = actionsOn(selection, frame);
   const names = sessionNames(session);
   // Of the ways to crash a node or to cut a link, the plain one comes first.
-  return kinds
+  return actionsIn(allow)
     .flatMap((kind) => offered.find(({ intervention }) => intervention.kind === kind) ?? [])
     .map(({ id, icon, intervention }) => (
-      <button key={id} type="button" className="btn primary" onClick={() => void session.act(intervention)}>
+      <button
+        key={id}
+        ref={embedding ? bringIntoView : undefined}
+        type="button"
+        className="btn primary"
+        onClick={() => void session.act(intervention)}
+      >
         <Icon name={icon} size={14} />
         {selection.kind === 'packet' ? text(`act.${id}`) : actionText(intervention, names)}
       </button>
@@ -98,6 +125,9 @@ function toolsText(allow: Task['allow'], text: Translate): string {
     return max === undefined ? actionName(action) : text('lesson.tool-max', { tool: actionName(action), max });
   });
   const ofActions = tools.length > 0 ? [text('lesson.how'), text('lesson.tools', { tools })] : [];
+  if (embedding && actionsIn(allow).some((kind) => INSPECTOR_ACTIONS.includes(kind))) {
+    ofActions.push(text('lesson.how.page'));
+  }
   return [...ofActions, ...(allow.some(({ kind }) => kind === 'code') ? [text('lesson.how.code')] : [])].join(' ');
 }
 

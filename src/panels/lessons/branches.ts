@@ -3,7 +3,7 @@ import type { Answer, BranchEdit, BranchId, BranchInfo, TaskStart } from '../../
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import type { Attempt, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
 import { codeOf, type Scenario, type Source } from '../../../workers/core/model/scenario.ts';
-import type { JsonObject } from '../../../workers/core/util/json.ts';
+import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import { canonicalText, isSame } from '../../../workers/core/util/canonical.ts';
 import { loadProtocols, setAlgorithmTexts } from '../../base/i18n/text.ts';
 import { findBranch, lineage } from '../../run/state/branches.ts';
@@ -34,6 +34,15 @@ function without(all: Interventions, others: Interventions): Interventions {
     if (index >= 0) keys.splice(index, 1);
     return index < 0;
   });
+}
+
+export function isSameAttempt(one: Attempt, other: Attempt): boolean {
+  const essenceOf = ({ interventions, set = {}, code = '' }: Attempt): Json => [
+    interventions.map(({ at, do: action }) => [at, action]),
+    set,
+    code,
+  ];
+  return canonicalText(essenceOf(one)) === canonicalText(essenceOf(other));
 }
 
 function rerunWith(source: Source): BranchEdit {

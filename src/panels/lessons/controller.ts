@@ -12,7 +12,7 @@ import type { JsonObject } from '../../../workers/core/util/json.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { isPlayingLesson, noProgress, type LessonState } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
-import { attemptIn, branchWith, findHome } from './branches.ts';
+import { attemptIn, branchWith, findHome, isSameAttempt } from './branches.ts';
 
 /** What lies between two steps is passed in this time (ms), while the new text is read. */
 const PASSING = 2_400;
@@ -30,6 +30,10 @@ export type ControllerState = {
   readonly loaded: LoadedLesson | null;
   /** Of the current branch in the current task; null while the learner has done nothing. */
   readonly verdict: Verdict | null;
+  /** The verdict is out of date: the worker is running the current branch. */
+  readonly isJudging: boolean;
+  /** The choice that is marked in the current question, before its answer is shown. */
+  readonly picked: number | null;
   /** The branch that shows the lesson's own solution, which earns nothing. */
   readonly solution: BranchId | null;
   /** Why the lesson, or what was asked of it last, has failed. */
@@ -58,9 +62,21 @@ async function contentOf({ content }: LessonState, scenario: string): Promise<Pi
   return { lesson: course[index]!, next: course[index + 1] };
 }
 
+function solutionOf({ lesson, plan }: LoadedLesson, step: number): Attempt {
+  const set = lesson.steps[step]?.task?.solution;
+  return { interventions: plan[step]?.solution ?? [], ...(set && { set }) };
+}
+
 /** Each method waits for those called before it. The progress is in the session's store, under `lesson`. */
 export class LessonController {
-  readonly store = createStore<ControllerState>(() => ({ loaded: null, verdict: null, solution: null, problem: null }));
+  readonly store = createStore<ControllerState>(() => ({
+    loaded: null,
+    verdict: null,
+    isJudging: false,
+    picked: null,
+    solution: null,
+    problem: null,
+  }));
   readonly #session: Session;
   #queue: Promise<void> = Promise.resolve();
   /** The learner's last attempt at each task, solved or not, by step. */
@@ -105,13 +121,28 @@ export class LessonController {
     });
   }
 
-  /** Plays on to the answer of the current question. Only the first prediction counts. */
+  /** Forgets all answers and the learner's name, and goes to the first step. */
+  clear(): Promise<void> {
+    return this.#whenLoaded(async (loaded) => {
+      const { learner: _learner, finished: _finished, ...progress } = this.#progress;
+      const { store } = this.#session;
+      store.setState({ lesson: { ...store.getState().lesson!, progress: { ...progress, responses: [] } } });
+      this.#attempts.clear();
+      await this.#show(loaded, 0);
+    });
+  }
+
+  /** Marks a choice of the current question. The choice counts once the answer is shown, or the learner goes on. */
+  pick(choice: number): void {
+    this.store.setState({ picked: choice });
+  }
+
+  /** Plays on to the answer of the current question. */
   reveal(choice: number): Promise<void> {
     return this.#whenLoaded(async (loaded) => {
-      const { step, responses } = this.#progress;
-      const planned = loaded.plan[step];
+      const planned = loaded.plan[this.#progress.step];
       if (!planned?.answer) return;
-      if (!responses.some((response) => response.step === step)) this.#respond({ step, choice });
+      this.#predict(choice);
       await this.#turnTo(loaded, planned, planned.answer, true);
     });
   }
@@ -131,10 +162,7 @@ export class LessonController {
   showSolution(): Promise<void> {
     return this.#whenLoaded(async (loaded) => {
       const { step } = this.#progress;
-      const planned = loaded.plan[step]!;
-      const set = loaded.lesson.steps[step]?.task?.solution;
-      const solution = { interventions: planned.solution ?? [], ...(set && { set }) };
-      const branch = await this.#showAttempt(loaded, planned, solution);
+      const branch = await this.#showAttempt(loaded, loaded.plan[step]!, solutionOf(loaded, step));
       this.store.setState({ solution: branch });
       await this.#judge(loaded);
     });
@@ -189,8 +217,18 @@ export class LessonController {
       this.#resumes = false;
       if (!resumes) await this.#show(loaded, Math.min(state.progress.step, loaded.plan.length - 1));
       this.store.setState({ loaded });
-      if (resumes) await this.#judge(loaded);
+      if (!resumes) return;
+      if (this.#showsSolution(loaded)) this.store.setState({ solution: store.getState().branch });
+      await this.#judge(loaded);
     });
+  }
+
+  /** A run that was left at "Show me" earns nothing when it is opened again. */
+  #showsSolution(loaded: LoadedLesson): boolean {
+    const { step, responses } = this.#progress;
+    if (responses.some((response) => response.step === step)) return false;
+    const attempt = attemptIn(this.#session, loaded.home, loaded.plan[step]!);
+    return attempt !== null && isSameAttempt(attempt, solutionOf(loaded, step));
   }
 
   async #prepare(state: LessonState): Promise<LoadedLesson> {
@@ -208,13 +246,15 @@ export class LessonController {
   async #show(loaded: LoadedLesson, step: number): Promise<void> {
     const planned = loaded.plan[step];
     if (!planned) return;
+    const { picked } = this.store.getState();
+    if (picked !== null && step > this.#progress.step) this.#predict(picked);
     const attempt = this.#attempts.get(step) ?? this.#progress.responses.find((each) => each.step === step)?.attempt;
     // A learner who acted on the way to a task would act before the task begins.
     const passes = step === this.#progress.step + 1 && !loaded.lesson.steps[step]?.task;
     if (attempt) await this.#showAttempt(loaded, planned, attempt);
     else await this.#turnTo(loaded, planned, planned, passes);
     this.#session.select(null);
-    this.store.setState({ verdict: null, solution: null });
+    this.store.setState({ verdict: null, picked: null, solution: null });
     updateProgress(this.#session, { step, ...(step === loaded.plan.length - 1 && { finished: true }) });
     if (attempt) void this.#whenLoaded(() => this.#judge(loaded), false);
   }
@@ -255,12 +295,22 @@ export class LessonController {
     const attempt = attemptIn(this.#session, home, planned);
     if (!attempt) return this.store.setState({ verdict: { done: null, why: { key: 'lesson.changed', args: {} } } });
     const isEmpty = attempt.interventions.length === 0 && !attempt.set && attempt.code === undefined;
-    const verdict = isEmpty ? null : await simulator.judgeTask(info.run, home, task, planned, attempt);
-    if (verdict && branch !== this.store.getState().solution) {
+    if (isEmpty) return this.store.setState({ verdict: null });
+    this.store.setState({ isJudging: true });
+    const verdict = await simulator
+      .judgeTask(info.run, home, task, planned, attempt)
+      .finally(() => this.store.setState({ isJudging: false }));
+    if (branch !== this.store.getState().solution) {
       this.#attempts.set(step, attempt);
       if (verdict.done) this.#respond({ step, attempt });
     }
     this.store.setState({ verdict });
+  }
+
+  /** Only the first prediction counts. */
+  #predict(choice: number): void {
+    const { step, responses } = this.#progress;
+    if (!responses.some((response) => response.step === step)) this.#respond({ step, choice });
   }
 
   #respond(response: Response): void {

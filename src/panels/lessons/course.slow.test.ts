@@ -122,12 +122,20 @@ describe('a task', () => {
     return session;
   }
 
-  test('whose solution is shown earns nothing', async () => {
+  async function reopened(session: OpenSession): Promise<OpenSession> {
+    const { info, branch } = session.store.getState();
+    const { event } = session.player.playhead;
+    const link = await session.simulator.share(info.run, branch, event, await extrasOf(session, undefined, ''));
+    return opened({ kind: 'link', link: link!, scenario: lesson.scenario });
+  }
+
+  test('whose solution is shown earns nothing, also when the run is opened again', async () => {
     const session = await atTask();
     await lessonController(session).showSolution();
     await settled(session);
     expect(lessonController(session).store.getState().verdict?.done).toBeTruthy();
     expect(session.store.getState().lesson?.progress.responses).toEqual([]);
+    expect((await reopened(session)).store.getState().lesson?.progress.responses).toEqual([]);
   });
 
   test('says why an attempt does not count', async () => {
@@ -155,11 +163,8 @@ describe('a task', () => {
     const session = await atTask();
     await session.act({ kind: 'crash', node: 'S4' });
     await settled(session);
-    const { info, branch } = session.store.getState();
-    const { event } = session.player.playhead;
-    const link = await session.simulator.share(info.run, branch, event, await extrasOf(session, undefined, ''));
-    const other = await opened({ kind: 'link', link: link!, scenario: lesson.scenario });
-    expect(other.player.playhead.event).toBe(event);
+    const other = await reopened(session);
+    expect(other.player.playhead.event).toBe(session.player.playhead.event);
     expect(lessonController(other).store.getState().verdict?.done).toBeTruthy();
   });
 });

@@ -22,6 +22,7 @@ export const texts = {
   'lesson.your-turn': 'Your turn:',
   'lesson.how': 'Click or tap a node, a link or a message to act on it.',
   'lesson.how.code': 'Edit the code; each change is checked.',
+  'lesson.how.page': 'Requests and settings need the whole page: choose “Open in Netsplit”.',
   'lesson.tools': 'Allowed: {tools}.',
   'lesson.tool-max': '{tool} (at most {max})',
   'lesson.tool.cut': 'Cut',
@@ -42,6 +43,7 @@ export const texts = {
   'lesson.show': 'Show me',
   'lesson.shown': 'This is one solution. Start again to solve the task yourself.',
   'lesson.again': 'Start again',
+  'lesson.judging': 'Checking …',
   'lesson.done': 'Done.',
   'lesson.changed': 'This is no longer the run of the task: its scenario or its past was changed.',
   'lesson.score': 'Points: {points} of {maximum}.',
@@ -50,6 +52,8 @@ export const texts = {
   'lesson.result.name': 'Your name',
   'lesson.result.what':
     'Give the link or the file to your teacher. It holds your answers and what you did in each task.',
+  'lesson.clear': 'Clear my answers',
+  'lesson.clear.confirm': 'Press again to clear them',
   'lesson.link': 'Link',
   'lesson.link.too-long': 'This result is too long for a link. Save it as a file.',
 } as const;
