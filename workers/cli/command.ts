@@ -282,6 +282,8 @@ function addMaelstrom({ command, terminal, workerPool, finished }: Adding): void
     .option('--real', 'run the node as real processes in real time, even where the sandbox could run it')
     .option('--node-count <n>', 'the nodes n0 to n(N-1) (default: n1 to n5)')
     .option('--nodes <names>', 'the nodes by their names, such as n1,n2')
+    .option('-n, --node <name>', 'one node by its name; may repeat', repeated)
+    .option('--nodes-file <file>', 'the nodes by their names, one a line')
     .option('--time-limit <seconds>', 'how long clients begin operations (default: 60)')
     .option('--rate <n>', 'operations a second, of all clients together (default: 5)')
     .option('--concurrency <n>', 'clients; 2n is twice the nodes (default: 1n)')

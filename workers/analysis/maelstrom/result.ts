@@ -72,6 +72,9 @@ function logOf(worldView: WorldView, node: string): readonly string[] {
   return state?.role === 'node' ? newest(state.log).slice(-LOG_LINES_KEPT) : [];
 }
 
+/** The failures of a node that may be right, and would run on under Maelstrom. */
+const SANDBOX_LIMITS = ['missing', 'memory', 'never-rests', 'no-service'];
+
 /** Why a test has not come to its verdict. */
 function failureOf({ world, worldView, halt }: Kernel, end: Moment): ShownFinding {
   const usual = { stricter: false, count: 1, operations: [] };
@@ -82,7 +85,7 @@ function failureOf({ world, worldView, halt }: Kernel, end: Moment): ShownFindin
     return {
       kind: 'node-failed',
       text,
-      valid: false,
+      valid: SANDBOX_LIMITS.includes(String(args['form'])) ? 'unknown' : false,
       at: { event, time },
       log: logOf(worldView, String(args['node'])),
       ...usual,

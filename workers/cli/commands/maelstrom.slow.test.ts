@@ -62,12 +62,24 @@ test.each([
   ["console.log('hello')", 'n0 has printed a line that is no JSON; a log belongs on stderr: “hello”'],
   ["console.log('{}')", 'n0 has printed JSON that is no message'],
   ["handlers.echo = () => send('n7', {})", 'names the unknown node “n7”'],
-  ["handlers.echo = () => call('lin' + '-' + 'kv', {})", 'uses the service lin-kv, which its code does not name'],
   ['handlers.echo = () => null.echo', 'n0 has ended with an error that nothing caught: TypeError'],
   ['handlers.echo = () => process.exit(3)', 'n0 has exited with status 3'],
   ['handlers.init = () => new Promise(() => {})', 'n0 has not answered init within 10 s'],
 ])('`%s` ends the test with a sentence', async (code, sentence) => {
   expect(await run(node(code), ECHO)).toMatchObject({ status: 1, out: expect.stringContaining(sentence) });
+});
+
+test('a node that needs what the sandbox lacks is not called invalid', async () => {
+  const report = await reported(node("require('stream').Readable.from([])"), ECHO);
+  expect(report).toMatchObject({ status: 2, valid: 'unknown', findings: [{ kind: 'node-failed' }] });
+});
+
+test('a service is there even if the code builds its name', async () => {
+  const code = node(
+    "handlers.generate = async () => ({ id: (await call(['lin', 'tso'].join('-'), { type: 'ts' })).ts })",
+  );
+  const report = await reported(code, '-w unique-ids --node-count 2 --time-limit 2');
+  expect(report).toMatchObject({ status: 0, strictlyValid: true, error: expect.stringContaining('starting again') });
 });
 
 test('where only a stricter check fails, both verdicts are given, and the status is Maelstrom’s', async () => {
@@ -130,6 +142,11 @@ test('--nodes names the nodes, and the result says which links were cut when', a
   const { status, out } = await run(nodes.echo, '-w echo --nodes a,b --time-limit 2 --nemesis one-way');
   expect(status).toBe(0);
   expect(out).toMatch(/^ {2}0\.001 to 2 s +cut a-b \(from [ab]\)$/m);
+});
+
+test('the names of --nodes-file, --nodes and --node add up', async () => {
+  const names = `--nodes-file ${temporaryFile('nodes', 'a\r\nb\r\n')} --nodes d --node e -n f`;
+  expect(await reported(nodes.echo, `-w echo --time-limit 1 ${names}`)).toMatchObject({ status: 0, nodes: 5 });
 });
 
 test('a flag with an en dash is pointed out', async () => {

@@ -178,13 +178,20 @@ async function testVirtual(
   flags: MaelstromOptions,
   context: Context,
 ): Promise<Pick<Report, 'seeds' | 'shrunk'> & { readonly finished: Finished }> {
-  const seeds = range.last > range.first ? await trySeeds(test, range, context) : undefined;
+  // A small test is not held to the thresholds, so the whole one is tried first.
+  const isTriedFirst = range.last > range.first || (flags.shrink && test.below);
+  const seeds = isTriedFirst ? await trySeeds(test, range, context) : undefined;
   const seed = seeds ? firstFailing(seeds) : range.first;
   const small = flags.shrink && !context.signal?.aborted ? await shrunk(test, seed, context) : null;
   // What was found before an interruption is still reported.
   const signal = context.signal?.aborted ? undefined : context.signal;
   const scenario = small ?? scenarioOfTest(test, seed, registry);
   const finished = await runVirtual(scenario, registry, flags, { ...context, signal });
+  if (finished.kernel.world.violations[0]?.args['form'] === 'no-service' && !context.signal?.aborted) {
+    context.terminal.fail('netsplit: the node uses a service that its code does not name; starting again with all');
+    const options = { ...test.options, services: [...SERVICES] };
+    return testVirtual({ ...test, options }, range, registry, flags, context);
+  }
   return { finished, ...(seeds && { seeds }), ...(small && { shrunk: shrunkOf(small) }) };
 }
 
@@ -262,8 +269,8 @@ function realTestOf(challenge: Test, { bin = '', shrink }: MaelstromOptions, war
 }
 
 /** Maelstrom's: 0 valid, 1 invalid, 2 unknown. A missed threshold is 1 too. */
-function statusOf({ valid, thresholds }: Report): number {
-  if (valid === false || thresholds.some(({ met }) => !met)) return 1;
+function statusOf({ valid, thresholds, seeds }: Report): number {
+  if (valid === false || thresholds.some(({ met }) => !met) || seeds?.missingThreshold.length) return 1;
   return valid === true ? 0 : 2;
 }
 
@@ -283,7 +290,7 @@ export async function maelstrom(
   dashWarnings(args).forEach(warn);
   if (flags.bin === undefined) throw new CommandError('--bin is expected, with the program of the node');
   const [challenge, range] = [optionsOf(flags, warn), rangeOf(flags)];
-  checkOutputs({ '--out': flags.out }, [flags.bin]);
+  checkOutputs({ '--out': flags.out }, [flags.bin, flags.nodesFile ?? []].flat());
   const code = flags.real ? null : codeOfBin(flags.bin, args);
   const command = code === null && commandOfBin(flags.bin, args);
   const test: Test = code === null ? realTestOf(challenge, flags, warn) : { ...challenge, code };

@@ -9,6 +9,7 @@ import { isSame } from '../../core/util/canonical.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { CHALLENGES, challenges, type Challenge } from '../../protocols/maelstrom/challenges.ts';
 import { maelstromSettings, NEMESES } from '../../protocols/maelstrom/maelstrom/settings.ts';
+import { readSource } from '../system/input.ts';
 import { CommandError } from '../system/terminal.ts';
 
 /** The flags that set an option. */
@@ -19,6 +20,8 @@ type SettingName =
 export type MaelstromOptions = { readonly [name in SettingName]?: string } & {
   readonly bin?: string;
   readonly real?: true;
+  readonly node?: readonly string[];
+  readonly nodesFile?: string;
   readonly testCount?: string;
   readonly logStderr?: true;
   readonly logNetSend?: true;
@@ -70,9 +73,16 @@ const readers: { readonly [name in SettingName]: (text: string) => Json } = {
 
 const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
+/** As in Jepsen, the names of all three flags add up. */
+function namesOf({ nodesFile, nodes, node = [] }: MaelstromOptions): string | undefined {
+  const inFile = nodesFile === undefined ? undefined : readSource(nodesFile);
+  const given = [inFile, nodes, ...node].filter((names) => names !== undefined);
+  return given.length === 0 ? undefined : given.join(',');
+}
+
 /** @throws InputError for a value that does not fit */
 function givenOptions(flags: MaelstromOptions): JsonObject {
-  const texts: { readonly [name: string]: unknown } = flags;
+  const texts: { readonly [name: string]: unknown } = { ...flags, nodes: namesOf(flags) };
   const settings: { readonly [name: string]: Setting } = maelstromSettings;
   const entries = Object.entries(readers).flatMap(([name, read]) => {
     const text = texts[name];

@@ -14,6 +14,10 @@ describe('every test', () => {
     expect(judged('unique-ids', id(0, 11), id(2, null))).toEqual([false, false, 'never-succeeded']);
   });
 
+  test('without any operation is valid only as Maelstrom judges', () => {
+    expect(judged('unique-ids')).toEqual([true, 'unknown', 'no-operations']);
+  });
+
   test('needs the share of successes that --availability asks for', () => {
     const history = [id(0, { id: 1 }), id(2, 11)];
     expect([0.5, 0.6].map((availability) => verdictOf('unique-ids', history, { availability }).valid)).toEqual([

@@ -29,6 +29,7 @@ export function judge(workload: Workload, operations: readonly Operation[], opti
     ...neverSucceeded(counted),
     ...unavailable(counted, counts.ok, options.availability),
     ...unansweredFinals(history),
+    ...(counted.length === 0 ? [noOperations] : []),
     ...history.flatMap((operation) => malformed(workload, operation)),
   ].sort((a, b) => rankOf(a) - rankOf(b) || placeOf(a) - placeOf(b));
   const valid = validityOf(findings.filter(({ isStricter }) => !isStricter));
@@ -63,6 +64,15 @@ function unavailable(history: readonly Judged[], ok: number, wanted: number | nu
   const args = { ok, all: history.length, percent: Math.round(wanted * 1e6) / 1e4, node: first.node };
   return [{ key: 'maelstrom.finding.unavailable', args, operations: [first], valid: false }];
 }
+
+/** Maelstrom calls an empty history valid. */
+const noOperations: Finding = {
+  key: 'maelstrom.finding.no-operations',
+  args: {},
+  operations: [],
+  valid: 'unknown',
+  isStricter: true,
+};
 
 /** Maelstrom calls a counter valid of which no final read was answered. */
 function unansweredFinals(history: readonly Judged[]): readonly Finding[] {

@@ -3,6 +3,7 @@ export const texts = {
   'maelstrom.finding.never-succeeded': 'No {type} request succeeded, of {count} that were sent.',
   'maelstrom.finding.unavailable':
     'Only {ok} of {all} operations succeeded, and {percent}% must. The first that did not went to {node}.',
+  'maelstrom.finding.no-operations': 'No client began an operation, so nothing was checked.',
   'maelstrom.finding.final-unanswered': '{node} answered no final read, so what it holds in the end is unknown.',
   'maelstrom.finding.answer-type': '{node} answered {type} with the type {value} instead of {type}_ok.',
   'maelstrom.finding.answer-missing': 'The {type}_ok of {node} lacks the field {field}.',

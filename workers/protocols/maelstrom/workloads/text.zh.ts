@@ -1,6 +1,7 @@
 export const texts = {
   'maelstrom.finding.never-succeeded': '共发出 {count} 个 {type} 请求，没有一个成功。',
   'maelstrom.finding.unavailable': '{all} 个操作中只有 {ok} 个成功，要求是 {percent}%。第一个未成功的操作发往 {node}。',
+  'maelstrom.finding.no-operations': '客户端没有发起任何操作，因此什么也没有检查。',
   'maelstrom.finding.final-unanswered': '{node} 没有回答最终读取，无法知道它最后保存了什么。',
   'maelstrom.finding.answer-type': '{node} 对 {type} 的响应类型是 {value}，应为 {type}_ok。',
   'maelstrom.finding.answer-missing': '{node} 的 {type}_ok 缺少字段 {field}。',
