@@ -81,6 +81,8 @@ export class LessonController {
   #queue: Promise<void> = Promise.resolve();
   /** The learner's last attempt at each task, solved or not, by step. */
   readonly #attempts = new Map<number, Attempt>();
+  /** Other settings ask for a verdict twice: by themselves, and by their branch. */
+  #lastJudged: { readonly step: number; readonly attempt: Attempt; readonly verdict: Verdict } | null = null;
   /** A run that was opened in the middle of a lesson stays where it was left. */
   #resumes: boolean;
 
@@ -204,6 +206,7 @@ export class LessonController {
   #load(): void {
     this.store.setState({ loaded: null, verdict: null, problem: null });
     this.#attempts.clear();
+    this.#lastJudged = null;
     void this.#enqueue(async () => {
       const { store, player } = this.#session;
       const { lesson: state, info } = store.getState();
@@ -296,15 +299,23 @@ export class LessonController {
     if (!attempt) return this.store.setState({ verdict: { done: null, why: { key: 'lesson.changed', args: {} } } });
     const isEmpty = attempt.interventions.length === 0 && !attempt.set && attempt.code === undefined;
     if (isEmpty) return this.store.setState({ verdict: null });
-    this.store.setState({ isJudging: true });
-    const verdict = await simulator
-      .judgeTask(info.run, home, task, planned, attempt)
-      .finally(() => this.store.setState({ isJudging: false }));
+    const verdict = await this.#verdictOn(step, attempt, () =>
+      simulator.judgeTask(info.run, home, task, planned, attempt),
+    );
     if (branch !== this.store.getState().solution) {
       this.#attempts.set(step, attempt);
       if (verdict.done) this.#respond({ step, attempt });
     }
     this.store.setState({ verdict });
+  }
+
+  async #verdictOn(step: number, attempt: Attempt, judge: () => Promise<Verdict>): Promise<Verdict> {
+    const last = this.#lastJudged;
+    if (last?.step === step && isSameAttempt(last.attempt, attempt)) return last.verdict;
+    this.store.setState({ isJudging: true });
+    const verdict = await judge().finally(() => this.store.setState({ isJudging: false }));
+    this.#lastJudged = { step, attempt, verdict };
+    return verdict;
   }
 
   /** Only the first prediction counts. */
