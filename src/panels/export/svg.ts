@@ -176,7 +176,9 @@ function styled(element: Element): string {
     if (value === '' || value === usual[name]) return [];
     return [attribute(name, name === 'fill' || name === 'stroke' ? paint(value) : value)];
   });
-  const placed = style.transform === 'none' ? '' : attribute('transform', style.transform);
+  // WebKit's computed style does not reflect the attribute.
+  const transform = style.transform === 'none' ? element.getAttribute('transform') : style.transform;
+  const placed = transform === null ? '' : attribute('transform', transform);
   const id = element.id === '' ? '' : attribute('id', element.id);
   const inside = [...element.childNodes]
     .map((child) => (child instanceof Element ? styled(child) : escaped(child.textContent ?? '')))
