@@ -105,14 +105,23 @@ export class Jobs {
   }
 }
 
-/** Lets messages in. Unlike a timer, a message channel is not slowed down when it is used often. */
+/** The longest pause between two slices (ms). */
+const PAUSE_MAX = 4;
+
+/**
+ * Lets messages in. Unlike a timer, a message channel is not slowed down when it is used often. But WebKit passes a
+ * channel's messages through the page's thread, which may be busy drawing, so a timer ends the pause at the latest.
+ */
 function pause(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   return new Promise((resolve) => {
-    port1.onmessage = () => {
+    const resume = (): void => {
+      clearTimeout(timer);
       port1.close();
       resolve();
     };
+    const timer = setTimeout(resume, PAUSE_MAX);
+    port1.onmessage = resume;
     port2.postMessage(null);
   });
 }
