@@ -134,13 +134,6 @@ test('PBFT commits at all honest nodes if a backup lies, and at two if the prima
   ]);
 });
 
-test('a quorum of more replicas than there are stops the run with a sentence', () => {
-  const scenario = applySettings(
-    family.scenarios.find(({ id }) => id === 'algorithm-quorums')!,
-    { set: { W: 4 } },
-    registry,
-  );
-  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [] });
-  while (kernel.step(scenario.horizon));
-  expect(JSON.stringify(kernel.halt)).toContain('R and W must be 1 to 3');
+test('a quorum of more replicas than there are breaks a check', () => {
+  expect(JSON.stringify(example('quorums', { set: { W: 4 } }).violations)).toContain('R and W are at most N');
 });

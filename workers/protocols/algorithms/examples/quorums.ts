@@ -9,6 +9,8 @@ type State = {
   readonly round: number;
   readonly replies: readonly Reply[];
   readonly stale: number;
+  /** There are enough replicas for a quorum. */
+  readonly isPossible: boolean;
 };
 type Message = {
   readonly kind: 'Write' | 'Read' | 'Repair' | 'Reply';
@@ -48,9 +50,8 @@ export default defineProtocol<State, Message>({
   name: 'quorums',
   settings: { R: 2, W: 2, writes: 12 },
   start(self, _config, disk) {
-    const [N, { R, W }] = [self.peers.length - 1, self.config];
-    if (Math.min(R, W) < 1 || Math.max(R, W) > N) throw new Error(`R and W must be 1 to ${N}, the number of replicas`);
-    const state = { version: disk ?? 0, round: 1, replies: [], stale: 0 };
+    const isPossible = Math.max(self.config['R'], self.config['W']) < self.peers.length;
+    const state = { version: disk ?? 0, round: 1, replies: [], stale: 0, isPossible };
     return self.id === self.peers[0] ? ask(self, state) : state;
   },
   receive(self, state, from, { kind, round, version }) {
@@ -63,7 +64,10 @@ export default defineProtocol<State, Message>({
   },
   expire: ask,
   label: ({ version }) => `v${version}`,
-  invariants: { 'a read sees the last write': (states) => Object.values(states).every(({ stale }) => stale === 0) },
+  invariants: {
+    'R and W are at most N': (states) => Object.values(states).every(({ isPossible }) => isPossible),
+    'a read sees the last write': (states) => Object.values(states).every(({ stale }) => stale === 0),
+  },
   bugs: {
     'first-answer': {
       en: 'A read takes the newest version among its R answers',
@@ -80,6 +84,7 @@ export default defineProtocol<State, Message>({
       zh: '读修复：{node} 漏了一次写入，现在补上版本 {version}。',
     },
     'a read sees the last write': { en: 'A read sees the last write', zh: '读操作能看到最近一次写入' },
+    'R and W are at most N': { en: 'R and W are at most N', zh: 'R 和 W 都不超过 N' },
     R: { en: 'Answers for a read (R)', zh: '读操作需要的回复数（R）' },
     W: { en: 'Answers for a write (W)', zh: '写操作需要的确认数（W）' },
     writes: { en: 'Writes', zh: '写入次数' },
