@@ -202,7 +202,12 @@ export type ProcessRecord = {
 
 /** The reason why a run has halted, as a text key and its arguments. */
 export type Halt = {
-  readonly key: 'kernel.instant' | 'kernel.storm' | 'kernel.fault' | 'kernel.misfit' | `code.${MistakeKind}`;
+  readonly key:
+    | 'kernel.instant'
+    | 'kernel.storm'
+    | 'kernel.fault'
+    | 'kernel.misfit'
+    | `code.${MistakeKind | 'transcript'}`;
   readonly args: { readonly [slot: string]: string | number };
 };
 

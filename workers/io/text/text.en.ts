@@ -81,6 +81,8 @@ const plain = {
     'A node cannot be called {found}: a test has up to {maximum} nodes with different names, none of which is a service’s or begins with c, as those of clients do.',
   'short.of-maelstrom': '{path} does not go with maelstrom, whose nodes follow from nodeCount.',
   'code.not-text': 'code is the source of an algorithm, or the name of its .js or .ts file.',
+  'code.transcript':
+    'The run stopped itself: what its nodes have printed takes more than {megabytes} MB to keep. Lower the time limit or the rate; netsplit maelstrom test has no such limit.',
   'code.consent':
     'This holds code that you have not agreed to run. Open it as a file or a link to read the code first.',
   'code.several': 'The branches of this recording hold different code; a run can have one algorithm.',

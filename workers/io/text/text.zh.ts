@@ -73,6 +73,8 @@ const plain: Plain = {
     '节点不能叫 {found}：一次测试最多 {maximum} 个节点，名字不能重复，不能与服务同名，也不能像客户端那样以 c 开头。',
   'short.of-maelstrom': '{path} 不能和 maelstrom 一起用：节点由 nodeCount 决定。',
   'code.not-text': 'code 应是算法的源代码，或者它的 .js、.ts 文件名。',
+  'code.transcript':
+    '运行已自动停止：保存各节点的输出需要超过 {megabytes} MB 内存。请缩短时限或降低速率；netsplit maelstrom test 没有这项限制。',
   'code.consent': '其中含有你尚未同意运行的代码。请以文件或链接的形式打开，先读一读代码。',
   'code.several': '这份记录的各个分支带着不同的代码；一次运行只能有一个算法。',
   'warning.interventions-dropped': '有 {count} 项干预的对象已不存在，因此没有保留。',

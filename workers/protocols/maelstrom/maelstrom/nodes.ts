@@ -83,7 +83,7 @@ function step(self: Me, state: NodeState, programs: Programs, cause: string, mes
 /** @param setup after a crash, what the node was told at the start. Nothing else outlasts a crash. */
 export function startNode(self: Me, programs: Programs, setup: readonly Message[]): NodeState {
   const { example } = self.config;
-  const position = programs(example)?.begin(self.id, self.random(0x1_0000_0000)) ?? null;
+  const position = programs(example)?.begin(self.id, self.random(0x1_0000_0000), setup.length > 0) ?? null;
   const empty = { timer: null, log: none, waiting: null, hasFailed: false };
   const started = step(self, { role: 'node', example, position, setup, ...empty }, programs, 'start', null);
   return setup.reduce((state, message) => step(self, state, programs, 'receive', message), started);

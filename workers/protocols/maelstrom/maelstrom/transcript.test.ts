@@ -4,7 +4,7 @@ import { lineOf, messageIn } from './message.ts';
 import { Transcripts, type Position } from './transcript.ts';
 
 /** A node that answers with the sum of its inputs' times and of `noise`. */
-function summing(noise = (): number => 0) {
+function summing(noise = (): number => 0, limit?: number) {
   const calls = { steps: 0 };
   const program: NodeProgram = {
     create() {
@@ -20,7 +20,7 @@ function summing(noise = (): number => 0) {
       };
     },
   };
-  const transcripts = new Transcripts(program);
+  const transcripts = new Transcripts(program, true, limit);
   const stepsFrom = (start: Position, times: readonly number[]) => {
     let position = start;
     return times.map((now) => {
@@ -58,6 +58,15 @@ test('variables are those of the position, forward and back', () => {
   const { transcripts, stepsFrom } = summing();
   const steps = stepsFrom(transcripts.begin('n0', 1), [1, 2, 3]);
   expect([1, 2, 0].map((at) => transcripts.variables(steps[at]!.position)['sum'])).toEqual([3, 6, 1]);
+});
+
+test('past its budget a run is halted, also after a restart; its steps stay, and the next run has room', () => {
+  const { transcripts, stepsFrom } = summing(undefined, 1500);
+  const first = stepsFrom(transcripts.begin('n0', 1), [1, 2, 3]);
+  expect(() => stepsFrom(first[2]!.position, [4, 5])).toThrow('code.transcript');
+  expect(() => stepsFrom(transcripts.begin('n0', 2, true), [6])).toThrow('code.transcript');
+  expect(stepsFrom(first[0]!.position, [2, 3])).toEqual(first.slice(1));
+  expect(stepsFrom(transcripts.begin('n0', 1), [7, 8])[1]?.sum).toBe(15);
 });
 
 test('long integers pass through a message digit by digit, and digits in a text stay text', () => {

@@ -5,6 +5,7 @@
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { NodeFailure, NodeInstance, NodeOutput, NodeProgram } from '../node.ts';
+import { Budget, TRANSCRIPT_BUDGET } from './budget.ts';
 import { lineOf, messageIn, type Message } from './message.ts';
 
 /** One life of one node. The object's identity finds the transcript, which is freed with the last state that has it. */
@@ -63,7 +64,7 @@ const RUNNING_MAX = 2;
 /** After so many branches a new run begins a new transcript, so that shrinking does not fill the memory. */
 const REBUILDS_MAX = 4;
 
-type Transcript = { readonly steps: Map<number, Step>; rebuilds: number };
+type Transcript = { readonly steps: Map<number, Step>; readonly budget: Budget; rebuilds: number };
 
 export class Transcripts {
   readonly #program: NodeProgram;
@@ -72,17 +73,26 @@ export class Transcripts {
   /** By node, the instances that were used last, the latest first. */
   readonly #running = new Map<string, readonly Running[]>();
   #inspected: Running | null = null;
+  readonly #limit: number;
+  /** Of the run that began last. */
+  #budget: Budget;
 
   /** @param keepsSteps false for runs that only go forward, which then need no memory for their past */
-  constructor(program: NodeProgram, keepsSteps = true) {
+  constructor(program: NodeProgram, keepsSteps = true, limit = TRANSCRIPT_BUDGET) {
     this.#program = program;
     this.#keepsSteps = keepsSteps;
+    this.#limit = limit;
+    this.#budget = new Budget(limit);
   }
 
   /** The position before a node's first input. A run that begins again finds its earlier transcript. */
-  begin(node: string, seed: number): Position {
-    const isReusable = ({ life }: Running): boolean =>
-      this.#keepsSteps && life.seed === seed && this.#of(life).rebuilds < REBUILDS_MAX;
+  begin(node: string, seed: number, isRestart = false): Position {
+    if (!isRestart && this.#budget.nodes.has(node)) this.#budget = new Budget(this.#limit);
+    this.#budget.nodes.add(node);
+    const isReusable = ({ life }: Running): boolean => {
+      const { rebuilds, budget } = this.#of(life);
+      return this.#keepsSteps && life.seed === seed && rebuilds < REBUILDS_MAX && !budget.isHalfSpent;
+    };
     return { life: this.#running.get(node)?.find(isReusable)?.life ?? { seed }, inputs: 0, hash: 0 };
   }
 
@@ -91,11 +101,12 @@ export class Transcripts {
     const { now, message, id } = input;
     const line = message && lineOf(message, id);
     const inputs = from.inputs + 1;
-    const { steps } = this.#of(life);
+    const { steps, budget } = this.#of(life);
     const hash = this.#keepsSteps ? hashOf(hashOf(from.hash, `${inputs} ${now}`), line ?? '') : 0;
     const position = { life, inputs, hash };
     const known = steps.get(hash);
     if (known) return { position, output: known.output };
+    budget.check();
     const before = steps.get(from.hash) ?? null;
     const running = this.#runningAt(node, life, before);
     const differing = this.#catchUp(running, before);
@@ -105,6 +116,7 @@ export class Transcripts {
     if (this.#keepsSteps) {
       running.at = { now, message, id, before, output, printed: printedHashOf(printed) };
       steps.set(hash, running.at);
+      budget.spend(printed);
     }
     return { position, output };
   }
@@ -123,7 +135,7 @@ export class Transcripts {
   #of(life: Life): Transcript {
     const known = this.#transcripts.get(life);
     if (known) return known;
-    const transcript = { steps: new Map<number, Step>(), rebuilds: 0 };
+    const transcript = { steps: new Map<number, Step>(), budget: this.#budget, rebuilds: 0 };
     this.#transcripts.set(life, transcript);
     return transcript;
   }
