@@ -55,12 +55,11 @@ describe('seq-kv', () => {
   });
 });
 
-test('lww-kv gives stale values at first, and the later write in the end', () => {
+test('lww-kv keeps a write on one of two replicas, for ever', () => {
   const ask = serving('lww-kv');
-  [write(1), write(2)].forEach((body) => ask(body));
+  ask(write(1));
   const values = Array.from({ length: 200 }, () => ask(read)!['value']);
-  expect(values.slice(0, 20).some((value) => value !== 2)).toBe(true);
-  expect(new Set(values.slice(-50))).toEqual(new Set([2]));
+  expect(new Set(values.slice(-50))).toEqual(new Set([1, undefined]));
 });
 
 test('lin-tso counts from 0', () => {

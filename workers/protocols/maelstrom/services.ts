@@ -81,26 +81,14 @@ const sequential: Service<Versions> = {
   },
 };
 
-const REPLICAS = 5;
-
-type Copy = { readonly cell: Cell; readonly written: number };
-const unwritten: readonly Copy[] = Array.from({ length: REPLICAS }, () => ({ cell: null, written: 0 }));
-
-/** At each request one replica tells another of the key, and any replica answers. */
-const lastWriteWins: Service<{ readonly keys: Table<readonly Copy[]>; readonly clock: number }> = {
-  start: { keys: emptyTable(), clock: 0 },
-  handle(state, _from, body, random) {
-    const key = canonicalText(body['key']);
-    const before = tableGet(state.keys, key) ?? unwritten;
-    const [told, listener, asked] = [before[random(REPLICAS)]!, random(REPLICAS), random(REPLICAS)];
-    const merged = told.written > before[listener]!.written ? before.with(listener, told) : before;
+/** Each request goes to one of two replicas, which never agree. Maelstrom's documents promise more than its source does. */
+const lastWriteWins: Service<readonly Table<Cell>[]> = {
+  start: [emptyTable(), emptyTable()],
+  handle(replicas, from, body, random) {
+    const asked = random(replicas.length);
     // Maelstrom's lww-kv ignores this field.
-    const done = apply(merged[asked]!.cell, { ...body, create_if_not_exists: false });
-    if (!done) return null;
-    const clock = state.clock + 1;
-    const isWrite = done.answer['type'] === 'write_ok' || done.answer['type'] === 'cas_ok';
-    const copies = isWrite ? merged.with(asked, { cell: done.state, written: clock }) : merged;
-    return { state: { keys: tableSet(state.keys, key, copies), clock }, answer: done.answer };
+    const done = linearizable.handle(replicas[asked]!, from, { ...body, create_if_not_exists: false }, random);
+    return done && { state: replicas.with(asked, done.state), answer: done.answer };
   },
 };
 

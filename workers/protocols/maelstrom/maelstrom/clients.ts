@@ -170,7 +170,7 @@ function complete(self: Me, before: ClientsState, client: number, answer: JsonOb
   const taken = workload.answered(state.generator, { client: worker, phase, request, answer });
   const next = { ...state, generator: taken.state };
   if (!taken.request || (phase === 'final' && self.monotonic >= state.finalsUntil)) return proceed(self, next, client);
-  return invoke(self, next, client, phase === 'final' ? 'final' : 'follow-up', taken.request);
+  return invoke(self, next, client, 'follow-up', taken.request);
 }
 
 export function receiveAtClients(self: Me, state: ClientsState, { src, dest, body }: Message): ClientsState {

@@ -1,6 +1,8 @@
 /** What an answer means for its operation. Answers are checked as strictly as Maelstrom checks them. */
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import type { Outcome, Request, Workload } from './workload.ts';
+import { shown } from '../../../core/util/shown.ts';
+import { withLongs } from '../maelstrom/message.ts';
+import type { Finding, Outcome, Request, Workload } from './workload.ts';
 
 /** The codes of errors after which an operation has certainly had no effect. */
 const DEFINITE: readonly Json[] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
@@ -8,6 +10,10 @@ const COMMON_FIELDS = ['type', 'in_reply_to', 'msg_id'];
 
 export const isAny = (): boolean => true;
 export const isInteger = (value: Json): boolean => Number.isInteger(value);
+
+/** With the digits of integers beyond 2^53, which a message holds as texts. */
+export const shownValue = (value: Json | undefined): string => withLongs(shown(value));
+export const isAnyInteger = (value: Json): boolean => isInteger(value) || /^-?\d+$/.test(shownValue(value));
 
 /** Null passes for an empty list, as in Maelstrom: Go writes an empty slice so. */
 export function isListOf(isItem: (item: Json) => boolean): (value: Json) => boolean {
@@ -28,6 +34,14 @@ export function entriesOf(value: Json | undefined): readonly (readonly [string, 
   return keys.map((key) => [key, value[key]!]);
 }
 
+/** Maelstrom's checks of logs and lists end with an exception at a value that nobody wrote. */
+export const notJudged = ({ operations }: Finding): Finding => ({
+  key: 'maelstrom.finding.not-judged',
+  args: {},
+  operations,
+  valid: 'unknown',
+});
+
 export type Flaw = { readonly kind: 'type' | 'missing' | 'form' | 'extra'; readonly field: string };
 
 /** Why an answer that is no error is malformed; null if it is not. */
@@ -39,7 +53,7 @@ export function flawOf(workload: Workload, request: Request, answer: JsonObject)
     if (value === undefined) return { kind: 'missing', field };
     if (!fields[field]!(value)) return { kind: 'form', field };
   }
-  if (answer['msg_id'] !== undefined && !isInteger(answer['msg_id'])) return { kind: 'form', field: 'msg_id' };
+  if (answer['msg_id'] !== undefined && !isAnyInteger(answer['msg_id'])) return { kind: 'form', field: 'msg_id' };
   const given = Object.keys(answer).sort();
   const extra = given.find((field) => !Object.hasOwn(fields, field) && !COMMON_FIELDS.includes(field));
   return extra === undefined ? null : { kind: 'extra', field: extra };

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../core/util/json.ts';
+import { messageIn, type Message } from '../maelstrom/message.ts';
 import { operation, options, summaryOf, verdictOf } from './testing/histories.ts';
 import type { Operation } from './workload.ts';
 import { workloads, type WorkloadName } from './workloads.ts';
@@ -116,6 +117,13 @@ describe('a counter', () => {
     expect(values.filter(isValid)).toEqual([-1, 2, 4, 7]);
   });
 
+  test('is judged also where an answer holds integers of 64 bits', () => {
+    const line = '{"src":"n1","dest":"c1","body":{"msg_id":1735689600000000001,"value":9223372036854775805}}';
+    const long = operation(1, [5, 6], { type: 'read' }, (messageIn(line) as Message).body, 'final');
+    const { findings } = verdictOf('pn-counter', [add(-3, {}), long]);
+    expect(findings).toMatchObject([{ valid: false, args: { value: '9223372036854775805', sum: -3 } }]);
+  });
+
   test('of which a node answers no final read is valid for Maelstrom, and unknown here', () => {
     const silent = operation(0, [5, 9], { type: 'read' }, null, 'final');
     expect(judged('g-counter', add(1, {}), final(1), silent)).toEqual([true, 'unknown', 'final-unanswered']);
@@ -124,13 +132,17 @@ describe('a counter', () => {
 
 describe('lin-kv', () => {
   const write = (value: number, from: number, to: number) => operation(2, [from, to], { type: 'write', key: 0, value });
-  const read = (at: number, answer: { value: number } | number) =>
+  const read = (at: number, answer: { value: number | null } | number) =>
     operation(0, [at, at + 1], { type: 'read', key: 0 }, answer);
 
   test('allows an old value during a write, and not after it', () => {
     expect(judged('lin-kv', write(1, 0, 1), write(2, 2, 9), read(4, { value: 1 }))).toEqual([true, true]);
     const stale = verdictOf('lin-kv', [write(1, 0, 1), write(2, 2, 3), read(4, { value: 1 })]);
     expect(stale.findings).toMatchObject([{ valid: false, args: { type: 'read', found: '1', value: '2' } }]);
+  });
+
+  test('is stricter than Maelstrom about a written key that reads as null', () => {
+    expect(judged('lin-kv', write(1, 0, 1), read(2, { value: null }))).toEqual([true, false, 'not-linearizable']);
   });
 
   test('is stricter than Maelstrom about a written key that does not exist', () => {
@@ -173,6 +185,46 @@ describe('kafka', () => {
     ['poll-skips', () => [...three(), poll(0, [a, c]), poll(0, [a, b], 3)]],
   ])('finds %s', (name, history) => {
     expect(judged('kafka', ...history())).toEqual([false, false, name]);
+  });
+
+  const commit = (answer: object | number | null) =>
+    operation(
+      1,
+      now(),
+      { type: 'commit_offsets', offsets: {} },
+      typeof answer === 'object' ? answer && {} : answer,
+      'follow-up',
+    );
+
+  test('a poll fails with its commit, so its messages are missed unless another poll has them', () => {
+    expect(judged('kafka', ...three(), poll(0, [a, b]), commit({}), poll(6, [c]), commit(null))).toEqual([
+      false,
+      false,
+      'commit-failed',
+    ]);
+    const history = [...three(), poll(0, [a, b, c]), commit(22), poll(0, [a, b, c], 3)];
+    expect(verdictOf('kafka', history)).toMatchObject({ valid: true, counts: { all: 5, fail: 1 } });
+    expect(summaryOf(verdictOf('kafka', history, { availability: 1 }))).toEqual([false, false, 'unavailable']);
+  });
+
+  test.each([
+    [22, [false, false, 'commit-failed']],
+    [null, [true, true]],
+  ])(
+    'a client goes on past a commit that ends with %s, which is a skip unless the client is replaced',
+    (end, verdict) => {
+      const history = [...three(), poll(0, [a]), poll(1, [b]), commit(end), poll(6, [c]), poll(0, [a, b, c], 3)];
+      expect(judged('kafka', ...history)).toEqual(verdict);
+    },
+  );
+
+  test('is stricter than Maelstrom where list_committed_offsets never succeeds', () => {
+    const list = operation(1, now(), { type: 'list_committed_offsets', keys: ['1'] }, 10);
+    expect(judged('kafka', list, send(1, 0), poll(0, [a]))).toEqual([true, false, 'never-succeeded']);
+  });
+
+  test('Maelstrom gives no verdict on a message that nobody sent', () => {
+    expect(judged('kafka', send(1, 0), poll(0, [a, b]))).toEqual(['unknown', false, 'not-judged', 'never-sent']);
   });
 
   test('clients commit what they polled, and poll from the beginning until they have every acknowledged offset', () => {

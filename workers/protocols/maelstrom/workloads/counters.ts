@@ -1,5 +1,5 @@
 /** The workloads in which clients add to a counter and read it. Only final reads are judged. */
-import { isInteger } from './answers.ts';
+import { isAnyInteger, shownValue } from './answers.ts';
 import type { Checked, Finding, Judged, Request, Workload } from './workload.ts';
 
 const read: Request = { type: 'read' };
@@ -26,10 +26,10 @@ function check(history: readonly Judged[]): Checked {
   const findings = history
     .filter(({ phase, outcome }) => phase === 'final' && outcome === 'ok')
     .flatMap((final): readonly Finding[] => {
-      const value = Number(final.answer!['value']);
+      const value = shownValue(final.answer!['value']);
       const key = low === high ? 'maelstrom.finding.wrong-sum' : 'maelstrom.finding.impossible-sum';
       const args = { node: final.node, value, sum, low, high };
-      return isPossible(value) ? [] : [{ key, args, operations: [final], valid: false }];
+      return isPossible(Number(value)) ? [] : [{ key, args, operations: [final], valid: false }];
     });
   return { findings };
 }
@@ -37,7 +37,7 @@ function check(history: readonly Judged[]): Checked {
 /** Each delta from `least` to 4 is a tenth as likely as a read. */
 function counter(least: number): Workload<null> {
   return {
-    answers: { add: {}, read: { value: isInteger } },
+    answers: { add: {}, read: { value: isAnyInteger } },
     outcomeOfError: () => 'info',
     start: () => null,
     next(state, _client, _options, random) {

@@ -1,6 +1,5 @@
 /** The verdict on a history: the workload's check, and what Maelstrom asks of every test. */
-import { shown } from '../../../core/util/shown.ts';
-import { flawOf, outcomeOf } from './answers.ts';
+import { flawOf, outcomeOf, shownValue } from './answers.ts';
 import type { Checked, Finding, Judged, Operation, Outcome, Validity, Workload, WorkloadOptions } from './workload.ts';
 
 export type Verdict = Checked & {
@@ -20,13 +19,13 @@ export function judge(workload: Workload, operations: readonly Operation[], opti
       const { client, node, phase, request, answer, invoked, returned } = operation;
       return { client, node, phase, request, answer, invoked, returned, outcome: outcomeOf(workload, request, answer) };
     });
-  const counted = history.filter(({ phase }) => phase !== 'follow-up');
+  const counted = joinFollowUps(history);
   const count = (wanted: Outcome): number => counted.filter(({ outcome }) => outcome === wanted).length;
   const counts = { all: counted.length, ok: count('ok'), fail: count('fail'), info: count('info') };
-  const checked = workload.check(history, options);
+  const checked = workload.check(counted, options);
   const findings = [
     ...checked.findings,
-    ...neverSucceeded(counted),
+    ...neverSucceeded(workload, counted),
     ...unavailable(counted, counts.ok, options.availability),
     ...unansweredFinals(history),
     ...(counted.length === 0 ? [noOperations] : []),
@@ -34,6 +33,19 @@ export function judge(workload: Workload, operations: readonly Operation[], opti
   ].sort((a, b) => rankOf(a) - rankOf(b) || placeOf(a) - placeOf(b));
   const valid = validityOf(findings.filter(({ isStricter }) => !isStricter));
   return { ...checked, findings, valid, strictlyValid: validityOf(findings), counts };
+}
+
+/** For Maelstrom a request and its follow-up are one operation, which succeeds only if both do. */
+function joinFollowUps(history: readonly Judged[]): readonly Judged[] {
+  const joined: Judged[] = [];
+  const lastOf = new Map<number, number>();
+  for (const operation of history) {
+    const { client, phase, outcome } = operation;
+    const last = lastOf.get(client)!;
+    if (phase !== 'follow-up') lastOf.set(client, joined.push(operation) - 1);
+    else if (outcome !== 'ok') joined[last] = { ...joined[last]!, outcome, failedFollowUp: operation };
+  }
+  return joined;
 }
 
 const rankOf = ({ isStricter, valid }: Finding): number => (isStricter ? 2 : 0) + (valid === false ? 0 : 1);
@@ -48,13 +60,15 @@ function validityOf(findings: readonly Finding[]): Validity {
   return findings.some(({ valid }) => valid === false) ? false : 'unknown';
 }
 
-function neverSucceeded(history: readonly Judged[]): readonly Finding[] {
+function neverSucceeded({ optional = [] }: Workload, history: readonly Judged[]): readonly Finding[] {
   const types = [...new Set(history.map(({ request }) => request.type))];
   return types.flatMap((type): readonly Finding[] => {
     const all = history.filter(({ request }) => request.type === type);
     if (all.some(({ outcome }) => outcome === 'ok')) return [];
     const args = { type, count: all.length };
-    return [{ key: 'maelstrom.finding.never-succeeded', args, operations: all.slice(0, 1), valid: false }];
+    const operations = all.slice(0, 1);
+    const finding: Finding = { key: 'maelstrom.finding.never-succeeded', args, operations, valid: false };
+    return [optional.includes(type) ? { ...finding, isStricter: true } : finding];
   });
 }
 
@@ -62,7 +76,7 @@ function unavailable(history: readonly Judged[], ok: number, wanted: number | nu
   const first = history.find(({ outcome }) => outcome !== 'ok');
   if (wanted === null || !first || ok / history.length >= wanted) return [];
   const args = { ok, all: history.length, percent: Math.round(wanted * 1e6) / 1e4, node: first.node };
-  return [{ key: 'maelstrom.finding.unavailable', args, operations: [first], valid: false }];
+  return [{ key: 'maelstrom.finding.unavailable', args, operations: [first.failedFollowUp ?? first], valid: false }];
 }
 
 /** Maelstrom calls an empty history valid. */
@@ -93,7 +107,7 @@ function malformed(workload: Workload, operation: Judged): readonly Finding[] {
   const { node, request, answer, outcome } = operation;
   const flaw = outcome === 'info' && answer && answer['type'] !== 'error' && flawOf(workload, request, answer);
   if (!flaw) return [];
-  const args = { node, type: request.type, field: flaw.field, value: shown(answer[flaw.field]) };
+  const args = { node, type: request.type, field: flaw.field, value: shownValue(answer[flaw.field]) };
   const key = `maelstrom.finding.answer-${flaw.kind}` as const;
   return [{ key, args, operations: [operation], valid: false, isStricter: true }];
 }

@@ -3,7 +3,7 @@ import { partitionPoint } from '../../../core/util/binary-search.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { shown } from '../../../core/util/shown.ts';
 import { canonicalText } from '../../../core/util/canonical.ts';
-import { entriesOf, listOf } from './answers.ts';
+import { entriesOf, listOf, notJudged } from './answers.ts';
 import type { Finding, Judged } from './workload.ts';
 
 type LogRecord = { readonly offset: number; readonly message: Json };
@@ -19,6 +19,10 @@ type Log = {
   readonly polls: (readonly Sighting[])[];
 };
 
+/** Maelstrom drops the records of a poll whose commit has failed. */
+const isDropped = ({ by }: Sighting): boolean => by.failedFollowUp !== undefined;
+const polledIn = ({ polls }: Log): readonly Sighting[] => polls.flat().filter((sighting) => !isDropped(sighting));
+
 /** The records of a `poll_ok`, by key. */
 export function recordsOf(answer: JsonObject): readonly (readonly [string, readonly LogRecord[]])[] {
   const recordOf = (pair: Json): LogRecord => ({ offset: Number(listOf(pair)[0]), message: listOf(pair)[1]! });
@@ -28,7 +32,7 @@ export function recordsOf(answer: JsonObject): readonly (readonly [string, reado
 export function checkLogs(history: readonly Judged[]): readonly Finding[] {
   const lastPoll = history.findLast(({ request }) => request.type === 'poll');
   return logsOf(history).flatMap((log) => {
-    const sightings = [...log.acknowledged, ...log.polls.flat()];
+    const sightings = [...log.acknowledged, ...polledIn(log)];
     const offsets = [...new Set(sightings.map(({ offset }) => offset))].sort((a, b) => a - b);
     return [
       ...conflicts(log, sightings),
@@ -50,7 +54,7 @@ function logsOf(history: readonly Judged[]): readonly Log[] {
       logOf(key).sends.set(canonicalText(message), by);
       if (by.outcome === 'ok') logOf(key).acknowledged.push({ offset: Number(by.answer!['offset']), message, by });
     }
-    if (type !== 'poll' || by.outcome !== 'ok') continue;
+    if (type !== 'poll' || (by.outcome !== 'ok' && !by.failedFollowUp)) continue;
     for (const [polled, records] of recordsOf(by.answer!)) {
       if (records.length > 0) logOf(polled).polls.push(records.map((record) => ({ ...record, by })));
     }
@@ -64,6 +68,12 @@ function finding(name: string, { key }: Log, sighting: Sighting, earlier?: Sight
   const args = { key, node: by.node, offset, message: shown(message), ...others, ...more };
   const operations = earlier && earlier.by !== by ? [earlier.by, by] : [by];
   return { key: `maelstrom.finding.${name}`, args, operations, valid: false };
+}
+
+/** Where a record is missed only because its poll was dropped, the failed commit is the cause to name. */
+function failedCommit(log: Log, dropped: Sighting): Finding {
+  const operations = [dropped.by, dropped.by.failedFollowUp!];
+  return { ...finding('commit-failed', log, dropped), operations };
 }
 
 /** The first offset with two messages, or message with two offsets. */
@@ -83,19 +93,23 @@ function conflicts(log: Log, sightings: readonly Sighting[]): readonly Finding[]
 
 function unsent(log: Log): readonly Finding[] {
   const sendOf = ({ message }: Sighting): Judged | undefined => log.sends.get(canonicalText(message));
-  const polled = log.polls.flat();
+  const polled = polledIn(log);
   const failed = polled.find((sighting) => sendOf(sighting)?.outcome === 'fail');
   if (failed) return [finding('failed-send-polled', log, failed, { ...failed, by: sendOf(failed)! })];
   const invented = polled.find((sighting) => !sendOf(sighting));
-  return invented ? [{ ...finding('never-sent', log, invented), isStricter: true }] : [];
+  if (!invented) return [];
+  const found = finding('never-sent', log, invented);
+  return [notJudged(found), { ...found, isStricter: true }];
 }
 
 /** An acknowledged message is lost if polls went past its offset, and unseen if none came so far. */
 function unpolled(log: Log, lastPoll: Judged | undefined): readonly Finding[] {
-  const polled = log.polls.flat();
+  const polled = polledIn(log);
   const seen = new Set(polled.map(({ message }) => canonicalText(message)));
   const missed = log.acknowledged.find(({ message }) => !seen.has(canonicalText(message)));
   if (!missed) return [];
+  const dropped = log.polls.flat().findLast((each) => isDropped(each) && each.offset === missed.offset);
+  if (dropped) return [failedCommit(log, dropped)];
   const past = polled.findLast(({ offset }) => offset > missed.offset);
   const by = past?.by ?? lastPoll ?? missed.by;
   const found = finding(past ? 'message-lost' : 'message-unseen', log, { ...missed, by }, missed);
@@ -112,22 +126,36 @@ function fallingSends(log: Log): readonly Finding[] {
   return [];
 }
 
-/** A poll continues the client's last one if it asks for the offset after that one's last. */
-function brokenPolls(log: Log, offsets: readonly number[]): readonly Finding[] {
-  const last = new Map<number, Sighting>();
+/** The records that one client has polled of a key, each poll asking for the offset after the last one's last. */
+function runsOf(log: Log): readonly (readonly Sighting[])[] {
+  const runs: Sighting[][] = [];
+  const open = new Map<number, Sighting[]>();
   for (const records of log.polls) {
-    const { client, request } = records[0]!.by;
+    const { client, request, outcome } = records[0]!.by;
     const asked = isObject(request['offsets']) ? request['offsets'][log.key] : undefined;
-    let before = last.get(client);
-    if (before && asked !== before.offset + 1) before = undefined;
-    for (const record of records) {
-      const from = before?.offset ?? record.offset;
-      const skipped = offsets[partitionPoint(offsets, (offset) => offset <= from)] ?? Infinity;
-      if (before && record.offset <= from) return [finding('poll-goes-back', log, record, before)];
-      if (skipped < record.offset) return [finding('poll-skips', log, record, before, { skipped })];
-      before = record;
+    const before = open.get(client);
+    const run = before && asked === before.at(-1)!.offset + 1 ? before : [];
+    if (run !== before) runs.push(run);
+    for (const record of records) run.push(record);
+    open.set(client, run);
+    // Maelstrom replaces a client whose operation has an unknown outcome.
+    if (outcome === 'info') open.delete(client);
+  }
+  return runs;
+}
+
+function brokenPolls(log: Log, offsets: readonly number[]): readonly Finding[] {
+  for (const run of runsOf(log)) {
+    const counted = run.filter((sighting) => !isDropped(sighting));
+    for (const [at, record] of counted.entries()) {
+      const before = counted[at - 1];
+      if (!before) continue;
+      if (record.offset <= before.offset) return [finding('poll-goes-back', log, record, before)];
+      const skipped = offsets[partitionPoint(offsets, (offset) => offset <= before.offset)]!;
+      if (skipped === record.offset) continue;
+      const dropped = run.find((sighting) => isDropped(sighting) && sighting.offset === skipped);
+      return [dropped ? failedCommit(log, dropped) : finding('poll-skips', log, record, before, { skipped })];
     }
-    last.set(client, before!);
   }
   return [];
 }

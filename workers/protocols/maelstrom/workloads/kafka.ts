@@ -1,5 +1,5 @@
 /** Clients append to logs, poll them from their own positions, and commit what they have polled. */
-import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../core/util/table.ts';
 import { entriesOf, isInteger, isListOf, isMapOf, listOf } from './answers.ts';
 import { checkLogs, recordsOf } from './kafka-check.ts';
@@ -17,7 +17,7 @@ type State = {
 };
 
 const ASSIGN_EVERY = 64;
-/** So often an assignment is that of a new client, which has no positions and so begins at the committed offsets. */
+/** So often an assignment is that of a new client, which has no positions and so begins at offset 0. */
 const REPLACE_EVERY = 8;
 
 function placed(state: State, client: number, positions: Positions): State {
@@ -34,9 +34,9 @@ function assign(state: State, client: number, random: Random): Next<State> {
   return { state: random(REPLACE_EVERY) === 0 ? placed(state, client, {}) : state, request };
 }
 
-function assigned(own: Positions, keys: readonly Json[], committed: Json | undefined): Positions {
-  const from = (key: string): number => own[key] ?? Math.max(0, isObject(committed) ? Number(committed[key] ?? 0) : 0);
-  return Object.fromEntries(keys.map(String).map((key) => [key, from(key)]));
+/** Maelstrom's clients ask for the committed offsets, and never use them. */
+function assigned(own: Positions, keys: readonly Json[]): Positions {
+  return Object.fromEntries(keys.map(String).map((key) => [key, own[key] ?? 0]));
 }
 
 function polled(state: State, client: number, answer: JsonObject): { state: State; request?: Next<State>['request'] } {
@@ -64,6 +64,8 @@ export const kafka: Workload<State> = {
     list_committed_offsets: { offsets: isMapOf(isInteger) },
   },
   outcomeOfError: ({ type }) => (type === 'list_committed_offsets' ? 'fail' : undefined),
+  // Maelstrom's last assignment succeeds without a request, and so counts as a success of this kind.
+  optional: ['list_committed_offsets'],
   start: (options) => ({
     keys: firstKeys(options),
     positions: Array.from({ length: options.clients }, () => ({})),
@@ -81,7 +83,7 @@ export const kafka: Workload<State> = {
       return { state: sent(state, String(Number(request['key'])), Number(answer['offset'])) };
     }
     if (request.type === 'commit_offsets') return { state };
-    const positions = assigned(state.positions[client]!, listOf(request['keys']), answer['offsets']);
+    const positions = assigned(state.positions[client]!, listOf(request['keys']));
     return { state: placed(state, client, positions) };
   },
   final(state, client) {

@@ -19,18 +19,19 @@ function valueOf({ request, answer, outcome }: Judged): Json {
   return (request.type === 'write' ? request['value'] : outcome === 'ok' ? answer!['value'] : null) ?? null;
 }
 
-/** @param isStrict a read that finds no key counts as a read of null; Maelstrom leaves it out */
+/** @param isStrict a read of null counts, and so does one that finds no key; Maelstrom leaves both out */
 function registerOperation(operation: Judged, isStrict: boolean): HistoryOperation {
   const { client, request, answer, invoked, returned } = operation;
   const op = request.type === 'read' ? 'get' : request.type === 'write' ? 'put' : 'cas';
-  const isMissing = isStrict && op === 'get' && answer?.['type'] === 'error' && answer['code'] === 20;
+  const value = valueOf(operation);
+  const isMissing = operation.outcome === 'ok' ? value === null : op === 'get' && answer?.['code'] === 20;
   return {
     client: String(client),
     request: null,
     op,
     key: shown(request['key']),
-    value: valueOf(operation),
-    outcome: isMissing ? 'ok' : operation.outcome,
+    value,
+    outcome: isMissing ? (isStrict ? 'ok' : 'fail') : operation.outcome,
     // One event can end an operation and begin the next.
     invoked: 2 * invoked.event + 1,
     returned: returned && 2 * returned.event,

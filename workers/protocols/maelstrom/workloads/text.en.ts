@@ -33,6 +33,9 @@ export const texts = {
     'Message {message} of key {key} is lost: it was acknowledged at offset {offset}, and polls of {node} went past it.',
   'maelstrom.finding.message-unseen':
     'Message {message} of key {key} was acknowledged at offset {offset}, and no poll ever returned it.',
+  'maelstrom.finding.commit-failed':
+    '{node} did not acknowledge a commit_offsets, so the poll before it counts as failed, and offset {offset} of key {key} as missed.',
+  'maelstrom.finding.not-judged': 'A value was read that nobody had written, and Maelstrom then gives no verdict.',
   'maelstrom.finding.send-goes-back':
     '{node} gave a send to key {key} offset {offset}, after the same client had been given {otherOffset}.',
   'maelstrom.finding.poll-goes-back': 'A poll of {node} goes back on key {key}: offset {offset} follows {otherOffset}.',

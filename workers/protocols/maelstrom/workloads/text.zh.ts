@@ -29,6 +29,9 @@ export const texts = {
   'maelstrom.finding.message-lost':
     '键 {key} 的消息 {message} 丢失了：它已在偏移量 {offset} 得到确认，从 {node} 拉取时却被越过。',
   'maelstrom.finding.message-unseen': '键 {key} 的消息 {message} 已在偏移量 {offset} 得到确认，却始终没有被拉取到。',
+  'maelstrom.finding.commit-failed':
+    '{node} 没有确认 commit_offsets，它之前的那次 poll 因此算作失败，键 {key} 的偏移量 {offset} 也就算作漏读。',
+  'maelstrom.finding.not-judged': '读到了从未写入过的值，Maelstrom 在这种情况下不给出结论。',
   'maelstrom.finding.send-goes-back':
     '{node} 为键 {key} 的一次发送分配了偏移量 {offset}，而同一客户端此前已得到 {otherOffset}。',
   'maelstrom.finding.poll-goes-back': '从 {node} 拉取键 {key} 时偏移量倒退：{otherOffset} 之后是 {offset}。',

@@ -1,6 +1,5 @@
-import { shown } from '../../../core/util/shown.ts';
 import { canonicalText } from '../../../core/util/canonical.ts';
-import { isAny } from './answers.ts';
+import { isAny, shownValue } from './answers.ts';
 import type { Finding, Judged, Workload } from './workload.ts';
 
 export const uniqueIds: Workload<null> = {
@@ -15,7 +14,7 @@ export const uniqueIds: Workload<null> = {
       const first = given.get(canonicalText(id));
       if (!first) given.set(canonicalText(id), operation);
       else {
-        const args = { id: shown(id), first: first.node, node: operation.node };
+        const args = { id: shownValue(id), first: first.node, node: operation.node };
         findings.push({ key: 'maelstrom.finding.id-twice', args, operations: [first, operation], valid: false });
       }
     }

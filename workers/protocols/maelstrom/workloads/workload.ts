@@ -46,7 +46,11 @@ export type Moment = { readonly event: number; readonly time: Nanoseconds };
 export type Outcome = 'ok' | 'fail' | 'info';
 
 /** An operation as a check sees it. The answer of one that is `ok` has the declared form. */
-export type Judged = Operation & { readonly outcome: Outcome };
+export type Judged = Operation & {
+  readonly outcome: Outcome;
+  /** The follow-up that did not succeed, and whose outcome this operation has taken. */
+  readonly failedFollowUp?: Operation;
+};
 
 export type Validity = boolean | 'unknown';
 
@@ -92,6 +96,8 @@ export interface Workload<State extends Json = Json> {
   readonly answers: { readonly [type: string]: Fields };
   /** How errors count, where that differs from what their code says. */
   outcomeOfError?(request: Request): Outcome | undefined;
+  /** The types of requests of which Maelstrom needs no success. */
+  readonly optional?: readonly string[];
   /** What each client sends before the test begins. */
   setup?(options: WorkloadOptions): Request;
   start(options: WorkloadOptions): State;

@@ -1,7 +1,7 @@
 /** Transactions over lists or registers, judged as Elle judges them: by the anomalies that their reads prove. */
 import type { Json } from '../../../../core/util/json.ts';
 import { shown } from '../../../../core/util/shown.ts';
-import { isListOf, listOf } from '../answers.ts';
+import { isListOf, listOf, notJudged } from '../answers.ts';
 import { drawKey, drawWrite, firstKeys, type Keys } from '../keys.ts';
 import type { Checked, Finding, Judged, Workload } from '../workload.ts';
 import { accessesOf, repeatsRequest, type Write } from './accesses.ts';
@@ -26,8 +26,11 @@ function check(type: DataType, history: readonly Judged[], modelNames: readonly 
     .filter(({ reads }) => !type.incompatible?.(reads))
     .flatMap((accesses) => dependenciesOf(type, accesses, isCommitted));
   const [cycle] = chosen.flatMap((model) => forbiddenCycle(history, dependencies, model));
+  const anomalies = keys.flatMap((accesses) => anomaliesOf(type, accesses, history, forbidden));
+  const invented = anomalies.find(({ key }) => key === 'maelstrom.finding.never-written');
   const findings = [
-    ...keys.flatMap((accesses) => anomaliesOf(type, accesses, history, forbidden)),
+    ...anomalies,
+    ...(invented && type === lists ? [notJudged(invented)] : []),
     ...(cycle ? [cycle] : []),
     ...history.filter((each) => each.outcome === 'ok' && !repeatsRequest(each)).map(otherSteps),
   ];
