@@ -84,7 +84,7 @@ export async function shrinkTest(test: Test, seed: number): Promise<Scenario | n
     const found = violationIn(scenario, registry);
     return found?.invariant === wanted.invariant && found.args['sentence'] === wanted.args['sentence'];
   };
-  const isVacuous = String(wanted.args['sentence']).endsWith('never-succeeded');
+  const isVacuous = /never-succeeded|nothing-stable/.test(String(wanted.args['sentence']));
   const limits = TIME_LIMITS.filter((limit) => !isVacuous && limit < configIn(original.scenario).timeLimit);
   const shorter = limits.map((limit) => caseOf(test, limit, seed, registry));
   const short = shorter.find((candidate) => failsAlike(whole(candidate))) ?? original;

@@ -89,8 +89,19 @@ test('where only a stricter check fails, both verdicts are given, and the status
   expect(out).toMatch(/^valid +true\nvalid by stricter checks +false\n\nStricter than Maelstrom: /m);
 });
 
-test('a verdict that cannot be reached has the status 2', async () => {
-  expect(await reported(nodes.retry, '-w broadcast --rate 0')).toMatchObject({ status: 2, valid: 'unknown' });
+test('an answer without in_reply_to is named as the cause of its timeout', async () => {
+  const code = node("handlers.echo = ({ echo }, from) => new Promise(() => send(from, { type: 'echo_ok', echo }))");
+  expect((await reported(code, ECHO)).findings.map(({ kind }) => kind)).toContain('answer-unaddressed');
+});
+
+test('a verdict that cannot be reached has the status 2, and its recording does not pass for valid', async () => {
+  const file = path.join(temporaryFolder(), 'unknown.json');
+  const report = await reported(nodes.retry, `-w broadcast --node-count 1 --rate 0 --out ${file}`);
+  expect(report).toMatchObject({ status: 2, valid: 'unknown' });
+  expect(await say(['run', file])).toMatchObject({
+    status: 1,
+    out: expect.stringContaining('maelstrom.strictly-valid'),
+  });
 });
 
 test.each(['one-way', 'loss'])('retries outlast --nemesis %s, and a single try does not', async (fault) => {

@@ -4,6 +4,7 @@ import type { Circumstances, Invariant, Metric } from '../../../core/model/invar
 import { isObject } from '../../../core/util/json.ts';
 import { timedByNotes } from '../../shared/folds/headline.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
+import type { Verdict } from '../workloads/judge.ts';
 import type { Finding } from '../workloads/workload.ts';
 import { arrivalOf, departureOf, historyFold, verdictOf, type History } from './history.ts';
 import { isClient } from './message.ts';
@@ -35,6 +36,12 @@ function circumstancesOf({ missing, operations }: Finding, history: History): Ci
   return last ? { missing: { node: '', from: departureOf(history, last) } } : {};
 }
 
+/** An invariant is not shown as unknown, so the stricter one breaks where there is no verdict. */
+function breakingFinding({ findings, strictlyValid }: Verdict, isStricter: boolean): Finding | undefined {
+  if (isStricter && strictlyValid === 'unknown') return findings[0];
+  return findings.find((finding) => finding.valid === false && (finding.isStricter ?? false) === isStricter);
+}
+
 /** The history is judged once, when the test ends. Faults are repaired by then, so the sense is "eventually". */
 function verdictCheck(name: string, isStricter: boolean): Invariant<History> {
   return {
@@ -45,8 +52,8 @@ function verdictCheck(name: string, isStricter: boolean): Invariant<History> {
     step(before, event, worldView, broken) {
       const history = historyFold.step(before, event);
       if (history === before) return history;
-      const findings = verdictOf(history, worldView)?.findings ?? [];
-      const first = findings.find((finding) => finding.valid === false && (finding.isStricter ?? false) === isStricter);
+      const verdict = verdictOf(history, worldView);
+      const first = verdict && breakingFinding(verdict, isStricter);
       if (first) broken({ ...first.args, sentence: first.key }, circumstancesOf(first, history));
       return history;
     },

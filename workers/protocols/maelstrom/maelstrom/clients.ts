@@ -178,7 +178,8 @@ export function receiveAtClients(self: Me, state: ClientsState, { src, dest, bod
   const open = state.clients[client]?.open;
   if (!open || open.id !== body['in_reply_to']) {
     const form = typeof body['in_reply_to'] === 'number' ? 'late' : 'unaddressed';
-    self.note('maelstrom.ignored', { form, client: dest, node: src, answer: summaryOf(body) });
+    const worker = workerOf(state, client);
+    self.note('maelstrom.ignored', { form, client: dest, worker, node: src, answer: summaryOf(body) });
     return state;
   }
   self.clearTimer(`timeout:${client}`);

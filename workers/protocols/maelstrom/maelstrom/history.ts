@@ -29,6 +29,11 @@ const phases: readonly Operation['phase'][] = ['setup', 'main', 'follow-up', 'fi
 
 const bodyOf = (message: Json): JsonObject => (isObject(message) && isObject(message['body']) ? message['body'] : {});
 
+function withUnaddressed(operations: Table<Operation>, number: string | undefined, unaddressed: JsonObject) {
+  if (number === undefined) return operations;
+  return tableSet(operations, number, { ...tableGet(operations, number)!, unaddressed });
+}
+
 function withNotes(history: History, { event, time, cause, node, input, effects }: TapeEvent): History {
   let { operations, last, departures, endedAt } = history;
   for (const [at, effect] of effects.entries()) {
@@ -55,6 +60,8 @@ function withNotes(history: History, { event, time, cause, node, input, effects 
         answer,
         returned: { event, time },
       });
+    } else if (key === 'maelstrom.ignored' && args['form'] === 'unaddressed' && input.kind === 'receive') {
+      operations = withUnaddressed(operations, tableGet(last, String(client)), bodyOf(input.message));
     } else if (key === 'maelstrom.end') endedAt = node;
   }
   return { operations, last, arrivals: history.arrivals, departures, endedAt };
@@ -81,7 +88,7 @@ export function departureOf(history: History, operation: Operation): number {
 }
 
 export const historyFold: Fold<History> = {
-  on: ['maelstrom.invoke', 'maelstrom.complete', 'maelstrom.end', 'maelstrom.step'],
+  on: ['maelstrom.invoke', 'maelstrom.complete', 'maelstrom.ignored', 'maelstrom.end', 'maelstrom.step'],
   initial: {
     operations: emptyTable(),
     last: emptyTable(),

@@ -73,7 +73,11 @@ export const maelstromAppearance: ProtocolAppearance<Message, NodeRequest> = {
       slots: ['client', 'worker', 'node', 'phase', 'outcome', 'request', 'answer'],
       forms: formsOf('answer', 'timeout'),
     },
-    'maelstrom.ignored': { weight: 45, slots: ['client', 'node', 'answer'], forms: formsOf('late', 'unaddressed') },
+    'maelstrom.ignored': {
+      weight: 45,
+      slots: ['client', 'worker', 'node', 'answer'],
+      forms: formsOf('late', 'unaddressed'),
+    },
     'maelstrom.not-ready': {
       weight: 100,
       slots: ['node', 'type'],

@@ -30,6 +30,7 @@ export function judge(workload: Workload, operations: readonly Operation[], opti
     ...unansweredFinals(history),
     ...(counted.length === 0 ? [noOperations] : []),
     ...history.flatMap((operation) => malformed(workload, operation)),
+    ...operations.flatMap(unaddressedAnswer),
   ].sort((a, b) => rankOf(a) - rankOf(b) || placeOf(a) - placeOf(b));
   const valid = validityOf(findings.filter(({ isStricter }) => !isStricter));
   return { ...checked, findings, valid, strictlyValid: validityOf(findings), counts };
@@ -100,6 +101,16 @@ function unansweredFinals(history: readonly Judged[]): readonly Finding[] {
     valid: 'unknown',
     isStricter: true,
   }));
+}
+
+/** Maelstrom ignores such an answer, and reports only a timeout. */
+function unaddressedAnswer(operation: Operation): readonly Finding[] {
+  const { node, request, answer, unaddressed } = operation;
+  if (answer || unaddressed?.['type'] !== `${request.type}_ok`) return [];
+  const args = { node, type: request.type };
+  return [
+    { key: 'maelstrom.finding.answer-unaddressed', args, operations: [operation], valid: false, isStricter: true },
+  ];
 }
 
 /** Maelstrom logs a malformed answer, and takes its operation for one that timed out. */

@@ -9,6 +9,8 @@ export const texts = {
   'maelstrom.finding.answer-missing': 'The {type}_ok of {node} lacks the field {field}.',
   'maelstrom.finding.answer-form': 'The field {field} in the {type}_ok of {node} has the wrong form: {value}.',
   'maelstrom.finding.answer-extra': 'The {type}_ok of {node} has the field {field}, which Maelstrom does not allow.',
+  'maelstrom.finding.answer-unaddressed':
+    'The {type}_ok of {node} has no number as in_reply_to, so the client does not take it for its answer.',
   'maelstrom.finding.echo-differs': '{node} was sent {sent} and echoed {got}.',
   'maelstrom.finding.echo-missing': '{node} did not echo {sent}.',
   'maelstrom.finding.id-twice': 'The id {id} was generated twice, by {first} and by {node}.',

@@ -7,6 +7,7 @@ export const texts = {
   'maelstrom.finding.answer-missing': '{node} 的 {type}_ok 缺少字段 {field}。',
   'maelstrom.finding.answer-form': '{node} 的 {type}_ok 中，字段 {field} 格式不对：{value}。',
   'maelstrom.finding.answer-extra': '{node} 的 {type}_ok 多了字段 {field}，Maelstrom 不允许多余的字段。',
+  'maelstrom.finding.answer-unaddressed': '{node} 的 {type}_ok 没有数字形式的 in_reply_to，客户端不会把它当作响应。',
   'maelstrom.finding.echo-differs': '发给 {node} 的是 {sent}，它却回显了 {got}。',
   'maelstrom.finding.echo-missing': '{node} 没有回显 {sent}。',
   'maelstrom.finding.id-twice': 'ID {id} 重复：{first} 和 {node} 各生成了一次。',

@@ -34,6 +34,8 @@ export type Operation = {
   readonly request: Request;
   /** The whole body of the answer; null after a timeout, and while the request is open. */
   readonly answer: JsonObject | null;
+  /** A message without `in_reply_to` that the client got while it waited. */
+  readonly unaddressed?: JsonObject;
   readonly invoked: Moment;
   /** When the answer came or the client gave up; null while the request is open. */
   readonly returned: Moment | null;

@@ -61,6 +61,7 @@ test.each([
   ["require('util').format('%d %j', '1', { a: 1 }, [2])", '1 {"a":1} [ 2 ]'],
   ["require('util').isDeepStrictEqual({ a: [1] }, { a: ['1'] })", 'false'],
   ["await require('util').promisify(setTimeout)(5, 'late')", 'late'],
+  ["require('buffer').constants.MAX_STRING_LENGTH > 0", 'true'],
   ["new TextEncoder().encode('é').length", '2'],
   ["require('path').join('/a/b', '../c.js')", '/a/c.js'],
   [

@@ -87,6 +87,11 @@ const events = Object.assign(library('events'), {
   defaultMaxListeners: 0,
 });
 
+/** The package lacks the constants, which loggers such as pino read when they are loaded. */
+const buffer = Object.assign(library('buffer'), {
+  constants: { MAX_LENGTH: 2 ** 31 - 1, MAX_STRING_LENGTH: 2 ** 29 - 24 },
+});
+
 const some = {
   crypto,
   fs,
@@ -111,7 +116,7 @@ const LACKING =
   /^(async_hooks|child_process|cluster|dgram|dns|fs|https?|http2|net|querystring|stream|string_decoder|tls|v8|vm|zlib)(\/|$)/;
 
 const modules = new Map<string, object>(
-  Object.entries({ assert, 'assert/strict': strict, buffer: library('buffer'), console, events, process }),
+  Object.entries({ assert, 'assert/strict': strict, buffer, console, events, process }),
 );
 
 /** @returns nothing if Node has no such module */
