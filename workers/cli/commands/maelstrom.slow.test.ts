@@ -137,6 +137,8 @@ test('--shrink leaves one cut of a broadcast that loses a message, and the recor
   expect([digest, playhead]).toEqual([report.digest, report.events - 1]);
   const replayed = await say(['replay', file]);
   expect(replayed).toMatchObject({ status: 0, out: expect.stringContaining('maelstrom.valid still happens') });
+  const lossy = await say(['run', file, '--set', 'nemesis=loss', '--set', 'timeLimit=3s']);
+  expect(lossy.out).toMatch(/^drops .*loss/m);
 });
 
 test('a scenario file with the same options gives the same run, and a hunt in it blames no right node', async () => {

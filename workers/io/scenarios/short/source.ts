@@ -1,4 +1,5 @@
 /** A scenario that keeps its short form: settings change that source, which is then expanded again. */
+import { compareAddresses } from '../../../core/model/intervention.ts';
 import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
 import type { Parameter, Scenario, Source } from '../../../core/model/scenario.ts';
 import type { Setting, Settings } from '../../../core/model/setting.ts';
@@ -202,6 +203,14 @@ export function declaring(scenario: Scenario, names: readonly string[], registry
   return { ...scenario, parameters: [...scenario.parameters, ...more] };
 }
 
+/** Where a setting changes the source's interventions, as a nemesis does, those that were added stay beside the new ones. */
+function mergedInterventions(scenario: Scenario, before: Scenario, after: Scenario): Scenario['interventions'] {
+  if (isSame(before.interventions, after.interventions)) return scenario.interventions;
+  const ofSource = new Set([...before.interventions, ...after.interventions].map(({ id }) => id));
+  const added = scenario.interventions.filter(({ id }) => !ofSource.has(id));
+  return [...after.interventions, ...added].sort((a, b) => compareAddresses(a.at, b.at));
+}
+
 /**
  * The scenario with values set in its source, by names such as `api.count`, `raft.preVote` or `links.between.latency`.
  * @returns null where the scenario has no source that it still follows
@@ -216,7 +225,8 @@ export function withSourceSettings(scenario: Scenario, set: JsonObject, registry
     return target.set(changed, writtenValue(target.shape, value, target.key));
   }, before.source.document);
   const after = expandShort(document, registry, before.source.text).scenario;
-  return { ...after, ...differences(scenario, before), parameters: after.parameters };
+  const interventions = mergedInterventions(scenario, before, after);
+  return { ...after, ...differences(scenario, before), interventions, parameters: after.parameters };
 }
 
 /** A parameter for every setting of the source that the scenario does not declare, each under its full name. */
