@@ -10,6 +10,8 @@ import { ownProtocolOf, withOwn } from './load.ts';
 const UNNAMED = 'code';
 /** Sources whose protocols are kept: each has a sandbox of a few megabytes. */
 const KEPT_MAX = 8;
+/** A Maelstrom node also holds the transcripts of its last runs, of up to hundreds of megabytes. */
+const NODES_KEPT_MAX = 3;
 
 type Loader = (compiled: Compiled) => Result<Runner> | Promise<Result<Runner>>;
 type Origin = { readonly file: string; readonly load?: Loader };
@@ -52,7 +54,8 @@ export async function registryWith(
   const entry = known?.load === load ? known.entry : load(source, builtin);
   kept.delete(source);
   kept.set(source, { load, entry });
-  for (const old of [...kept.keys()].slice(0, -KEPT_MAX)) kept.delete(old);
+  const most = load === loadAlgorithm ? KEPT_MAX : NODES_KEPT_MAX;
+  for (const old of [...kept.keys()].slice(0, -most)) kept.delete(old);
   entry.catch(() => kept.delete(source));
   return withOwn(builtin, await entry);
 }
