@@ -5,7 +5,7 @@ import type { Intervention } from '../../core/model/intervention.ts';
 import { SECOND } from '../../core/model/time.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { Figure } from '../../protocols/maelstrom/challenges.ts';
-import { withLongs } from '../../protocols/maelstrom/maelstrom/message.ts';
+import { withLongs } from '../../protocols/maelstrom/longs.ts';
 import { listIn, notesOf } from '../../protocols/shared/folds/notes.ts';
 import { oneLine, table } from '../system/terminal.ts';
 import type { MaelstromOptions } from './options.ts';

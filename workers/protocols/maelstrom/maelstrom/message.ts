@@ -1,25 +1,11 @@
 /** Maelstrom's messages, and the lines in which nodes read and write them. */
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { LONG, withLongs, withLongsAsTexts } from '../longs.ts';
 
 export type Message = { readonly src: string; readonly dest: string; readonly body: JsonObject };
 
 /** Maelstrom takes any id that begins with `c` for a client's. */
 export const isClient = (id: string): boolean => id.startsWith('c');
-
-/** Begins a text that stands for an integer beyond 2^53, such as an id of 64 bits. A noncharacter of Unicode. */
-const LONG = '\uFFFF';
-
-function withLongsAsTexts(line: string): string {
-  if (!/\d{16}/.test(line)) return line;
-  return line.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) =>
-    /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${LONG}${token}"` : token,
-  );
-}
-
-/** JSON in which long integers are numbers again. */
-export function withLongs(json: string): string {
-  return json.includes(LONG) ? json.replace(/"\uFFFF(-?\d+)"/g, '$1') : json;
-}
 
 /** @param id the number that Maelstrom's network gives a message */
 export function lineOf({ src, dest, body }: Message, id: number): string {

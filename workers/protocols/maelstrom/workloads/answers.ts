@@ -1,7 +1,7 @@
 /** What an answer means for its operation. Answers are checked as strictly as Maelstrom checks them. */
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { shown } from '../../../core/util/shown.ts';
-import { withLongs } from '../maelstrom/message.ts';
+import { withLongs } from '../longs.ts';
 import type { Finding, Outcome, Request, Workload } from './workload.ts';
 
 /** The codes of errors after which an operation has certainly had no effect. */

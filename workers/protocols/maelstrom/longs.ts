@@ -1,0 +1,16 @@
+/** Integers of 64 bits in messages, which `JSON.parse` would round. */
+
+/** Begins a text that stands for an integer beyond 2^53, such as an id of 64 bits. A noncharacter of Unicode. */
+export const LONG = '\uFFFF';
+
+export function withLongsAsTexts(line: string): string {
+  if (!/\d{16}/.test(line)) return line;
+  return line.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) =>
+    /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${LONG}${token}"` : token,
+  );
+}
+
+/** JSON in which long integers are numbers again. */
+export function withLongs(json: string): string {
+  return json.includes(LONG) ? json.replace(/"\uFFFF(-?\d+)"/g, '$1') : json;
+}
