@@ -7,6 +7,7 @@ import { isOwnCode } from '../../run/code/addresses.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { Source, KeptRun } from '../../run/state/source.ts';
+import { mayHoldLesson } from '../../run/persistence/link-lesson.ts';
 import type { OpenedFile } from '../../run/persistence/pending-file.ts';
 import { completedRun, recentRuns, withRecent } from '../../run/persistence/run-list.ts';
 import { isReturn, keptRun } from '../../run/persistence/tab-run.ts';
@@ -114,7 +115,10 @@ function firstPlace(hash: string): Place {
 
 /** The newest run that is kept at an address. */
 async function keptAt(hash: string, isNewLink: boolean, simulator: Simulator): Promise<KeptRun | null> {
-  if (parseRoute(hash).kind === 'gallery') return null;
+  const { kind } = parseRoute(hash);
+  if (kind === 'gallery') return null;
+  // Nothing that is kept could come back, so the first picture does not wait for IndexedDB.
+  if (kind === 'link' && (isNewLink || embedding) && !(await mayHoldLesson(hash))) return null;
   const isThere = (run: KeptRun): boolean =>
     hash === FILE_HASH ? parseRoute(run.hash).kind === 'file' : run.hash === hash;
   const run = (await recentRuns(simulator)).find((each) => isThere(each) && mayResume(each, isNewLink));
