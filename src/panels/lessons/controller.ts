@@ -228,8 +228,8 @@ export class LessonController {
 
   /** A run that was left at "Show me" earns nothing when it is opened again. */
   #showsSolution(loaded: LoadedLesson): boolean {
-    const { step, responses } = this.#progress;
-    if (responses.some((response) => response.step === step)) return false;
+    const { step } = this.#progress;
+    if (this.#responseTo(step)?.attempt) return false;
     const attempt = attemptIn(this.#session, loaded.home, loaded.plan[step]!);
     return attempt !== null && isSameAttempt(attempt, solutionOf(loaded, step));
   }
@@ -251,7 +251,7 @@ export class LessonController {
     if (!planned) return;
     const { picked } = this.store.getState();
     if (picked !== null && step > this.#progress.step) this.#predict(picked);
-    const attempt = this.#attempts.get(step) ?? this.#progress.responses.find((each) => each.step === step)?.attempt;
+    const attempt = this.#attempts.get(step) ?? this.#responseTo(step)?.attempt;
     // A learner who acted on the way to a task would act before the task begins.
     const passes = step === this.#progress.step + 1 && !loaded.lesson.steps[step]?.task;
     if (attempt) await this.#showAttempt(loaded, planned, attempt);
@@ -305,6 +305,7 @@ export class LessonController {
     if (branch !== this.store.getState().solution) {
       this.#attempts.set(step, attempt);
       if (verdict.done) this.#respond({ step, attempt });
+      else if (!this.#responseTo(step)?.attempt) this.#respond({ step, failedAttempt: attempt });
     }
     this.store.setState({ verdict });
   }
@@ -320,8 +321,12 @@ export class LessonController {
 
   /** Only the first prediction counts. */
   #predict(choice: number): void {
-    const { step, responses } = this.#progress;
-    if (!responses.some((response) => response.step === step)) this.#respond({ step, choice });
+    const { step } = this.#progress;
+    if (!this.#responseTo(step)) this.#respond({ step, choice });
+  }
+
+  #responseTo(step: number): Response | undefined {
+    return this.#progress.responses.find((response) => response.step === step);
   }
 
   #respond(response: Response): void {

@@ -138,6 +138,31 @@ describe('a task', () => {
     expect((await reopened(session)).store.getState().lesson?.progress.responses).toEqual([]);
   });
 
+  test('keeps a failed attempt until one succeeds, and a shown solution does not replace it', async () => {
+    const session = await atTask();
+    const controller = lessonController(session);
+    const responsesOf = ({ store }: OpenSession) => store.getState().lesson?.progress.responses;
+    const crash = async (node: string): Promise<void> => {
+      await controller.restart();
+      await settled(session);
+      await session.act({ kind: 'crash', node });
+      await settled(session);
+    };
+    await crash('S1');
+    await controller.showSolution();
+    await settled(session);
+    const failed = [
+      {
+        step: task,
+        failedAttempt: { interventions: [expect.objectContaining({ do: { kind: 'crash', node: 'S1' } })] },
+      },
+    ];
+    expect(responsesOf(await reopened(session))).toEqual(failed);
+    await crash('S4');
+    await crash('S1');
+    expect(responsesOf(session)).toEqual([{ step: task, attempt: expect.any(Object) }]);
+  });
+
   test('says why an attempt does not count', async () => {
     const session = await atTask();
     await session.act({ kind: 'cut', link: 'S1-S2' });

@@ -9,7 +9,7 @@ async function outcomeOf(
   judging: Judging,
   { task }: LessonStep,
   planned: PlannedStep,
-  { choice, attempt }: Partial<Response> = {},
+  { choice, failedAttempt, attempt = failedAttempt }: Partial<Response> = {},
 ): Promise<Outcome> {
   if (task && attempt) {
     const verdict = await judgeTask(judging, task, planned, attempt);

@@ -88,9 +88,16 @@ const attempt = object({
   code: optional(v.pipe(v.string(), v.maxLength(SOURCE_LENGTH_MAX, 'value.id'))),
 });
 
+const response = object({
+  step: whole,
+  choice: optional(whole),
+  attempt: optional(attempt),
+  failedAttempt: optional(attempt),
+});
+
 export const progressSchema: v.GenericSchema<unknown, LessonProgress> = object({
   step: whole,
-  responses: list(object({ step: whole, choice: optional(whole), attempt: optional(attempt) }), STEPS_MAX),
+  responses: list(response, STEPS_MAX),
   finished: optional(v.literal(true)),
   learner: optional(words),
   mode: optional(v.picklist(['edit', 'preview'])),

@@ -115,8 +115,15 @@ export type Attempt = {
   readonly code?: string;
 };
 
-/** A learner's answer to one step. It holds no verdict: whoever reads it judges it again. */
-export type Response = { readonly step: number; readonly choice?: number; readonly attempt?: Attempt };
+/** A learner's answer to one step. Whoever marks it judges it again. */
+export type Response = {
+  readonly step: number;
+  readonly choice?: number;
+  /** The last attempt that has reached the goal on the page. */
+  readonly attempt?: Attempt;
+  /** The last attempt, while none has reached the goal. */
+  readonly failedAttempt?: Attempt;
+};
 
 export type LessonProgress = {
   /** The index of the current step. */
