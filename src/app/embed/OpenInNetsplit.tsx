@@ -1,7 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import { BrandMark } from '../../base/ui/icons.tsx';
-import { linkOf } from '../../run/saving/link.ts';
+import { linkOf, pageAddress } from '../../run/saving/link.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 
@@ -9,7 +9,6 @@ import type { Session } from '../../run/state/types.ts';
 export function OpenInNetsplit({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const runs = useRuns(session);
-  const addressOf = (hash: string): string => new URL(location.pathname + hash, location.href).href;
   const open = async (click: MouseEvent): Promise<void> => {
     // Browsers allow a new tab only during the click, and the link takes a moment.
     const tab = window.open();
@@ -19,12 +18,12 @@ export function OpenInNetsplit({ session }: { readonly session: Session }): Reac
     session.player.pause();
     const link = await linkOf(runs, '').catch(() => null);
     if (link === null) session.store.setState({ problem: { key: 'embed.too-long', args: {} } });
-    tab.location.href = addressOf(link ?? location.hash);
+    tab.location.href = link ?? pageAddress(location.hash);
   };
   return (
     <a
       className="embedopen"
-      href={addressOf(location.hash)}
+      href={pageAddress(location.hash)}
       target="_blank"
       rel="noreferrer"
       title={text('embed.open')}

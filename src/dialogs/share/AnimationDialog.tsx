@@ -9,7 +9,7 @@ import { isPlayingLesson } from '../../run/state/lesson.ts';
 import { shotsOf, whenShown, type Shot } from '../../panels/export/animation/shots.ts';
 import { parsePosition, seek } from '../../panels/timeline/position.ts';
 import type { Playhead, Session } from '../../run/state/types.ts';
-import './share.css';
+import '../../panels/share/share.css';
 
 const SECONDS = 8;
 const SECONDS_MAX = 120;

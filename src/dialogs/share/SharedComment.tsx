@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import type { Session } from '../../run/state/types.ts';
-import './share.css';
+import '../../panels/share/share.css';
 
 /** The comment that the sender of a link wrote, until the reader closes it. */
 export function SharedComment({ session }: { readonly session: Session }): ReactNode {

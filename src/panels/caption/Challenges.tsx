@@ -1,8 +1,9 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useCallback, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Challenge } from '../../../workers/core/model/presentation/appearance.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
+import { useAnswer } from '../../base/util/useAnswer.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { findBranch } from '../../run/state/branches.ts';
@@ -48,23 +49,14 @@ const fromBeginning = { at: { time: 0, done: 0, order: 0 }, interventions: [] };
 /** The event of the current branch at which a task is done, judged like the task of a lesson; Infinity where it is not. */
 function useDoneAt({ simulator, store }: Session, challenge: Challenge): number {
   const branch = useStore(store, (state) => state.branch);
-  const [done, setDone] = useState({ branch, event: Infinity });
-  useEffect(() => {
-    let left = false;
+  const judge = useCallback(() => {
     const { info, branches } = store.getState();
     const interventions = findBranch(branches, branch)?.interventions ?? [];
     const { horizon } = info.scenario;
     const deadline = Math.max(horizon, (interventions.at(-1)?.at.time ?? 0) + Math.ceil(horizon / 2));
-    simulator
-      .judgeTask(info.run, branch, { ...challenge, deadline }, fromBeginning, { interventions })
-      .then((verdict) => left || setDone({ branch, event: verdict.done?.event ?? Infinity }))
-      // A worker that died has been told of elsewhere.
-      .catch(() => {});
-    return () => {
-      left = true;
-    };
+    return simulator.judgeTask(info.run, branch, { ...challenge, deadline }, fromBeginning, { interventions });
   }, [simulator, store, branch, challenge]);
-  return done.branch === branch ? done.event : Infinity;
+  return useAnswer(judge)?.done?.event ?? Infinity;
 }
 
 function ChallengeItem({

@@ -1,10 +1,9 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useCallback, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { StepMark } from '../../../workers/service/contract.ts';
 import type { Response } from '../../../workers/core/model/presentation/lesson.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
-import { noProgress } from '../../run/state/lesson.ts';
+import { useAnswer } from '../../base/util/useAnswer.ts';
 import type { Session } from '../../run/state/types.ts';
 import { lessonController, updateProgress, type LoadedLesson } from './controller.ts';
 import { HandOver } from './HandOver.tsx';
@@ -16,21 +15,18 @@ type Props = { readonly session: Session; readonly loaded: LoadedLesson };
 /** The points that `netsplit grade` would give. */
 export function Score({ session, loaded, responses }: Props & { readonly responses: readonly Response[] }): ReactNode {
   const text = useText();
-  const [marks, setMarks] = useState<readonly StepMark[]>([]);
-  useEffect(() => {
-    let left = false;
-    session.simulator
-      .markLesson(session.store.getState().info.run, loaded.home, loaded.lesson, responses)
-      .then((answer) => left || setMarks(answer.ok ? answer.value : []))
-      // A worker that died has been told of elsewhere.
-      .catch(() => {});
-    return () => {
-      left = true;
-    };
-  }, [session, loaded, responses]);
+  const mark = useCallback(
+    () => session.simulator.markLesson(session.store.getState().info.run, loaded.home, loaded.lesson, responses),
+    [session, loaded, responses],
+  );
+  const answer = useAnswer(mark);
+  const marks = answer?.ok ? answer.value : [];
   if (marks.length === 0) return null;
   const points = marks.filter(({ outcome }) => outcome === 'passed').length;
-  const open = marks.flatMap(({ step, outcome }) => (outcome === 'skipped' ? [String(step + 1)] : []));
+  // A task can be tried again; only the first prediction counts.
+  const open = marks
+    .filter(({ kind, outcome }) => outcome === 'skipped' || (kind === 'task' && outcome === 'failed'))
+    .map(({ step }) => String(step + 1));
   return (
     <p className="lessonnote">
       {text('lesson.score', { points, maximum: marks.length })}{' '}
@@ -43,9 +39,9 @@ export function Score({ session, loaded, responses }: Props & { readonly respons
 export function ResultDialog({ session, loaded, close }: Props & { readonly close: () => void }): ReactNode {
   const text = useText();
   const lesson = useStore(session.store, (state) => state.lesson);
-  const { mode: _mode, source: _source, ...progress } = lesson?.progress ?? noProgress;
   const isJudging = useStore(lessonController(session).store, (state) => state.isJudging);
   if (!lesson) return null;
+  const { progress } = lesson;
   return (
     <Dialog title={text('lesson.result.save')} close={close}>
       <Score session={session} loaded={loaded} responses={progress.responses} />
@@ -63,7 +59,7 @@ export function ResultDialog({ session, loaded, close }: Props & { readonly clos
       {isJudging ? (
         <output>{text('lesson.judging')}</output>
       ) : (
-        <HandOver session={session} extras={{ scenarioOf: loaded.home, lesson: lesson.content, progress }} />
+        <HandOver session={session} home={loaded.home} lesson={lesson} />
       )}
       {progress.responses.length > 0 ? <ClearAnswers session={session} close={close} /> : null}
     </Dialog>

@@ -54,7 +54,6 @@ export const texts = {
     'Give the link or the file to your teacher. It holds your answers and what you did in each task.',
   'lesson.clear': 'Clear my answers',
   'lesson.clear.confirm': 'Press again to clear them',
-  'lesson.link': 'Link',
   'lesson.link.too-long': 'This result is too long for a link. Save it as a file.',
 } as const;
 

@@ -53,6 +53,5 @@ export const texts = {
   'lesson.result.what': '把链接或文件交给老师即可，里面有你的答案和每个任务中的操作。',
   'lesson.clear': '清空我的作答',
   'lesson.clear.confirm': '再按一次，确认清空',
-  'lesson.link': '链接',
   'lesson.link.too-long': '内容太多，链接放不下，请保存为文件。',
 } as const;

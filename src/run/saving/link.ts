@@ -1,10 +1,27 @@
+import type { RecordingExtras } from '../../../workers/service/contract.ts';
+import { embedding } from '../../base/preferences/embedding.ts';
 import type { RunOnPage } from '../state/runs.ts';
+import type { Session } from '../state/types.ts';
 import { extrasOf, sharedEvent } from '../state/view-state.ts';
 
-/** The part after `#` of a link to the runs as they are looked at; null where they are too long for a link. */
+/** The address of the whole page, also from inside a frame. */
+export function pageAddress(hash: string): string {
+  return new URL(embedding ? location.pathname + hash : hash, location.href).href;
+}
+
+/** The address of a link to the current branch, at an event; null where the recording is too long for a link. */
+export async function linkWith(
+  { simulator, store }: Session,
+  event: number,
+  extras: RecordingExtras,
+): Promise<string | null> {
+  const { info, branch } = store.getState();
+  const hash = await simulator.share(info.run, branch, event, extras);
+  return hash === null ? null : pageAddress(hash);
+}
+
+/** Like `linkWith`, for the runs as they are looked at. */
 export async function linkOf(runs: readonly RunOnPage[], comment: string): Promise<string | null> {
   const [first, second] = runs.map((run) => run.session);
-  if (!first) return null;
-  const { info, branch } = first.store.getState();
-  return first.simulator.share(info.run, branch, sharedEvent(first), await extrasOf(first, second, comment));
+  return first ? linkWith(first, sharedEvent(first), await extrasOf(first, second, comment)) : null;
 }

@@ -1,4 +1,4 @@
-import type { Problem } from '../../../workers/service/contract.ts';
+import type { Problem, RecordingExtras } from '../../../workers/service/contract.ts';
 import { attachedHeader } from '../../../workers/core/model/attachment.ts';
 import { attachedFile } from './attached-file.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
@@ -14,15 +14,21 @@ import type { Session } from '../state/types.ts';
 export async function saveRecording(runs: readonly RunOnPage[], comment = ''): Promise<Problem | null> {
   const [first, second] = runs.map((run) => run.session);
   if (!first) return null;
-  const { info, branch } = first.store.getState();
-  const recording = await first.simulator.export(
-    info.run,
-    branch,
-    sharedEvent(first),
-    await extrasOf(first, second, comment),
-  );
-  const kind = recording.lesson !== undefined && !recording.progress ? 'lesson' : 'recording';
-  return saveJson(first, recording, `${recording.scenario.id}.${kind}.json`);
+  const extras = await extrasOf(first, second, comment);
+  const kind = extras.lesson !== undefined && !extras.progress ? 'lesson' : 'recording';
+  return saveWith(first, sharedEvent(first), extras, kind);
+}
+
+/** Gives the current branch, at an event, as the file `SCENARIO.KIND.json`. @returns why nothing was saved */
+export async function saveWith(
+  session: Session,
+  event: number,
+  extras: RecordingExtras,
+  kind: string,
+): Promise<Problem | null> {
+  const { info, branch } = session.store.getState();
+  const recording = await session.simulator.export(info.run, branch, event, extras);
+  return saveJson(session, recording, `${recording.scenario.id}.${kind}.json`);
 }
 
 /**
@@ -51,7 +57,7 @@ export function saveScenario(session: Session): Promise<Problem | null> {
 }
 
 /** @returns why nothing was saved; null where it was */
-export async function saveJson({ simulator, store }: Session, document: Json, name: string): Promise<Problem | null> {
+async function saveJson({ simulator, store }: Session, document: Json, name: string): Promise<Problem | null> {
   const file = await simulator.save(document);
   if (!file.ok) return file.problem;
   const attached = attachedFile(store.getState().info.scenario);

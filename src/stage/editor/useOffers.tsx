@@ -1,20 +1,12 @@
-import { useEffect, useState } from 'react';
+import { useCallback } from 'react';
 import type { Offer } from '../../../workers/service/contract.ts';
+import { useAnswer } from '../../base/util/useAnswer.ts';
 import type { Session } from '../../run/state/types.ts';
+
+const NONE: readonly Offer[] = [];
 
 /** What can run on any network, as the worker has it. */
 export function useOffers({ simulator }: Session): readonly Offer[] {
-  const [offers, setOffers] = useState<readonly Offer[]>([]);
-  useEffect(() => {
-    let left = false;
-    // A worker that died has been told of.
-    simulator.offers().then(
-      (found) => left || setOffers(found),
-      () => {},
-    );
-    return () => {
-      left = true;
-    };
-  }, [simulator]);
-  return offers;
+  const ask = useCallback(() => simulator.offers(), [simulator]);
+  return useAnswer(ask) ?? NONE;
 }
