@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import { codeOf } from '../../workers/core/model/scenario.ts';
 import type { Session, SessionState } from '../run/state/types.ts';
+import { isPlayingLesson } from '../run/state/lesson.ts';
 import { useRuns } from '../run/state/runs.ts';
 
 /** Whether somebody draws here: on a sheet of his own, or with the tool that adds to any network. */
@@ -19,9 +20,13 @@ export function exampleIn({ info }: SessionState): string | undefined {
   return info.texts && codeOf(info.scenario) === undefined ? info.scenario.processes.at(-1)?.protocol : undefined;
 }
 
-/** Whether the stage shows parts instead of nodes. A built-in scenario opens on its nodes, of which its texts speak. */
+/** A built-in scenario opens on its nodes, of which its texts speak. So does a lesson, whose learner edits no part. */
+function opensOnNodes(state: SessionState): boolean {
+  return state.branches[0]?.facts?.scenario.revision !== undefined || isPlayingLesson(state);
+}
+
+/** Whether the stage shows parts instead of nodes. */
 export function useShowsParts(session: Session): boolean {
   const isAlone = useRuns(session).length < 2;
-  const isBuiltin = (state: SessionState): boolean => state.branches[0]?.facts?.scenario.revision !== undefined;
-  return useStore(session.store, (state) => isAlone && hasParts(state) && (state.showsParts ?? !isBuiltin(state)));
+  return useStore(session.store, (state) => isAlone && hasParts(state) && (state.showsParts ?? !opensOnNodes(state)));
 }

@@ -1,4 +1,4 @@
-import { useId, useState, type ReactNode } from 'react';
+import { useId, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PlannedStep } from '../../../workers/service/contract.ts';
 import type { Permission, Task } from '../../../workers/core/model/presentation/lesson.ts';
@@ -14,11 +14,12 @@ import { readValue } from '../../run/settings/values.ts';
 import type { Session } from '../../run/state/types.ts';
 import { formValuesOf, isSame } from '../settings/form-values.ts';
 import { describeParameter } from '../settings/groups.ts';
+import { fullLabelOf } from '../settings/labels.ts';
 import { ParameterField } from '../settings/ParameterField.tsx';
 import { Keys } from '../timeline/Transport.tsx';
 import { attemptIn } from './branches.ts';
 import { lessonController } from './controller.ts';
-import { actionName, problemText } from './Words.tsx';
+import { actionName, verdictText } from './Words.tsx';
 import '../settings/settings.css';
 
 /** The way to a task's goal is passed in this time (ms). */
@@ -33,15 +34,18 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
   const { verdict, isJudging } = useStore(controller.store);
   const done = isJudging ? null : verdict?.done;
   const hasSolution = task.solution !== undefined || (planned.solution?.length ?? 0) > 0;
+  const row = useRef<HTMLDivElement>(null);
   const watch = (): void => {
     session.player.pause();
     if (done) session.player.passTo(done.event, done.at.time, PASSING);
   };
   return (
     <>
-      {planned.settings?.length ? <Settings session={session} task={task} planned={planned} /> : null}
-      <div className="lessonrow">
-        <Status session={session} allow={task.allow} wasDone={wasDone} />
+      {planned.settings?.length ? (
+        <Settings session={session} task={task} planned={planned} onJudged={() => bringIntoView(row.current)} />
+      ) : null}
+      <div ref={row} className="lessonrow">
+        <Status session={session} task={task} planned={planned} wasDone={wasDone} />
         {done ? null : <Tools session={session} allow={task.allow} />}
         {done ? (
           <button type="button" className="btn" onClick={watch}>
@@ -66,17 +70,15 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
   );
 }
 
-type StatusProps = { readonly session: Session; readonly allow: Task['allow']; readonly wasDone: boolean };
-
-function Status({ session, allow, wasDone }: StatusProps): ReactNode {
+function Status({ session, task, planned, wasDone }: Props & { readonly wasDone: boolean }): ReactNode {
   const text = useText();
   const { verdict, isJudging, solution } = useStore(lessonController(session).store);
   const branch = useStore(session.store, (state) => state.branch);
   if (isJudging) return <output>{text('lesson.judging')}</output>;
-  if (verdict?.done === null) return <output>{problemText(verdict.why)}</output>;
+  if (verdict?.done === null) return <output>{verdictText(verdict.why, session, planned)}</output>;
   if (verdict && branch === solution) return <output>{text('lesson.shown')}</output>;
   if (verdict || wasDone) return <output data-done>{text('lesson.done')}</output>;
-  return <output>{toolsText(allow, text)}</output>;
+  return <output>{toolsText(task.allow, text)}</output>;
 }
 
 /** Where a task allows anything: the actions that fit into a line. */
@@ -89,8 +91,8 @@ function actionsIn(allow: Task['allow']): readonly string[] {
   return allow?.flatMap((each) => (each.kind === 'action' ? [each.action] : [])) ?? USUAL_ACTIONS;
 }
 
-/** In a low frame, the buttons appear below its edge. */
-const bringIntoView = (button: HTMLElement | null): void => button?.scrollIntoView({ block: 'nearest' });
+/** In a low frame, buttons and verdicts appear below its edge. */
+const bringIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
 /** What the task allows on the selected node, link or packet: a phone and a frame have no inspector in view. */
 function Tools({ session, allow }: Pick<Props, 'session'> & { readonly allow: Task['allow'] }): ReactNode {
@@ -140,7 +142,7 @@ function limited(parameter: Parameter, allow: readonly Permission[] = []): Param
     : { ...parameter, maximum: Math.min(max, parameter.maximum ?? max) };
 }
 
-function Settings({ session, task, planned }: Props): ReactNode {
+function Settings({ session, task, planned, onJudged }: Props & { readonly onJudged: () => void }): ReactNode {
   const text = useText();
   const id = useId();
   const { info, branch, lesson } = useStore(session.store);
@@ -154,7 +156,9 @@ function Settings({ session, task, planned }: Props): ReactNode {
     const set = changed.map(
       (parameter) => [parameter.name, readValue(parameter, values[parameter.name] ?? '')] as const,
     );
-    void lessonController(session).applySettings(Object.fromEntries(set));
+    void lessonController(session)
+      .applySettings(Object.fromEntries(set))
+      .then(() => requestAnimationFrame(onJudged));
   };
   return (
     <form
@@ -169,6 +173,7 @@ function Settings({ session, task, planned }: Props): ReactNode {
           key={parameter.name}
           shown={describeParameter(info.scenario, limited(parameter, task.allow))}
           scenario={info.scenario}
+          label={fullLabelOf(info.scenario, parameter)}
           id={`${id}-${parameter.name}`}
           value={values[parameter.name] ?? ''}
           own={null}

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Problem } from '../../../workers/service/contract.ts';
+import type { PlannedStep, Problem } from '../../../workers/service/contract.ts';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { textIn, type LessonText } from '../../../workers/core/model/presentation/lesson.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
@@ -8,6 +8,7 @@ import { currentLanguage, translate, translateOr, useText } from '../../base/i18
 import { invariantText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
+import { fullLabelOf } from '../settings/labels.ts';
 import { metricName } from '../shared/metric-name.ts';
 
 /** A lesson's text in the reader's language. Braces that name no slot stay as the author wrote them. */
@@ -48,4 +49,11 @@ export function problemText({ key, args }: Problem): string {
     ...(typeof metric === 'string' && { metric: metricName(metric) }),
     ...(typeof check === 'string' && { check: invariantText(check, translate) }),
   });
+}
+
+/** Why an attempt does not count, with a setting under the label of its field. */
+export function verdictText({ key, args }: Problem, { store }: Session, { settings }: PlannedStep): string {
+  const parameter = settings?.find(({ name }) => name === args['name']);
+  const label = parameter && fullLabelOf(store.getState().info.scenario, parameter);
+  return problemText({ key, args: label === undefined ? args : { ...args, name: label } });
 }

@@ -12,6 +12,8 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 type Props = {
   readonly shown: DescribedParameter;
   readonly scenario: Scenario;
+  /** In place of the parameter's own name in words. */
+  readonly label?: string;
   /** The id of its field in the document. */
   readonly id: string;
   /** What stands in the field, as it is typed. */
@@ -26,9 +28,10 @@ type Props = {
  * A parameter: what it is, its name for `--set`, what it may be, its field; where it is not as the scenario has it, the
  * way back.
  */
-export function ParameterField({ shown, scenario, id, value, own, change, read }: Props): ReactNode {
+export function ParameterField({ shown, scenario, label, id, value, own, change, read }: Props): ReactNode {
   const text = useText();
   const { parameter, setting } = shown;
+  const name = label ?? (isNamed(shown) ? nameOf(shown, text) : null);
   const isTrace = parameter.type === 'trace';
   const range = isTrace ? text('trace.what') : rangeOf(parameter, text);
   const identifier = <code>{parameter.name}</code>;
@@ -41,16 +44,16 @@ export function ParameterField({ shown, scenario, id, value, own, change, read }
     ) : (
       identifier
     );
-  const note = !isNamed(shown) && range === '' ? undefined : `${id}-note`;
+  const note = name === null && range === '' ? undefined : `${id}-note`;
   const field = { id, note, value, change };
   return (
     <div className={['param', isTrace && 'wide', own !== null && 'differs'].filter(Boolean).join(' ')}>
-      <label htmlFor={id} className={isNamed(shown) ? undefined : 'identifier'}>
-        {isNamed(shown) ? nameOf(shown, text) : identifier}
+      <label htmlFor={id} className={name === null ? 'identifier' : undefined}>
+        {name ?? identifier}
       </label>
       {note === undefined ? null : (
         <small id={note}>
-          {isNamed(shown) ? inNote : null} <span>{range}</span>
+          {name === null ? null : inNote} <span>{range}</span>
         </small>
       )}
       {isTrace ? <TraceField {...field} read={read} /> : <ValueField shown={shown} scenario={scenario} {...field} />}

@@ -32,6 +32,12 @@ export const texts = {
   'rules.what': 'Turn a rule off to see why it is needed.',
   'rules.off_one': '{count} rule off',
   'rules.off_other': '{count} rules off',
+  'setting-label.part': '{part} ({kind})',
+  'setting-label.full': '{owner}: {label}',
+  'setting-label.links.detection': 'Failure detection time',
+  'setting-label.links.shape': 'Topology',
+  'setting-label.load': 'Load',
+  'setting-label.nodes': 'Nodes',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

@@ -5,6 +5,7 @@ import { findLink, findNode, type NodeRecord, type World } from '../../core/kern
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import { isWithin, type Fact, type NotePattern } from '../../core/model/presentation/lesson.ts';
 import type { View } from '../../core/model/presentation/view.ts';
+import { writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import { flightsOf } from '../../core/tape/event-chunk.ts';
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
@@ -69,12 +70,16 @@ export class FactWatch {
   }
 
   /** Says what is missing, where a number or a name helps the learner. */
-  shortfall(facts: readonly Fact[]): InputError {
+  shortfall(facts: readonly Fact[], deadline: Nanoseconds): InputError {
     const fact = facts.find((each) => !this.#holds(each));
     if (fact?.kind === 'metric') {
       const value = this.#metric(fact.name);
       const rounded = typeof value === 'number' ? Number(value.toPrecision(6)) : '–';
-      return new InputError('lesson.metric-missed', { metric: fact.name, value: rounded });
+      return new InputError('lesson.metric-missed', {
+        metric: fact.name,
+        value: rounded,
+        deadline: writeDuration(deadline),
+      });
     }
     const check =
       fact?.kind === 'check' && !fact.violated && (fact.invariant ?? this.#kernel.world.violations[0]?.invariant);

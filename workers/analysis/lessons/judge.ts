@@ -9,10 +9,11 @@ import { registryFor } from '../../io/scenarios/needs.ts';
 import { checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { checkMemory } from '../../io/scenarios/size.ts';
-import { InputError, shown } from '../../io/text/input-error.ts';
+import { InputError } from '../../io/text/input-error.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { FactWatch, isTotal } from './facts.ts';
 import { deadlineAfter, kernelOf, placeOf, runTo, runUntil, type LessonRun } from './moments.ts';
+import { checkSettings } from './settings.ts';
 
 /** Does long work: in slices in the worker, at once on the command line. */
 export type Perform = <Result>(work: Steps<Result>) => Promise<Result>;
@@ -38,18 +39,6 @@ function checkActions(done: readonly AddressedIntervention[], allow: Task['allow
   }
 }
 
-function checkSettings({ set = {} }: Attempt, allow: readonly Permission[]): void {
-  for (const [name, value] of Object.entries(set)) {
-    const permission = allow.find((each) => each.kind === 'setting' && each.name === name);
-    if (permission?.kind !== 'setting') throw new InputError('lesson.setting', { name: shown(name) });
-    const { max } = permission;
-    const amount = Array.isArray(value) ? value.length : value;
-    if (max !== undefined && !(typeof amount === 'number' && amount <= max)) {
-      throw new InputError('lesson.setting-max', { name, maximum: max });
-    }
-  }
-}
-
 /** The learner's handlers with the lesson's checks and metrics: deleting a check passes nothing. */
 async function registryWithCode(code: string, allow: readonly Permission[], judging: Judging): Promise<Registry> {
   const original = judging.registry.at(-1)!;
@@ -64,7 +53,7 @@ async function registryWithCode(code: string, allow: readonly Permission[], judg
 
 async function runOf(attempt: Attempt, { allow = [] }: Task, judging: Judging): Promise<LessonRun> {
   const { set, code } = attempt;
-  checkSettings(attempt, allow);
+  checkSettings(set ?? {}, allow, judging);
   const scenario = set ? applySettings(judging.scenario, { set }, judging.registry) : judging.scenario;
   const registry = code === undefined ? judging.registry : await registryWithCode(code, allow, judging);
   if (set) checkMemory(scenario, registry, scenario.horizon);
@@ -93,7 +82,7 @@ function* reach(run: LessonRun, task: Task, start: TaskStart, attempt: Attempt):
   checkActions(counted, allow, start);
   if (isReached) return placeOf(kernel);
   if (kernel.halt) throw new InputError('lesson.halted');
-  if (!watch.allHold(goal)) throw watch.shortfall(goal);
+  if (!watch.allHold(goal)) throw watch.shortfall(goal, deadline);
   return placeOf(kernel, Math.max(deadline, kernel.world.time));
 }
 

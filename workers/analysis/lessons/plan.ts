@@ -6,12 +6,11 @@ import type { Lesson, LessonAction, LessonStep, Question, Task } from '../../cor
 import type { Parameter } from '../../core/model/scenario.ts';
 import type { Steps } from '../../core/tape/tape.ts';
 import { checkIntervention, checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
-import { parameterOf } from '../../io/scenarios/settings.ts';
-import { declaring } from '../../io/scenarios/short/source.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { FactWatch, underway } from './facts.ts';
 import { BEGINNING, inOrder, kernelOf, runTo, runToMoment, type LessonRun } from './moments.ts';
 import { checkNames } from './names.ts';
+import { settingIn } from './settings.ts';
 
 type Found = Omit<PlannedStep, 'interventions' | 'solution'>;
 
@@ -109,9 +108,9 @@ class Rehearsal {
   }
 
   #settingsOf({ allow = [] }: Task): readonly Parameter[] {
-    const names = allow.flatMap((permission) => (permission.kind === 'setting' ? [permission.name] : []));
-    const scenario = declaring(this.#run.scenario, names, this.#run.registry);
-    return names.map((name) => parameterOf(scenario, name));
+    return allow.flatMap((permission) =>
+      permission.kind === 'setting' ? [settingIn(this.#run, permission.name)] : [],
+    );
   }
 }
 

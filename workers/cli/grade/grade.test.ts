@@ -102,9 +102,41 @@ describe('a task', { timeout: 60_000 }, () => {
     const sets = [{ 'api.count': 5 }, { 'api.count': 1 }, { 'api.count': 6 }, { 'api.work': MILLISECOND }];
     expect(await verdicts(lesson, ...sets.map((set) => ({ interventions: [], set })))).toEqual([
       'passed',
-      expect.stringMatching(/^The goal is not reached: delayP99Ms is \d{3,}/),
+      expect.stringMatching(/^The goal is not reached: delayP99Ms is \d{3,}\S* after 3s/),
       'api.count may be at most 5.',
       expect.stringMatching(/does not allow changing .?api\.work/),
+    ]);
+  });
+
+  test('a limit holds for a setting that the learner leaves alone', async () => {
+    const parts = { users: { is: 'clients', calls: 'api' }, api: { is: 'service', count: 8 } };
+    const goal = [{ kind: 'node', node: 'users', up: true }] as const;
+    const allow = [
+      { kind: 'setting', name: 'api.count', max: 5 },
+      { kind: 'setting', name: 'links.latency', max: 20 * MILLISECOND },
+    ] as const;
+    const lesson = await published(
+      { parts, links: { latency: '30ms' } },
+      lessonOf({ says: '', task: { goal, allow } }),
+    );
+    const [fewer, nearer] = [{ 'api.count': 5 }, { 'links.latency': 20 * MILLISECOND }];
+    const attempts = [nearer, fewer, { ...fewer, ...nearer }].map((set) => ({ interventions: [], set }));
+    expect(await verdicts(lesson, ...attempts)).toEqual([
+      'api.count may be at most 5.',
+      'links.latency may be at most 20ms.',
+      'passed',
+    ]);
+  });
+
+  test('an attempt that has failed on the page is run again; without any, the task is skipped', async () => {
+    const task = { goal: [{ kind: 'node', node: 'S1', up: false }] } as const;
+    const lesson = await published('raft-election', lessonOf({ says: '', task }));
+    const crashing = (node: string) => resultOf(lesson, { step: 0, failedAttempt: doing(0, { kind: 'crash', node }) });
+    const rows = await graded(lesson, crashing('S2'), crashing('S1'), resultOf(lesson));
+    expect(rows.map(({ steps: [mark] }) => mark)).toMatchObject([
+      { outcome: 'failed', why: 'The goal is not reached.' },
+      { outcome: 'passed' },
+      { outcome: 'skipped' },
     ]);
   });
 

@@ -588,7 +588,7 @@ const plain = {
   'lesson.acts-early': '{path} acts before the moment of an earlier step.',
   'lesson.too-long': 'The run is too long to judge: more than {maximum} events.',
   'lesson.not-reached': 'The goal is not reached.',
-  'lesson.metric-missed': 'The goal is not reached: {metric} is {value}.',
+  'lesson.metric-missed': 'The goal is not reached: {metric} is {value} after {deadline}.',
   'lesson.check-failed': 'The goal is not reached: the check “{check}” fails.',
   'lesson.halted': 'The run stops with an error before the goal is reached.',
   'lesson.early': 'The run was changed before the task begins.',

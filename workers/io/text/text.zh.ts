@@ -505,7 +505,7 @@ const plain: Plain = {
   'lesson.acts-early': '{path} 的操作早于前面某一步的时刻。',
   'lesson.too-long': '运行超过 {maximum} 个事件，太长，无法判定。',
   'lesson.not-reached': '还没有达成目标。',
-  'lesson.metric-missed': '还没有达成目标：{metric} 为 {value}。',
+  'lesson.metric-missed': '还没有达成目标：运行到 {deadline} 时，{metric} 为 {value}。',
   'lesson.check-failed': '还没有达成目标：检查项“{check}”没有通过。',
   'lesson.halted': '目标达成之前，运行因出错而停止。',
   'lesson.early': '任务开始之前的运行被改动了。',

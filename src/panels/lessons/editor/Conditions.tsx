@@ -167,12 +167,16 @@ function BoundsFields<Kind extends Fact & Bounds>({ fact, change }: FactProps<Ki
     if (value === undefined) delete changed[end];
     change(changed);
   };
-  return (['from', 'to'] as const).map((end) => (
-    <NumberField
-      key={end}
-      label={text(`lesson.editor.${end}`)}
-      value={fact[end]}
-      change={(value) => bound(end, value)}
-    />
-  ));
+  return (
+    <span className="editrow">
+      {(['from', 'to'] as const).map((end) => (
+        <NumberField
+          key={end}
+          label={text(`lesson.editor.${end}`)}
+          value={fact[end]}
+          change={(value) => bound(end, value)}
+        />
+      ))}
+    </span>
+  );
 }

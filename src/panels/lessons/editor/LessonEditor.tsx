@@ -184,6 +184,8 @@ function Finish({ session: { store }, lesson }: Pick<Props, 'session' | 'lesson'
     store.setState((state) => ({
       lesson: { content: withAuthorsRun(lesson, state), progress: { ...noProgress, mode: 'preview' } },
       selection: null,
+      // A learner's page opens without the drawer.
+      drawer: 'closed',
     }));
   return (
     <div className="editrow">

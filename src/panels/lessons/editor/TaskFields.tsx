@@ -1,4 +1,4 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useCallback, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import {
   CONDITIONS_MAX,
@@ -6,16 +6,16 @@ import {
   type Permission,
   type Task,
 } from '../../../../workers/core/model/presentation/lesson.ts';
-import { parseDuration, writeDuration } from '../../../../workers/core/model/time.ts';
 import type { PlannedStep, Verdict } from '../../../../workers/service/contract.ts';
 import { useText, type Translate } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
-import { TypedField, type ParseResult } from '../../../base/ui/TypedField.tsx';
+import { useAnswer } from '../../../base/util/useAnswer.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { hasCode } from '../../../stage/useIsSheet.ts';
 import { actionName, problemText } from '../Words.tsx';
 import { Conditions } from './Conditions.tsx';
-import { Adder, NumberField, Select } from './fields.tsx';
+import { Adder, DurationField, NumberField } from './fields.tsx';
+import { SettingPermission } from './SettingPermission.tsx';
 import type { Vocabulary } from './vocabulary.ts';
 
 const actions = [
@@ -43,11 +43,6 @@ export function TaskFields(props: Props): ReactNode {
   const { session, task, planned, vocabulary, change } = props;
   const text = useText();
   const { deadline, ...open } = task;
-  const readDeadline = (typed: string): ParseResult<Task> => {
-    if (typed.trim() === '') return { value: open };
-    const time = parseDuration(typed.trim());
-    return time === null ? { problem: text('lesson.editor.duration') } : { value: { ...task, deadline: time } };
-  };
   return (
     <>
       <fieldset>
@@ -55,15 +50,11 @@ export function TaskFields(props: Props): ReactNode {
         <Conditions facts={task.goal} vocabulary={vocabulary} change={(goal) => change({ ...task, goal })} />
       </fieldset>
       <Permissions {...props} />
-      <span className="editnumber">
-        <span aria-hidden="true">{text('lesson.editor.deadline')}</span>
-        <TypedField
-          name={text('lesson.editor.deadline')}
-          shown={deadline === undefined ? '' : writeDuration(deadline)}
-          read={readDeadline}
-          change={change}
-        />
-      </span>
+      <DurationField
+        label={text('lesson.editor.deadline')}
+        value={deadline}
+        change={(time) => change(time === undefined ? open : { ...task, deadline: time })}
+      />
       {planned && !planned.problem ? <Trial session={session} task={task} planned={planned} /> : null}
     </>
   );
@@ -74,10 +65,14 @@ function Permissions({ session, task, vocabulary, change }: Props): ReactNode {
   const isCode = useStore(session.store, hasCode);
   const { allow = [], ...unlimited } = task;
   const setAllow = (now: readonly Permission[]): void => change(now.length > 0 ? { ...task, allow: now } : unlimited);
-  const setting = vocabulary.settings.find(([name]) => !allow.some((each) => 'name' in each && each.name === name));
+  const settingsBeside = (others: readonly Permission[]) =>
+    vocabulary.settings.filter(
+      ({ parameter }) => !others.some((each) => 'name' in each && each.name === parameter.name),
+    );
+  const [setting] = settingsBeside(allow);
   const offers: readonly Permission[] = [
     ...actions.map((action) => ({ kind: 'action', action }) as const),
-    ...(setting ? [{ kind: 'setting', name: setting[0] } as const] : []),
+    ...(setting ? [{ kind: 'setting', name: setting.parameter.name } as const] : []),
     ...(isCode ? [{ kind: 'code' } as const] : []),
   ];
   const unused = offers.filter(
@@ -90,7 +85,7 @@ function Permissions({ session, task, vocabulary, change }: Props): ReactNode {
         <div key={index} className="editrow condition">
           <PermissionFields
             permission={permission}
-            vocabulary={vocabulary}
+            settings={settingsBeside(allow.toSpliced(index, 1))}
             change={(now) => setAllow(allow.with(index, now))}
           />
           <IconButton
@@ -115,31 +110,25 @@ function nameOf(permission: Permission, text: Translate): string {
   return permission.kind === 'action' ? actionName(permission.action) : text(`lesson.editor.allow.${permission.kind}`);
 }
 
-type PermissionProps = Pick<Props, 'vocabulary'> & {
+type PermissionProps = Pick<Vocabulary, 'settings'> & {
   readonly permission: Permission;
   readonly change: (permission: Permission) => void;
 };
 
-function PermissionFields({ permission, vocabulary, change }: PermissionProps): ReactNode {
+function PermissionFields({ permission, settings, change }: PermissionProps): ReactNode {
   const text = useText();
   if (permission.kind === 'code') return <span className="grow">{nameOf(permission, text)}</span>;
+  if (permission.kind === 'setting') {
+    return <SettingPermission permission={permission} settings={settings} change={change} />;
+  }
   const { max, ...unlimited } = permission;
   return (
     <div className="editrow grow">
-      {permission.kind === 'setting' ? (
-        <Select
-          label={nameOf(permission, text)}
-          value={permission.name}
-          options={vocabulary.settings}
-          change={(name) => change({ ...permission, name })}
-        />
-      ) : (
-        <span className="grow">{nameOf(permission, text)}</span>
-      )}
+      <span className="grow">{nameOf(permission, text)}</span>
       <NumberField
         label={text('lesson.editor.to')}
         value={max}
-        isWhole={permission.kind === 'action'}
+        isWhole
         change={(now) => change(now === undefined ? unlimited : { ...permission, max: now })}
       />
     </div>
@@ -153,7 +142,9 @@ function trialText({ task, unaided, solved }: Verdicts, hasSolution: boolean, te
   if (solved.done) return text('lesson.editor.trial.solved');
   if (hasSolution) return `${text('lesson.editor.trial.failed')} ${problemText(solved.why)}`;
   const needsPreview = task.allow?.some(({ kind }) => kind !== 'action');
-  return text(needsPreview ? 'lesson.editor.trial.preview' : 'lesson.editor.trial.open');
+  const advice = text(needsPreview ? 'lesson.editor.trial.preview' : 'lesson.editor.trial.open');
+  // A figure that misses its limit helps to choose the limit.
+  return unaided.why.key === 'lesson.not-reached' ? advice : `${problemText(unaided.why)} ${advice}`;
 }
 
 /** Tells the author whether the task needs the learner at all, and whether the author's own run solves it. */
@@ -163,23 +154,16 @@ function Trial({
   planned,
 }: Pick<Props, 'session' | 'task'> & { readonly planned: PlannedStep }): ReactNode {
   const text = useText();
-  const [verdicts, setVerdicts] = useState<Verdicts>();
-  useEffect(() => {
-    let left = false;
+  const judgeBoth = useCallback(async (): Promise<Verdicts> => {
     const { info, branch } = session.store.getState();
     const judge = (attempt: Attempt) => session.simulator.judgeTask(info.run, branch, task, planned, attempt);
     const solution = { interventions: planned.solution ?? [], ...(task.solution && { set: task.solution }) };
-    Promise.all([judge({ interventions: [] }), judge(solution)])
-      .then(([unaided, solved]) => left || setVerdicts({ task, unaided, solved }))
-      // A worker that died has been told of elsewhere.
-      .catch(() => {});
-    return () => {
-      left = true;
-    };
+    return { task, unaided: await judge({ interventions: [] }), solved: await judge(solution) };
   }, [session, task, planned]);
+  const verdicts = useAnswer(judgeBoth);
   return (
     <output className="edittrial" data-warns={Boolean(verdicts?.unaided.done)}>
-      {verdicts?.task === task ? trialText(verdicts, (planned.solution?.length ?? 0) > 0, text) : null}
+      {verdicts ? trialText(verdicts, (planned.solution?.length ?? 0) > 0, text) : null}
     </output>
   );
 }

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Address } from '../../../../workers/core/model/intervention.ts';
 import { LESSON_TEXT_MAX, textIn, type LessonText } from '../../../../workers/core/model/presentation/lesson.ts';
+import { parseDuration, writeDuration } from '../../../../workers/core/model/time.ts';
 import { formatInstant } from '../../../base/i18n/format.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import { Icon } from '../../../base/ui/icons.tsx';
@@ -148,16 +149,39 @@ type NumberProps = {
 /** An empty field is no number. */
 export function NumberField({ label, value, change, isWhole = false }: NumberProps): ReactNode {
   const text = useText();
-  const read = (typed: string): ParseResult<number | undefined> => {
-    if (typed.trim() === '') return { value: undefined };
+  const read = (typed: string): ParseResult<number> => {
     const number = Number(typed);
     const fits = isWhole ? Number.isSafeInteger(number) && number >= 0 : Number.isFinite(number);
     return fits ? { value: number } : { problem: text(isWhole ? 'lesson.editor.whole' : 'lesson.editor.number') };
   };
+  return <OptionalField label={label} shown={value === undefined ? '' : String(value)} read={read} change={change} />;
+}
+
+/** A time in nanoseconds, typed with its unit. An empty field is no time. */
+export function DurationField({ label, value, change }: Omit<NumberProps, 'isWhole'>): ReactNode {
+  const text = useText();
+  const read = (typed: string): ParseResult<number> => {
+    // A bare number would be nanoseconds, which nobody means.
+    const time = Number(typed) > 0 ? null : parseDuration(typed);
+    return time === null ? { problem: text('lesson.editor.duration') } : { value: time };
+  };
+  return (
+    <OptionalField label={label} shown={value === undefined ? '' : writeDuration(value)} read={read} change={change} />
+  );
+}
+
+type OptionalProps = Pick<NumberProps, 'label' | 'change'> & {
+  readonly shown: string;
+  readonly read: (typed: string) => ParseResult<number>;
+};
+
+function OptionalField({ label, shown, read, change }: OptionalProps): ReactNode {
+  const readOptional = (typed: string): ParseResult<number | undefined> =>
+    typed.trim() === '' ? { value: undefined } : read(typed.trim());
   return (
     <span className="editnumber">
       <span aria-hidden="true">{label}</span>
-      <TypedField name={label} shown={value === undefined ? '' : String(value)} read={read} change={change} />
+      <TypedField name={label} shown={shown} read={readOptional} change={change} />
     </span>
   );
 }

@@ -66,13 +66,17 @@ export const texts = {
   'lesson.editor.allow.add': 'Choose what is allowed',
   'lesson.editor.allow.remove': 'Remove from what is allowed',
   'lesson.editor.allow.setting': 'Run with another setting',
+  'lesson.editor.component': 'Component',
+  'lesson.editor.whole-run': 'The whole run',
+  'lesson.editor.setting': 'Setting',
+  'lesson.editor.length': 'entries, at most',
   'lesson.editor.allow.code': 'Edit the code',
   'lesson.editor.trial.trivial': 'This goal is reached even if the learner does nothing.',
   'lesson.editor.trial.solved': 'Your run solves this task. The learner starts without what you did after this moment.',
   'lesson.editor.trial.failed': 'What you did after this moment does not solve the task.',
   'lesson.editor.trial.open':
     'Now solve the task on the stage: that becomes “Show me”, and later steps go on from there.',
-  'lesson.editor.trial.preview': 'The goal is not reached by itself. Try to solve the task in the preview.',
+  'lesson.editor.trial.preview': 'Try to solve the task in the preview.',
 } as const;
 
 declare module '../../../base/i18n/keys.ts' {

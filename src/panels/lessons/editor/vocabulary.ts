@@ -1,21 +1,24 @@
 /** What the conditions and permissions of a lesson can name in a run. */
-import { useEffect, useState } from 'react';
+import { useCallback } from 'react';
 import { useStore } from 'zustand';
-import type { Parameter } from '../../../../workers/core/model/scenario.ts';
+import type { Parameter, Scenario } from '../../../../workers/core/model/scenario.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { hasText, translateOr, useText, type Translate } from '../../../base/i18n/text.ts';
 import { appearanceOf } from '../../../base/protocols/appearance.ts';
+import { useAnswer } from '../../../base/util/useAnswer.ts';
 import { invariantText } from '../../../run/checks/violations.ts';
 import { sessionNames } from '../../../run/state/session-names.ts';
 import type { Session } from '../../../run/state/types.ts';
-import { describeParameter } from '../../settings/groups.ts';
-import { nameOf } from '../../settings/names.ts';
+import { regionsOf } from '../../../stage/editor/system/document.ts';
+import { labelOf, type SettingLabel } from '../../settings/labels.ts';
 import { metricName } from '../../shared/metric-name.ts';
 import type { Option } from './fields.tsx';
 
+export type OfferedSetting = SettingLabel & { readonly parameter: Parameter };
+
 export type Vocabulary = {
-  readonly [what in 'nodes' | 'links' | 'roles' | 'notes' | 'metrics' | 'checks' | 'settings']: readonly Option[];
-};
+  readonly [what in 'nodes' | 'links' | 'roles' | 'notes' | 'metrics' | 'checks']: readonly Option[];
+} & { readonly settings: readonly OfferedSetting[] };
 
 const HEADLINE = ['delayP99Ms', 'delayP50Ms', 'delayMeanMs', 'throughputPerS', 'reliability'];
 const NOTE_NAME_MAX = 90;
@@ -29,28 +32,27 @@ function noteName(key: string, slots: readonly string[], text: Translate): strin
 }
 
 /** The names that only the worker knows. */
-function useDeclared({ simulator, store }: Session): { metrics: readonly string[]; settings: readonly Parameter[] } {
+function useDeclared({ simulator, store }: Session): { metrics: readonly string[]; others: readonly Parameter[] } {
   const { run, scenario } = useStore(store, (state) => state.info);
-  const [declared, setDeclared] = useState({ metrics: HEADLINE, settings: scenario.parameters });
-  useEffect(() => {
-    let left = false;
-    Promise.all([simulator.measure(run, store.getState().branch, -1, 'ahead', []), simulator.variables({ scenario })])
-      .then(([measures, variables]) => {
-        const metrics = [...new Set([...HEADLINE, ...Object.keys(measures?.metrics ?? {})])];
-        const others = variables.filter(
-          ({ parameter }) => !scenario.parameters.some(({ name }) => name === parameter.name),
-        );
-        return (
-          left || setDeclared({ metrics, settings: [...scenario.parameters, ...others.map((each) => each.parameter)] })
-        );
-      })
-      // The scenario's own parameters remain, and a dead worker is told of elsewhere.
-      .catch(() => {});
-    return () => {
-      left = true;
-    };
-  }, [simulator, store, run, scenario]);
-  return declared;
+  const measure = useCallback(
+    () => simulator.measure(run, store.getState().branch, -1, 'ahead', []),
+    [simulator, store, run],
+  );
+  const measures = useAnswer(measure);
+  const listVariables = useCallback(() => simulator.variables({ scenario }), [simulator, scenario]);
+  const variables = useAnswer(listVariables) ?? [];
+  return {
+    metrics: [...new Set([...HEADLINE, ...Object.keys(measures?.metrics ?? {})])],
+    others: variables.map(({ parameter }) => parameter),
+  };
+}
+
+/** The scenario's own parameters first. Links within and between regions are offered where there are regions. */
+export function offeredSettings(scenario: Scenario, others: readonly Parameter[]): readonly OfferedSetting[] {
+  const hasRegions = regionsOf(scenario.source?.document ?? {}).length > 0;
+  const isOwn = (name: string): boolean => scenario.parameters.some((own) => own.name === name);
+  const more = others.filter(({ name }) => !isOwn(name) && (hasRegions || !/^links\.(within|between)\./.test(name)));
+  return [...scenario.parameters, ...more].map((parameter) => ({ parameter, ...labelOf(scenario, parameter) }));
 }
 
 export function useVocabulary(session: Session): Vocabulary {
@@ -58,7 +60,7 @@ export function useVocabulary(session: Session): Vocabulary {
   const { scenario } = useStore(session.store, (state) => state.info);
   const invariants = useStore(session.store, (state) => state.index?.invariants) ?? [];
   const hidden = useStore(session.store, (state) => state.hidden) ?? [];
-  const { metrics, settings } = useDeclared(session);
+  const { metrics, others } = useDeclared(session);
   const names = sessionNames(session);
   const layers = scenario.processes.map(({ protocol }) => protocol).filter((name) => !hidden.includes(name));
   const appearances = [...new Set(layers)].flatMap((name) => appearanceOf(name) ?? []);
@@ -73,6 +75,6 @@ export function useVocabulary(session: Session): Vocabulary {
       .map(([key, { slots }]) => [key, noteName(key, slots, text)]),
     metrics: metrics.map((name) => [name, metricName(name)]),
     checks: invariants.map(({ name }) => [name, invariantText(name, text)]),
-    settings: settings.map((parameter) => [parameter.name, nameOf(describeParameter(scenario, parameter), text)]),
+    settings: offeredSettings(scenario, others),
   };
 }

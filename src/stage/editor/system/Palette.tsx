@@ -1,5 +1,5 @@
 import type { DragEvent, ReactNode } from 'react';
-import { translateOr, useText } from '../../../base/i18n/text.ts';
+import { useText } from '../../../base/i18n/text.ts';
 import {
   connected,
   freeName,
@@ -13,14 +13,13 @@ import {
   type Kinds,
 } from './document.ts';
 import type { Editing } from './editing.ts';
+import { kindName } from './names.ts';
 import { PartIcon } from './PartIcon.tsx';
 
 const REGION = 'region';
 /** The types of what is dragged: a kind from the palette, or a part of the sheet. */
 export const DRAGGED_KIND = 'application/x-netsplit-kind';
 export const DRAGGED_PART = 'application/x-netsplit-part';
-
-export const kindName = (kind: string): string => translateOr(`system.kind.${kind}`, kind);
 
 /**
  * Adds a part or a region, and selects it. A part is put into a region, or behind a part.

@@ -4,10 +4,11 @@ import { misfitOf, saidWith, type Fields, type Range, type Shape } from '../../.
 import { writeDuration } from '../../../../workers/core/model/time.ts';
 import type { Json, JsonObject } from '../../../../workers/core/util/json.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
-import { translate, translateOr, useText } from '../../../base/i18n/text.ts';
+import { translate, useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
 import { TypedField, type ParseResult } from '../../../base/ui/TypedField.tsx';
 import { freeName, listOf, objectOf, withValue } from './document.ts';
+import { settingName } from './names.ts';
 import { isRange, shownValue, typedValue } from './values.ts';
 
 /** Undefined takes a value away, so that its default holds. */
@@ -21,9 +22,6 @@ type FieldProps<Of = Shape> = {
   readonly value: Json | undefined;
   readonly change: Change;
 };
-
-/** Settings without a name of ours have that of the real system, such as `linger.ms`. */
-const settingName = (key: string): string => translateOr(`system.setting.${key}`, key);
 
 type Props = {
   readonly settings: Declarations | Fields;

@@ -26,7 +26,7 @@ import {
   withValue,
 } from './document.ts';
 import { editingOf, type Editing } from './editing.ts';
-import { kindName } from './Palette.tsx';
+import { kindName } from './names.ts';
 import { PartIcon } from './PartIcon.tsx';
 import { SettingFields } from './SettingFields.tsx';
 import './system.css';

@@ -102,6 +102,7 @@ export const texts = {
   'system.setting.healthyAfter': 'Healthy after',
   'system.setting.ejectAfter': 'Eject after errors',
   'system.setting.ejectTime': 'Ejection time',
+  'system.setting.ejectMost': 'Most ejected at once',
   'system.setting.slowStart': 'Slow start',
   'system.setting.requestsMax': 'Most requests',
   'system.setting.connectionsMax': 'Most connections',

@@ -100,6 +100,7 @@ export const texts = {
   'system.setting.healthyAfter': '判为恢复的次数',
   'system.setting.ejectAfter': '摘除前的错误数',
   'system.setting.ejectTime': '摘除时长',
+  'system.setting.ejectMost': '最多同时摘除的比例',
   'system.setting.slowStart': '慢启动',
   'system.setting.requestsMax': '最大请求数',
   'system.setting.connectionsMax': '最大连接数',

@@ -22,6 +22,8 @@ import { kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts'
 type Target = {
   readonly shape: Setting;
   readonly key: string;
+  /** The value in the scenario; null where there is no single one. */
+  readonly present: Json;
   readonly set: (document: JsonObject, value: Json) => JsonObject;
 };
 
@@ -29,8 +31,16 @@ function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], v
   return { ...object, [key]: rest.length === 0 ? value : withValue(objectOf(object[key]), rest, value) };
 }
 
-function targetsAt(prefix: string, settings: Settings, set: (key: string) => Target['set']): [string, Target][] {
-  return Object.entries(settings).map(([key, shape]) => [`${prefix}${key}`, { shape, key, set: set(key) }]);
+function targetsAt(
+  prefix: string,
+  settings: Settings,
+  values: JsonObject | null,
+  set: (key: string) => Target['set'],
+): [string, Target][] {
+  return Object.entries(settings).map(([key, shape]) => [
+    `${prefix}${key}`,
+    { shape, key, present: values && (values[key] ?? shape.default), set: set(key) },
+  ]);
 }
 
 /** A value for all links replaces the values of regions and of single links. */
@@ -62,12 +72,16 @@ function runTargets({ processes }: Scenario, document: JsonObject, registry: Reg
   const covered = named.map((name) => runnables.get(name)?.entry.protocol.name);
   const lower =
     'parts' in document ? [] : processes.map(({ protocol }) => protocol).filter((name) => !covered.includes(name));
-  const of = (name: string, prefix: string) =>
-    targetsAt(
+  const of = (name: string, prefix: string) => {
+    const entry = runnables.get(name)?.entry;
+    const config = processes.find(({ protocol }) => protocol === entry?.protocol.name)?.config ?? {};
+    return targetsAt(
       prefix,
-      runnables.get(name)?.entry.settings ?? {},
+      entry?.settings ?? {},
+      config,
       (key) => (before, value) => withRunValue(before, name, key, value),
     );
+  };
   // Where one protocol is named, its settings need no prefix.
   return [
     ...(named.length === 1 ? of(named[0]!, '') : []),
@@ -75,11 +89,12 @@ function runTargets({ processes }: Scenario, document: JsonObject, registry: Reg
   ];
 }
 
+/** A setting that a part is given is a parameter of the scenario, which has the present value. */
 function partTargets(document: JsonObject): [string, Target][] {
   return Object.entries(objectOf(document['parts'])).flatMap(([name, written]) => {
     const part = typeof written === 'string' ? { is: written } : objectOf(written);
     const is = kindNames.find((kind) => kind === part['is']);
-    return targetsAt(`${name}.`, is ? partKinds[is].settings : {}, (key) => (before, value) => {
+    return targetsAt(`${name}.`, is ? partKinds[is].settings : {}, {}, (key) => (before, value) => {
       const now = objectOf(before['parts'])[name];
       return withValue(before, ['parts', name], { ...(isObject(now) ? now : part), [key]: value });
     });
@@ -87,7 +102,7 @@ function partTargets(document: JsonObject): [string, Target][] {
 }
 
 /** The counts among `nodes` and `regions`. */
-function countTargets(document: JsonObject): [string, Target][] {
+function countTargets({ topology }: Scenario, document: JsonObject): [string, Target][] {
   const paths = ['nodes', 'regions'].flatMap((key) =>
     Object.entries(objectOf(document[key])).flatMap(([name, count]) =>
       typeof count === 'number' ? [[key, name]] : [],
@@ -100,6 +115,7 @@ function countTargets(document: JsonObject): [string, Target][] {
     {
       shape: { type: 'integer', default: 1, minimum: 1 },
       key: '',
+      present: path[1] === undefined ? topology.nodes.length : objectOf(document[path[0]!])[path[1]]!,
       set: (before, value) => withValue(before, path, value),
     },
   ]);
@@ -110,6 +126,7 @@ function targetsOf(scenario: Scenario, document: JsonObject, registry: Registry)
     targetsAt(
       `${['links', ...path].join('.')}.`,
       settings,
+      null,
       (key) => (before, value) => withLinkValue(before, [...path, key], value),
     );
   return new Map([
@@ -117,9 +134,12 @@ function targetsOf(scenario: Scenario, document: JsonObject, registry: Registry)
     ...ofLinks([], { ...linkValues, shape: { type: 'text', choices: SHAPES, default: 'mesh' } }),
     ...ofLinks(['within'], linkValues),
     ...ofLinks(['between'], linkValues),
-    ...countTargets(document),
+    ...countTargets(scenario, document),
     ...partTargets(document),
-    ...targetsAt('', { until: plainKeys.until }, (key) => (before, value) => ({ ...before, [key]: value })),
+    ...targetsAt('', { until: plainKeys.until }, { until: scenario.horizon }, (key) => (before, value) => ({
+      ...before,
+      [key]: value,
+    })),
   ]);
 }
 
@@ -209,6 +229,11 @@ function mergedInterventions(scenario: Scenario, before: Scenario, after: Scenar
   const ofSource = new Set([...before.interventions, ...after.interventions].map(({ id }) => id));
   const added = scenario.interventions.filter(({ id }) => !ofSource.has(id));
   return [...after.interventions, ...added].sort((a, b) => compareAddresses(a.at, b.at));
+}
+
+/** What a setting of the source is now; null where there is no single value. */
+export function presentValue(scenario: Scenario, name: string, registry: Registry): Json {
+  return (scenario.source && targetsOf(scenario, scenario.source.document, registry).get(name)?.present) ?? null;
 }
 
 /**

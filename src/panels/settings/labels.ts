@@ -1,0 +1,69 @@
+/** Any setting that `--set` takes, as the inspector shows it: a label, under the component that has the setting. */
+import { LINKS } from '../../../workers/core/model/parameter.ts';
+import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
+import { capital } from '../../base/i18n/format.ts';
+import { protocolName } from '../../base/i18n/protocol-names.ts';
+import { translate, translateOr } from '../../base/i18n/text.ts';
+import { partsOf } from '../../stage/editor/system/document.ts';
+import { kindName, settingName } from '../../stage/editor/system/names.ts';
+import { describeParameter } from './groups.ts';
+import { isNamed, nameOf } from './names.ts';
+
+/** `component` is null for a setting of the whole run. */
+export type SettingLabel = { readonly component: string | null; readonly label: string };
+
+type Labelled = Pick<Scenario, 'parameters' | 'processes' | 'source'>;
+
+type PartSetting = { readonly part: string; readonly kind: string; readonly label: string };
+
+/** Both a part's name and a setting's key may have dots. */
+function partSettingOf({ source }: Labelled, name: string): PartSetting | undefined {
+  const [found] = [...partsOf(source?.document ?? {})]
+    .filter(([part]) => name.startsWith(`${part}.`))
+    .toSorted(([a], [b]) => b.length - a.length);
+  if (!found) return undefined;
+  const [part, { is }] = found;
+  return { part, kind: typeof is === 'string' ? kindName(is) : '', label: settingName(name.slice(part.length + 1)) };
+}
+
+function labelInLinks(name: string): SettingLabel | undefined {
+  const [, scope, key] = /^links\.(?:(within|between)\.)?(\w+)$/.exec(name) ?? [];
+  if (key === undefined) return undefined;
+  return {
+    component: translate(scope === 'within' || scope === 'between' ? `system.links.${scope}` : 'system.links'),
+    label: translateOr(`setting-label.links.${key}`, translateOr(`quantity.${key}`, key)),
+  };
+}
+
+/** `PROTOCOL.KEY` is a setting of that protocol, though the scenario does not declare it. */
+function withTarget({ processes }: Labelled, parameter: Parameter): Parameter {
+  const { name, sets } = parameter;
+  const protocol = processes.find((each) => name.startsWith(`${each.protocol}.`))?.protocol;
+  if (sets.length > 0 || protocol === undefined) return parameter;
+  const config = name.slice(protocol.length + 1);
+  return { ...parameter, name: config, sets: [{ protocol, config }] };
+}
+
+function labelOfParameter(scenario: Labelled, parameter: Parameter): SettingLabel {
+  const { name, sets, counts } = parameter;
+  const shown = describeParameter(scenario, parameter);
+  const protocol = (sets[0] ?? counts)?.protocol;
+  const label = isNamed(shown)
+    ? capital(nameOf(shown, translate))
+    : translateOr(`setting-label.${name}`, settingName(name));
+  if (protocol === undefined) return { component: null, label };
+  return { component: protocol === LINKS ? translate('system.links') : protocolName(protocol), label };
+}
+
+export function labelOf(scenario: Labelled, parameter: Parameter): SettingLabel {
+  const inPart = partSettingOf(scenario, parameter.name);
+  if (inPart) return { component: translate('setting-label.part', inPart), label: inPart.label };
+  return labelInLinks(parameter.name) ?? labelOfParameter(scenario, withTarget(scenario, parameter));
+}
+
+/** A label that stands alone: with the part or the links that have the setting. */
+export function fullLabelOf(scenario: Labelled, parameter: Parameter): string {
+  const { label } = labelOf(scenario, parameter);
+  const owner = partSettingOf(scenario, parameter.name)?.part ?? labelInLinks(parameter.name)?.component;
+  return owner ? translate('setting-label.full', { owner, label }) : label;
+}
