@@ -1,6 +1,7 @@
 import { useCallback, type ReactNode } from 'react';
-import type { BranchId, RecordingExtras } from '../../../workers/service/contract.ts';
+import type { BranchId, Problem, RecordingExtras } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
+import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { useAnswer } from '../../base/util/useAnswer.ts';
 import { linkWith } from '../../run/saving/link.ts';
 import { saveWith } from '../../run/saving/save.ts';
@@ -8,6 +9,8 @@ import type { LessonState } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
 import { LinkField } from '../share/LinkField.tsx';
 import { SaveButtons } from '../share/SaveButtons.tsx';
+
+const FAILED: Problem = { key: 'open.failed', args: {} };
 
 type Props = { readonly session: Session; readonly home: BranchId; readonly lesson: LessonState };
 
@@ -21,15 +24,18 @@ function resultOf(
 /** A result as a link and as a file. */
 export function HandOver({ session, home, lesson }: Props): ReactNode {
   const text = useText();
-  const makeLink = useCallback(() => linkWith(session, -1, resultOf(lesson, home)), [session, lesson, home]);
+  const makeLink = useCallback(
+    () => linkWith(session, -1, resultOf(lesson, home)).catch(() => FAILED),
+    [session, lesson, home],
+  );
   const address = useAnswer(makeLink);
+  const hasNoLink = typeof address === 'object';
   return (
     <>
-      {address === null ? <p>{text('lesson.link.too-long')}</p> : <LinkField address={address ?? ''} />}
-      <SaveButtons
-        recording={() => saveWith(session, -1, resultOf(lesson, home), 'result')}
-        primary={address === null}
-      />
+      {hasNoLink ? null : <LinkField address={address ?? ''} />}
+      {address === null ? <p>{text('lesson.link.too-long')}</p> : null}
+      {address === FAILED ? <ProblemLine problem={FAILED} /> : null}
+      <SaveButtons recording={() => saveWith(session, -1, resultOf(lesson, home), 'result')} primary={hasNoLink} />
     </>
   );
 }
