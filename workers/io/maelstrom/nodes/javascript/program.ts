@@ -121,9 +121,13 @@ class JavaScriptNode implements NodeInstance {
       this.hasStarted = true;
       engine.free(engine.call(start, engine.newNumber(now), engine.newString(bytesToHex(randomBlock(this.seed, 0)))));
       this.settle(engine);
+      if (this.output.failure) return Infinity;
     }
-    engine.free(engine.call(input, engine.newNumber(now), ...(line === undefined ? [] : [engine.newString(line)])));
-    return this.settle(engine);
+    const time = engine.newNumber(now);
+    const timer = engine.takeNumber(
+      line === undefined ? engine.call(input, time) : engine.call(input, time, engine.newString(line)),
+    );
+    return timer < 0 ? this.settle(engine) : timer;
   }
 
   /** Node's event loop, until nothing is due. @returns when the next timer is */
@@ -138,7 +142,7 @@ class JavaScriptNode implements NodeInstance {
         continue;
       }
       const timer = engine.takeNumber(engine.call(next));
-      if (!Number.isNaN(timer)) return timer;
+      if (timer >= 0) return timer;
     }
     return Infinity;
   }

@@ -24,11 +24,14 @@ const own = { assert, builtins, bytes, crypto, failure, globals, inspect, loader
 /** The functions of `Host` in guest/host.ts, in the order in which the runtime takes them. */
 export const HOST_FUNCTIONS = ['stdout', 'stderr', 'fail', 'hash'] as const;
 
+/** Sucrase calls an imported function through `call`, which costs three times as much. None here reads its `this`. */
+const withPlainCalls = (body: string): string => body.replaceAll('.call(void 0, ', '(');
+
 /** A function from the host's functions to a function that gives the exports of guest/main.ts by name. */
 export function runtimeText(): string {
   const modules = [
     ...Object.entries(packages),
-    ...Object.entries(own).map(([name, text]) => [`./${name}.ts`, toCommonJs(text, name)]),
+    ...Object.entries(own).map(([name, text]) => [`./${name}.ts`, withPlainCalls(toCommonJs(text, name))]),
   ];
   return `(${HOST_FUNCTIONS.join()}) => {
     const bodies = { ${modules.map(([name, body]) => `'${name}'(exports, module) {${body}\n}`).join()} };

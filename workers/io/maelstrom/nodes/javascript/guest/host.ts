@@ -12,6 +12,8 @@ export declare const host: Host;
 
 export type Listener = (...args: never[]) => unknown;
 export interface Emitter {
+  /** By event, its one listener or a list. Asking this takes a fraction of the time of `listenerCount` and `emit`. */
+  readonly _events: { readonly [event: string]: Listener | readonly Listener[] | undefined };
   on(event: string, listener: Listener): this;
   once(event: string, listener: Listener): this;
   off(event: string, listener: Listener): this;

@@ -50,6 +50,7 @@ export function inspect(value: unknown, path: readonly unknown[] = []): string {
 
 /** For the log, where many nodes print every message: JSON is ten times faster, but loses sets, maps and errors. */
 export function inspectQuickly(value: unknown): string {
+  if (typeof value === 'number') return String(value);
   if (typeof value !== 'object' || value instanceof Error) return inspect(value);
   try {
     const json = stringify(value);

@@ -7,7 +7,7 @@ import { inspect, toJson } from './inspect.ts';
 import { files, mainFile, runMain } from './loader.ts';
 import { origin, performance, process } from './process.ts';
 import { deliver, isListening, receive } from './stdio.ts';
-import { clock, runFirstTimer, ticks } from './timers.ts';
+import { clock, HAS_RUN, runFirstTimer, ticks } from './timers.ts';
 
 export { define } from './loader.ts';
 
@@ -46,23 +46,25 @@ export function start(now: number, seed: string): void {
   }
 }
 
-export function input(now: number, line?: string): void {
+/** @returns as `next`, whose first turn this takes */
+export function input(now: number, line?: string): number {
   clock.now = now;
   if (line !== undefined) receive(line);
+  return next();
 }
 
-/** One turn of the event loop. @returns NaN if something has run, or else when the next timer is due */
+/** One turn of the event loop. @returns `HAS_RUN` if something has run, or else when the next timer is due */
 export function next(): number {
   try {
-    const due = ticks.length > 0 ? NaN : runFirstTimer();
-    if (Number.isNaN(due) || deliver()) {
-      runTicks();
-      return NaN;
+    const due = ticks.length > 0 ? HAS_RUN : runFirstTimer();
+    if (due === HAS_RUN || deliver()) {
+      if (ticks.length > 0) runTicks();
+      return HAS_RUN;
     }
     return due < Infinity || isListening() ? due : end('exit', String(process.exitCode ?? 0), '');
   } catch (error) {
     uncaught(error);
-    return NaN;
+    return HAS_RUN;
   }
 }
 

@@ -39,8 +39,14 @@ export const process = Object.assign(new (library('events'))(), {
   ...Object.fromEntries(['kill', 'chdir', 'memoryUsage', 'cpuUsage'].map((name) => [name, missing(`process.${name}`)])),
 });
 
-const print = (...args: unknown[]): void => host.stdout(`${format(args)}\n`);
-const log = (...args: unknown[]): void => host.stderr(`${format(args, inspectQuickly)}\n`);
+const { stdout: writeOut, stderr: writeError } = host;
+
+/** Nearly every message is printed as one string. QuickJS makes a call of a template, but not of `+`. */
+function print(...args: unknown[]): void {
+  const first = args[0];
+  writeOut((args.length === 1 && typeof first === 'string' ? first : format(args)) + '\n');
+}
+const log = (...args: unknown[]): void => writeError(format(args, inspectQuickly) + '\n');
 
 export const console = {
   log: print,

@@ -36,8 +36,11 @@ class Interface extends EventEmitter {
   /** Gives a line to the pending question, or else to the listeners. */
   take(line: string): void {
     const answer = this.#answer;
-    this.#answer = undefined;
-    if (answer) answer(line);
+    const listener = this['_events']['line'];
+    if (answer) {
+      this.#answer = undefined;
+      answer(line);
+    } else if (typeof listener === 'function') listener.call(this, line as never);
     else this.emit('line', line);
   }
 
@@ -126,14 +129,16 @@ export const isListening = (): boolean =>
 /** Gives the next line to the program. @returns whether there was one, and somebody to take it */
 export function deliver(): boolean {
   if (unread.length === 0 || isPaused) return false;
-  const wantsData = stdin.listenerCount('data') > 0;
+  const wantsData = stdin['_events']['data'] !== undefined;
   if (!wantsData && interfaces.length === 0) {
     if (isAnnounced || stdin.listenerCount('readable') === 0) return false;
     isAnnounced = true;
     return stdin.emit('readable');
   }
   const line = unread.shift()!;
-  for (const reader of interfaces) reader.take(line);
+  // In QuickJS, `for…of` costs more than the rest of this function.
+  const readers = interfaces;
+  for (let at = 0; at < readers.length; at++) readers[at]!.take(line);
   if (wantsData) stdin.emit('data', chunkOf(`${line}\n`));
   return true;
 }

@@ -4,6 +4,8 @@ const DELAY_MAX = 0x7fffffff;
 
 type Callback = (...args: unknown[]) => unknown;
 
+/** In the place of a time: something has run, so the event loop takes another turn. */
+export const HAS_RUN = -1;
 /** The node's time (ns). */
 export const clock = { now: 0 };
 /** By time, then by age. A cleared timer stays until it is the first. */
@@ -41,8 +43,8 @@ class Timeout {
     this.refresh();
   }
 
-  /** Runs the first timer if it is due. @returns NaN if it was, or else when it is */
-  static runFirst(): number {
+  /** Runs the first timer if it is due. @returns `HAS_RUN` if it was, or else when it is */
+  static runFirst(this: void): number {
     while (queue.length > 0 && queue[0]!.timer.#entry !== queue[0]) queue.shift();
     const due = queue[0]?.due ?? Infinity;
     isInImmediate = false;
@@ -52,7 +54,7 @@ class Timeout {
     if (timer.#repeats) timer.refresh();
     else numbered.delete(timer.#id);
     timer.#callback(...timer.#args);
-    return NaN;
+    return HAS_RUN;
   }
 
   refresh(): this {
@@ -92,10 +94,12 @@ class Timeout {
 
 class Immediate extends Timeout {}
 
-export const runFirstTimer = (): number => Timeout.runFirst();
+export const runFirstTimer = Timeout.runFirst;
 
-const delayOf = (ms: unknown): number =>
-  (Number(ms) >= 1 && Number(ms) <= DELAY_MAX ? Math.trunc(Number(ms)) : 1) * MILLISECOND;
+function delayOf(given: unknown): number {
+  const ms = typeof given === 'number' ? given : Number(given);
+  return (ms >= 1 && ms <= DELAY_MAX ? ms | 0 : 1) * MILLISECOND;
+}
 
 function clear(timer: unknown): void {
   (timer instanceof Timeout ? timer : numbered.get(Number(timer)))?.close();
