@@ -54,7 +54,7 @@ async function ask(
   };
 }
 
-test('every file of the page comes with its type, and is asked for again when the page was built again', async () => {
+test('every file of the page comes with its type, and is asked for again unless its name tells its content', async () => {
   const port = await served();
   const types = {
     '/': 'text/html;charset=utf-8',
@@ -66,7 +66,8 @@ test('every file of the page comes with its type, and is asked for again when th
     '/service-worker.js': 'text/javascript',
   };
   for (const [address, type] of Object.entries(types)) {
-    expect(await ask(port, address)).toMatchObject({ status: 200, type, cache: 'no-cache' });
+    const cache = address.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache';
+    expect(await ask(port, address)).toMatchObject({ status: 200, type, cache });
   }
 });
 

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
+import { createServer, type Server, type ServerResponse } from 'node:http';
 import path from 'node:path';
 import open from 'open';
 import sirv from 'sirv';
@@ -15,10 +15,15 @@ export type ServeOptions = { readonly port?: string; readonly open: boolean };
 
 const PORT_MAX = 65_535;
 
+/** An asset has the hash of its content in its name, so a browser need not ask for it again. */
+function keepAssets(response: ServerResponse, pathname: string): void {
+  if (/\/assets\/[^/]+$/.test(pathname)) response.setHeader('Cache-Control', 'max-age=31536000, immutable');
+}
+
 /** Serves the files of a folder, the file that the user has named, and nothing else. */
 export function pageServer(folder: string, served?: ServedFile): Server {
   // Files are looked up at each request, so that a page that is built again meanwhile is the one that is served.
-  const files = sirv(folder, { dev: true, etag: true });
+  const files = sirv(folder, { dev: true, etag: true, setHeaders: keepAssets });
   return createServer((request, response) => {
     if (served && request.url === `/${served.id}`) return served.answer(request, response);
     // Nothing here is long enough to be asked for in parts.
