@@ -63,6 +63,15 @@ test('a topic shows its scenarios when it is chosen, with their pictures; so do 
   await expect(page.getByRole('navigation', { name: 'Topics' })).toBeHidden();
 });
 
+test('a card gets its picture when it is scrolled into view', async ({ page }) => {
+  await page.goto('#/');
+  await expect(page.locator('.path .thumb svg')).toHaveCount(8);
+  const last = page.locator('.thumb').last();
+  await expect(last.locator('svg')).toHaveCount(0);
+  await last.scrollIntoViewIfNeeded();
+  await expect(last.locator('svg')).toBeVisible();
+});
+
 test('the gallery offers to go on where the last run was left', async ({ page }) => {
   await openScenario(page, 'routing-ring');
   await pause(page);

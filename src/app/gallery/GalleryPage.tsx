@@ -17,7 +17,6 @@ import { guideAddress } from '../routing/help.ts';
 import { NewerPage } from '../shell/NewerPage.tsx';
 import { LessonCards, NextLesson } from './LessonCards.tsx';
 import { MakeYourOwn } from './MakeYourOwn.tsx';
-import { usePosters, type Posters } from './posters.ts';
 import { KeptNotice, Recent } from './Recent.tsx';
 import { ScenarioCards } from './ScenarioCards.tsx';
 import { SearchField } from './SearchField.tsx';
@@ -62,12 +61,6 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
     () => (isLoaded && query.trim() !== '' ? findScenarios(families, query) : null),
     [families, isLoaded, query],
   );
-  const asked = (found ?? chosen)?.scenarios;
-  const pictured = useMemo(() => {
-    const taught = scenarios.filter(({ id }) => course.some(({ scenario }) => scenario === id));
-    return [...new Set([...(asked ?? []), ...path.map(({ scenario }) => scenario), ...featured, ...taught])];
-  }, [scenarios, course, path, featured, asked]);
-  const posters = usePosters(simulator, pictured, recent);
   const openBest = (): void => {
     if (found?.scenarios[0]) location.hash = scenarioHash(found.scenarios[0].id);
   };
@@ -79,7 +72,7 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
       <main data-idle={isLoaded && kept.runs !== null}>
         {found ? (
           <>
-            <Results found={found} query={query} posters={posters} recent={recent} />
+            <Results found={found} query={query} simulator={simulator} recent={recent} />
             {found.scenarios.length > 0 ? null : (
               <Topics
                 families={families}
@@ -94,24 +87,24 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
         ) : (
           <>
             <KeptNotice kept={kept} />
-            <StartHere path={path} posters={posters} recent={recent}>
+            <StartHere path={path} simulator={simulator} recent={recent}>
               <NextLesson course={course} recent={recent} />
             </StartHere>
             <MakeYourOwn />
-            <Recent kept={kept} posters={posters} />
+            <Recent kept={kept} simulator={simulator} />
             {isLoaded ? (
               <div className="browse">
                 <Topics families={families} chosen={chosen} choose={setChosen} />
                 <section aria-label={text('gallery.all')}>
                   <ChosenHeading chosen={chosen} />
-                  <ScenarioCards scenarios={chosen?.scenarios ?? featured} posters={posters} recent={recent} />
+                  <ScenarioCards scenarios={chosen?.scenarios ?? featured} simulator={simulator} recent={recent} />
                   {chosen ? null : <Index families={families} except={featured} />}
                 </section>
               </div>
             ) : (
               <output className="nothing">{text('gallery.loading')}</output>
             )}
-            <LessonCards course={course} scenarios={scenarios} posters={posters} recent={recent} />
+            <LessonCards course={course} scenarios={scenarios} simulator={simulator} recent={recent} />
           </>
         )}
       </main>
@@ -163,7 +156,7 @@ function ChosenHeading({ chosen }: { readonly chosen: Chosen | null }): ReactNod
 type ResultsProps = {
   readonly found: Found;
   readonly query: string;
-  readonly posters: Posters;
+  readonly simulator: Simulator;
   readonly recent: readonly RecentRun[];
 };
 

@@ -3,14 +3,14 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { CourseLesson, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
 import { lessonHash } from '../../run/persistence/route.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
+import type { Simulator } from '../../../workers/service/contract.ts';
 import { useLanguage, useText, type Translate } from '../../base/i18n/text.ts';
-import type { Posters } from './posters.ts';
-import { Thumbnail } from './Thumbnail.tsx';
+import { CardPicture } from './CardPicture.tsx';
 
 type Props = {
   readonly course: readonly CourseLesson[];
   readonly scenarios: readonly Scenario[];
-  readonly posters: Posters;
+  readonly simulator: Simulator;
   readonly recent: readonly RecentRun[];
 };
 
@@ -37,7 +37,7 @@ export function NextLesson({ course, recent }: Pick<Props, 'course' | 'recent'>)
 }
 
 /** The course, with how far each lesson has been taken in this browser. */
-export function LessonCards({ course, scenarios, posters, recent }: Props): ReactNode {
+export function LessonCards({ course, scenarios, simulator, recent }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   if (course.length === 0) return null;
@@ -52,9 +52,7 @@ export function LessonCards({ course, scenarios, posters, recent }: Props): Reac
           return (
             <li key={lesson.id}>
               <a href={lessonHash(lesson)}>
-                <div className="thumb">
-                  {scenario ? <Thumbnail scenario={scenario} poster={posters.get(scenario.id) ?? undefined} /> : null}
-                </div>
+                {scenario ? <CardPicture simulator={simulator} of={scenario} /> : <div className="thumb" />}
                 <strong>{lesson.title[language]}</strong>
                 <span>{progressText(lesson, progressIn(lesson, recent), text)}</span>
               </a>

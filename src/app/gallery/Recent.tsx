@@ -1,5 +1,5 @@
 import { use, useEffect, useRef, useState, type MouseEvent, type ReactNode } from 'react';
-import type { Recording } from '../../../workers/service/contract.ts';
+import type { Recording, Simulator } from '../../../workers/service/contract.ts';
 import { NavigationContext } from '../routing/navigation.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { formatCount } from '../../base/i18n/format.ts';
@@ -10,17 +10,16 @@ import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { classes } from '../../stage/scene/classes.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
-import { PICTURED_MAX, posterName, type Posters } from './posters.ts';
 import { RenameDialog } from './RenameDialog.tsx';
 import { stepText } from './step-text.ts';
-import { Thumbnail } from './Thumbnail.tsx';
+import { CardPicture } from './CardPicture.tsx';
 import type { KeptRuns } from './useKeptRuns.ts';
 
 /** So many runs fit into the row without scrolling. */
 const ROW_MAX = 3;
 
 /** The runs that this browser keeps: each link goes on with one of them. */
-export function Recent({ kept, posters }: { readonly kept: KeptRuns; readonly posters: Posters }): ReactNode {
+export function Recent({ kept, simulator }: { readonly kept: KeptRuns; readonly simulator: Simulator }): ReactNode {
   const text = useText();
   const [expanded, setExpanded] = useState(false);
   const runs = kept.runs ?? [];
@@ -40,8 +39,8 @@ export function Recent({ kept, posters }: { readonly kept: KeptRuns; readonly po
         </button>
       </header>
       <ul>
-        {runs.map((run, at) => (
-          <RunCard key={run.id} run={run} kept={kept} posters={at < PICTURED_MAX ? posters : null} />
+        {runs.map((run) => (
+          <RunCard key={run.id} run={run} kept={kept} simulator={simulator} />
         ))}
       </ul>
     </section>
@@ -51,11 +50,10 @@ export function Recent({ kept, posters }: { readonly kept: KeptRuns; readonly po
 type CardProps = {
   readonly run: RecentRun;
   readonly kept: KeptRuns;
-  /** Null: it has no picture. */
-  readonly posters: Posters | null;
+  readonly simulator: Simulator;
 };
 
-function RunCard({ run, kept, posters }: CardProps): ReactNode {
+function RunCard({ run, kept, simulator }: CardProps): ReactNode {
   const text = useText();
   const language = useLanguage();
   const { goOn } = use(NavigationContext);
@@ -64,18 +62,17 @@ function RunCard({ run, kept, posters }: CardProps): ReactNode {
   const { title } = scenario.text[language];
   const lessonTitle = typeof lesson === 'object' ? textIn(language, lesson.title) || text('lesson.untitled') : title;
   const work = lesson ? text('gallery.lesson.kept', { title: lessonTitle }) : doneIn(run.recording, text);
-  const isPictured = posters !== null && !run.scenarioKeys;
   const when = new Date(run.at);
   return (
     <li>
       <a href={run.hash} onClick={followed(() => goOn(run))}>
-        <div className={classes('thumb', { plain: !isPictured })}>
-          {isPictured ? (
-            <Thumbnail scenario={scenario} poster={posters.get(posterName(run)) ?? undefined} />
-          ) : (
+        {run.scenarioKeys ? (
+          <div className="thumb plain">
             <Icon name="network" size={32} />
-          )}
-        </div>
+          </div>
+        ) : (
+          <CardPicture simulator={simulator} of={run} />
+        )}
         <strong>{title}</strong>
         <span>{run.outdated ? text('gallery.outdated') : work}</span>
         <time dateTime={when.toISOString()}>

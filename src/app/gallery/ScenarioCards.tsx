@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { Simulator } from '../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
-import type { Posters } from './posters.ts';
 import { stepText } from './step-text.ts';
-import { Thumbnail } from './Thumbnail.tsx';
+import { CardPicture } from './CardPicture.tsx';
 
-type Props = { readonly posters: Posters; readonly recent: readonly RecentRun[] };
+type Props = { readonly simulator: Simulator; readonly recent: readonly RecentRun[] };
 
 export function ScenarioCards({ scenarios, ...props }: Props & { readonly scenarios: readonly Scenario[] }): ReactNode {
   return (
@@ -20,7 +20,7 @@ export function ScenarioCards({ scenarios, ...props }: Props & { readonly scenar
 }
 
 /** A scenario with its picture, what to watch in it, and where it was left. */
-function ScenarioCard({ scenario, posters, recent }: Props & { readonly scenario: Scenario }): ReactNode {
+function ScenarioCard({ scenario, simulator, recent }: Props & { readonly scenario: Scenario }): ReactNode {
   const text = useText();
   const { title, watch } = scenario.text[useLanguage()];
   const left = recent.find(({ hash }) => hash === scenarioHash(scenario.id));
@@ -28,9 +28,7 @@ function ScenarioCard({ scenario, posters, recent }: Props & { readonly scenario
   return (
     <li>
       <a className="card" href={scenarioHash(scenario.id)} aria-label={title}>
-        <div className="thumb">
-          <Thumbnail scenario={scenario} poster={posters.get(scenario.id) ?? undefined} />
-        </div>
+        <CardPicture simulator={simulator} of={scenario} />
         <h3>
           <b>{subject}</b>
           {title.slice(subject.length)}

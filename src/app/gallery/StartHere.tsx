@@ -4,13 +4,13 @@ import type { Topic } from '../../../workers/core/model/presentation/topic.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { scenariosOf } from '../../../workers/io/scenarios/search.ts';
 import { formatCount } from '../../base/i18n/format.ts';
+import type { Simulator } from '../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import { NavigationContext } from '../routing/navigation.ts';
-import type { Posters } from './posters.ts';
 import { followed } from './Recent.tsx';
-import { Thumbnail } from './Thumbnail.tsx';
+import { CardPicture } from './CardPicture.tsx';
 
 export type PathStep = Pick<Topic, 'name'> & NonNullable<Topic['step']> & { readonly scenario: Scenario };
 
@@ -25,12 +25,12 @@ export function pathOf(families: readonly Family[]): readonly PathStep[] {
 
 type Props = {
   readonly path: readonly PathStep[];
-  readonly posters: Posters;
+  readonly simulator: Simulator;
   readonly recent: readonly RecentRun[];
   readonly children: ReactNode;
 };
 
-export function StartHere({ path, posters, recent, children }: Props): ReactNode {
+export function StartHere({ path, simulator, recent, children }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const isVisited = ({ scenario }: PathStep): boolean => recent.some(({ hash }) => hash === scenarioHash(scenario.id));
@@ -48,9 +48,7 @@ export function StartHere({ path, posters, recent, children }: Props): ReactNode
         {path.map((step) => (
           <li key={step.number} data-visited={isVisited(step)}>
             <a href={scenarioHash(step.scenario.id)} aria-current={step === next ? 'step' : undefined}>
-              <span className="thumb">
-                <Thumbnail scenario={step.scenario} poster={posters.get(step.scenario.id) ?? undefined} />
-              </span>
+              <CardPicture simulator={simulator} of={step.scenario} />
               <strong>
                 <i>{step.number}</i> {step.name[language]}
               </strong>

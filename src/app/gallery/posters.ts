@@ -2,7 +2,7 @@
  * The pictures of the gallery: a scenario's own run, a moment after the one at which it opens; of a recent run, where
  * it was left. Where all scenarios of a protocol would look alike, the picture is a result of the run.
  */
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type {
   Answer,
   BranchId,
@@ -26,19 +26,14 @@ const WATCHED = 0.7;
 const STEPS = 40;
 /** One picture needs hardly any of the tape behind it (bytes). */
 const KEYFRAME_BUDGET = 8_000_000;
-/** So many recent runs are in view at first: their pictures go before those of the scenarios. */
-const IN_VIEW = 5;
-/** So many recent runs have a picture. */
-export const PICTURED_MAX = 30;
 /** To get to a later event takes too long for a picture. */
 const EVENTS_MAX = 100_000;
 
-/** So many pictures are kept for the next visit, besides those that are in view. */
-const KEPT = 40;
+/** So many pictures are kept for the next visit. */
+const KEPT = 60;
 
 /** A moment of a run; of a network with few nodes also the packets of its story. */
 export type Poster = Opening & { readonly packets?: readonly PacketInFlight[]; readonly result?: Measures | null };
-export type Posters = ReadonlyMap<string, Poster | null>;
 
 /** A network of at most so many nodes is pictured by the packets of so many events. */
 const FEW_NODES = 3;
@@ -118,18 +113,14 @@ function posterOfScenario({ id, opening, horizon }: Scenario): Shot {
   };
 }
 
-/** What the picture of a recent run is called: it becomes another one when something more was done. */
-export function posterName({ id, at }: Pick<RecentRun, 'id' | 'at'>): string {
-  return `${id} ${at}`;
-}
-
 function posterOfRun(run: RecentRun): Shot {
   const { recording } = run;
   const { branch, branches, playhead, scenario } = recording;
   const isLate = branches.some(({ edit }) => edit.kind === 'add' && edit.at.time > HORIZONS_MAX * scenario.horizon);
   const isSlow = run.scenarioKeys !== undefined || playhead > EVENTS_MAX || branches.length > BRANCHES_MAX || isLate;
   return {
-    name: posterName(run),
+    // The picture becomes another one when something more was done.
+    name: `${run.id} ${run.at}`,
     take: async (simulator) =>
       isSlow
         ? null
@@ -137,38 +128,35 @@ function posterOfRun(run: RecentRun): Shot {
   };
 }
 
-/** Forgets the oldest pictures that nobody wants just now. */
-function forgetOldest(wanted: ReadonlySet<string>): void {
-  const others = [...taken.keys()].filter((name) => !wanted.has(name));
-  for (const name of others.slice(0, Math.max(0, others.length - KEPT))) taken.delete(name);
+/** The picture that was taken before, or else a new one. */
+async function posterOf({ name, take }: Shot, simulator: Simulator): Promise<Poster | null> {
+  const known = taken.get(name);
+  const poster = known === undefined ? await take(simulator) : known;
+  taken.delete(name);
+  taken.set(name, poster);
+  if (taken.size > KEPT) taken.delete(taken.keys().next().value!);
+  return poster;
 }
 
-/**
- * The pictures taken so far, by scenario and by run; they come one after the other, and are kept for the next visit.
- */
-export function usePosters(simulator: Simulator, scenarios: readonly Scenario[], runs: readonly RecentRun[]): Posters {
-  const [posters, setPosters] = useState<Posters>(() => new Map(taken));
+/** Pictures are taken one after the other, so the worker stays free for whatever is opened meanwhile. */
+let lastTurn: Promise<unknown> = Promise.resolve();
+
+/** The picture of a scenario or of a recent run. It is taken only while its card is in view. */
+export function usePoster(simulator: Simulator, subject: Scenario | RecentRun, isInView: boolean): Poster | undefined {
+  const shot = useMemo(() => ('recording' in subject ? posterOfRun(subject) : posterOfScenario(subject)), [subject]);
+  const [shown, setShown] = useState<{ readonly name: string; readonly poster: Poster | null }>();
+  const isShown = shown?.name === shot.name;
   useEffect(() => {
+    if (!isInView || isShown) return undefined;
     let left = false;
-    const all = [
-      ...runs.slice(0, IN_VIEW).map(posterOfRun),
-      ...scenarios.map(posterOfScenario),
-      ...runs.slice(IN_VIEW, PICTURED_MAX).map(posterOfRun),
-    ];
-    forgetOldest(new Set(all.map(({ name }) => name)));
-    const takeAll = async (): Promise<void> => {
-      for (const { name, take } of all) {
-        if (left) return;
-        if (taken.has(name)) continue;
-        taken.set(name, await take(simulator));
-        if (!left) setPosters(new Map(taken));
-      }
+    const take = async (): Promise<void> => {
+      if (!left) setShown({ name: shot.name, poster: await posterOf(shot, simulator) });
     };
     // A worker that dies takes no more pictures; the networks stay as they are drawn.
-    takeAll().catch(() => undefined);
+    lastTurn = lastTurn.then(take).catch(() => undefined);
     return () => {
       left = true;
     };
-  }, [simulator, scenarios, runs]);
-  return posters;
+  }, [simulator, shot, isInView, isShown]);
+  return (isShown ? shown.poster : taken.get(shot.name)) ?? undefined;
 }
