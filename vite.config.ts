@@ -51,6 +51,27 @@ function globsAnew(): Plugin {
   };
 }
 
+/**
+ * Vitest makes a getter of each export, on an object that V8 keeps as a dictionary, so no call into another module is
+ * inlined. The linter allows no export to change. So a module ends by making its exports values, and their object a
+ * prototype, which V8 gives a fixed shape when it is enumerated.
+ */
+function plainExports(): Plugin {
+  const ending = `;((exports) => {
+    for (const [name, value] of Object.entries(exports)) Object.defineProperty(exports, name, { value, writable: true });
+    for (const name in Object.create(exports));
+  })(__vite_ssr_exports__);`;
+  return {
+    name: 'netsplit:plain-exports',
+    apply: (_config, { mode }) => mode === 'test',
+    enforce: 'post',
+    transform: {
+      filter: { id: /[\\/]workers[\\/].*\.ts$/ },
+      handler: (code) => ({ code: `${code}\n${ending}`, map: null }),
+    },
+  };
+}
+
 /** The readers of scenarios call the short form synchronously. The worker gives them a stand-in that loads it later. */
 function shortFormOnDemand(): Plugin {
   return {
@@ -130,6 +151,7 @@ export default defineConfig({
   base: './',
   plugins: [
     globsAnew(),
+    plainExports(),
     react(),
     prefetch.emit,
     strictPolicy(),

@@ -4,7 +4,7 @@ import type { Locator, Page } from 'playwright/test';
 import { renamed } from '../workers/dev/testing/renaming.ts';
 import { builtinScenarios, registry } from '../workers/protocols/registry.ts';
 import { button, caption, drawer, network, pause, settle } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, testInOpenPage as test } from './support/test.ts';
 
 const names = [
   'constructor',

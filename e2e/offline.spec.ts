@@ -6,13 +6,15 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright/test';
 import { pageServer, portOf } from '../workers/cli/commands/serve.ts';
-import { button, caption, cutByScissors, link, openScenario, openStoppedAt, settle } from './support/person.ts';
+import { button, caption, cutByScissors, link, openScenario, openStoppedAt, pause, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
 /** Until the browser has all files of the page: nothing on the page says so. */
 async function untilKept(page: Page): Promise<void> {
+  // A run that plays meanwhile would take a core.
+  await pause(page);
   await page.evaluate(() => navigator.serviceWorker.ready);
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
 }

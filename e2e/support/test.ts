@@ -41,7 +41,7 @@ function restore({ name, value }: typeof usual): void {
 }
 
 /** A test with a page of its own. */
-export const test = base.extend<Fixtures & Options, OfWorker>({
+export const test = base.extend<Fixtures & Options>({
   expectedComplaint: [null, { option: true }],
   complaints: [
     async ({ page, expectedComplaint }, use) => {
@@ -60,6 +60,15 @@ export const test = base.extend<Fixtures & Options, OfWorker>({
     },
     { auto: true },
   ],
+});
+
+/**
+ * A test that goes on in the page of the one before, where `openScenario` begins afresh: loading the page takes longer
+ * than most of what is done in it. Which test that was depends on the machine's speed, so the preferences are put back
+ * first. After a test that failed there is a new page.
+ */
+export const testInOpenPage = test.extend<object, OfWorker>({
+  // A fixture of these tests alone gives them workers of their own, so the page never plays beside another test's.
   openPage: [
     async ({ browser }, use, { project }) => {
       const { baseURL = '', viewport = null, serviceWorkers = 'block' } = project.use;
@@ -74,14 +83,6 @@ export const test = base.extend<Fixtures & Options, OfWorker>({
     },
     { scope: 'worker' },
   ],
-});
-
-/**
- * A test that goes on in the page of the one before, where `openScenario` begins afresh: loading the page takes longer
- * than most of what is done in it. Which test that was depends on the machine's speed, so the preferences are put back
- * first. After a test that failed there is a new page.
- */
-export const testInOpenPage = test.extend({
   page: async ({ openPage }, use, { project }) => {
     const { viewport } = project.use;
     await openPage.emulateMedia({ colorScheme: null, reducedMotion: null });

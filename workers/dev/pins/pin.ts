@@ -2,7 +2,7 @@
  * A pin holds a built-in scenario's definition and the outcome of its run, so that no change to either goes unnoticed.
  */
 import { createHash } from 'node:crypto';
-import { Digest } from '../../core/tape/digest.ts';
+import { nativeDigest } from '../../cli/commands/execution.ts';
 import { behavioursOf } from '../../core/kernel/folds.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses } from '../../core/model/intervention.ts';
@@ -27,12 +27,14 @@ export type Pin = Outcome & {
   readonly definition: Scenario;
 };
 
+/** @throws Error where the run stops itself */
 export function outcomeOf(scenario: Scenario, registry: Registry): Outcome {
   const interventions = scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
   const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions });
-  const digest = new Digest();
+  const digest = nativeDigest();
   for (let event = kernel.step(scenario.horizon); event; event = kernel.step(scenario.horizon)) digest.add(event);
-  const { world, folds } = kernel;
+  const { world, folds, halt } = kernel;
+  if (halt) throw new Error(`${scenario.id} stops itself: ${halt.key} ${JSON.stringify(halt.args)}`);
   return {
     behaviours: behavioursOf(scenario, registry),
     events: world.event,
