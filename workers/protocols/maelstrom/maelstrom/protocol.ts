@@ -45,7 +45,7 @@ function isMessage(value: Json): value is Message {
 export function protocolOf(programs: Programs): MaelstromProtocol {
   return {
     name: MAELSTROM,
-    behaviour: 1,
+    behaviour: 2,
     header: TCP_HEADERS,
     settling: () => 0,
     size: jsonSize,
