@@ -1,7 +1,7 @@
 import { useRef, useState, type ReactNode } from 'react';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Simulator } from '../../../workers/service/contract.ts';
-import { useInView } from '../../base/ui/useInView.ts';
+import { useInView } from '../../base/util/useInView.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import { usePoster } from './posters.ts';
 import { Thumbnail } from './Thumbnail.tsx';

@@ -139,7 +139,7 @@ async function posterOf({ name, take }: Shot, simulator: Simulator): Promise<Pos
 }
 
 /** Pictures are taken one after the other, so the worker stays free for whatever is opened meanwhile. */
-let lastTurn: Promise<unknown> = Promise.resolve();
+const lastTurns = new WeakMap<Simulator, Promise<void>>();
 
 /** The picture of a scenario or of a recent run. It is taken only while its card is in view. */
 export function usePoster(simulator: Simulator, subject: Scenario | RecentRun, isInView: boolean): Poster | undefined {
@@ -153,7 +153,8 @@ export function usePoster(simulator: Simulator, subject: Scenario | RecentRun, i
       if (!left) setShown({ name: shot.name, poster: await posterOf(shot, simulator) });
     };
     // A worker that dies takes no more pictures; the networks stay as they are drawn.
-    lastTurn = lastTurn.then(take).catch(() => undefined);
+    const turn = (lastTurns.get(simulator) ?? Promise.resolve()).then(take).catch(() => undefined);
+    lastTurns.set(simulator, turn);
     return () => {
       left = true;
     };

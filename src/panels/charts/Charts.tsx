@@ -24,7 +24,7 @@ import { ReadersChart } from './drawings/ReadersChart.tsx';
 import { SharesChart } from './drawings/SharesChart.tsx';
 import { countText, summaryOf, tableOf } from './text-alternatives.ts';
 import { useHeight } from './useHeight.ts';
-import { useInView } from '../../base/ui/useInView.ts';
+import { useInView } from '../../base/util/useInView.ts';
 import { useHighlightedNode } from './useHighlightedNode.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useRunName } from '../settings/RunLabel.tsx';

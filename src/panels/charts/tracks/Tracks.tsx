@@ -18,7 +18,7 @@ import type { Session } from '../../../run/state/types.ts';
 import { drawerWindow } from '../../timeline/drawer-window.ts';
 import { useWidth } from '../../../base/ui/useWidth.ts';
 import { useHeight } from '../useHeight.ts';
-import { useInView } from '../../../base/ui/useInView.ts';
+import { useInView } from '../../../base/util/useInView.ts';
 import { Compared } from './Compared.tsx';
 import { Delays } from './Delays.tsx';
 import { FigureTable } from './FigureTable.tsx';

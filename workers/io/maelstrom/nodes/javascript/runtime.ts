@@ -24,7 +24,7 @@ const own = { assert, builtins, bytes, crypto, failure, globals, inspect, loader
 /** The functions of `Host` in guest/host.ts, in the order in which the runtime takes them. */
 export const HOST_FUNCTIONS = ['stdout', 'stderr', 'fail', 'hash'] as const;
 
-/** Sucrase calls an imported function through `call`, which costs three times as much. None here reads its `this`. */
+/** Sucrase calls an imported function through `call`, which in QuickJS is a second call. None here reads its `this`. */
 const withPlainCalls = (body: string): string => body.replaceAll('.call(void 0, ', '(');
 
 /** A function from the host's functions to a function that gives the exports of guest/main.ts by name. */

@@ -1,8 +1,8 @@
 /** The files of this folder run inside the sandbox. This one only declares what ../runtime.ts puts in its place. */
 
 type Host = {
-  stdout(text: string): void;
-  stderr(text: string): void;
+  readonly stdout: (text: string) => void;
+  readonly stderr: (text: string) => void;
   /** @param report the kind of failure, its message and a stack, with a NUL between them */
   fail(report: string): void;
   /** @param request an algorithm, a space, and bytes in hexadecimal */
@@ -12,7 +12,7 @@ export declare const host: Host;
 
 export type Listener = (...args: never[]) => unknown;
 export interface Emitter {
-  /** By event, its one listener or a list. Asking this takes a fraction of the time of `listenerCount` and `emit`. */
+  /** By event, its one listener or a list. Reading it saves the calls of `listenerCount` and `emit`. */
   readonly _events: { readonly [event: string]: Listener | readonly Listener[] | undefined };
   on(event: string, listener: Listener): this;
   once(event: string, listener: Listener): this;

@@ -136,7 +136,7 @@ export function deliver(): boolean {
     return stdin.emit('readable');
   }
   const line = unread.shift()!;
-  // In QuickJS, `for…of` costs more than the rest of this function.
+  // In QuickJS, `for…of` makes an iterator and calls it.
   const readers = interfaces;
   for (let at = 0; at < readers.length; at++) readers[at]!.take(line);
   if (wantsData) stdin.emit('data', chunkOf(`${line}\n`));
