@@ -140,6 +140,14 @@ export class ChunkCache {
     return true;
   }
 
+  /**
+   * Makes sure that the chunk of the event after a playhead comes. The playhead's own chunk goes first: asked for in
+   * every frame, the two would call each other off for ever.
+   */
+  wantNext(branch: BranchId, event: number): void {
+    this.want(branch, this.fresh(branch, this.number(event)) ? event + 1 : event, 1);
+  }
+
   /** The first event that is known not to exist in this branch, or null while none is known. */
   end(branch: BranchId): number | null {
     return this.ends.get(branch) ?? null;

@@ -49,6 +49,7 @@ const emptyIndex: TapeIndex = {
 type Bench = {
   readonly clock: FakeClock;
   readonly fake: FakeChunkCache;
+  readonly chunks: ChunkCache;
   readonly player: TapePlayer;
   readonly state: () => SessionState;
   readonly set: (state: Partial<SessionState>) => void;
@@ -86,7 +87,7 @@ function bench(tape: Tape, reducedMotion = false): Bench {
   const player: TapePlayer = new TapePlayer({ clock, store, chunks, locate, reducedMotion: () => reducedMotion });
   const drawn: Frame[] = [];
   player.onFrame((frame) => drawn.push(frame));
-  return { clock, fake, player, state: () => store.getState(), set: (state) => store.setState(state), drawn };
+  return { clock, fake, chunks, player, state: () => store.getState(), set: (state) => store.setState(state), drawn };
 }
 
 async function opened(tape: Tape, event: number, reducedMotion = false): Promise<Bench> {
@@ -281,6 +282,21 @@ describe('playing', () => {
     // The chunks from 0 and from 100 are there; the one from 200 has been asked for, and is not answered.
     expect(player.playhead.event).toBe(199);
     expect(state()).toMatchObject({ playing: true, idle: false });
+    await fake.answerAll();
+    clock.run(32);
+    expect(player.playhead.event).toBeGreaterThan(199);
+  });
+
+  test('calls no request off while it waits, also after a node was selected: an answer may take many frames', async () => {
+    const { clock, fake, chunks, player, set } = await opened(tape, 95);
+    set({ speed: 10 });
+    player.play();
+    clock.run(1_000);
+    chunks.setWatch('n1');
+    clock.run(32);
+    const asked = fake.requests.length;
+    clock.run(1_000);
+    expect(fake.requests.slice(asked)).toEqual([]);
     await fake.answerAll();
     clock.run(32);
     expect(player.playhead.event).toBeGreaterThan(199);

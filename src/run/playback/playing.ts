@@ -48,8 +48,8 @@ function waits(runs: readonly Screen[], place: MergedPosition): boolean {
   );
   const run = next && runs[next.tape];
   if (!run || run.branch === null) return false;
-  const event = (place[next.tape] ?? -1) + 1;
-  if (run.chunks.isBeyondEnd(run.branch, event)) return false;
-  run.chunks.want(run.branch, event, 1);
+  const event = place[next.tape] ?? -1;
+  if (run.chunks.isBeyondEnd(run.branch, event + 1)) return false;
+  run.chunks.wantNext(run.branch, event);
   return true;
 }
