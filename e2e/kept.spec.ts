@@ -1,5 +1,5 @@
 // Whoever loads the page again goes on where he was.
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright/test';
 import { udpCapture } from '../workers/io/captures/testing/files.ts';
@@ -94,8 +94,11 @@ test('where the browser refuses to keep anything, that is said once, and a file 
 
 type Chosen = { readonly name: string; readonly mimeType: string; readonly buffer: Buffer };
 
-function capture(name: string, packets: number): Chosen {
-  return { name, mimeType: 'application/octet-stream', buffer: Buffer.from(udpCapture(packets, 1_400)) };
+/** On the disk: Playwright takes seconds to hand megabytes to a page as text. @returns its path */
+function capture(name: string, packets: number, payload = 1_400): string {
+  const file = test.info().outputPath(name);
+  writeFileSync(file, udpCapture(packets, payload));
+  return file;
 }
 
 /** Opens a file from the gallery. */
@@ -143,7 +146,7 @@ test('a capture that is too large for JSON survives a reload, and opens from wha
   browser,
   baseURL,
 }) => {
-  await openFile(page, { ...capture('many.pcap', 0), buffer: Buffer.from(udpCapture(100_001, 0)) });
+  await openFile(page, capture('many.pcap', 100_001, 0));
   await expect(title(page)).toHaveText('many.pcap');
   await page.reload();
   await expect(title(page)).toHaveText('many.pcap');
