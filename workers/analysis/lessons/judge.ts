@@ -13,7 +13,7 @@ import { InputError } from '../../io/text/input-error.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { FactWatch, isTotal } from './facts.ts';
 import { deadlineAfter, kernelOf, placeOf, runTo, runUntil, type LessonRun } from './moments.ts';
-import { checkSettings } from './settings.ts';
+import { checkSettings, checkUnchangedSettings } from './settings.ts';
 
 /** Does long work: in slices in the worker, at once on the command line. */
 export type Perform = <Result>(work: Steps<Result>) => Promise<Result>;
@@ -55,6 +55,7 @@ async function runOf(attempt: Attempt, { allow = [] }: Task, judging: Judging): 
   const { set, code } = attempt;
   checkSettings(set ?? {}, allow, judging);
   const scenario = set ? applySettings(judging.scenario, { set }, judging.registry) : judging.scenario;
+  checkUnchangedSettings(set ?? {}, allow, { scenario, registry: judging.registry });
   const registry = code === undefined ? judging.registry : await registryWithCode(code, allow, judging);
   if (set) checkMemory(scenario, registry, scenario.horizon);
   return { scenario, registry };

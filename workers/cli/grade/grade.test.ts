@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
-import type { Attempt, Lesson, LessonStep, Response } from '../../core/model/presentation/lesson.ts';
+import type { Attempt, Lesson, LessonStep, Permission, Response } from '../../core/model/presentation/lesson.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { catalog } from '../../protocols/registry.ts';
@@ -126,6 +126,49 @@ describe('a task', { timeout: 60_000 }, () => {
       'links.latency may be at most 20ms.',
       'passed',
     ]);
+  });
+
+  describe('a limit on a setting without a single value', () => {
+    const system = {
+      parts: {
+        users: { is: 'clients', rate: '10/s', calls: 'api' },
+        api: { is: 'service', calls: 'db' },
+        db: 'database',
+      },
+      regions: { us: ['users', 'api'], eu: ['db'] },
+      links: { within: { latency: '2ms' }, between: { latency: '40ms' } },
+      until: '100ms',
+    };
+    const limit = (name: string, max: number): Permission => ({ kind: 'setting', name, max });
+    async function tried(allow: readonly Permission[], ...sets: JsonObject[]): Promise<(string | undefined)[]> {
+      const task = { goal: [{ kind: 'node', node: 'users', up: true }], allow } as const;
+      const lesson = await published(system, lessonOf({ says: '', task }));
+      return verdicts(lesson, ...sets.map((set) => ({ interventions: [], set })));
+    }
+
+    test('holds for each link, also after another setting has changed some', async () => {
+      const allow = [
+        limit('links.latency', 20 * MILLISECOND),
+        { kind: 'setting', name: 'links.between.latency' },
+      ] as const;
+      const between = [20, 21].map((ms) => ({ 'links.between.latency': ms * MILLISECOND }));
+      const tooSlow = 'links.latency may be at most 20ms.';
+      expect(await tried(allow, {}, ...between)).toEqual([tooSlow, 'passed', tooSlow]);
+    });
+
+    test.each(['load', 'links.between.loss'])('asks for a value of %s', async (name) => {
+      expect(await tried([limit(name, 0.5)], {}, { [name]: 0.5 }, { [name]: 0.6 })).toEqual([
+        `${name} needs a value of at most 0.5.`,
+        'passed',
+        `${name} may be at most 0.5.`,
+      ]);
+    });
+
+    test('is not met by an unlimited bandwidth', async () => {
+      expect(await tried([limit('links.bandwidth', 1000)], { 'links.bandwidth': 0 })).toEqual([
+        'links.bandwidth may be at most 1000, and 0 means unlimited.',
+      ]);
+    });
   });
 
   test('an attempt that has failed on the page is run again; without any, the task is skipped', async () => {

@@ -595,6 +595,8 @@ const plain = {
   'lesson.action': 'This task does not allow the action “{action}”.',
   'lesson.too-many': 'The action “{action}” is used {used} times; the limit is {maximum}.',
   'lesson.setting': 'This task does not allow changing {name}.',
+  'lesson.setting-needed': '{name} needs a value of at most {maximum}.',
+  'lesson.setting-unlimited': '{name} may be at most {maximum}, and 0 means unlimited.',
   'lesson.setting-max': '{name} may be at most {maximum}.',
   'lesson.code': 'This task does not allow changing the code.',
   'lesson.code-name': 'The algorithm must keep its name, {name}.',

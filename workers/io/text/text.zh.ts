@@ -512,6 +512,8 @@ const plain: Plain = {
   'lesson.action': '这个任务不允许“{action}”。',
   'lesson.too-many': '“{action}”用了 {used} 次，最多只能用 {maximum} 次。',
   'lesson.setting': '这个任务不允许修改 {name}。',
+  'lesson.setting-needed': '请填写 {name}，最大为 {maximum}。',
+  'lesson.setting-unlimited': '{name} 最大为 {maximum}，而 0 表示不限。',
   'lesson.setting-max': '{name} 最大为 {maximum}。',
   'lesson.code': '这个任务不允许修改代码。',
   'lesson.code-name': '算法的名称必须仍是 {name}。',
