@@ -39,6 +39,7 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
   const columns = useMedia(PHONE) ? fewColumns : chosen;
   const { list, problem } = useTraffic(session, typed, first, columns);
   const [busy, setBusy] = useState(false);
+  const isEmpty = list?.all === 0;
   const save = (saving: (signal: AbortSignal) => Promise<void>): void => {
     setBusy(true);
     void session.waitFor('export', saving).finally(() => setBusy(false));
@@ -59,7 +60,7 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
         <button
           type="button"
           className="btn small only-desk"
-          disabled={busy}
+          disabled={busy || isEmpty}
           onClick={() => save(() => saveCapture(session, 'pcapng'))}
         >
           <Icon name="save" size={14} />
@@ -68,7 +69,7 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
         <button
           type="button"
           className="btn small only-desk"
-          disabled={busy || !list}
+          disabled={busy || !list || isEmpty}
           onClick={() => save((signal) => saveTable(session, typed, columns, signal))}
         >
           CSV
@@ -99,9 +100,21 @@ export function Traffic({ session }: { readonly session: Session }): ReactNode {
       </div>
       {list?.isCut ? <p className="listcut">{text('packets.cut', { count: formatCount(list.all) })}</p> : null}
       {list || problem ? null : <p className="empty">{text('packets.reading')}</p>}
-      {list?.events.length === 0 ? <p className="empty">{text('packets.none')}</p> : null}
+      {list ? <Missing list={list} /> : null}
       {list && list.events.length > 0 ? <Rows session={session} list={list} ask={setFirst} columns={columns} /> : null}
     </section>
+  );
+}
+
+/** Why the list is empty, or lacks messages that the stage shows. */
+function Missing({ list: { all, events, hasLeftOut } }: { readonly list: PacketList }): ReactNode {
+  const text = useText();
+  if (all === 0) return <p className="empty">{text(hasLeftOut ? 'packets.no-format' : 'packets.none-sent')}</p>;
+  return (
+    <>
+      {hasLeftOut ? <p className="listcut">{text('packets.no-format')}</p> : null}
+      {events.length === 0 ? <p className="empty">{text('packets.none')}</p> : null}
+    </>
   );
 }
 

@@ -30,6 +30,9 @@ export const texts = {
   'packets.damage': 'Damage byte {place}',
   'packets.damage.why': 'As with a faulty cable, the checksum is not updated, so the receiver drops the packet.',
   'packets.none': 'No packet matches.',
+  'packets.none-sent': 'No packet is sent in this run.',
+  'packets.no-format':
+    'An algorithm’s messages have no wire format, so they are not listed here or exported for Wireshark. “Events” lists them.',
   'packets.reading': 'Reading the packets…',
   'packets.number': 'No.',
   'packets.time': 'Time (s)',

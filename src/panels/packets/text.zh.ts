@@ -31,6 +31,8 @@ export const texts: { readonly [Key in keyof typeof english]: string } = {
   'packets.damage': '破坏字节 {place}',
   'packets.damage.why': '如同线路故障：校验和不会重算，所以接收方会丢弃这个包。',
   'packets.none': '没有匹配的数据包。',
+  'packets.none-sent': '这次运行没有发出任何数据包。',
+  'packets.no-format': '算法的消息没有报文格式，所以这里不列出，也无法导出给 Wireshark。请到“事件”里查看。',
   'packets.reading': '正在读取数据包…',
   'packets.number': '序号',
   'packets.time': '时间（秒）',

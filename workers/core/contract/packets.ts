@@ -48,6 +48,8 @@ export type PacketList = {
   readonly all: number;
   /** The run goes on behind the last packet that is listed and filtered. */
   readonly isCut?: true;
+  /** The run has messages without a wire format, which are neither listed nor captured. */
+  readonly hasLeftOut?: true;
   /** The ids of all matching packets; null without a filter. */
   readonly packets: readonly PacketId[] | null;
   /** The export formats that apply to this run. */

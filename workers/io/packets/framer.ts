@@ -107,6 +107,8 @@ const ETHERNET_CHECKSUM = 4;
 
 export class Framer {
   readonly addresses: Addresses;
+  /** A message has crossed a link without a frame, because its protocol has no wire format. */
+  hasLeftOut = false;
   readonly #entries: ReadonlyMap<string, ProtocolEntry>;
   readonly #configs: Map<string, JsonObject>;
   readonly #ttl: number;
@@ -198,6 +200,7 @@ export class Framer {
 
   #first(event: TapeEvent, send: Send): readonly Frame[] {
     const bytes = this.#entries.get(event.process ?? '')?.bytes;
+    this.hasLeftOut ||= !bytes && send.flight !== null;
     if (!bytes) return [];
     if ('captured' in bytes) return this.#captured(event, send, bytes);
     if ('stream' in bytes) return this.#show(event, send, this.#segment(event, send, bytes), this.#ttl, this.#reads);

@@ -163,3 +163,12 @@ test.each([
   const list = await simulator.packets(run, 0, filter, 0);
   expect(list.ok ? list.value.rows.length : list.problem).toBe(count);
 });
+
+test('the list tells that an algorithm’s messages are left out, for lack of a wire format', async () => {
+  const listOf = async (id: string) => {
+    const { simulator, run } = await opened(id);
+    return simulator.packets(run, 0, '', 0);
+  };
+  expect(await listOf('algorithm-flooding')).toMatchObject({ value: { all: 0, hasLeftOut: true } });
+  expect(await listOf('raft-election')).not.toHaveProperty('value.hasLeftOut');
+});

@@ -160,6 +160,7 @@ export class TrafficReader {
       events: Int32Array.from(found, (at) => this.#frames[at]!.event),
       all: this.#frames.length,
       ...(this.#frames.length >= PACKETS_MAX && this.#kernel.world.event < end && { isCut: true }),
+      ...(this.#framer.hasLeftOut && { hasLeftOut: true }),
       packets: filter ? [...new Set(found.map((at) => this.#frames[at]!.packet))] : null,
       forms: [
         'pcapng',
