@@ -3,6 +3,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { writeDuration } from '../../../workers/core/model/time.ts';
 import type { Variable, Varied } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
+import { labelOf } from '../../panels/settings/labels.ts';
 import type { Asked } from './experiment.ts';
 import { settingName, valueName } from './names.ts';
 
@@ -91,12 +92,13 @@ function SettingFields({ use, scenario, variables, varied, change }: SettingProp
           onChange={({ target }) => choose(target.value)}
         >
           {use === 'compare' ? <option value="">{text('experiment.nothing')}</option> : null}
-          {variables.map(({ parameter: { name } }) => (
-            <option key={name} value={name}>
-              {settingName(scenario, name, text)}
-            </option>
-          ))}
+          <SettingOptions scenario={scenario} variables={variables} />
         </select>
+        {varied ? (
+          <span>
+            {text('experiment.name')} <code>{varied.name}</code>
+          </span>
+        ) : null}
       </div>
       {varied && choices && !list ? (
         <Choices scenario={scenario} choices={choices} varied={varied} change={change} />
@@ -113,6 +115,30 @@ function SettingFields({ use, scenario, variables, varied, change }: SettingProp
         </label>
       ) : null}
     </fieldset>
+  );
+}
+
+/** The settings of the whole run, then those of each component. */
+function SettingOptions({ scenario, variables }: Pick<Props, 'scenario' | 'variables'>): ReactNode {
+  const settings = variables.map(({ parameter }) => ({ name: parameter.name, ...labelOf(scenario, parameter) }));
+  const optionsOf = (component: string | null): ReactNode =>
+    settings
+      .filter((setting) => setting.component === component)
+      .map(({ name }) => (
+        <option key={name} value={name}>
+          {settingName(scenario, name)}
+        </option>
+      ));
+  const components = new Set(settings.flatMap(({ component }) => component ?? []));
+  return (
+    <>
+      {optionsOf(null)}
+      {[...components].map((component) => (
+        <optgroup key={component} label={component}>
+          {optionsOf(component)}
+        </optgroup>
+      ))}
+    </>
   );
 }
 

@@ -5,17 +5,22 @@ import type { SweepAxis } from '../../../workers/service/contract.ts';
 import { capital } from '../../base/i18n/format.ts';
 import { translateOr, type Translate } from '../../base/i18n/text.ts';
 import { describeParameter } from '../../panels/settings/groups.ts';
-import { choiceName, isNamed, nameOf } from '../../panels/settings/names.ts';
+import { fullLabelOf } from '../../panels/settings/labels.ts';
+import { choiceName } from '../../panels/settings/names.ts';
 
 function described(scenario: Scenario, name: string) {
   const parameter = scenario.parameters.find((candidate) => candidate.name === name);
   return parameter && describeParameter(scenario, parameter);
 }
 
-export function settingName(scenario: Scenario, name: string, text: Translate): string {
-  const own = described(scenario, name);
-  if (!own) return translateOr(`experiment.setting.${name}`, name);
-  return isNamed(own) ? capital(nameOf(own, text)) : name;
+/** The title of an axis. */
+export function settingName(scenario: Scenario, name: string): string {
+  const own = scenario.parameters.find((candidate) => candidate.name === name);
+  if (own) return fullLabelOf(scenario, own);
+  return translateOr(
+    `experiment.setting.${name}`,
+    fullLabelOf(scenario, { name, type: 'text', default: null, sets: [] }),
+  );
 }
 
 export function valueName(scenario: Scenario, name: string, label: string, text: Translate): string {
@@ -32,7 +37,7 @@ export function worded(scenario: Scenario, axes: readonly SweepAxis[], text: Tra
       const words = valueName(scenario, name, label, text);
       // Beside a curve, "3" or "on" alone says nothing.
       const isBare = index > 0 && typeof value !== 'string';
-      return { value, label: isBare ? `${settingName(scenario, name, text)} ${words}` : words };
+      return { value, label: isBare ? `${settingName(scenario, name)} ${words}` : words };
     }),
   }));
 }

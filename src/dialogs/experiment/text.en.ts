@@ -44,7 +44,7 @@ export const texts = {
   'experiment.caution.halted': 'A run stopped early at {some} of {all} points, and is not counted.',
   'experiment.caution.deterministic':
     'All seeds gave the same figures: nothing random affects them. Look under Settings for random arrivals or work.',
-  'experiment.setting.load': 'Load',
+  'experiment.name': 'Name for netsplit sweep:',
   'experiment.setting.links.latency': 'Latency of all links',
   'experiment.setting.links.jitter': 'Jitter of all links',
   'experiment.setting.links.loss': 'Loss on all links',

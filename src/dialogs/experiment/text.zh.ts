@@ -42,7 +42,7 @@ export const texts = {
   'experiment.caution.halted': '{all} 个点中有 {some} 个出现运行提前中止，这些运行未计入。',
   'experiment.caution.deterministic':
     '各种子的结果完全相同，说明没有随机因素。可以在“设置”里改用随机的到达或处理时间。',
-  'experiment.setting.load': '负载',
+  'experiment.name': '在 netsplit sweep 中写作',
   'experiment.setting.links.latency': '所有链路的延迟',
   'experiment.setting.links.jitter': '所有链路的抖动',
   'experiment.setting.links.loss': '所有链路的丢包率',
