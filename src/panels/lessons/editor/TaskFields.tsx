@@ -14,8 +14,10 @@ import type { Session } from '../../../run/state/types.ts';
 import { hasCode } from '../../../stage/useIsSheet.ts';
 import { actionName, problemText } from '../Words.tsx';
 import { Conditions } from './Conditions.tsx';
+import { allowing } from './draft.ts';
 import { Adder, DurationField, NumberField } from './fields.tsx';
 import { SettingPermission } from './SettingPermission.tsx';
+import { SolutionFields } from './SolutionFields.tsx';
 import type { Vocabulary } from './vocabulary.ts';
 
 const actions = [
@@ -42,6 +44,7 @@ type Props = {
 export function TaskFields(props: Props): ReactNode {
   const { session, task, planned, vocabulary, change } = props;
   const text = useText();
+  const { scenario } = useStore(session.store, (state) => state.info);
   const { deadline, ...open } = task;
   return (
     <>
@@ -50,6 +53,7 @@ export function TaskFields(props: Props): ReactNode {
         <Conditions facts={task.goal} vocabulary={vocabulary} change={(goal) => change({ ...task, goal })} />
       </fieldset>
       <Permissions {...props} />
+      <SolutionFields scenario={scenario} settings={vocabulary.settings} task={task} change={change} />
       <DurationField
         label={text('lesson.editor.deadline')}
         value={deadline}
@@ -63,8 +67,8 @@ export function TaskFields(props: Props): ReactNode {
 function Permissions({ session, task, vocabulary, change }: Props): ReactNode {
   const text = useText();
   const isCode = useStore(session.store, hasCode);
-  const { allow = [], ...unlimited } = task;
-  const setAllow = (now: readonly Permission[]): void => change(now.length > 0 ? { ...task, allow: now } : unlimited);
+  const { allow = [] } = task;
+  const setAllow = (now: readonly Permission[]): void => change(allowing(task, now));
   const settingsBeside = (others: readonly Permission[]) =>
     vocabulary.settings.filter(
       ({ parameter }) => !others.some((each) => 'name' in each && each.name === parameter.name),
@@ -139,6 +143,10 @@ type Verdicts = { readonly task: Task; readonly unaided: Verdict; readonly solve
 
 function trialText({ task, unaided, solved }: Verdicts, hasSolution: boolean, text: Translate): string {
   if (unaided.done) return text('lesson.editor.trial.trivial');
+  if (task.solution) {
+    if (solved.done) return text('lesson.editor.trial.settings-solved');
+    return `${text('lesson.editor.trial.settings-failed')} ${problemText(solved.why)}`;
+  }
   if (solved.done) return text('lesson.editor.trial.solved');
   if (hasSolution) return `${text('lesson.editor.trial.failed')} ${problemText(solved.why)}`;
   const needsPreview = task.allow?.some(({ kind }) => kind !== 'action');

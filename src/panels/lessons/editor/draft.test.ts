@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { indexFor, movedTo, newStep, rewritten } from './draft.ts';
+import { allowing, indexFor, movedTo, newStep, rewritten, solvedWith } from './draft.ts';
 
 const at = (time: number) => ({ time, done: 0, order: 0 });
 
@@ -16,4 +16,14 @@ test('a question that is moved past its answer takes the answer along', () => {
 
 test('editing a text in one language keeps the other', () => {
   expect(rewritten({ en: 'one', zh: '一' }, 'zh', '二')).toEqual({ en: 'one', zh: '二' });
+});
+
+test('the solution of a task holds only settings that are allowed and filled in', () => {
+  const [count, work] = ['api.count', 'api.work'].map((name) => ({ kind: 'setting', name }) as const);
+  const task = solvedWith(solvedWith({ goal: [], allow: [count!, work!] }, 'api.count', 5), 'api.work', 0);
+  expect(task.solution).toEqual({ 'api.count': 5, 'api.work': 0 });
+  const narrower = allowing(task, [count!]);
+  expect(narrower.solution).toEqual({ 'api.count': 5 });
+  expect(solvedWith(narrower, 'api.count', undefined)).toStrictEqual({ goal: [], allow: [count] });
+  expect(allowing(task, [])).toStrictEqual({ goal: [] });
 });

@@ -170,13 +170,16 @@ export function DurationField({ label, value, change }: Omit<NumberProps, 'isWho
   );
 }
 
-type OptionalProps = Pick<NumberProps, 'label' | 'change'> & {
+type OptionalProps<Value> = {
+  readonly label: string;
   readonly shown: string;
-  readonly read: (typed: string) => ParseResult<number>;
+  readonly read: (typed: string) => ParseResult<Value>;
+  readonly change: (value: Value | undefined) => void;
 };
 
-function OptionalField({ label, shown, read, change }: OptionalProps): ReactNode {
-  const readOptional = (typed: string): ParseResult<number | undefined> =>
+/** An empty field is no value. */
+export function OptionalField<Value>({ label, shown, read, change }: OptionalProps<Value>): ReactNode {
+  const readOptional = (typed: string): ParseResult<Value | undefined> =>
     typed.trim() === '' ? { value: undefined } : read(typed.trim());
   return (
     <span className="editnumber">
