@@ -156,7 +156,7 @@ export class LessonController {
       const own = attemptIn(this.#session, loaded.home, planned)?.interventions ?? [];
       await this.#showAttempt(loaded, planned, { interventions: own, set });
       this.store.setState({ solution: null });
-      await this.#judge(loaded);
+      await this.#judge(loaded, true);
     });
   }
 
@@ -288,7 +288,8 @@ export class LessonController {
     return branch;
   }
 
-  async #judge({ lesson, plan, home }: LoadedLesson): Promise<void> {
+  /** @param isAskedFor whether the learner wants a verdict even on a run that is unchanged */
+  async #judge({ lesson, plan, home }: LoadedLesson, isAskedFor = false): Promise<void> {
     const { simulator, store } = this.#session;
     const { step } = this.#progress;
     const task = lesson.steps[step]?.task;
@@ -298,7 +299,7 @@ export class LessonController {
     const attempt = attemptIn(this.#session, home, planned);
     if (!attempt) return this.store.setState({ verdict: { done: null, why: { key: 'lesson.changed', args: {} } } });
     const isEmpty = attempt.interventions.length === 0 && !attempt.set && attempt.code === undefined;
-    if (isEmpty) return this.store.setState({ verdict: null });
+    if (isEmpty && !isAskedFor) return this.store.setState({ verdict: null });
     const verdict = await this.#verdictOn(step, attempt, () =>
       simulator.judgeTask(info.run, home, task, planned, attempt),
     );

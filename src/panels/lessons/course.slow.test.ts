@@ -171,6 +171,13 @@ describe('a task', () => {
     expect(lessonController(session).store.getState().verdict).toEqual({ done: null, why });
   });
 
+  test('is judged when it is tried without a change', async () => {
+    const session = await atTask();
+    await lessonController(session).applySettings({});
+    await settled(session);
+    expect(lessonController(session).store.getState().verdict).toMatchObject({ why: { key: 'lesson.not-reached' } });
+  });
+
   test('comes back as the learner has left it, until it is started again', async () => {
     const session = await atTask();
     const controller = lessonController(session);

@@ -5,15 +5,9 @@ import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import { RECORDING_VERSION } from '../../core/model/recording.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { fileWriter } from '../../io/packets/capture.ts';
+import type { FileWriter } from '../../io/packets/file-writer.ts';
 import { OutputFile } from '../system/output.ts';
 import type { Setup } from '../../core/kernel/world.ts';
-
-/** What a file holds: before the first event, for each event, and after the last. */
-type Format = {
-  begin(): Iterable<Uint8Array>;
-  take(event: TapeEvent): Iterable<Uint8Array>;
-  end(): Iterable<Uint8Array>;
-};
 
 export type FileOptions = { readonly [form in 'tape' | CaptureForm]?: string } & { readonly states?: true };
 
@@ -27,7 +21,11 @@ export function outputsOf(options: FileOptions): { readonly [option: string]: st
 const lineOf = (value: unknown): Uint8Array => Buffer.from(`${JSON.stringify(value)}\n`);
 
 /** Every event as a line of JSON. */
-function tapeFormat(scenario: Scenario, interventions: readonly AddressedIntervention[], hasStates: boolean): Format {
+function tapeFormat(
+  scenario: Scenario,
+  interventions: readonly AddressedIntervention[],
+  hasStates: boolean,
+): FileWriter {
   return {
     begin: () => [lineOf({ netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions })],
     take: (event) => [lineOf(hasStates ? event : { ...event, state: undefined })],
@@ -36,7 +34,7 @@ function tapeFormat(scenario: Scenario, interventions: readonly AddressedInterve
 }
 
 export class RunFiles {
-  readonly #files: { readonly output: OutputFile; readonly format: Format }[] = [];
+  readonly #files: { readonly output: OutputFile; readonly format: FileWriter }[] = [];
 
   open(options: FileOptions, { scenario, registry, interventions }: Setup): void {
     for (const form of FORMS) {
@@ -53,6 +51,10 @@ export class RunFiles {
 
   get isEmpty(): boolean {
     return this.#files.length === 0;
+  }
+
+  get hasLeftOut(): boolean {
+    return this.#files.some(({ format }) => format.hasLeftOut);
   }
 
   /** @param event with the state after it */
@@ -72,7 +74,7 @@ export class RunFiles {
     for (const { output } of this.#files) output.close();
   }
 
-  #write(blocksOf: (format: Format) => Iterable<Uint8Array>): void {
+  #write(blocksOf: (format: FileWriter) => Iterable<Uint8Array>): void {
     for (const { output, format } of this.#files) for (const block of blocksOf(format)) output.write(block);
   }
 }

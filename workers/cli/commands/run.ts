@@ -85,6 +85,8 @@ function summaryTable(summary: ReturnType<typeof summaryOf>): string {
   return table(['scenario', summary.scenario], rows);
 }
 
+const LEFT_OUT = "netsplit: an algorithm's messages have no wire format, so the capture lacks them; --tape has them";
+
 type Outcome = { readonly digest: string | null; readonly interrupted: boolean; readonly stopped: InputError | null };
 
 /** Runs a kernel and writes the files. An interrupted run writes none: a part must not replace an earlier whole. */
@@ -105,6 +107,7 @@ async function runIntoFiles(
       files.take(event);
     });
     if (ended) files.commit();
+    if (ended && files.hasLeftOut) terminal.fail(LEFT_OUT);
     return { digest: digest?.value() ?? null, interrupted: !ended, stopped: null };
   } catch (error) {
     // What came before the stop is still worth telling: the violation that explains it, most of all.

@@ -46,6 +46,10 @@ export class Capture implements FileWriter {
     this.#alteredUntil = lastAlterations(interventions);
   }
 
+  get hasLeftOut(): boolean {
+    return this.#framer.hasLeftOut;
+  }
+
   /** What stands before the first packet. */
   *begin(): Iterable<Uint8Array> {
     yield sectionBlock(`Netsplit, ${this.#title}`);

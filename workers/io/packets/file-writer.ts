@@ -2,6 +2,8 @@ import type { TapeEvent } from '../../core/model/event.ts';
 
 /** Writes what happens in a run in a form that other programs read, piece by piece. */
 export interface FileWriter {
+  /** Whether messages without a wire format are missing from the file. */
+  readonly hasLeftOut?: boolean;
   /** What stands before the first event. */
   begin(): Iterable<Uint8Array>;
   /** @param event with the state after it */
