@@ -11,3 +11,31 @@ test('storage: a page that was left while it kept its run does not block the nex
   await load(tab, `${site}#/my-algorithm-1`);
   await expect.poll(async () => tab.evaluate(() => document.body.innerText)).toContain('No errors');
 });
+
+/** Runs in the page: leaves it in the middle of creating a database, which is drawn out as on a slow disk. */
+function leaveWhileCreating(): void {
+  // oxlint-disable-next-line typescript/unbound-method -- called with its object below
+  const { createObjectStore } = IDBDatabase.prototype;
+  IDBDatabase.prototype.createObjectStore = function (name) {
+    const store = createObjectStore.call(this, name);
+    const stayBusy = (): void => store.count().addEventListener('success', stayBusy);
+    stayBusy();
+    location.assign('icon.svg');
+    return store;
+  };
+}
+
+test('storage: a page that was left while it created a database does not block the next', async ({ tab, site }) => {
+  await tab.goto(`${site}icon.svg`);
+  await tab.evaluate(async () => {
+    const request = indexedDB.deleteDatabase('netsplit');
+    await new Promise((resolve) => request.addEventListener('success', () => resolve(null)));
+  });
+  await load(tab, `${site}#/routing-ring`);
+  await tab.evaluate(leaveWhileCreating);
+  await clickButton(tab, 'Pause');
+  await expect(async () => expect(await tab.evaluate(() => location.pathname)).toBe('/icon.svg')).toPass();
+
+  await load(tab, `${site}#/my-algorithm-1`);
+  await expect.poll(async () => tab.evaluate(() => document.body.innerText)).toContain('No errors');
+});

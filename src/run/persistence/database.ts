@@ -2,22 +2,22 @@
  * IndexedDB for a page that may be frozen. WebKit puts a page into its back-forward cache with its transactions open,
  * and every other page of the origin then waits for them for ever. So they are aborted, and repeated if the page returns.
  */
-import { createStore, type UseStore } from 'idb-keyval';
+import { promisifyRequest, type UseStore } from 'idb-keyval';
 
 const running = new Set<IDBTransaction>();
 
-/** From the moment when the page enters the cache until it is shown again. */
-let frozen: Promise<void> | null = null;
+/** Creating a database is a transaction too, and only its request leads to it. */
+const opening = new Set<IDBOpenDBRequest>();
+
+/** Resolves when the page is shown again. A new one for each time that the page enters the cache. */
+let shown = Promise.resolve();
 
 function freeze({ persisted }: PageTransitionEvent): void {
   if (!persisted) return;
-  frozen = new Promise<unknown>((resolve) => addEventListener('pageshow', resolve, { once: true })).then(() => {
-    frozen = null;
-  });
-  for (const transaction of running) {
+  shown = new Promise((resolve) => addEventListener('pageshow', () => resolve(), { once: true }));
+  for (const transaction of [...running, ...[...opening].map((request) => request.transaction)]) {
     try {
-      transaction.abort();
-      running.delete(transaction);
+      transaction?.abort();
     } catch {
       // The transaction is being committed, which needs no page.
     }
@@ -27,22 +27,36 @@ function freeze({ persisted }: PageTransitionEvent): void {
 // Tests in Node have no page.
 globalThis.addEventListener?.('pagehide', freeze);
 
+/** @returns gives the connection, which is opened again after it has failed or the browser has closed it */
+function connectionTo(database: string, store: string): () => Promise<IDBDatabase> {
+  let connection: Promise<IDBDatabase> | null = null;
+  const forget = (): void => void (connection = null);
+  return async () => {
+    if (connection) return connection;
+    const request = indexedDB.open(database);
+    opening.add(request);
+    request.addEventListener('upgradeneeded', () => request.result.createObjectStore(store));
+    connection = promisifyRequest(request).finally(() => opening.delete(request));
+    connection.then((opened) => opened.addEventListener('close', forget), forget);
+    return connection;
+  };
+}
+
 export function storeIn(database: string, name: string): UseStore {
-  const use = createStore(database, name);
+  const connect = connectionTo(database, name);
   const transact: UseStore = async (mode, work) => {
-    await frozen;
-    return use(mode, async (store) => {
-      running.add(store.transaction);
-      try {
-        return await work(store);
-      } catch (error) {
-        const isAborted = !running.has(store.transaction);
-        if (isAborted) return await transact(mode, work);
-        throw error;
-      } finally {
-        running.delete(store.transaction);
-      }
-    });
+    const before = shown;
+    await before;
+    try {
+      const transaction = (await connect()).transaction(name, mode);
+      running.add(transaction);
+      for (const end of ['complete', 'abort']) transaction.addEventListener(end, () => running.delete(transaction));
+      return await work(transaction.objectStore(name));
+    } catch (error) {
+      const wasFrozen = shown !== before;
+      if (wasFrozen) return transact(mode, work);
+      throw error;
+    }
   };
   return transact;
 }
