@@ -4,14 +4,20 @@ import type { Browser } from './browser.ts';
 import { clickButton, cutLinks, freeLink, load, nodes, playhead, settle, share, standsAt } from './person.ts';
 import { expect, test } from './test.ts';
 
+/** A step may pass several events, where a layer is hidden, and a pause may fall between two steps. */
 async function step(tab: Browser): Promise<void> {
   await clickButton(tab, 'Pause');
   await settle(tab);
   const paused = await playhead(tab);
   await tab.press('ArrowLeft');
-  await standsAt(tab, paused - 1);
+  await expect.poll(async () => playhead(tab)).toBeLessThan(paused);
+  await settle(tab);
+  const back = await playhead(tab);
   await tab.press('ArrowRight');
-  await standsAt(tab, paused);
+  await expect.poll(async () => playhead(tab)).toBeGreaterThan(back);
+  await settle(tab);
+  await tab.press('ArrowLeft');
+  await standsAt(tab, back);
 }
 
 async function drag(tab: Browser): Promise<void> {
