@@ -217,7 +217,7 @@ test('with the Figure 8 rule switched off, the page shows where a committed entr
   await expect(rule).toBeChecked();
   await rule.click();
   await button(page, 'Apply and restart').click();
-  await expect(page.getByText('1 rule off')).toBeVisible();
+  await expect(page.getByText('1 rule off', { exact: true })).toBeVisible();
   await pause(page);
   const broken = button(page, 'A leader has every committed entry');
   await expect(async () => {
