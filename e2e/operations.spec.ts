@@ -59,13 +59,19 @@ test('by keyboard: arrows go from one operation to the next, Enter goes to where
   await openScenario(page, 'raft-retry');
   await pause(page);
   const operations = await drawer(page, 'Operations');
+  const other = operations.getByRole('button', { name: /^C2, operation 1/ });
+  // The first view fits the operations that have been computed by then.
+  await expect(async () => {
+    if (!(await other.isVisible())) await operations.getByRole('button', { name: 'Show a longer time' }).click();
+    await expect(other).toBeVisible({ timeout: 500 });
+  }).toPass();
   const first = operations.getByRole('button', { name: /^C1, operation 1/ });
   await first.focus();
   await page.keyboard.press('ArrowRight');
   const second = operations.getByRole('button', { name: /^C1, operation 2/ });
   await expect(second).toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(operations.getByRole('button', { name: /^C2, operation 1/ })).toBeFocused();
+  await expect(other).toBeFocused();
   await page.keyboard.press('ArrowUp');
   await expect(first).toBeFocused();
   await page.keyboard.press('Enter');
