@@ -117,7 +117,7 @@ function posterOfRun(run: RecentRun): Shot {
   const { recording } = run;
   const { branch, branches, playhead, scenario } = recording;
   const isLate = branches.some(({ edit }) => edit.kind === 'add' && edit.at.time > HORIZONS_MAX * scenario.horizon);
-  const isSlow = run.scenarioKeys !== undefined || playhead > EVENTS_MAX || branches.length > BRANCHES_MAX || isLate;
+  const isSlow = playhead > EVENTS_MAX || branches.length > BRANCHES_MAX || isLate;
   return {
     // The picture becomes another one when something more was done.
     name: `${run.id} ${run.at}`,
