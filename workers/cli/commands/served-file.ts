@@ -10,7 +10,7 @@ import { isCodeFile } from '../../io/scenarios/short/detect.ts';
 import { shortened } from '../../io/scenarios/short/shorten.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
-import { load, readSource } from '../system/input.ts';
+import { loadTrusted, readSource } from '../system/input.ts';
 import { CommandError } from '../system/terminal.ts';
 
 /** Files are polled (ms): many editors save by replacing the file, which ends a watch by the operating system. */
@@ -70,7 +70,7 @@ export class ServedFile {
     const file = path.basename(this.#watch(this.#file));
     try {
       if (isCodeFile(file)) return { file, code: readSource(this.#file) };
-      const scenario = await load(this.#file, this.#catalog, asScenario, undefined, (code) =>
+      const scenario = await loadTrusted(this.#file, this.#catalog, asScenario, undefined, (code) =>
         readSource(this.#watch(code)),
       );
       return { file, source: shortened(scenario, await registryFor({ ...scenario, runs: {} }, this.#catalog)) };

@@ -1,5 +1,5 @@
 // Results are run again: only what works on the teacher's scenario earns a point.
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
@@ -302,4 +302,11 @@ test('the story in a recording of an earlier release is the lesson with its id',
     lesson: 'who-leads',
     progress: { step: 1 },
   });
+});
+
+test('a source file among the results is refused, and does not run', async () => {
+  const mark = `${temporaryFile('here', '')}.written`;
+  const result = temporaryFile('result.js', `require('node:fs').writeFileSync(${JSON.stringify(mark)}, '');`);
+  const { status, out } = await say(['grade', 'who-leads', result]);
+  expect([status, out, existsSync(mark)]).toEqual([1, expect.stringContaining('this is source code'), false]);
 });

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { isCodeFile } from '../../io/scenarios/short/detect.ts';
 import type { CaptureOptions, Recording } from '../../service/contract.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
-import { asRecording, asScenario, loadFile, type Opened } from '../../io/file.ts';
+import { asRecording, asScenario, loadFile, type LoadOptions, type Opened } from '../../io/file.ts';
 import type { CaptureReader } from '../../io/recordings/attached.ts';
 import { readCapture } from '../../io/captures/read.ts';
 import { BLOCK_BYTES, BlockCache, type FileBytes } from '../../io/file-bytes.ts';
@@ -105,12 +105,32 @@ function readWithProgress(terminal: Terminal | undefined): CaptureReader {
   };
 }
 
+async function loadWith<Value>(
+  file: string,
+  catalog: Catalog,
+  take: (opened: Opened) => Value,
+  options: LoadOptions,
+): Promise<Value> {
+  const bytes = inFile(file, () => bytesOfFile(file));
+  const loading = loadFile(file, bytes, catalog, options);
+  return loading.then(take).catch((error: unknown) => Promise.reject(inFileError(file, error)));
+}
+
 /**
- * Reads a file of any kind, and loads the protocols that it names.
+ * Reads a file that may be a stranger's, and loads the protocols that it names. It imports no module and reads no other file.
+ * @throws CommandError
+ */
+export async function load<Value>(file: string, catalog: Catalog, take: (opened: Opened) => Value): Promise<Value> {
+  if (isCodeFile(file)) throw new CommandError('{file}: this is source code, and this command runs none', { file });
+  return loadWith(file, catalog, take, {});
+}
+
+/**
+ * Reads the file that the user gives as a command's scenario. A source file runs as a module.
  * @param readCode reads the source file that a scenario names
  * @throws CommandError
  */
-export async function load<Value>(
+export async function loadTrusted<Value>(
   file: string,
   catalog: Catalog,
   take: (opened: Opened) => Value,
@@ -123,9 +143,7 @@ export async function load<Value>(
     return source;
   };
   if (isCodeFile(file)) (await import('./algorithm.ts')).trust(file, readSource(file));
-  const bytes = inFile(file, () => bytesOfFile(file));
-  const loading = loadFile(file, bytes, catalog, { readBeside, capture, readPackets: readWithProgress(terminal) });
-  return loading.then(take).catch((error: unknown) => Promise.reject(inFileError(file, error)));
+  return loadWith(file, catalog, take, { readBeside, capture, readPackets: readWithProgress(terminal) });
 }
 
 /** The files that a command reads: its scenario unless that is built in, `--with`, `--set NAME=@FILE`, `--merge`. */
@@ -145,7 +163,8 @@ export async function inputsOf(
  * @throws CommandError
  */
 export async function findScenario(name: string, catalog: Catalog, reading: Reading = {}): Promise<LoadedScenario> {
-  const scenario = (await findBuiltin(name, catalog, reading)) ?? (await load(name, catalog, asScenario, reading));
+  const scenario =
+    (await findBuiltin(name, catalog, reading)) ?? (await loadTrusted(name, catalog, asScenario, reading));
   return { scenario, registry: await registryFor(scenario, catalog) };
 }
 
@@ -177,7 +196,7 @@ export async function findRun(
   if (link) refuseOptions(reading);
   const found = link
     ? await readLink(link, catalog)
-    : ((await findBuiltin(name, catalog, reading)) ?? (await load(name, catalog, take, reading)));
+    : ((await findBuiltin(name, catalog, reading)) ?? (await loadTrusted(name, catalog, take, reading)));
   const registry = await registryFor(found, catalog);
   if (!('netsplit' in found)) return { scenario: found, registry };
   return { scenario: recordedScenario(found, registry), registry, recording: found };
