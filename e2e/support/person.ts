@@ -7,22 +7,20 @@ export type Place = { readonly x: number; readonly y: number };
 /** Where the playhead is, as the page says it. */
 export type Now = { readonly event: number; readonly time: number };
 
-/** What was opened in each page: the page keeps runs in which something was done, and opens them as they were left. */
-const opened = new WeakMap<Page, Set<string>>();
-
-/** Opens a built-in scenario by its address, as it is. */
-export async function openAddress(page: Page, scenario: string): Promise<void> {
-  const before = opened.get(page) ?? new Set();
-  opened.set(page, before);
-  if (!page.url().endsWith(`#/${scenario}`)) await page.goto(`#/${scenario}`);
+/**
+ * Opens a built-in scenario by its address, paused: at a step or a time, or else at its opening.
+ */
+export async function openAddress(page: Page, scenario: string, at?: string): Promise<void> {
+  const address = `#/${scenario}?${at === undefined ? 'paused' : `at=${encodeURIComponent(at)}`}`;
+  // Going to another hash would show the run before it as idle for a moment, and then what was kept of this one.
+  if (page.url() !== 'about:blank') await page.goto('about:blank');
+  await page.goto(address);
   await settle(page);
-  if (before.has(scenario)) await startAfresh(page);
-  before.add(scenario);
 }
 
-/** Opens a built-in scenario as it is and waits until its network is drawn. */
-export async function openScenario(page: Page, scenario: string): Promise<void> {
-  await openAddress(page, scenario);
+/** Like `openAddress`, and waits until the network is drawn. */
+export async function openScenario(page: Page, scenario: string, at?: string): Promise<void> {
+  await openAddress(page, scenario, at);
   // A link that lies level or upright has no area: it does not count as seen.
   await expect(
     network(page)
@@ -39,9 +37,12 @@ export async function startAfresh(page: Page): Promise<void> {
   await settle(page);
 }
 
-/** Waits until nothing is being loaded. */
+/** Loading and computing take as long as the machine needs. What follows from them is expected sooner. */
+export const WORK = { timeout: 120_000 };
+
+/** Waits until no picture, module or answer of the worker is pending. */
 export async function settle(page: Page): Promise<void> {
-  await expect(page.locator('main')).toHaveAttribute('data-idle', 'true');
+  await expect(page.locator('main')).toHaveAttribute('data-idle', 'true', WORK);
 }
 
 export async function now(page: Page): Promise<Now> {
@@ -82,7 +83,7 @@ export function button(page: Page, name: string | RegExp): Locator {
 }
 
 export async function pause(page: Page): Promise<void> {
-  await button(page, 'Pause').click();
+  if (await button(page, 'Pause').isVisible()) await button(page, 'Pause').click();
   await expect(button(page, 'Play')).toBeVisible();
   await settle(page);
 }
@@ -97,11 +98,9 @@ export async function goTo(page: Page, where: string): Promise<void> {
   await settle(page);
 }
 
-/** Opens a scenario, stops it, and stands where packets are known to be: at the same step in every run of a test. */
+/** Opens a scenario at a step or a time. */
 export async function openStoppedAt(page: Page, scenario: string, where: string): Promise<void> {
-  await openScenario(page, scenario);
-  await pause(page);
-  await goTo(page, where);
+  await openScenario(page, scenario, where);
 }
 
 /** Where a node is drawn. */

@@ -29,7 +29,7 @@ async function start(element: HTMLElement): Promise<void> {
   applyPreferences(document.documentElement);
   followOtherTabs();
   if (embedding) await whenInView();
-  const client = connect(() => startWorker('simulator'));
+  const client = connect(() => startWorker('simulator'), { tracked: true });
   // A language that cannot be had must not keep the page away.
   await Promise.race([
     followLanguage(document.documentElement),

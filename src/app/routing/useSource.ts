@@ -61,7 +61,10 @@ export function useSource(simulator: Simulator): Navigation & Found {
       if (left) return;
       if (pending) file.current = pending;
       if (kept && kept.hash !== hash) location.replace(kept.hash);
-      go(kept?.hash ?? hash, kept ? sourceFrom(kept, file.current) : sourceOf(hash, file.current));
+      go(
+        kept?.hash ?? hash,
+        kept ? sourceFrom(kept, file.current, wanted !== undefined) : sourceOf(hash, file.current),
+      );
     };
     void look();
     return () => {
@@ -104,7 +107,7 @@ export function useSource(simulator: Simulator): Navigation & Found {
 function firstPlace(hash: string): Place {
   const kept = keptRun();
   if (kept?.hash === hash && mayResume(kept)) {
-    return { hash, source: kept.scenarioKeys ? undefined : sourceFrom(kept, null), wanted: kept, number: 0 };
+    return { hash, source: kept.scenarioKeys ? undefined : sourceFrom(kept, null, true), wanted: kept, number: 0 };
   }
   const route = parseRoute(hash);
   if (route.kind === 'link') return { hash, source: undefined, isNewLink: !isReturn(), number: 0 };
@@ -136,9 +139,9 @@ async function pendingAt(hash: string): Promise<OpenedFile | null> {
   return withRecent((recent) => recent.pendingFileAt(hash)).catch(() => null);
 }
 
-function sourceFrom(kept: KeptRun, file: OpenedFile | null): Source {
+function sourceFrom(kept: KeptRun, file: OpenedFile | null, isResumed: boolean): Source {
   const instead = sourceOf(kept.hash, file);
-  return { kind: 'recording', recording: kept.recording, own: kept.own, kept, ...(instead && { instead }) };
+  return { kind: 'recording', recording: kept.recording, own: kept.own, kept, isResumed, ...(instead && { instead }) };
 }
 
 function sourceOf(hash: string, file: OpenedFile | null): Source | null {

@@ -10,6 +10,10 @@ export const texts = {
   'app.kept-unreadable': 'The run that was kept here cannot be read, so it starts afresh. It is still in the gallery.',
   'app.file-missing':
     'This browser does not keep the file at this address. It was deleted, opened in another browser, or could not be stored. Open the file again.',
+  'app.bad-at':
+    'The address has “at={value}”, which is ignored. Give a time, such as at=4.5s, or a step, such as at=611.',
+  'app.bad-paused': 'The address has “paused={value}”. Write “paused” alone, or give a time with at=4.5s.',
+  'app.no-answer': 'Something on this page could not be computed: {reason}.',
   'app.all-scenarios': 'All scenarios',
   'app.opening': 'Opening the run…',
   'app.task.run': 'Computing the run',

@@ -8,6 +8,9 @@ export const texts = {
   'app.kept-unreadable': '无法读取保存在这里的运行，因此从头开始。原来的运行仍在场景总览里。',
   'app.file-missing':
     '这个浏览器里没有该地址对应的文件：它可能已被删除、是在别的浏览器里打开的，或者当时没能存下。请重新打开文件。',
+  'app.bad-at': '地址里的“at={value}”无法识别，已忽略。请写时间（如 at=4.5s）或步数（如 at=611）。',
+  'app.bad-paused': '地址里的“paused={value}”无法识别。只写“paused”即可；要指定时间，请用 at=4.5s。',
+  'app.no-answer': '页面上有一项内容没能算出来：{reason}。',
   'app.all-scenarios': '全部场景',
   'app.opening': '正在打开…',
   'app.task.run': '正在计算',

@@ -13,6 +13,8 @@ import type { Source } from '../../run/state/source.ts';
 import type { Session } from '../../run/state/types.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
 import type { Comparing } from '../../run/session/compare-context.ts';
+import { currentHash } from '../../run/persistence/route.ts';
+import { applyStartOptions, parseStartOptions, readStartOptions } from '../routing/start-options.ts';
 
 export type SessionStatus =
   | { readonly kind: 'opening' }
@@ -41,7 +43,8 @@ export function useSession(
     const begin = async (): Promise<void> => {
       await client.restart();
       if (left) return;
-      const answer = await createSession(client, source, { loadProtocolsOf: loadTextsOf });
+      const start = readStartOptions();
+      const answer = await createSession(client, source, { loadProtocolsOf: loadTextsOf, paused: start.paused });
       if (answer.ok) await loadTextsOf(answer.value.store.getState().info);
       if (!answer.ok) return setOpened({ kind: 'refused', problem: answer.problem });
       const session = answer.value;
@@ -49,6 +52,7 @@ export function useSession(
       current.current = session;
       rememberDrawer(session);
       const pair = await besideFrom(session, source);
+      if (!left && !(source.kind === 'recording' && source.isResumed)) await applyStartOptions(session, start);
       const keeping =
         source.kind === 'file' ? await importWithRetry(() => import('../../run/persistence/kept-run.ts')) : null;
       if (!left) await keeping?.keepOpened(session, pair);
@@ -66,6 +70,7 @@ export function useSession(
       current.current = null;
     };
   }, [client, source, stop]);
+  useStartOptions(opened);
   const stand = useCallback(
     async (open: (session: OpenSession, module: typeof Beside) => Promise<Answer<Pair>>): Promise<void> => {
       if (opened.kind !== 'open' || opened.pair || comparing.current) return;
@@ -97,6 +102,19 @@ export function useSession(
     setOpened({ kind: 'open', session: focused, pair: null });
   }, [opened]);
   return { ...opened, compare, compareBranch, separate, stop };
+}
+
+/** A link to another moment of the run that is open goes there. */
+function useStartOptions(opened: SessionStatus): void {
+  useEffect(() => {
+    if (opened.kind !== 'open') return undefined;
+    const hash = currentHash();
+    const follow = (): void => {
+      if (currentHash() === hash) void applyStartOptions(opened.session, parseStartOptions('', location.hash));
+    };
+    addEventListener('hashchange', follow);
+    return () => removeEventListener('hashchange', follow);
+  }, [opened]);
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Dynamic imports that can fail: the network is down, or the server has a newer build with other file names. */
 import { createStore } from 'zustand/vanilla';
+import { trackWork } from './pending-work.ts';
 
 /** A module that could not be loaded. */
 export class ImportError extends Error {
@@ -20,7 +21,11 @@ const tries = new Map<string, number>();
  * Imports a module, with one more attempt under a new address.
  * @throws ImportError
  */
-export async function lazyImport<Module>(load: () => Promise<Module>): Promise<Module> {
+export function lazyImport<Module>(load: () => Promise<Module>): Promise<Module> {
+  return trackWork('modules', importOrTryAnew(load));
+}
+
+async function importOrTryAnew<Module>(load: () => Promise<Module>): Promise<Module> {
   try {
     return await load();
   } catch (error) {

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Challenge } from '../../../workers/core/model/presentation/appearance.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
-import { useAnswer } from '../../base/util/useAnswer.ts';
+import { useAnswer } from '../../run/state/useAnswer.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { findBranch } from '../../run/state/branches.ts';
@@ -47,7 +47,8 @@ function Challenges({
 const fromBeginning = { at: { time: 0, done: 0, order: 0 }, interventions: [] };
 
 /** The event of the current branch at which a task is done, judged like the task of a lesson; Infinity where it is not. */
-function useDoneAt({ simulator, store }: Session, challenge: Challenge): number {
+function useDoneAt(session: Session, challenge: Challenge): number {
+  const { simulator, store } = session;
   const branch = useStore(store, (state) => state.branch);
   const judge = useCallback(() => {
     const { info, branches } = store.getState();
@@ -56,7 +57,7 @@ function useDoneAt({ simulator, store }: Session, challenge: Challenge): number 
     const deadline = Math.max(horizon, (interventions.at(-1)?.at.time ?? 0) + Math.ceil(horizon / 2));
     return simulator.judgeTask(info.run, branch, { ...challenge, deadline }, fromBeginning, { interventions });
   }, [simulator, store, branch, challenge]);
-  return useAnswer(judge)?.done?.event ?? Infinity;
+  return useAnswer(session, judge)?.done?.event ?? Infinity;
 }
 
 function ChallengeItem({

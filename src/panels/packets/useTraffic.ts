@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { BranchId, PacketList, Problem, RunId } from '../../../workers/service/contract.ts';
+import { delayWork } from '../../base/util/pending-work.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useWhileComputed } from '../../run/state/useWhileComputed.ts';
 import { fieldsOf } from './columns.ts';
@@ -11,10 +12,7 @@ const PAUSE = 150;
 
 function useWhenPaused(typed: string): string {
   const [settled, setSettled] = useState(typed);
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(typed), PAUSE);
-    return () => clearTimeout(timer);
-  }, [typed]);
+  useEffect(() => delayWork(() => setSettled(typed), PAUSE), [typed]);
   return settled;
 }
 

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { useAnswer, wayIn } from '../why/reasons.ts';
+import { useWhy, wayIn } from '../why/reasons.ts';
 import { mountSpacetime, type MountedSpacetime } from './mount.ts';
 import './spacetime.css';
 
@@ -25,7 +25,7 @@ export function Spacetime({ session }: { readonly session: Session }): ReactNode
       diagram.destroy();
     };
   }, [session]);
-  const answer = useAnswer(
+  const answer = useWhy(
     session,
     useStore(session.store, ({ asked }) => asked ?? null),
   );

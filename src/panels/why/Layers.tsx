@@ -10,7 +10,7 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
 import { useLayers } from '../shared/useLayers.ts';
-import { layerName, layerOf, sentenceOfStep, useAnswer, wayIn } from './reasons.ts';
+import { layerName, layerOf, sentenceOfStep, useWhy, wayIn } from './reasons.ts';
 import './layers.css';
 
 /**
@@ -43,7 +43,7 @@ export function Layers({ session }: { readonly session: Session }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const width = useWidth(box);
   const asked = useStore(session.store, (state) => state.asked ?? null);
-  const answer = useAnswer(session, asked);
+  const answer = useWhy(session, asked);
   const { all, shown } = useLayers(session);
   const hidden = all.filter((layer) => !shown.includes(layer));
   const steps = answer ? wayIn(answer) : [];

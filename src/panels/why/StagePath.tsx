@@ -1,7 +1,7 @@
 import { useEffect, type ReactNode, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import type { Session } from '../../run/state/types.ts';
-import { useAnswer } from './reasons.ts';
+import { useWhy } from './reasons.ts';
 
 /**
  * Marks on the network the links that the messages of a causal chain took, and the link on which a message was lost.
@@ -13,7 +13,7 @@ export function StagePath({
   readonly session: Session;
   readonly stage: RefObject<HTMLElement | null>;
 }): ReactNode {
-  const course = useAnswer(
+  const course = useWhy(
     session,
     useStore(session.store, ({ asked }) => asked ?? null),
   )?.course;

@@ -13,7 +13,7 @@ import { IconButton } from '../../base/ui/IconButton.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
 import { askWhy } from '../shared/ask-why.ts';
-import { hasCause, layerName, layerOf, sentenceOfStep, useAnswer, wayIn } from './reasons.ts';
+import { hasCause, layerName, layerOf, sentenceOfStep, useWhy, wayIn } from './reasons.ts';
 import { LatencyBreakdown } from './LatencyBreakdown.tsx';
 import { Trials } from './Trials.tsx';
 import './why.css';
@@ -22,7 +22,7 @@ import './why.css';
 export function Why({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const asked = useStore(session.store, (state) => state.asked ?? null);
-  const answer = useAnswer(session, asked);
+  const answer = useWhy(session, asked);
   const body = useRef<HTMLDivElement>(null);
   // The answer stands some twenty presses of Tab away from where it is asked for.
   useEffect(() => {

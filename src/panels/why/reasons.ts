@@ -1,5 +1,5 @@
 /** What the list of causes and the drawing of its layers share. */
-import { useEffect, useState } from 'react';
+import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import type { BranchId, Reason, EventChunk, Why as Answer } from '../../../workers/service/contract.ts';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
@@ -12,6 +12,7 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { visibleMessageOf, appearanceOf } from '../../base/protocols/appearance.ts';
 import type { WhyQuestion, Session } from '../../run/state/types.ts';
 import type { Language } from '../../base/preferences/preferences.ts';
+import { useAnswer } from '../../run/state/useAnswer.ts';
 
 export function layerName(protocol: string, language: Language): string {
   return appearanceOf(protocol)?.title?.[language] ?? protocolName(protocol);
@@ -28,31 +29,20 @@ export function layerOf({ event, packet }: Reason): string | null {
 const answers = new WeakMap<WhyQuestion, { readonly branch: BranchId; readonly answer: Promise<Answer> }>();
 
 /** @returns null until it is there */
-export function useAnswer({ simulator, store }: Session, asked: WhyQuestion | null): Answer | null {
-  const [told, setTold] = useState<{ readonly asked: WhyQuestion; readonly answer: Answer } | null>(null);
+export function useWhy(session: Session, asked: WhyQuestion | null): Answer | null {
+  const { simulator, store } = session;
   const run = useStore(store, (state) => state.info.run);
   const branch = useStore(store, (state) => state.branch);
-  useEffect(() => {
-    if (!asked) return undefined;
-    let wanted = true;
+  const ask = useCallback(async () => {
+    if (!asked) return null;
     const known = answers.get(asked);
-    const coming =
-      known?.branch === branch
-        ? known.answer
-        : simulator.why(run, branch, asked.event, asked.violation?.missing ?? null);
-    answers.set(asked, { branch, answer: coming });
-    // A worker that died has been told of elsewhere.
-    void coming.then(
-      (answer) => {
-        if (wanted) setTold({ asked, answer });
-      },
-      () => undefined,
-    );
-    return () => {
-      wanted = false;
-    };
+    if (known?.branch === branch) return known.answer;
+    const answer = simulator.why(run, branch, asked.event, asked.violation?.missing ?? null);
+    answers.set(asked, { branch, answer });
+    answer.catch(() => answers.delete(asked));
+    return answer;
   }, [simulator, run, branch, asked]);
-  return told !== null && told.asked === asked ? told.answer : null;
+  return useAnswer(session, ask) ?? null;
 }
 
 /** Whether it leads to something that was done or lost: otherwise it only says that this happens every so often. */

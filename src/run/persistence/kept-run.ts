@@ -15,6 +15,7 @@ import { viewStateOf } from '../state/view-state.ts';
 import type { Session, SessionState } from '../state/types.ts';
 import { noteFailedWrite } from './failed-writes.ts';
 import { outlined, setKey, sizeOf } from './outline.ts';
+import { currentHash } from './route.ts';
 import { askForPersistence, withRecent } from './run-list.ts';
 import { TAB_KEY } from './tab-run.ts';
 import type { KeptRun } from '../state/source.ts';
@@ -170,7 +171,7 @@ function runOf(first: OpenSession, second: OpenSession | undefined, hash: string
  * large one.
  */
 export async function keepOpened(session: OpenSession, pair: Pair | null): Promise<void> {
-  const { hash } = location;
+  const hash = currentHash();
   await keepRecent(session, runOf(session, pair?.runs[1], hash));
   await withRecent((recent) => recent.deletePendingFile(hash)).catch(() => {});
 }
@@ -194,7 +195,7 @@ function originOf(session: OpenSession): Partial<KeptRun> {
 
 /** Keeps what is done in a session, and in the one beside it, as soon as it is done. @returns stops keeping. */
 export function keepRun(session: OpenSession, pair: Pair | null): () => void {
-  const { hash } = location;
+  const hash = currentHash();
   const runs: readonly OpenSession[] = pair?.runs ?? [session];
   const [first = session, second] = runs;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -207,7 +208,7 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
     const run = runOf(first, second, hash);
     const touched = touchedSessions.has(first);
     if (touched) void keepRecent(first, run);
-    if (location.hash === hash) keepInTab(touched ? { ...run, touched } : { ...run, ...originOf(first) }, leaving);
+    if (currentHash() === hash) keepInTab(touched ? { ...run, touched } : { ...run, ...originOf(first) }, leaving);
   };
   const changed = (now: SessionState, before: SessionState): void => {
     const done =

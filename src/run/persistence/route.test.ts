@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseRoute, scenarioHash } from './route.ts';
+import { parseRoute, scenarioHash, withoutStartOptions } from './route.ts';
 
 test('without an address a real network runs', () => {
   expect(parseRoute('')).toEqual({ kind: 'scenario', id: 'routing-abilene' });
@@ -30,4 +30,9 @@ test('an older link to two runs holds the code of each', () => {
 
 test('a damaged address names a scenario that there is not', () => {
   expect(parseRoute('#/%E0%A4%A')).toEqual({ kind: 'scenario', id: '%E0%A4%A' });
+});
+
+test('where a run is paused is no part of its name', () => {
+  expect(withoutStartOptions('#/routing-ring?paused&at=4.5s')).toBe('#/routing-ring');
+  expect(withoutStartOptions('#/routing-ring?at=12&r=eJw-1')).toBe('#/routing-ring?r=eJw-1');
 });

@@ -72,7 +72,20 @@ function subscribe(changed: () => void): () => void {
   return () => window.removeEventListener('hashchange', changed);
 }
 
-/** The address from `#` on; components are drawn again when it changes. */
+/** A hash without `paused` and `at`: they say how a run is opened, not which. */
+export function withoutStartOptions(hash: string): string {
+  return hash.replace(/\?(.*)/, (_, query: string) => {
+    const others = query.split('&').filter((option) => !/^(paused|at)(=|$)/.test(option));
+    return others.length === 0 ? '' : `?${others.join('&')}`;
+  });
+}
+
+/** The address of what is open, from `#` on. Runs and drafts are kept under it. */
+export function currentHash(): string {
+  return withoutStartOptions(location.hash);
+}
+
+/** `currentHash`; components are drawn again when it changes. */
 export function useHash(): string {
-  return useSyncExternalStore(subscribe, () => location.hash);
+  return useSyncExternalStore(subscribe, currentHash);
 }

@@ -6,7 +6,10 @@ import { extrasOf, sharedEvent } from '../state/view-state.ts';
 
 /** The address of the whole page, also from inside a frame. */
 export function pageAddress(hash: string): string {
-  return new URL(embedding ? location.pathname + hash : hash, location.href).href;
+  const url = new URL(embedding ? location.pathname + hash : hash, location.href);
+  // A link says by itself where it opens.
+  for (const option of ['paused', 'at']) url.searchParams.delete(option);
+  return url.href;
 }
 
 /** The address of a link to the current branch, at an event; null where the recording is too long for a link. */

@@ -41,6 +41,8 @@ export type SessionOptions = {
   readonly drawer?: SessionState['drawer'];
   /** It is put where it belongs by whoever opens it, instead of playing from its opening. */
   readonly waits?: boolean;
+  /** It stands at its opening, and does not play. */
+  readonly paused?: boolean;
   /** Brings what the protocols of a scenario say, before anything of their run is shown. */
   readonly loadProtocolsOf?: (facts: RunFacts) => Promise<void>;
 };
@@ -196,7 +198,7 @@ export class OpenSession implements Session {
     // A run that begins at its beginning: all of Dijkstra's events are at one instant, and the first is wanted.
     if (time === 0) this.player.seekEvent(0);
     else this.player.seekTime(time);
-    if (!paused && !embedding) this.player.play();
+    if (!paused && !this.options.paused && !embedding) this.player.play();
   }
 
   /** A recording shows what its maker looked at. */
@@ -406,6 +408,9 @@ export class OpenSession implements Session {
     if (now.branch !== before.branch) this.store.setState({ index: null, interrupted: null });
     if (now.branch !== before.branch || (now.playing && !before.playing)) this.index.poll();
     else if (before.idle && !now.idle) this.index.pollLater();
+    else if (!now.playing && now.idle && (before.playing || !before.idle)) {
+      this.index.catchUp(this.player.playhead.event);
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 /** Keeps the index of a run's tape up to date as long as it grows. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Simulator, TapeIndex } from '../../../workers/service/contract.ts';
+import { trackWork } from '../../base/util/pending-work.ts';
 import type { SessionState } from './types.ts';
 
 /** While the worker computes or the run plays, the index of the tape is asked for so often (ms). */
@@ -19,10 +20,19 @@ export class IndexWatch {
 
   /** Asks at once. */
   poll(): void {
+    void trackWork('answers', this.ask());
+  }
+
+  /** Asks at once if the index may lack something that has happened up to an event. */
+  catchUp(event: number): void {
+    if ((this.store.getState().index?.events ?? -1) <= event) this.poll();
+  }
+
+  private async ask(): Promise<void> {
     this.rest();
     const { branch, stoppedAt, info } = this.store.getState();
     if (this.closed || stoppedAt !== null) return;
-    this.simulator.index(info.run, branch).then(
+    await this.simulator.index(info.run, branch).then(
       (index) => {
         const now = this.store.getState();
         if (this.closed || now.branch !== branch) return;
@@ -38,7 +48,7 @@ export class IndexWatch {
     this.timer ??= setTimeout(() => {
       this.timer = undefined;
       const { index, playing, idle } = this.store.getState();
-      if (!idle || playing || index?.computing) this.poll();
+      if (!idle || playing || index?.computing) void this.ask();
     }, INTERVAL);
   }
 

@@ -11,6 +11,7 @@ import type {
   RunInfo,
   Simulator,
 } from '../../../workers/service/contract.ts';
+import { delayWork } from '../../base/util/pending-work.ts';
 import type { Playhead, Session } from './types.ts';
 
 /**
@@ -65,7 +66,7 @@ class RunMeasures implements MeasuresStore {
   private asked: Place | null = null;
   private askedAt = -Infinity;
   private answers = 0;
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private cancelPause: (() => void) | undefined;
   private stopFollowing: (() => void) | null = null;
 
   constructor(session: Measurable, where: MeasuredAt, eventNow: () => number) {
@@ -85,8 +86,8 @@ class RunMeasures implements MeasuresStore {
       if (this.listeners.size > 0) return;
       this.stopFollowing?.();
       this.stopFollowing = null;
-      clearTimeout(this.timer);
-      this.timer = undefined;
+      this.cancelPause?.();
+      this.cancelPause = undefined;
     };
   };
 
@@ -107,18 +108,18 @@ class RunMeasures implements MeasuresStore {
   }
 
   private update(): void {
-    const place = this.timer === undefined ? this.place() : null;
+    const place = this.cancelPause === undefined ? this.place() : null;
     if (!place || (this.asked && covers(this.asked, place))) return;
     const { playing } = this.session.store.getState();
     // A newer question calls the older one off: while it plays, that would leave a slow one without an answer for ever.
     if (playing && this.answers > 0) return;
     const wait = this.askedAt + (playing ? INTERVAL_PLAYING : INTERVAL_STEPPING) - performance.now();
     if (wait <= 0) void this.ask(place);
-    else this.timer = setTimeout(() => this.updateAfterPause(), wait);
+    else this.cancelPause = delayWork(() => this.updateAfterPause(), wait);
   }
 
   private updateAfterPause(): void {
-    this.timer = undefined;
+    this.cancelPause = undefined;
     if (this.listeners.size > 0) this.update();
   }
 
@@ -182,15 +183,15 @@ export function useMeasuresOf(sessions: readonly Session[], part?: LargePart): r
   const [, redraw] = useReducer((times: number) => times + 1, 0);
   const [first, second] = sessions;
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    let cancel: (() => void) | undefined;
     const draw = (): void => {
-      timer = undefined;
+      cancel = undefined;
       redraw();
     };
-    const changed = second ? (): void => void (timer ??= setTimeout(draw, TOGETHER)) : draw;
+    const changed = second ? (): void => void (cancel ??= delayWork(draw, TOGETHER)) : draw;
     const stops = [first, second].flatMap((session) => (session ? [measuresOf(session).subscribe(changed, part)] : []));
     return () => {
-      clearTimeout(timer);
+      cancel?.();
       for (const stop of stops) stop();
     };
   }, [first, second, part]);

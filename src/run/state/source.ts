@@ -48,6 +48,8 @@ export type Source =
       readonly recording: Recording;
       readonly own?: boolean;
       readonly kept?: KeptRun;
+      /** After a reload, or from the gallery: it stands where it was left, whatever the address says. */
+      readonly isResumed?: boolean;
       readonly instead?: Source;
     };
 

@@ -28,6 +28,7 @@ import {
   type Simulator,
 } from '../../../workers/service/contract.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
+import { trackWork } from '../../base/util/pending-work.ts';
 
 /** What a call is answered with when the worker has died. */
 export class WorkerDied extends Error {
@@ -160,24 +161,32 @@ function joined(chunk: EventChunk, parts: readonly ChunkPart[]): EventChunk {
   };
 }
 
-/** Starts a worker with `start` and shakes hands with it. */
-export function connect(start: () => Worker): SimulatorClient {
+/**
+ * Starts a worker with `start` and shakes hands with it.
+ * @param tracked its answers count as pending work of the page; a search or a sweep shows its own progress
+ */
+export function connect(start: () => Worker, { tracked = false } = {}): SimulatorClient {
   const listeners = new Set<(reason: WorkerDied) => void>();
   const open = (): Connection => new Connection(start(), (reason) => listeners.forEach((listener) => listener(reason)));
   let connection = open();
   let greeting = connection.greet();
   greeting.catch(() => {});
 
-  const ask = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
+  // Polls do not count as pending work: they go on for as long as the tape is computed ahead.
+  const poll = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
     await greeting;
     return connection.call(question);
   };
+  const ask: typeof poll = (question) => (tracked ? trackWork('answers', poll(question)) : poll(question));
 
   // What follows from a late answer may still ask about a run that has been closed. The worker would throw, and be
   // given up with all other runs.
   const closed = new Set<string>();
-  const askOf = <Value>(run: string, question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> =>
-    closed.has(run) ? new Promise(() => {}) : ask(question);
+  const askOf = <Value>(
+    run: string,
+    question: (remote: Remote<Simulator>) => Promise<Value>,
+    send = ask,
+  ): Promise<Value> => (closed.has(run) ? new Promise(() => {}) : send(question));
   const askToOpen = async (
     question: (remote: Remote<Simulator>) => Promise<Answer<RunInfo>>,
   ): Promise<Answer<RunInfo>> => {
@@ -202,10 +211,10 @@ export function connect(start: () => Worker): SimulatorClient {
       chunk: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
       locate: (run, branch, time) => askOf(run, (remote) => remote.locate(run, branch, time)),
       interrupt: (run) => askOf(run, (remote) => remote.interrupt(run)),
-      progress: (task) => ask((remote) => remote.progress(task)),
+      progress: (task) => poll((remote) => remote.progress(task)),
       stop: (task) => ask((remote) => remote.stop(task)),
       branch: (run, parent, edit) => askOf<Answer<BranchInfo>>(run, (remote) => remote.branch(run, parent, edit)),
-      index: (run, branch) => askOf(run, (remote) => remote.index(run, branch)),
+      index: (run, branch) => askOf(run, (remote) => remote.index(run, branch), poll),
       computeTo: (run, branch, time) => askOf(run, (remote) => remote.computeTo(run, branch, time)),
       inspect: (run, branch, event, node, process) =>
         askOf(run, (remote) => remote.inspect(run, branch, event, node, process)),

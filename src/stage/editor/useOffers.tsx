@@ -1,12 +1,13 @@
 import { useCallback } from 'react';
 import type { Offer } from '../../../workers/service/contract.ts';
-import { useAnswer } from '../../base/util/useAnswer.ts';
+import { useAnswer } from '../../run/state/useAnswer.ts';
 import type { Session } from '../../run/state/types.ts';
 
 const NONE: readonly Offer[] = [];
 
 /** What can run on any network, as the worker has it. */
-export function useOffers({ simulator }: Session): readonly Offer[] {
+export function useOffers(session: Session): readonly Offer[] {
+  const { simulator } = session;
   const ask = useCallback(() => simulator.offers(), [simulator]);
-  return useAnswer(ask) ?? NONE;
+  return useAnswer(session, ask) ?? NONE;
 }

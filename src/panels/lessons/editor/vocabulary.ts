@@ -5,7 +5,7 @@ import type { Parameter, Scenario } from '../../../../workers/core/model/scenari
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { hasText, translateOr, useText, type Translate } from '../../../base/i18n/text.ts';
 import { appearanceOf } from '../../../base/protocols/appearance.ts';
-import { useAnswer } from '../../../base/util/useAnswer.ts';
+import { useAnswer } from '../../../run/state/useAnswer.ts';
 import { invariantText } from '../../../run/checks/violations.ts';
 import { sessionNames } from '../../../run/state/session-names.ts';
 import type { Session } from '../../../run/state/types.ts';
@@ -32,15 +32,16 @@ function noteName(key: string, slots: readonly string[], text: Translate): strin
 }
 
 /** The names that only the worker knows. */
-function useDeclared({ simulator, store }: Session): { metrics: readonly string[]; others: readonly Parameter[] } {
+function useDeclared(session: Session): { metrics: readonly string[]; others: readonly Parameter[] } {
+  const { simulator, store } = session;
   const { run, scenario } = useStore(store, (state) => state.info);
   const measure = useCallback(
     () => simulator.measure(run, store.getState().branch, -1, 'ahead', []),
     [simulator, store, run],
   );
-  const measures = useAnswer(measure);
+  const measures = useAnswer(session, measure);
   const listVariables = useCallback(() => simulator.variables({ scenario }), [simulator, scenario]);
-  const variables = useAnswer(listVariables) ?? [];
+  const variables = useAnswer(session, listVariables) ?? [];
   return {
     metrics: [...new Set([...HEADLINE, ...Object.keys(measures?.metrics ?? {})])],
     others: variables.map(({ parameter }) => parameter),

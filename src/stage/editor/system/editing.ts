@@ -5,6 +5,7 @@ import { codeOf, type Source } from '../../../../workers/core/model/scenario.ts'
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import { agreeTo } from '../../../run/code/consent.ts';
 import type { Session } from '../../../run/state/types.ts';
+import { currentHash } from '../../../run/persistence/route.ts';
 
 /** Text is read when it has been at rest for so long (ms). */
 const TYPING = 400;
@@ -38,7 +39,7 @@ export class Editing {
   #queue = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isEditing = false;
-  readonly #draftKey = DRAFT_KEY + location.hash;
+  readonly #draftKey = DRAFT_KEY + currentHash();
 
   constructor(session: Session) {
     this.session = session;
