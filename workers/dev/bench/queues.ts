@@ -1,5 +1,5 @@
 /** Queues against their theory, over seeds 1 to 10: none is picked. */
-import { estimate, measure, queues } from '../../protocols/balancing/balance/testing/queues.ts';
+import { estimate, md1, measure, mm1, mm2, randomSplit, supermarket } from '../../protocols/balancing/balance/testing/queues.ts';
 import type { Queue } from '../../protocols/balancing/balance/testing/queues.ts';
 import { goal, table } from './support/table.ts';
 import type { Cell } from './support/table.ts';
@@ -11,8 +11,23 @@ const WITHIN = 0.02;
 
 const figures = { mean: 'mean time in system', wait: 'mean wait', p99: '99th percentile' } as const;
 
-function rowsOf(queue: Queue): Cell[][] {
-  const runs = Array.from({ length: SEEDS }, (_item, index) => measure(queue, queue.requests, index + 1));
+/** Each queue with the requests of one seed: enough for a 95 % interval of about 2 % over ten seeds. */
+const queues: readonly (readonly [queue: Queue, requests: number])[] = [
+  [mm1(0.5), 20_000],
+  [mm1(0.8), 400_000],
+  [mm1(0.9), 400_000],
+  [md1(0.5), 20_000],
+  [md1(0.8), 400_000],
+  [mm2(0.8), 400_000],
+  [randomSplit(0.8), 100_000],
+  [supermarket(0.8, 2), 60_000],
+  [supermarket(0.8, 3), 60_000],
+  [supermarket(0.9, 2), 60_000],
+  [supermarket(0.9, 3), 60_000],
+];
+
+function rowsOf(queue: Queue, requests: number): Cell[][] {
+  const runs = Array.from({ length: SEEDS }, (_item, index) => measure(queue, requests, index + 1));
   const little = runs.reduce((worst, run) => Math.max(worst, Math.abs(run.little - 1)), 0);
   return (['mean', 'wait', 'p99'] as const).flatMap((figure) => {
     const theory = queue.theory[figure];
@@ -22,7 +37,7 @@ function rowsOf(queue: Queue): Cell[][] {
     return [
       [
         `${queue.name}: ${figures[figure]}`,
-        SEEDS * queue.requests,
+        SEEDS * requests,
         theory,
         mean.toFixed(4),
         `± ${((100 * T_95 * error) / theory).toFixed(2)} %`,
@@ -47,6 +62,6 @@ export function benchQueues(): string {
       'goal',
       'L = λW off by at most',
     ],
-    queues.flatMap(rowsOf),
+    queues.flatMap(([queue, requests]) => rowsOf(queue, requests)),
   );
 }

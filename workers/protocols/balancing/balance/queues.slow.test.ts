@@ -1,27 +1,26 @@
-// Queues whose answers are known. A short run is a sample: the mean of seeds 1 to 10, none of them picked, has to lie
-// within its own 99.9 % interval of theory. That interval is wide; the long runs, with their 2 %, are in
-// `npm run bench -- balance`.
-import { describe, expect, test } from 'vitest';
-import { estimate, measure, meanOfChoices, queues } from './testing/queues.ts';
+// Queues whose answers are known, over the pooled requests of seeds 1 to 4, none of them picked. The loads are
+// moderate: the error of a mean grows with 1 / (1 − ρ). High loads are compared request by request in queues.test.ts,
+// and with theory in `npm run bench -- balance`.
+import { expect, test } from 'vitest';
+import { estimate, md1, meanOfChoices, measure, mm1, mm2, randomSplit, supermarket } from './testing/queues.ts';
 
-const SEEDS = 10;
-/** Student's t with 9 degrees of freedom: 99.9 % of samples lie within so many standard errors. */
-const T_999 = 4.781;
+const SEEDS = [1, 2, 3, 4];
+const REQUESTS = 6000;
 
-describe('queues, µ = 1 a second', () => {
-  test.each(queues)('$name', (queue) => {
-    const runs = Array.from({ length: SEEDS }, (_item, index) => measure(queue, queue.short, index + 1));
-    for (const [figure, expected] of Object.entries(queue.theory)) {
-      if (queue.onlyLong?.some((long) => long === figure)) continue;
-      const { mean, error } = estimate(runs.map((run) => run[figure as keyof typeof queue.theory]));
-      expect(Math.abs(mean - expected), `${figure} ${mean}, theory ${expected}`).toBeLessThan(T_999 * error);
-      // An interval in which anything fits would show nothing.
-      expect(T_999 * error).toBeLessThan(0.6 * expected);
-    }
-    // Little's law: L = λW, but for those who were under way where the window begins and ends.
-    for (const { little } of runs) expect(Math.abs(little - 1)).toBeLessThan(0.1);
-  });
-});
+test.each([mm1(0.5), md1(0.5), mm2(0.5), randomSplit(0.5), supermarket(0.7, 2), supermarket(0.7, 3)])(
+  '$name: the mean time in the system is within 5 % of theory',
+  (queue) => {
+    const runs = SEEDS.map((seed) => measure(queue, REQUESTS, seed));
+    const pooled = (figure: keyof (typeof runs)[number]): number => estimate(runs.map((run) => run[figure])).mean;
+    // A service takes 1 s on average.
+    const { wait = Number.NaN, mean = wait + 1, p99 } = queue.theory;
+    expect(Math.abs(pooled('mean') / mean - 1)).toBeLessThan(0.05);
+    // A percentile rests on one request in a hundred.
+    if (p99) expect(Math.abs(pooled('p99') / p99 - 1)).toBeLessThan(0.1);
+    // Little's law: L = λW, but for the requests that were under way where the window begins and ends.
+    expect(Math.abs(pooled('little') - 1)).toBeLessThan(0.02);
+  },
+);
 
 test('the mean time in the system with two and three choices among many servers', () => {
   const rounded = (rate: number, choices: number): number => Math.round(1000 * meanOfChoices(rate, choices)) / 1000;

@@ -20,16 +20,8 @@ export type Queue = {
    * the system.
    */
   readonly theory: { readonly [figure in Figure]?: number };
-  /**
-   * So many do not count, and so many of each seed do in a long run: enough for a 95 % interval of about 2 % over ten
-   * seeds.
-   */
+  /** So many requests at the beginning do not count. */
   readonly warmUp: number;
-  readonly requests: number;
-  /** In a short run, whose interval is wider. */
-  readonly short: number;
-  /** What a short run says nothing about. */
-  readonly onlyLong?: readonly Figure[];
 };
 
 /** For one server, or a few: several times as long as such a queue remembers, 1 / (1 − √ρ)² services. */
@@ -41,29 +33,46 @@ function warmUpFor(load: number): number {
  * M/M/1 (Kleinrock: "Queueing Systems", volume 1, section 3.2): the time in the system is exponential with mean 1 / (1
  * − ρ).
  */
-function mm1(rate: number, requests: number, short: number, ...onlyLong: Figure[]): Queue {
+export function mm1(rate: number): Queue {
   return {
     name: `M/M/1, ρ ${rate}`,
     servers: 1,
     config: { rate },
     theory: { mean: 1 / (1 - rate), p99: Math.log(100) / (1 - rate) },
     warmUp: warmUpFor(rate),
-    requests,
-    short,
-    onlyLong,
   };
 }
 
 /** M/D/1 (section 5.6, Pollaczek–Khinchin): mean wait ρ / (2 (1 − ρ)). */
-function md1(rate: number, requests: number, short: number): Queue {
+export function md1(rate: number): Queue {
   return {
     name: `M/D/1, ρ ${rate}`,
     servers: 1,
     config: { rate, service: 'constant' },
     theory: { wait: rate / (2 * (1 - rate)) },
     warmUp: warmUpFor(rate),
-    requests,
-    short,
+  };
+}
+
+/** M/M/2 (section 3.5, Erlang C): mean wait ρ² / (1 − ρ²). */
+export function mm2(load: number): Queue {
+  return {
+    name: `M/M/2, ρ ${load}`,
+    servers: 1,
+    config: { rate: 2 * load, workers: 2 },
+    theory: { wait: (load * load) / (1 - load * load) },
+    warmUp: warmUpFor(load),
+  };
+}
+
+/** A Poisson stream that is split at random is a Poisson stream for each server, so each is M/M/1. */
+export function randomSplit(rate: number): Queue {
+  return {
+    name: `random, λ ${rate}, 10 servers`,
+    servers: 10,
+    config: { rate: 10 * rate, policy: 'random' },
+    theory: { mean: 1 / (1 - rate) },
+    warmUp: 10 * warmUpFor(rate),
   };
 }
 
@@ -80,7 +89,7 @@ export function meanOfChoices(rate: number, choices: number): number {
 /** So many servers that a line more or less in the limit is below one per cent. */
 const MANY = 200;
 
-function supermarket(rate: number, choices: number, requests: number): Queue {
+export function supermarket(rate: number, choices: number): Queue {
   return {
     name: `d = ${choices}, λ ${rate}, ${MANY} servers`,
     servers: MANY,
@@ -88,41 +97,8 @@ function supermarket(rate: number, choices: number, requests: number): Queue {
     theory: { mean: meanOfChoices(rate, choices) },
     // After this time the lines of so many servers are as long as they will be.
     warmUp: Math.round((3 / (1 - rate)) * rate * MANY),
-    requests,
-    short: 2000,
   };
 }
-
-export const queues: readonly Queue[] = [
-  mm1(0.5, 20_000, 2000),
-  mm1(0.8, 400_000, 6000),
-  mm1(0.9, 400_000, 12_000, 'p99'),
-  md1(0.5, 20_000, 2000),
-  md1(0.8, 400_000, 4000),
-  // Erlang C (Kleinrock, section 3.5): 0.7111 of the requests wait, for 0.7111 / (2 − 1.6) on average.
-  {
-    name: 'M/M/2, ρ 0.8',
-    servers: 1,
-    config: { rate: 1.6, workers: 2 },
-    theory: { wait: 0.7111 / (2 - 1.6) },
-    warmUp: warmUpFor(0.8),
-    requests: 400_000,
-    short: 4000,
-  },
-  {
-    name: 'random, λ 0.8, 10 servers',
-    servers: 10,
-    config: { rate: 8, policy: 'random' },
-    theory: { mean: 5 },
-    warmUp: 10 * warmUpFor(0.8),
-    requests: 100_000,
-    short: 5000,
-  },
-  supermarket(0.8, 2, 60_000),
-  supermarket(0.8, 3, 60_000),
-  supermarket(0.9, 2, 60_000),
-  supermarket(0.9, 3, 60_000),
-];
 
 /** Of one run (s); `little` is L / λW, which Little's law says is 1. */
 export type Measured = { readonly [figure in Figure]: number } & { readonly little: number };
