@@ -9,6 +9,8 @@ import { openRecording, openScenario, fixture } from './testing/read.ts';
 
 const textOf = (name: string): string => decodeText(fixture(name)).trim();
 const read = (link: string) => readLink(link, catalog);
+/** A link has today's wording of its scenario, and a file has its own. */
+const anyWording = { text: expect.any(Object) };
 
 /** Each release with the revision of its scenarios, and one scenario of each family that it had. */
 const releases = [
@@ -56,7 +58,7 @@ describe.each(releases)('$folder', ({ folder, revision, saved }) => {
     const { netsplit: _version, ...written } = JSON.parse(textOf(`${folder}/${id}.json`));
     const recording = openRecording(id, fixture(`${folder}/${id}.json`), registry);
     expect(recording).toMatchObject(written);
-    expect((await read(links.get(id)!)).scenario).toEqual(recording.scenario);
+    expect((await read(links.get(id)!)).scenario).toEqual({ ...recording.scenario, ...anyWording });
   });
 
   test.each(saved)('the scenario file of %s loses nothing', (id) => {
@@ -68,7 +70,7 @@ describe.each(releases)('$folder', ({ folder, revision, saved }) => {
 test('a link and a file of one run stay one run after their built-in scenario has changed', async () => {
   const linked = await read(textOf('release-0.1/old-retry-storm.link'));
   const saved = openRecording('file', fixture('release-0.1/old-retry-storm.recording.json'), registry);
-  expect(linked.scenario).toEqual(saved.scenario);
+  expect(linked.scenario).toEqual({ ...saved.scenario, ...anyWording });
   expect(linked.scenario.processes[0]?.config['attemptTimeout']).toBe(300_000_000);
 });
 

@@ -76,8 +76,8 @@ export type Scenario = {
   readonly version: typeof SCENARIO_VERSION;
   readonly id: string;
   /**
-   * The revision of the built-in scenario from which this scenario derives. Every change to a built-in definition
-   * raises the revision.
+   * The revision of the built-in scenario from which this scenario derives. Every change to a built-in definition,
+   * except to its wording, raises the revision.
    */
   readonly revision?: number;
   /** The id of the scenario's family. */

@@ -3,9 +3,10 @@ import fc from 'fast-check';
 import { applyPatch } from 'rfc6902';
 import { expect, test } from 'vitest';
 import type { Registry } from '../../core/model/protocol.ts';
+import { definitionAt } from '../../io/recordings/revisions.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { patchBack } from './patch.ts';
-import { changeOf, outcomeOf, type Pin } from './pin.ts';
+import { changeOf, needsRevision, outcomeOf, type Pin } from './pin.ts';
 
 const scenario = builtinScenarios.find(({ id }) => id === 'routing-ring')!;
 const pin: Pin = { ...outcomeOf(scenario, registry), earlier: {}, definition: scenario };
@@ -26,6 +27,18 @@ test('an unchanged scenario needs nothing', () => {
 test('a changed definition needs a new revision', () => {
   const change = changeOf({ ...scenario, seed: scenario.seed + 1 }, pin, registry);
   expect(change).toEqual({ kind: 'definition', advice: expect.stringContaining('its revision has to go up') });
+});
+
+test('new wording needs nothing, also in a short form, and earlier revisions are still restored', async () => {
+  const system = builtinScenarios.find(({ id }) => id === 'system-raft-regions')!;
+  const words = { title: 'New title', watch: 'Watch this.', try: 'Try that.' };
+  const source = { document: { ...system.source!.document, ...words } };
+  const reworded = { ...system, text: { en: words, zh: words }, source };
+  expect(needsRevision(reworded, system)).toBe(false);
+  expect(needsRevision({ ...system, source: { document: { ...source.document, seed: 2 } } }, system)).toBe(true);
+  const retitled = { ...scenario, text: reworded.text };
+  expect(changeOf(retitled, pin, registry)).toBeNull();
+  expect(await definitionAt(retitled, 1)).toEqual({ ...(await definitionAt(scenario, 1)), text: expect.any(Object) });
 });
 
 test('a changed protocol needs a new `behaviour`, also where the definition has changed with it', () => {

@@ -7,7 +7,7 @@ import { behavioursOf } from '../../core/kernel/folds.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses } from '../../core/model/intervention.ts';
 import { firstViolations, type ViolationPlace } from '../../core/model/invariant.ts';
-import type { Json } from '../../core/util/json.ts';
+import type { Json, JsonObject } from '../../core/util/json.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 
@@ -51,6 +51,18 @@ export function hashOf(definition: { readonly [key: string]: Json }): string {
   return createHash('sha256').update(JSON.stringify(entries)).digest('hex');
 }
 
+const WORDING: readonly string[] = ['title', 'watch', 'try'];
+
+function withoutWording({ text: _text, source, ...others }: Scenario): JsonObject {
+  if (!source) return others;
+  return { ...others, source: Object.entries(source.document).filter(([key]) => !WORDING.includes(key)) };
+}
+
+/** New wording is no new revision: a link then opens with today's words, and runs as it did. */
+export function needsRevision(scenario: Scenario, pinned: Scenario): boolean {
+  return hashOf(withoutWording(scenario)) !== hashOf(withoutWording(pinned));
+}
+
 /** How a scenario differs from its pin, and what to do about it. */
 export type Change = {
   /** `behaviour` needs an edit by hand; `npm run pin` records the others. */
@@ -70,7 +82,7 @@ export function changeOf(scenario: Scenario, pin: Pin | undefined, registry: Reg
     const advice = `${id} has other events with the same definition. If that is intended, raise \`behaviour\` of the protocol that changed (${protocols}), then run \`npm run pin\`.`;
     return { kind: 'behaviour', advice };
   }
-  if (hashOf(scenario) !== hashOf(definition)) {
+  if (needsRevision(scenario, definition)) {
     return {
       kind: 'definition',
       advice: `The definition of ${id} has changed, so its revision has to go up: run \`npm run pin\`.`,

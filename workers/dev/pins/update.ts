@@ -5,7 +5,7 @@ import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import revisions from '../../protocols/revisions/current.json' with { type: 'json' };
 import { CURRENT_REVISIONS, EARLIER_REVISIONS, pinFile, readPin, writeJson } from './files.ts';
 import { patchBack } from './patch.ts';
-import { changeOf, hashOf, outcomeOf, type Pin } from './pin.ts';
+import { changeOf, hashOf, needsRevision, outcomeOf, type Pin } from './pin.ts';
 
 /** Links before version 4 imply the revisions 1 and 2, which a later scenario must therefore not have. */
 const FIRST_REVISION = 3;
@@ -16,8 +16,9 @@ const earlier = { ...patches };
 function update(scenario: Scenario, pin: Pin | undefined): void {
   const { id } = scenario;
   const pinned = pin?.definition.revision ?? FIRST_REVISION;
-  const isRevised = pin !== undefined && hashOf({ ...scenario, revision: pinned }) !== hashOf(pin.definition);
-  const definition = { ...scenario, revision: isRevised ? pinned + 1 : pinned };
+  const isRevised = pin !== undefined && needsRevision({ ...scenario, revision: pinned }, pin.definition);
+  // A pin keeps the wording with which its revision began: the hashes of the earlier revisions depend on that wording.
+  const definition = { ...(pin && !isRevised ? pin.definition : scenario), revision: isRevised ? pinned + 1 : pinned };
   const hashes = { ...pin?.earlier, ...(isRevised && { [pinned]: hashOf(pin.definition) }) };
   const outcome = outcomeOf(definition, registry);
   if (isRevised) earlier[id] = { ...earlier[id], [pinned]: patchBack(definition, pin.definition) };
