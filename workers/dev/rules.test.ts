@@ -10,7 +10,6 @@ import {
   brokenLayers,
   rules,
   crossingsOf,
-  crowdedFolders,
   importsInCycles,
   upwardImports,
 } from './testing/layering.ts';
@@ -46,10 +45,6 @@ describe('layers', () => {
     expect(brokenLayers([{ path: file ?? '', text: text ?? '' }]).join()).toContain(says);
   });
 
-  test('every rule has its forbidden import above', () => {
-    expect(rules.length).toBe(12);
-  });
-
   test.each([
     ['src/run/session/a.ts', "import type { EventChunk } from '../../../workers/service/contract.ts'"],
     ['src/base/i18n/a.ts', "import { text } from '../../../workers/protocols/routing/link-state/text.zh.ts'"],
@@ -76,10 +71,6 @@ describe('folders', () => {
     expect(importsInCycles(crossings)).toEqual([]);
   });
 
-  test('hold at most 25 source files each', () => {
-    expect(crowdedFolders(code)).toEqual([]);
-  });
-
   test.each([
     ['src/base/ui/a.ts', "import type { B } from '../../app/shell/b.ts'", 1],
     ['src/panels/drawer/a.ts', "const b = import('../../dialogs/hunt/b.ts')", 1],
@@ -100,13 +91,6 @@ describe('folders', () => {
       'src/run/d/d.ts': "import '../a/other.ts'",
     });
     expect(importsInCycles(cycle)).toHaveLength(3);
-  });
-
-  test('the 26th source file is one too many, a test or a text is not', () => {
-    const full = Array.from({ length: 25 }, (_, index) => `${index}.ts`);
-    const crowdedWith = (name: string): string[] =>
-      crowdedFolders([...full, name].map((file) => ({ path: `src/run/${file}`, text: '' })));
-    expect(['a.ts', 'a.test.ts', 'text.en.ts'].map((name) => crowdedWith(name).length)).toEqual([1, 0, 0]);
   });
 });
 

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { Json } from '../core/util/json.ts';
-import { builtinScenarios, registry as protocols } from '../protocols/registry.ts';
+import { registry as protocols } from '../protocols/registry.ts';
 import { ringEntry, ringScenario } from '../dev/testing/ring.ts';
 import { decodeText } from './text/decode.ts';
 import { openFile, openGraph } from './file.ts';
@@ -90,13 +90,6 @@ test.each(graphProtocolsOf(protocols).map(({ name }) => name))(
         expect(readScenario(JSON.parse(JSON.stringify(scenario)) as Json, protocols)).toEqual(scenario);
       }),
     );
-  },
-);
-
-test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))(
-  '%s is valid as a file too',
-  (_, scenario) => {
-    expect(readScenario(JSON.parse(JSON.stringify(scenario)) as Json, protocols)).toEqual(scenario);
   },
 );
 

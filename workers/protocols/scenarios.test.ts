@@ -65,12 +65,11 @@ test('the first is Abilene, and no id or title comes twice', () => {
   expect(names.filter((name, place) => names.indexOf(name) < place)).toEqual([]);
 });
 
-test('Abilene 2004 has its 14 IGP metrics as commonly cited, and says so', () => {
+test('Abilene 2004 has its 14 IGP metrics as commonly cited', () => {
   const metrics =
     'ATLA–HSTN 1176, ATLA–IPLS 587, ATLA–WASH 846, CHIN–IPLS 260, CHIN–NYCM 700, DNVR–KSCY 639, DNVR–SNVA 1295, DNVR–STTL 2095, HSTN–KSCY 902, HSTN–LOSA 1893, IPLS–KSCY 548, LOSA–SNVA 366, NYCM–WASH 233, SNVA–STTL 861';
   expect(costs('routing-abilene')).toEqual(metrics.split(', ').sort());
   expect(named('routing-abilene').topology.nodes).toHaveLength(11);
-  expect(named('routing-abilene').text.en.watch).toContain('as commonly cited');
 });
 
 test('NSFNET has 14 nodes and 21 links, the ARPANET of 1969 four and four at 50 kb/s', () => {

@@ -226,20 +226,3 @@ export function importsInCycles(crossings: readonly Crossing[]): string[] {
     .filter(({ from, to }) => reachableFrom(to).has(from))
     .map(({ from, to, place }) => `${place}: ${to} depends on ${from} in turn`);
 }
-
-const FILES_IN_FOLDER_MAX = 25;
-
-/** Each folder with too many source files directly in it. Tests and texts are not counted. */
-export function crowdedFolders(files: readonly SourceFile[]): string[] {
-  const counts = new Map<string, number>();
-  for (const { path: file } of files) {
-    if (isTest(file) || /\btext\.\w+\.ts$/.test(file)) continue;
-    const folder = path.posix.dirname(file);
-    counts.set(folder, (counts.get(folder) ?? 0) + 1);
-  }
-  return [...counts]
-    .filter(([, count]) => count > FILES_IN_FOLDER_MAX)
-    .map(
-      ([folder, count]) => `${folder} holds ${count} source files, at most ${FILES_IN_FOLDER_MAX}: split the folder`,
-    );
-}
