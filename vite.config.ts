@@ -138,7 +138,7 @@ class SlowFirst implements TestSequencer {
   }
 
   async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isSlow = ({ moduleId }: TestSpecification): number => Number(moduleId.includes('.slow.'));
+    const isSlow = ({ moduleId }: TestSpecification): number => Number(/\.(slow|property)\.|pins\.test/.test(moduleId));
     return files.toSorted((a, b) => isSlow(b) - isSlow(a) || a.moduleId.localeCompare(b.moduleId));
   }
 }

@@ -19,7 +19,7 @@ setting that the table does not name has not been compared in this way; [familie
 | --- | --- | --- | --- | --- | --- |
 ${results.map(rowOf).join('\n')}
 
-The cases of the table are recorded in \`workers/dev/conformance/fixtures/\`, and \`npm test\` replays them without any server. To try fresh ones:
+The cases of the table are recorded in \`workers/dev/conformance/fixtures/\`, and \`npm run test:full\` replays them without any server. To try fresh ones:
 
 \`\`\`sh
 npm run conformance                             # 20 fresh cases of each suite

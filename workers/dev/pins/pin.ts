@@ -28,14 +28,14 @@ export type Pin = Outcome & {
 };
 
 /** @throws Error where the run stops itself */
-export function outcomeOf(scenario: Scenario, registry: Registry): Outcome {
+export function runToHorizon(scenario: Scenario, registry: Registry): { outcome: Outcome; isSettled: boolean } {
   const interventions = scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
   const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions });
   const digest = nativeDigest();
   for (let event = kernel.step(scenario.horizon); event; event = kernel.step(scenario.horizon)) digest.add(event);
   const { world, folds, halt } = kernel;
   if (halt) throw new Error(`${scenario.id} stops itself: ${halt.key} ${JSON.stringify(halt.args)}`);
-  return {
+  const outcome = {
     behaviours: behavioursOf(scenario, registry),
     events: world.event,
     digest: digest.value(),
@@ -43,6 +43,7 @@ export function outcomeOf(scenario: Scenario, registry: Registry): Outcome {
     losses: world.losses.length,
     metrics: folds.metricValues(world),
   };
+  return { outcome, isSettled: kernel.settled };
 }
 
 /** Below the top level the order of keys counts: requests and interventions stand on the tape as they are written. */
@@ -70,13 +71,15 @@ export type Change = {
   readonly advice: string;
 };
 
-/** @returns null where the scenario and its run are as pinned */
-export function changeOf(scenario: Scenario, pin: Pin | undefined, registry: Registry): Change | null {
+/**
+ * @param outcome of the pinned definition on today's protocols, which tells a change of a protocol from a change of the
+ *   scenario
+ * @returns null where the scenario and its run are as pinned
+ */
+export function changeOf(scenario: Scenario, pin: Pin | undefined, outcome: Outcome): Change | null {
   const { id } = scenario;
   if (!pin) return { kind: 'new', advice: `${id} is new: run \`npm run pin\`.` };
-  // The pinned definition on today's protocols tells a change of a protocol from a change of the scenario.
   const { earlier: _earlier, definition, ...pinned } = pin;
-  const outcome = outcomeOf(definition, registry);
   if (outcome.digest !== pinned.digest && JSON.stringify(outcome.behaviours) === JSON.stringify(pinned.behaviours)) {
     const protocols = Object.keys(pinned.behaviours).join(', ');
     const advice = `${id} has other events with the same definition. If that is intended, raise \`behaviour\` of the protocol that changed (${protocols}), then run \`npm run pin\`.`;

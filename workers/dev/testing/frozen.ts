@@ -38,3 +38,22 @@ function frozenEntry(entry: ProtocolEntry): ProtocolEntry {
 export function frozen(registry: Registry): Registry {
   return registry.map(frozenEntry);
 }
+
+/**
+ * Where the value is no JSON: undefined, NaN, −0, an instance of a class, a function. Null where it is.
+ * @param seen what was looked at before: a state shares most of its parts with the state before it
+ */
+export function notJson(value: unknown, seen = new Set<object>(), path = 'state'): string | null {
+  if (value === null || typeof value === 'string' || typeof value === 'boolean') return null;
+  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0) ? null : path;
+  if (typeof value !== 'object' || (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype)) {
+    return path;
+  }
+  if (seen.has(value)) return null;
+  for (const [key, part] of Object.entries(value)) {
+    const found = notJson(part, seen, `${path}.${key}`);
+    if (found) return found;
+  }
+  seen.add(value);
+  return null;
+}

@@ -14,7 +14,7 @@ import {
   type Topology,
 } from '../../core/model/topology.ts';
 import { Digest } from '../../core/tape/digest.ts';
-import type { Kernel } from '../../core/kernel/kernel.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 
 export function nodeOf(id: string): NodeSpec {
@@ -102,6 +102,13 @@ export function eventsOf(kernel: Kernel, until: Nanoseconds = Infinity, count = 
     events.push(event);
   }
   return events;
+}
+
+/** The first events of a run, each with the state of its process. */
+export function eventsWithStates(setup: Setup, count: number): TapeEvent[] {
+  const kernel = new Kernel(setup);
+  kernel.detail = { views: false, states: true };
+  return eventsOf(kernel, Infinity, count);
 }
 
 export function digestOf(events: readonly TapeEvent[]): string {

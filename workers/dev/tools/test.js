@@ -1,75 +1,79 @@
-// `npm test`: everything that is checked, in one run, to the end even when a part fails. The last line counts the
-// tests.
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+// `npm test`, and with the argument `full` all that it leaves out. Each goes on to its end when a step fails. The last
+// line counts the tests.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { skippedLines } from './skipped.js';
 
-/** @typedef {{ passed: number, failed: number, skipped: number }} Counts */
+/** @typedef {{ name: string, command: string[] }} Step */
+
+const isFull = process.argv[2] === 'full';
+// Each command has a folder of its own, so that the second keeps the reports and screenshots of the first.
+const results = isFull ? 'build/test-full' : 'build/test';
+const [unitReport, browserReport] = [`${results}/unit.json`, `${results}/e2e.json`];
+
+const env = {
+  ...process.env,
+  NETSPLIT_SCENARIOS: isFull ? 'others' : 'sample',
+  PLAYWRIGHT_JSON_OUTPUT_FILE: browserReport,
+};
+const vitest = ['vitest', 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`];
+const playwright = ['playwright', 'test', `--output=${results}/e2e`];
+
+/** @type {Step[]} */
+const steps = isFull
+  ? [
+      { name: 'slow tests', command: [...vitest, '.slow.test.', '.property.test.'] },
+      { name: 'browser tests', command: [...playwright, '--grep-invert=@journey'] },
+    ]
+  : [
+      { name: 'format', command: ['oxfmt', '--check'] },
+      { name: 'types', command: ['tsc', '-b'] },
+      { name: 'lint', command: ['oxlint', '--type-aware', '--deny-warnings'] },
+      { name: 'unit tests', command: [...vitest, '--exclude=**/*.slow.test.*'] },
+      { name: 'journeys in a browser', command: [...playwright, '--grep=@journey', '--pass-with-no-tests'] },
+    ];
 
 /**
- * Runs a program of the installed packages and says whether it went well.
+ * Runs a program and says whether it went well.
  * @param {string} program
  * @param {string[]} args
  */
-function run(program, args) {
-  console.log(`\n— ${program} ${args.join(' ')}`);
-  const windows = process.platform === 'win32';
-  const { status } = spawnSync(path.join('node_modules/.bin', windows ? `${program}.cmd` : program), args, {
-    stdio: ['ignore', 'inherit', 'inherit'],
-    shell: windows,
-  });
+async function run(program, args) {
+  const shell = program.endsWith('.cmd');
+  const [status] = await once(spawn(program, args, { stdio: ['ignore', 'inherit', 'inherit'], env, shell }), 'exit');
   return status === 0;
 }
 
-/**
- * Reads a runner's report; a runner that left none counts as one failure.
- * @param {string} file
- * @param {(report: any) => Counts} counts
- * @returns {Counts}
- */
-function countsOf(file, counts) {
-  return existsSync(file) ? counts(JSON.parse(readFileSync(file, 'utf8'))) : { passed: 0, failed: 1, skipped: 0 };
-}
+/** @param {string} name a program of the installed packages */
+const installed = (name) => path.join('node_modules/.bin', process.platform === 'win32' ? `${name}.cmd` : name);
 
-const unitReport = 'build/unit.json';
-const pageReport = 'build/e2e.json';
-mkdirSync('build', { recursive: true });
-for (const report of [unitReport, pageReport]) rmSync(report, { force: true });
+/** @param {string} file */
+const readReport = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined);
 
-/** @type {string[]} */
+const elapsed = () => `${Math.round(process.uptime())} s`;
+
+rmSync(results, { recursive: true, force: true });
+// Format, types and lint leave much of a core idle, which the build takes. Both runners need what it makes.
+const build = run(process.execPath, ['workers/dev/tools/build.js']);
 const broken = [];
-/**
- * @param {string} name
- * @param {string} program
- * @param {string[]} args
- */
-function step(name, program, args) {
-  if (!run(program, args)) broken.push(name);
+for (const [at, { name, command }] of steps.entries()) {
+  const [program = '', ...args] = command;
+  if (program === 'vitest' && !(await build)) broken.push('build');
+  console.log(`\n— Step ${at + 1} of ${steps.length}, after ${elapsed()}: ${name}\n  ${command.join(' ')}`);
+  if (!(await run(installed(program), args))) broken.push(name);
 }
 
-step('format', 'oxfmt', ['--check']);
-step('types', 'tsc', ['-b']);
-step('lint', 'oxlint', ['--type-aware', '--deny-warnings']);
-step('unit tests', 'vitest', ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`]);
-const unit = countsOf(unitReport, (report) => ({
-  passed: report.numPassedTests,
-  failed: report.numFailedTests,
-  skipped: report.numPendingTests + report.numTodoTests,
-}));
-step('end-to-end tests', 'playwright', ['test']);
-const page = countsOf(pageReport, ({ stats }) => ({
-  passed: stats.expected,
-  failed: stats.unexpected + stats.flaky,
-  skipped: stats.skipped,
-}));
+const unit = readReport(unitReport);
+const browser = readReport(browserReport)?.stats;
+const skippedTests = unit ? skippedLines(unit) : [];
+if (skippedTests.length > 0) console.log(`\n${skippedTests.join('\n')}`);
+if (broken.length > 0) process.exitCode = 1;
+console.log(broken.length > 0 ? `\nFailed after ${elapsed()}: ${broken.join(', ')}` : `\nDone after ${elapsed()}.`);
 
-const skipped = existsSync(unitReport) ? skippedLines(JSON.parse(readFileSync(unitReport, 'utf8'))) : [];
-if (skipped.length > 0) console.log(`\n${skipped.join('\n')}`);
-if (broken.length > 0) {
-  console.log(`\nFailed: ${broken.join(', ')}`);
-  process.exitCode = 1;
-}
+const passed = (unit?.numPassedTests ?? 0) + (browser?.expected ?? 0);
+const failed = (unit?.numFailedTests ?? 0) + (browser ? browser.unexpected + browser.flaky : 0);
+const skipped = (unit ? unit.numPendingTests + unit.numTodoTests : 0) + (browser?.skipped ?? 0);
 // A failed step without a failed test (types, lint, a file that does not load) counts as one failure.
-const failed = Math.max(unit.failed + page.failed, broken.length > 0 ? 1 : 0);
-console.log(`\n${unit.passed + page.passed} passed, ${failed} failed, ${unit.skipped + page.skipped} skipped`);
+console.log(`\n${passed} passed, ${Math.max(failed, broken.length)} failed, ${skipped} skipped`);

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { sampleScenarios } from '../../dev/testing/scenarios.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import type { Field } from '../../wire/field.ts';
 import { Capture } from './capture.ts';
@@ -77,21 +78,17 @@ const complaints =
   '_ws.malformed || ip.checksum.status == 0 || tcp.checksum.status == 0 || udp.checksum.status == 0 || _ws.expert.severity >= "Warning"';
 const undeserved = `(${complaints}) && !(${deserved} || ${unknown})`;
 
-/** One scenario of each set of protocols. Dijkstra's sends nothing, and algorithms in code have no wire format. */
-const kinds = new Map(
-  builtinScenarios
-    .filter(({ id }) => !id.startsWith('algorithm-'))
-    .toReversed()
-    .map((scenario) => [[...new Set(scenario.processes.map(({ protocol }) => protocol))].toSorted().join(), scenario]),
+/** Dijkstra's sends nothing, and algorithms in code have no wire format. */
+const captured = sampleScenarios.filter(
+  ({ id, processes }) => !id.startsWith('algorithm-') && processes.some(({ protocol }) => protocol !== 'dijkstra'),
 );
-kinds.delete('dijkstra');
 
 describe('Wireshark', async () => {
   const open = await wireshark();
   /** Names of fields that stood at the same place, and those that were looked for. */
   const [agreed, compared] = [new Set<string>(), new Set<string>(prefixes)];
 
-  test.each([...kinds.values()].map((scenario) => [scenario.id, scenario] as const))(
+  test.each(captured.toReversed().map((scenario) => [scenario.id, scenario] as const))(
     '%s: has nothing to complain of, and fields where Netsplit has them',
     (_, scenario) => {
       const { file, places } = capture(scenario);

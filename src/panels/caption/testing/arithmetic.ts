@@ -98,5 +98,6 @@ function claimsOfChain(chain: string): Claim[] {
 }
 
 export function claimsOf(line: string): Claim[] {
+  if (!RELATION.test(line)) return [];
   return splitOutside(line, /([;:,.] | → | and | with )/).flatMap(claimsOfChain);
 }

@@ -4,7 +4,8 @@ import { Kernel } from '../core/kernel/kernel.ts';
 import { compareAddresses, type Intervention } from '../core/model/intervention.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { SECOND } from '../core/model/time.ts';
-import { builtinScenarios, registry } from './registry.ts';
+import { testedScenarios } from '../dev/testing/scenarios.ts';
+import { registry } from './registry.ts';
 
 /** Longer than the longest default timeout: TCP gives up after some 15 minutes. */
 const RUN_ON = 1200 * SECOND;
@@ -44,7 +45,7 @@ function wakings(scenario: Scenario, fault: Intervention): readonly string[] {
   return [];
 }
 
-const small = builtinScenarios.filter(({ topology }) => topology.nodes.length <= 40 && topology.links.length > 0);
+const small = testedScenarios.filter(({ topology }) => topology.nodes.length <= 40 && topology.links.length > 0);
 
 test.each(small.map((scenario) => [scenario.id, withoutLoss(scenario)] as const))(
   '%s stays at rest when it is run on, also after a power failure or a cut',

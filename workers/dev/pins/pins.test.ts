@@ -1,10 +1,16 @@
 // No change to a built-in scenario, or to what it gives, lands unnoticed; and every earlier definition can be restored.
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { definitionAt } from '../../io/recordings/revisions.ts';
 import { readScenario } from '../../io/scenarios/scenario.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { pinnedIds, readPin } from './files.ts';
-import { changeOf, hashOf } from './pin.ts';
+import { changeOf, hashOf, runToHorizon } from './pin.ts';
+
+/** What a scenario is there to show: a check that fails on the way. */
+const failing: { readonly [id: string]: readonly string[] } = {
+  'routing-policies-never-settle': ['path-vector.settles'],
+  'maelstrom-lost-message': ['maelstrom.valid', 'maelstrom.strictly-valid'],
+};
 
 test('no scenario is removed or renamed: links name it by its id', () => {
   expect(builtinScenarios.map(({ id }) => id)).toEqual(expect.arrayContaining(pinnedIds()));
@@ -12,9 +18,20 @@ test('no scenario is removed or renamed: links name it by its id', () => {
 
 describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))('%s', (id, scenario) => {
   const pin = readPin(id);
+  let run: ReturnType<typeof runToHorizon>;
+  beforeAll(() => {
+    run = runToHorizon(pin?.definition ?? scenario, registry);
+  });
 
   test('has its pinned definition, and gives the pinned digest and metrics at its horizon', () => {
-    expect(changeOf(scenario, pin, registry)?.advice).toBeUndefined();
+    expect(changeOf(scenario, pin, run.outcome)?.advice).toBeUndefined();
+  });
+
+  test('runs to its horizon without a violation, unless it shows one, and routers come to rest', () => {
+    expect(run.outcome.violations.map(({ invariant }) => invariant)).toEqual(failing[id] ?? []);
+    // In the other families, a client may go on asking to the end.
+    const mustSettle = scenario.family === 'routing' && !failing[id];
+    expect(mustSettle && !run.isSettled).toBe(false);
   });
 
   test.each(Object.entries(pin?.earlier ?? {}))(

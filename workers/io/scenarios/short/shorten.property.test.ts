@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { builtinScenarios, registry } from '../../../protocols/registry.ts';
+import { testedScenarios } from '../../../dev/testing/scenarios.ts';
+import { registry } from '../../../protocols/registry.ts';
 import { shortened } from './shorten.ts';
 import { readShort, writeShort } from './yaml.ts';
 
@@ -9,7 +10,7 @@ function runOf({ text, seed, topology, processes, workload, interventions, bugs,
   return { text, seed, topology, processes, workload, interventions, bugs, ttl, horizon };
 }
 
-test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))(
+test.each(testedScenarios.map((scenario) => [scenario.id, scenario] as const))(
   '%s in the short form is the same run',
   (_id, scenario) => {
     const text = writeShort(shortened(scenario, registry));

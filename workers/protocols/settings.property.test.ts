@@ -11,7 +11,8 @@ import type { Scenario } from '../core/model/scenario.ts';
 import type { Settings } from '../core/model/setting.ts';
 import { MILLISECOND } from '../core/model/time.ts';
 import { anyConfiguration, anyRequest } from '../dev/testing/any-value.ts';
-import { builtinScenarios, registry } from './registry.ts';
+import { testedScenarios } from '../dev/testing/scenarios.ts';
+import { registry } from './registry.ts';
 
 const EVENTS = 300;
 
@@ -57,7 +58,7 @@ function configured(scenario: Scenario, configs: readonly JsonObject[]): Scenari
   }
 }
 
-test.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))(
+test.each(testedScenarios.map((scenario) => [scenario.id, scenario] as const))(
   '%s runs with any values, whatever is set and asked while it does',
   (_id, scenario) => {
     const configs = fc.tuple(

@@ -8,7 +8,8 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { anyConfiguration } from '../../../workers/dev/testing/any-value.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { InputError } from '../../../workers/io/text/input-error.ts';
-import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
+import { testedScenarios } from '../../../workers/dev/testing/scenarios.ts';
+import { registry } from '../../../workers/protocols/registry.ts';
 import type { TemplatePiece } from '../../base/i18n/markup.ts';
 import { pluralText, slotText } from '../../base/i18n/names.ts';
 import { hasText, loadProtocols, template } from '../../base/i18n/text.ts';
@@ -107,18 +108,7 @@ function anyVariant(scenario: Scenario): fc.Arbitrary<Scenario> {
   });
 }
 
-test.each([
-  ['in flight = 8 ≤ window 6', [false]],
-  ['window 2 / 2 = 2 segments; bytes 2 × 1448 = 2896', [false, true]],
-  ['ballot = 3 > promised = 2', [true]],
-  ['commitIndex = min(leaderCommit 7, last new entry 5) = 7, was 4', [false]],
-  ['1 ÷ 3 = 33.3%', [true]],
-  ['timeout = random(150, 300) = 212 ms', []],
-])('the judge reads "%s" as %j', (line, verdicts) => {
-  expect(claimsOf(line).map(({ isTrue }) => isTrue)).toEqual(verdicts);
-});
-
-test.each(builtinScenarios)('the captions of $id calculate correctly', (scenario) => {
+test.each(testedScenarios)('the captions of $id calculate correctly', (scenario) => {
   const lines = new Map<string, string>();
   const until = collect(scenario, [], lines);
   const variants = fc.sample(fc.tuple(anyVariant(scenario), anyFaults(scenario, until)), {

@@ -1,0 +1,34 @@
+/** The built-in scenarios on which the files `*.property.test.ts` run, and what several of those files do to them. */
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { builtinScenarios } from '../../protocols/registry.ts';
+import { actions } from './small.ts';
+
+function protocolSet({ processes }: Scenario): string {
+  return [...new Set(processes.map(({ protocol }) => protocol))].toSorted().join();
+}
+
+/** The first scenario of each set of protocols. */
+export const sampleScenarios = builtinScenarios.filter(
+  (scenario) => scenario === builtinScenarios.find((other) => protocolSet(other) === protocolSet(scenario)),
+);
+
+const part = process.env['NETSPLIT_SCENARIOS'];
+
+/** `npm test` asks for the `sample`, and `npm run test:full` for the `others`. Vitest alone takes all. */
+export const testedScenarios = builtinScenarios.filter(
+  (scenario) => part !== (sampleScenarios.includes(scenario) ? 'others' : 'sample'),
+);
+
+/** A link is cut and restored, and a node crashes and restarts, in the middle of these events. */
+export function faultsDuring(events: readonly TapeEvent[], node: string, link: string): AddressedIntervention[] {
+  const at = (share: number): number => events[Math.floor(share * (events.length - 1))]!.time;
+  const faults = actions(
+    [at(0.4), { kind: 'cut', link }],
+    [at(0.5), { kind: 'crash', node }],
+    [at(0.6), { kind: 'restart', node }],
+    [at(0.7), { kind: 'restore', link }],
+  );
+  return faults.map((fault) => ({ ...fault, id: `test-${fault.id}` }));
+}
