@@ -2,7 +2,7 @@
 // recorded.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright/test';
-import { alertSaying, cutLinks, node, now, standsAt } from './support/person.ts';
+import { alertSaying, cutLinks, node, now, settle, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 type Shown = {
@@ -42,7 +42,8 @@ async function install(page: Page, snapshot: Snapshot): Promise<void> {
 }
 
 async function expectShown(page: Page, { event, links }: Shown): Promise<void> {
-  await standsAt(page, event);
+  await expect(page.locator('main')).toHaveAttribute('data-event', String(event), WORK);
+  await settle(page);
   const cut = () =>
     cutLinks(page).evaluateAll((marks) => marks.map((mark) => mark.getAttribute('aria-label')?.split(',')[0]));
   await expect.poll(cut).toEqual(links);
@@ -57,10 +58,13 @@ test('2c2a2b5d: a run of every family, a drawing and two files are in the galler
   const snapshot = snapshotsOf('2c2a2b5d')[0]!;
   await install(page, snapshot);
   const kept = page.getByRole('region', { name: 'Recent' }).getByRole('link');
-  for (const shown of snapshot.shown) {
-    await page.goto('./#/');
-    await expect(kept).toHaveCount(snapshot.shown.length);
-    await kept.filter({ hasText: shown.title }).click();
+  await page.goto('./#/');
+  await expect(kept).toHaveCount(snapshot.shown.length);
+  const addresses = [];
+  for (const { title } of snapshot.shown) addresses.push(await kept.filter({ hasText: title }).getAttribute('href'));
+  for (const [at, shown] of snapshot.shown.entries()) {
+    await page.goto(`./${addresses[at]}`);
+    await expect(page.getByRole('heading', { level: 1 })).toContainText(shown.title, WORK);
     await expectShown(page, shown);
     // After a correction of a protocol, the same event may have another time. Then the page must say so.
     if ((await now(page)).time !== shown.time) {
@@ -94,6 +98,23 @@ test('2c2a2b5d: the address that all files had leads to the newest, and a tab th
   await expect(node(page, 'Ash')).toBeVisible();
 });
 
+test('7513fe04: drafts of YAML and code become part of their runs, and a story’s progress is its lesson’s', async ({
+  page,
+}) => {
+  const snapshot = snapshotsOf('7513fe04')[0]!;
+  const system: string = JSON.parse(snapshot.sessionStorage['netsplit.run']!).hash;
+  const yaml = page.getByRole('textbox', { name: 'The scenario as YAML' });
+  await install(page, snapshot);
+  await page.goto(`./${system}`);
+  await expect(yaml).toHaveText('parts: { unfinished', WORK);
+  await page.goto('./#/my-algorithm-1');
+  await expect(page.getByRole('textbox', { name: 'The code of the algorithm' })).toHaveText(/unfinished\($/, WORK);
+  await page.goto('./#/routing-two-ways?lesson=which-way');
+  await expect(page.getByText('Done.', { exact: true })).toBeVisible(WORK);
+  await page.goto(`./${system}`);
+  await expect(yaml).toHaveText('parts: { unfinished', WORK);
+});
+
 for (const snapshot of snapshotsOf('63bca03')) {
   const shown = snapshot.shown[0]!;
   const isFile = shown.hash === '#/file';
@@ -102,7 +123,7 @@ for (const snapshot of snapshotsOf('63bca03')) {
   }) => {
     await install(page, snapshot);
     await page.goto('./#/');
-    await expect(page.locator('main')).toHaveAttribute('data-idle', 'true');
+    await settle(page);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     const kept = page.getByRole('region', { name: 'Recent' }).getByRole('link');
     await expect(kept).toHaveCount(isFile ? 0 : 1);

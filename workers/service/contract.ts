@@ -33,7 +33,7 @@ import type { LinkId, NodeId } from '../core/model/topology.ts';
 import type { ShortForm } from '../core/contract/short.ts';
 
 export type * from '../core/contract/types.ts';
-export { recordedBranches } from '../core/contract/recorded-branches.ts';
+export { recordedBranches, recordedNumbers } from '../core/contract/recorded-branches.ts';
 export type { ProtocolDefinition, Self } from '../protocols/algorithms/own/interface.ts';
 
 /** The version of this interface. Raised with every change that an older page or worker would misunderstand. */

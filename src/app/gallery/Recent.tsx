@@ -61,7 +61,8 @@ function RunCard({ run, kept, simulator }: CardProps): ReactNode {
   const { scenario, lesson } = run.recording;
   const { title } = scenario.text[language];
   const lessonTitle = typeof lesson === 'object' ? textIn(language, lesson.title) || text('lesson.untitled') : title;
-  const work = lesson ? text('gallery.lesson.kept', { title: lessonTitle }) : doneIn(run.recording, text);
+  const done = run.drafts?.length ? text('gallery.draft') : doneIn(run.recording, text);
+  const work = lesson ? text('gallery.lesson.kept', { title: lessonTitle }) : done;
   const when = new Date(run.at);
   return (
     <li>

@@ -13,6 +13,7 @@ export const texts = {
   'gallery.name': 'Name',
   'gallery.export': 'Export all',
   'gallery.show-all': 'Show all {count}',
+  'gallery.draft': 'With an unfinished draft',
   'gallery.outdated': 'Later changes were not stored',
   'gallery.not-stored': 'The browser could not store this: its storage is full or turned off.',
   'gallery.not-exported': 'Nothing was exported: the browser could not read one of the runs.',

@@ -13,6 +13,7 @@ export const texts = {
   'gallery.name': '名称',
   'gallery.export': '全部导出',
   'gallery.show-all': '显示全部 {count} 项',
+  'gallery.draft': '有未完成的草稿',
   'gallery.outdated': '后来的改动没能存下',
   'gallery.not-stored': '浏览器的存储已满或已禁用，没能存下。',
   'gallery.not-exported': '没有导出：浏览器读不出其中一次运行。',

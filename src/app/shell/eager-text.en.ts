@@ -6,6 +6,8 @@ export const texts = {
   'app.theme.dark': 'Dark theme',
   'app.not-kept':
     'This browser cannot store runs: its storage is full or turned off. Save this run as a file to keep it.',
+  'app.save-draft': 'Save the draft',
+  'app.draft-aside': 'This change was made to the last text without errors. Undo brings your draft back.',
   'app.outdated': 'This is an earlier state of the run: the browser could not store your later changes.',
   'app.kept-unreadable': 'The run that was kept here cannot be read, so it starts afresh. It is still in the gallery.',
   'app.file-missing':

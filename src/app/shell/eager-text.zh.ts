@@ -4,6 +4,8 @@ export const texts = {
   'app.theme.light': '浅色主题',
   'app.theme.dark': '深色主题',
   'app.not-kept': '浏览器的存储已满或已禁用，无法保存运行。如需保留这次运行，请保存为文件。',
+  'app.save-draft': '保存草稿',
+  'app.draft-aside': '这次修改基于上一份没有错误的文本。撤销即可找回你的草稿。',
   'app.outdated': '这是较早的状态：后来的改动浏览器没能存下。',
   'app.kept-unreadable': '无法读取保存在这里的运行，因此从头开始。原来的运行仍在场景总览里。',
   'app.file-missing':

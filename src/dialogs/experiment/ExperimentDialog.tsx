@@ -7,7 +7,15 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { experiments, startExperiment, stopExperiment, type Asked, type Experiment } from './experiment.ts';
+import {
+  experimentAddress,
+  experiments,
+  restoreExperiment,
+  startExperiment,
+  stopExperiment,
+  type Asked,
+  type Experiment,
+} from './experiment.ts';
 import { ExperimentFields } from './ExperimentFields.tsx';
 import { Results } from './Results.tsx';
 import '../open/open.css';
@@ -24,11 +32,13 @@ export function ExperimentDialog({ session, open, close }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const { scenario } = useStore(session.store, (state) => state.info);
-  const experiment = useStore(experiments, (all) => all.get(scenario.id));
+  const experiment = useStore(experiments, (all) => all.get(experimentAddress()));
   const [variables, setVariables] = useState<readonly Variable[] | null>(null);
   useEffect(() => {
     session.player.pause();
-    void session.simulator.variables({ scenario }).then(setVariables);
+    // The form begins with what the stored experiment has asked.
+    const restored = restoreExperiment(experimentAddress(), session.store.getState().info);
+    void Promise.all([session.simulator.variables({ scenario }), restored]).then(([found]) => setVariables(found));
     return stopExperiment;
   }, [session, scenario]);
   const openRun = (request: OpenRequest): void => {
@@ -83,7 +93,7 @@ function Form({ session, scenario, variables, experiment }: FormProps): ReactNod
   const start = async (): Promise<void> => {
     const answer = await session.simulator.planSweep({ scenario, ...asked });
     refuse(answer.ok ? null : answer.problem);
-    if (answer.ok) startExperiment(scenario, asked, answer.value);
+    if (answer.ok) startExperiment({ ...session.store.getState().info, scenario }, asked, answer.value);
   };
   const problem = refused ?? experiment?.problem;
   return (

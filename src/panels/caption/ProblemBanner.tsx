@@ -1,11 +1,14 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Problem } from '../../../workers/service/contract.ts';
+import { codeOf } from '../../../workers/core/model/scenario.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
+import { download } from '../../base/ui/download.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { Icon } from '../../base/ui/icons.tsx';
+import { currentDraft } from '../../run/state/drafts.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { invariantText } from '../../run/checks/violations.ts';
@@ -17,6 +20,7 @@ export function ProblemBanner({ session }: { readonly session: Session }): React
     <>
       <Failure session={session} />
       <Interruption session={session} />
+      <Unstored session={session} />
     </>
   );
 }
@@ -37,11 +41,41 @@ function Interruption({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
+/** Stands for as long as the browser refuses the run. A recording holds no draft, so that is a file of its own. */
+function Unstored({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const { store } = session;
+  const runs = useRuns(session);
+  const unstored = useStore(store, (state) => state.unstored);
+  const draft = useStore(store, (state) => (state.unstored ? (currentDraft(state) ?? state.drafts.at(-1)) : undefined));
+  if (!unstored) return null;
+  const { scenario } = store.getState().info;
+  const file = `${scenario.id}.${codeOf(scenario) === undefined ? 'yaml' : 'ts'}`;
+  return (
+    <div className="trouble" role="alert">
+      <Icon name="warning" />
+      <p>{text('app.not-kept')}</p>
+      {draft ? (
+        <button type="button" className="btn primary" onClick={() => download(new Blob([draft.text]), file)}>
+          {text('app.save-draft')}
+        </button>
+      ) : null}
+      <button
+        type="button"
+        className="btn primary"
+        onClick={() => void session.waitFor('digest', () => save(session, runs))}
+      >
+        {text('share.save')}
+      </button>
+      <IconButton icon="close" name={text('kit.close')} onClick={() => store.setState({ unstored: false })} />
+    </div>
+  );
+}
+
 function Failure({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const told = useStore(session.store, (state) => state.problem);
   const halted = useStore(session.store, (state) => state.index?.problem ?? null);
-  const runs = useRuns(session);
   const stoppedAt = useStore(session.store, (state) => state.stoppedAt);
   if (stoppedAt !== null) {
     return (
@@ -60,15 +94,6 @@ function Failure({ session }: { readonly session: Session }): ReactNode {
     <div className="trouble" role="alert">
       <Icon name="warning" />
       <p>{sentences.map((sentence) => sentenceOf(sentence, text)).join(' ')}</p>
-      {told?.save ? (
-        <button
-          type="button"
-          className="btn primary"
-          onClick={() => void session.waitFor('digest', () => save(session, runs))}
-        >
-          {text('share.save')}
-        </button>
-      ) : null}
       <IconButton icon="close" name={text('kit.close')} onClick={() => session.store.setState({ problem: null })} />
     </div>
   );

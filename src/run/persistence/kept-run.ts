@@ -1,8 +1,8 @@
 /**
  * Runs are kept as they are worked on: that of a tab in its own storage, for a reload or after a crash, and each as one
- * of the recent runs of this machine.
+ * of the recent runs of this machine. A record holds all that a person has made: drawings, lessons, code and drafts.
  */
-import { recordedBranches, type Recording } from '../../../workers/service/contract.ts';
+import { recordedBranches, recordedNumbers, type Recording } from '../../../workers/service/contract.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import { codeOf } from '../../../workers/core/model/scenario.ts';
 import { firstViolations } from '../../../workers/core/model/invariant.ts';
@@ -11,16 +11,20 @@ import { embedding } from '../../base/preferences/embedding.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { Pair } from '../session/pair.ts';
 import type { OpenSession } from '../session/session.ts';
+import { currentDraft, withDraft, type Draft } from '../state/drafts.ts';
 import { viewStateOf } from '../state/view-state.ts';
 import type { Session, SessionState } from '../state/types.ts';
 import { noteFailedWrite } from './failed-writes.ts';
 import { outlined, setKey, sizeOf } from './outline.ts';
+import { addPendingRun } from './pending-runs.ts';
+import { takeReleasedDraft } from './released-draft.ts';
 import { currentHash } from './route.ts';
 import { askForPersistence, withRecent } from './run-list.ts';
 import { TAB_KEY } from './tab-run.ts';
+import type { RecentRun, Version } from './types.ts';
 import type { KeptRun } from '../state/source.ts';
 
-/** What is dragged is written when it has been at rest for so long (ms). */
+/** What is dragged or typed is written when it has been at rest for so long (ms). */
 const DRAGGING = 300;
 
 /** Characters that browsers let a tab store. */
@@ -50,12 +54,20 @@ function recordingOf(session: Session, second?: Session): Recording {
   };
 }
 
-/** Under which id a session is kept, and whose record it goes on with. */
-type Name = { id: string; from: string | null };
+function recordedDrafts({ branches, branch, drafts }: SessionState): readonly Draft[] {
+  const numbers = recordedNumbers(branches, branch);
+  return drafts.flatMap((draft) => {
+    const number = numbers.get(draft.branch);
+    return number === undefined ? [] : [{ ...draft, branch: number }];
+  });
+}
+
+/** Under which id a session is kept, which record it goes on with, and when something was last done in it. */
+type Name = { id: string; readonly from: Version | null; at: number };
 
 const names = new WeakMap<OpenSession, Name>();
 
-let lastKept: { readonly name: Name; readonly hash: string; readonly recording: Recording } | undefined;
+let lastKept: { readonly name: Name; readonly run: KeptRun } | undefined;
 
 function keptOf({ source }: OpenSession): KeptRun | undefined {
   return source.kind === 'recording' ? source.kept : undefined;
@@ -63,9 +75,15 @@ function keptOf({ source }: OpenSession): KeptRun | undefined {
 
 function nameOf(session: OpenSession): Name {
   const kept = keptOf(session);
-  const name = names.get(session) ?? { id: kept?.id ?? randomId(), from: kept?.writer ?? null };
+  const from = kept ? { writer: kept.writer, ...(kept.at !== undefined && { at: kept.at }) } : null;
+  const name = names.get(session) ?? { id: kept?.id ?? randomId(), from, at: kept?.at ?? Date.now() };
   names.set(session, name);
   return name;
+}
+
+/** Each change has a later time than the one before, whatever the clock says: tabs tell states apart by it. */
+function advance(name: Name): void {
+  name.at = Math.max(Date.now(), name.at + 1);
 }
 
 /** What a person would miss of a run: all but the place from which it is looked at. */
@@ -75,47 +93,51 @@ function workIn({ scenario, branches, positions, comment, lesson, progress, besi
 }
 
 /** A run that starts afresh takes over the record of the run before it, where that holds nothing else. */
-function reuseRecord(session: OpenSession, hash: string, recording: Recording): void {
-  if (names.has(session) || keptOf(session) || lastKept?.hash !== hash) return;
-  const isSame = JSON.stringify(workIn(lastKept.recording)) === JSON.stringify(workIn(recording));
-  if (isSame) names.set(session, lastKept.name);
+function reuseRecord(session: OpenSession, hash: string, recording: Recording, drafts: readonly Draft[]): void {
+  if (names.has(session) || keptOf(session) || lastKept?.run.hash !== hash) return;
+  const { name, run } = lastKept;
+  if (JSON.stringify([workIn(run.recording), run.drafts]) !== JSON.stringify([workIn(recording), drafts])) return;
+  names.set(session, name);
+  advance(name);
 }
 
 /** Sessions in which something was done or brought: only these are among the recent runs. */
 const touchedSessions = new WeakSet<OpenSession>();
 
-/** A failed write is said once a session; for runs that were only viewed, once a page. */
-const warned = new WeakSet<OpenSession>();
-let hasWarned = false;
+/** The state whose failed write was said last. */
+let warnedAt: number | undefined;
 
-function warn(session: OpenSession, { viewed }: KeptRun): void {
-  // Browsers commonly refuse storage to a frame, where a result can be saved all the same.
-  if (embedding || warned.has(session) || (viewed && hasWarned)) return;
-  warned.add(session);
-  hasWarned = true;
+function setUnstored(session: OpenSession, unstored: boolean): void {
   for (const { store } of session.pair?.runs ?? [session]) {
-    store.setState({ problem: { key: 'app.not-kept', args: {}, save: true } });
+    if (unstored !== (store.getState().unstored ?? false)) store.setState({ unstored });
   }
 }
 
-async function keepRecent(session: OpenSession, run: KeptRun): Promise<void> {
+/** A warning that was closed returns with the next change; for runs that were only viewed, it comes once a page. */
+function warn(session: OpenSession, { viewed, at }: RecentRun): void {
+  // Browsers commonly refuse storage to a frame, where a result can be saved all the same.
+  if (embedding || (viewed ? warnedAt !== undefined : warnedAt === at)) return;
+  warnedAt = at;
+  setUnstored(session, true);
+}
+
+async function keepRecent(session: OpenSession, run: RecentRun): Promise<void> {
   const name = nameOf(session);
-  lastKept = { name, hash: run.hash, recording: run.recording };
-  const at = Date.now();
+  lastKept = { name, run };
   if (!run.viewed) askForPersistence();
+  const removePending = run.viewed ? null : addPendingRun({ run: outlined(run), from: name.from });
   try {
     await withRecent(async (recent) => {
-      if (await recent.keep({ ...run, id: name.id, at }, name.from)) return;
-      // Another tab has gone on with it: from here on they are two runs.
-      name.id = randomId();
-      await recent.keep({ ...run, id: name.id, at }, null);
+      await recent.keepPending(writer);
+      name.id = await recent.keep({ ...run, id: name.id }, name.from);
     });
     noteFailedWrite(run.hash, null);
-    warned.delete(session);
+    setUnstored(session, false);
   } catch {
-    if (!run.viewed) noteFailedWrite(run.hash, at);
+    if (!run.viewed) noteFailedWrite(run.hash, run.at);
     warn(session, run);
   }
+  removePending?.();
 }
 
 /** @param leaving a large scenario is worth its time then: IndexedDB may have refused it */
@@ -155,15 +177,18 @@ function isWork(session: OpenSession, recording: Recording): boolean {
   const isChanged = [recording, recording.beside].some(
     (run) => run && (run.branches.length > 0 || codeOf(run.scenario) || run.positions || run.comment || run.lesson),
   );
-  return isBrought || isCompared || isChanged;
+  return isBrought || isCompared || isChanged || session.store.getState().drafts.length > 0;
 }
 
-function runOf(first: OpenSession, second: OpenSession | undefined, hash: string): KeptRun {
-  const { recorded } = first.store.getState().info;
+function runOf(first: OpenSession, second: OpenSession | undefined, hash: string): RecentRun {
+  const state = first.store.getState();
+  const { recorded } = state.info;
   const recording = recordingOf(first, second);
-  reuseRecord(first, hash, recording);
+  const drafts = recordedDrafts(state);
+  reuseRecord(first, hash, recording, drafts);
   const own = recorded === undefined || recorded.own === true;
-  return { id: nameOf(first).id, writer, hash, recording, own, viewed: !isWork(first, recording) };
+  const { id, at } = nameOf(first);
+  return { id, writer, at, hash, recording, drafts, own, viewed: !isWork(first, recording) };
 }
 
 /**
@@ -187,6 +212,31 @@ function resume(session: OpenSession): boolean {
   return kept.touched === true;
 }
 
+/** Code that starts afresh, or with other settings, keeps its draft. */
+function inheritedDraft({ source, store }: OpenSession, hash: string): Omit<Draft, 'branch'> | undefined {
+  const code = codeOf(store.getState().info.scenario);
+  const text = embedding ? null : takeReleasedDraft(hash, code !== undefined);
+  if (text !== null) return { text };
+  if (source.kind !== 'scenario' || code === undefined || lastKept?.run.hash !== hash) return undefined;
+  return codeOf(lastKept.run.recording.scenario) === code ? lastKept.run.drafts?.at(-1) : undefined;
+}
+
+/** Begins to keep a session. @returns whether it differs from its record already */
+function begin(session: OpenSession, hash: string): boolean {
+  const { store } = session;
+  const name = names.get(session);
+  // The session was kept before: a run has come to stand beside it, or has gone.
+  if (name) advance(name);
+  const draft = name || currentDraft(store.getState()) ? undefined : inheritedDraft(session, hash);
+  if (draft) store.setState((state) => ({ drafts: withDraft(state, draft), writing: true }));
+  // An editor may be there before this module is.
+  const kept = keptOf(session);
+  const { drafts } = store.getState();
+  const isDrafted = drafts.length > 0 && drafts !== kept?.drafts;
+  if (isDrafted && kept) advance(nameOf(session));
+  return resume(session) || isChosen(session) || isDrafted;
+}
+
 /** What still holds of the record from which a session was opened, as long as nothing is done in it. */
 function originOf(session: OpenSession): Partial<KeptRun> {
   const kept = keptOf(session);
@@ -199,12 +249,12 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
   const runs: readonly OpenSession[] = pair?.runs ?? [session];
   const [first = session, second] = runs;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  if (resume(first) || isChosen(first)) touchedSessions.add(first);
+  if (begin(first, hash)) touchedSessions.add(first);
   const keep = (leaving: boolean): void => {
     clearTimeout(timer);
     timer = undefined;
-    // Until the first picture is there, nothing is known of where one stands.
-    if (!runs.every(({ player }) => player.frame())) return;
+    // Until the first picture is there, nothing is known of where one stands. A draft cannot wait for it.
+    if (!runs.every(({ player }) => player.frame()) && first.store.getState().drafts.length === 0) return;
     const run = runOf(first, second, hash);
     const touched = touchedSessions.has(first);
     if (touched) void keepRecent(first, run);
@@ -217,8 +267,12 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
       now.selection !== before.selection ||
       now.hidden !== before.hidden ||
       (before.playing && !now.playing);
-    const doing = now.positions !== before.positions || now.comment !== before.comment || now.lesson !== before.lesson;
-    if (done || doing) touchedSessions.add(first);
+    const doing = (['positions', 'comment', 'lesson', 'drafts'] as const).some((part) => now[part] !== before[part]);
+    if (done || doing) {
+      touchedSessions.add(first);
+      const name = names.get(first) ?? (keptOf(first) && nameOf(first));
+      if (name) advance(name);
+    }
     if (done) keep(false);
     else if (doing || (now.idle && !before.idle && timer === undefined)) {
       clearTimeout(timer);
@@ -235,10 +289,16 @@ export function keepRun(session: OpenSession, pair: Pair | null): () => void {
   if (waiting.length > 0) pictured();
   const stops = [...waiting, ...runs.map(({ store }) => store.subscribe(changed))];
   const leave = (): void => keep(true);
+  // A phone ends a page in the background without `pagehide`.
+  const hide = (): void => {
+    if (document.hidden && timer !== undefined) keep(false);
+  };
   window.addEventListener('pagehide', leave);
+  document.addEventListener('visibilitychange', hide);
   return () => {
     keep(false);
     window.removeEventListener('pagehide', leave);
+    document.removeEventListener('visibilitychange', hide);
     for (const stop of stops) stop();
   };
 }

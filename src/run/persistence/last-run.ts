@@ -19,7 +19,7 @@ const KEY = 'netsplit.last-run';
 const REVISION = 1;
 
 /** Gives it to be kept as a recording, once. */
-export async function takeLastRun(simulator: Simulator, keep: (run: RecentRun) => Promise<boolean>): Promise<void> {
+export async function takeLastRun(simulator: Simulator, keep: (run: RecentRun) => Promise<unknown>): Promise<void> {
   const last = lastRun();
   if (!last) return;
   // What cannot be done again is not tried again either; what cannot be stored is.

@@ -5,6 +5,8 @@ import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { udpCapture } from '../../../workers/io/captures/testing/files.ts';
 import { catalog } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
+import { outlined } from './outline.ts';
+import { addPendingRun, listPendingRuns } from './pending-runs.ts';
 import { completed, deleteRun, keep, recentRuns, renameRun } from './recent-runs.ts';
 import { exportRuns, importRuns } from './runs-file.ts';
 import type { RecentRun } from './types.ts';
@@ -17,7 +19,12 @@ const recording = await simulator.export(opened.value.run, 0, 5);
 const kept = new Map<string, string>();
 vi.stubGlobal('localStorage', {
   getItem: (key: string) => kept.get(key) ?? null,
+  setItem: (key: string, value: string) => kept.set(key, value),
   removeItem: (key: string) => kept.delete(key),
+  key: (at: number) => [...kept.keys()][at],
+  get length() {
+    return kept.size;
+  },
 });
 afterAll(() => vi.unstubAllGlobals());
 
@@ -29,6 +36,7 @@ const names = async (): Promise<readonly string[]> => (await recentRuns(simulato
 
 beforeEach(async () => {
   for (const id of await names()) await deleteRun(id);
+  kept.clear();
 });
 
 test('of the runs that were only viewed the newest 30 are kept, and all others stay', async () => {
@@ -104,11 +112,61 @@ test('of a damaged export the sound runs are added, and the others are named by 
 });
 
 test('of two tabs that go on with one run, the second does not overwrite the first', async () => {
-  await keep(run('a', 1, 'before'), null);
-  expect(await keep(run('a', 2, 'first'), 'before')).toBe(true);
-  expect(await keep(run('a', 3, 'first'), 'before')).toBe(true);
-  expect(await keep(run('a', 4, 'second'), 'before')).toBe(false);
-  expect(await recentRuns(simulator)).toMatchObject([{ writer: 'first', at: 3 }]);
+  const before = run('a', 1, 'before');
+  await keep(before, null);
+  expect(await keep(run('a', 2, 'first'), before)).toBe('a');
+  expect(await keep(run('a', 3, 'first'), before)).toBe('a');
+  expect(await keep(run('a', 4, 'second'), before)).toBe('a-second');
+  expect(await recentRuns(simulator)).toMatchObject([
+    { writer: 'second', at: 4 },
+    { writer: 'first', at: 3 },
+  ]);
+});
+
+test('a tab does not overwrite what the writer of its record has added since', async () => {
+  const read = run('a', 1, 'first');
+  await keep(read, null);
+  await keep(run('a', 2, 'first'), null);
+  expect(await keep(run('a', 3, 'second'), read)).toBe('a-second');
+});
+
+test('what a closed tab has left pending is stored once, and replaces no later state', async () => {
+  await keep(run('a', 1), null);
+  await keep(run('b', 4), null);
+  addPendingRun({ run: run('a', 2), from: null });
+  addPendingRun({ run: run('b', 3), from: null });
+  kept.set('netsplit.pending-run damaged', '{"run":');
+  expect((await recentRuns(simulator)).map(({ id, at }) => [id, at])).toEqual([
+    ['b', 4],
+    ['a', 2],
+  ]);
+  expect(listPendingRuns()).toEqual([]);
+});
+
+test('a pending record waits while IndexedDB is full, and the earlier state is marked meanwhile', async () => {
+  await keep(run('a', 1), null);
+  addPendingRun({ run: run('a', 2), from: null });
+  const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError');
+  });
+  expect(await recentRuns(simulator)).toMatchObject([{ at: 1, outdated: true }]);
+  put.mockRestore();
+  expect((await recentRuns(simulator)).map(({ at, outdated }) => [at, outdated])).toEqual([[2, undefined]]);
+});
+
+test('a pending record whose large scenario was never stored replaces nothing', async () => {
+  await keep(run('a', 1), null);
+  addPendingRun({ run: outlined({ ...run('a', 2), recording: capture }), from: null });
+  expect(await recentRuns(simulator)).toMatchObject([{ at: 1, outdated: true }]);
+  expect(await storedScenarios()).toEqual([]);
+});
+
+test('an export holds the drafts, which come back as a stranger’s', async () => {
+  await keep({ ...run('a', 1), drafts: [{ branch: 0, text: 'parts: {' }] }, null);
+  const file = await exportRuns(await recentRuns(simulator));
+  await deleteRun('a');
+  await importRuns(file, simulator);
+  expect(await recentRuns(simulator)).toMatchObject([{ drafts: [{ branch: 0, text: 'parts: {', imported: true }] }]);
 });
 
 test('what an earlier version of the page has left is taken over once, with the run beside it', async () => {

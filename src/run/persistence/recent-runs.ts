@@ -3,11 +3,12 @@ import { del, delMany, get, getMany, keys, set, update, values } from 'idb-keyva
 import type { Simulator } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { storeIn } from './database.ts';
-import { FILE_HASH, fileHash } from './route.ts';
-import { hasFailedSince } from './failed-writes.ts';
+import { FILE_HASH, fileHash, normalizeHash } from './route.ts';
+import { hasFailedSince, noteFailedWrite } from './failed-writes.ts';
 import { takeLastRun } from './last-run.ts';
 import { outlined, scenariosOf, withScenarios } from './outline.ts';
-import type { RecentRun } from './types.ts';
+import { listPendingRuns } from './pending-runs.ts';
+import type { RecentRun, Version } from './types.ts';
 import type { KeptRun } from '../state/source.ts';
 
 export { deletePendingFile, pendingFileAt, storePendingFile } from './pending-file.ts';
@@ -18,33 +19,64 @@ const VIEWED_MAX = 30;
 const runStore = storeIn('netsplit', 'runs');
 const scenarioStore = storeIn('netsplit-scenarios', 'scenarios');
 
+/** Whether a record holds nothing but what a run has come from. */
+function isContinuedBy(record: RecentRun, run: RecentRun, from: Version | null): boolean {
+  return record.writer === run.writer || (record.writer === from?.writer && record.at <= (from.at ?? Infinity));
+}
+
 /**
- * Keeps a run under its id, unless another tab has gone on with it since: then nothing is written.
- * @param from who wrote what this run goes on with
- * @returns whether it is kept
+ * Keeps a run under its id. Where another tab has gone on with that record since, they are two runs from here on.
+ * @param from the state of the record that this run goes on with
+ * @returns the id under which the run is kept
  */
-export async function keep(run: RecentRun, from: string | null): Promise<boolean> {
+export async function keep(run: RecentRun, from: Version | null): Promise<string> {
   const record = outlined(run);
   const { scenarioKeys = [] } = record;
   let before: RecentRun | undefined;
-  let kept = false;
   const replace = (there: RecentRun | undefined): RecentRun => {
     before = there;
-    kept = there === undefined || there.writer === run.writer || there.writer === from;
-    if (there && !kept) return there;
-    return there?.name === undefined ? record : { ...record, name: there.name };
+    if (!there) return record;
+    // A pending record may be stored by another page after its writer has stored a later one.
+    const isLate = there.writer === run.writer && there.at > run.at;
+    if (isLate || !isContinuedBy(there, run, from)) return there;
+    return there.name === undefined ? record : { ...record, name: there.name };
   };
   try {
     // The scenarios go first, so that no record names one that is missing.
-    await storeScenarios(scenarioKeys, scenariosOf(run.recording));
+    if (record !== run) await storeScenarios(scenarioKeys, scenariosOf(run.recording));
     await update(run.id, replace, runStore);
   } catch (error) {
     await deleteUnused(scenarioKeys);
     throw error;
   }
-  if (before) await deleteUnused(before.scenarioKeys?.filter((key) => !scenarioKeys.includes(key)));
-  else await evictViewed();
-  return kept;
+  if (!before) await evictViewed();
+  else if (!isContinuedBy(before, run, from)) return keep({ ...run, id: `${run.id}-${run.writer}` }, null);
+  else await deleteUnused(before.scenarioKeys?.filter((key) => !scenarioKeys.includes(key)));
+  return run.id;
+}
+
+/**
+ * Stores what tabs have left unwritten. A record that IndexedDB refuses stays for the next attempt.
+ * @param except the page that asks, whose own records are on their way
+ */
+export async function keepPending(except?: string): Promise<void> {
+  const pending = listPendingRuns();
+  for (const { run, from, remove } of pending) {
+    if (run.writer === except) continue;
+    try {
+      // A large scenario was in the closed tab's memory alone, unless that tab had stored it before.
+      const stored = await keys(scenarioStore);
+      const isWhole = (run.scenarioKeys ?? []).every((key) => stored.includes(key));
+      if (isWhole) await keep(run, from);
+      else noteFailedWrite(run.hash, run.at);
+      remove();
+    } catch {
+      noteFailedWrite(run.hash, run.at);
+      // Each reload would leave one more.
+      const later = pending.filter((next) => next.run !== run && next.run.id === run.id);
+      if (later.some((next) => isContinuedBy(run, next.run, next.from))) remove();
+    }
+  }
 }
 
 async function storeScenarios(scenarioKeys: readonly string[], scenarios: readonly Scenario[]): Promise<void> {
@@ -72,6 +104,7 @@ async function evictViewed(): Promise<void> {
 export async function recentRuns(simulator: Simulator): Promise<readonly RecentRun[]> {
   // After a failure it is still there for the next visit, and the other runs can be listed.
   await takeLastRun(simulator, (run) => keep(run, null)).catch(() => {});
+  await keepPending();
   return all();
 }
 
@@ -84,9 +117,9 @@ async function all(): Promise<readonly RecentRun[]> {
   return runs.map((run) => (hasFailedSince(run.hash, run.at) && isNewestThere(run) ? { ...run, outdated: true } : run));
 }
 
-/** Earlier versions kept every file at one address. */
+/** Earlier versions kept every file at one address, and a lesson at two. */
 function withOwnAddress(run: RecentRun): RecentRun {
-  return run.hash === FILE_HASH ? { ...run, hash: fileHash(run.id) } : run;
+  return { ...run, hash: run.hash === FILE_HASH ? fileHash(run.id) : normalizeHash(run.hash) };
 }
 
 /** The name that a run was given is the title of its scenario. */

@@ -46,13 +46,12 @@ export function nameFirstRoute(): void {
 export function parseRoute(hash: string): Route {
   if (hash === '' || hash === '#') return { kind: 'scenario', id: FIRST_SCENARIO };
   if (hash === FILE_HASH || hash.startsWith(`${FILE_HASH}/`)) return { kind: 'file' };
-  const [written = '', query] = hash.replace(/^#\/?/, '').split('?', 2);
+  const [written = '', query] = normalizeHash(hash).replace(/^#\/?/, '').split('?', 2);
   if (written === '' && query === undefined) return { kind: 'gallery' };
   const id = decoded(written);
   if (query === undefined) return { kind: 'scenario', id };
   const asked = new URLSearchParams(query);
-  // Earlier releases called a lesson a story.
-  const lesson = asked.get('lesson') ?? asked.get('story');
+  const lesson = asked.get('lesson');
   if (lesson !== null) return { kind: 'scenario', id, lesson };
   const second = asked.get('b');
   return { kind: 'link', id, link: hash, ...(second !== null && { beside: `${scenarioHash(id)}?r=${second}` }) };
@@ -65,6 +64,11 @@ function decoded(written: string): string {
     // A damaged address is still a name, of nothing that there is.
     return written;
   }
+}
+
+/** A lesson has one address, under which its progress is kept. Earlier releases called a lesson a story. */
+export function normalizeHash(hash: string): string {
+  return hash.replace(/([?&])story=/, '$1lesson=');
 }
 
 function subscribe(changed: () => void): () => void {
@@ -82,7 +86,7 @@ export function withoutStartOptions(hash: string): string {
 
 /** The address of what is open, from `#` on. Runs and drafts are kept under it. */
 export function currentHash(): string {
-  return withoutStartOptions(location.hash);
+  return normalizeHash(withoutStartOptions(location.hash));
 }
 
 /** `currentHash`; components are drawn again when it changes. */

@@ -8,6 +8,7 @@ import { isObject, type Json } from '../../../workers/core/util/json.ts';
 import { limits } from '../../base/util/file-limits.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import { attachedFile } from '../saving/attached-file.ts';
+import type { Draft } from '../state/drafts.ts';
 import { scenariosOf } from './outline.ts';
 import { withRecent } from './run-list.ts';
 import type { RecentRun } from './types.ts';
@@ -23,11 +24,10 @@ export async function exportRuns(runs: readonly RecentRun[]): Promise<Blob> {
   for (const record of runs) {
     const run = await withRecent((recent) => recent.completed(record));
     if (!run) throw new Error(`The scenario of run ${record.id} is not stored`);
-    const { id, hash, at, name, own, viewed, recording } = run;
+    const { id, hash, at, name, own, viewed, recording, drafts } = run;
     const attached = attachedFile(recording.scenario);
-    lines.push(
-      new Blob([JSON.stringify({ id, hash, at, name, own, viewed, recording, attached: attached?.size }), '\n']),
-    );
+    const line = { id, hash, at, name, own, viewed, recording, drafts, attached: attached?.size };
+    lines.push(new Blob([JSON.stringify(line), '\n']));
     if (attached) lines.push(attached);
   }
   return new Blob(lines, { type: 'application/jsonl' });
@@ -71,11 +71,23 @@ function tooLarge({ size: bytes }: Blob): Problem | null {
   return bytes > limits.savedBytes ? { key: 'file.too-large', args: { bytes, maximum: limits.savedBytes } } : null;
 }
 
+/** @returns null where they are damaged */
+function readDrafts(listed: Json): readonly Draft[] | null {
+  if (!Array.isArray(listed)) return null;
+  const drafts = listed.flatMap((draft: Json) => {
+    const { branch, text } = isObject(draft) ? draft : {};
+    return typeof branch === 'number' && typeof text === 'string' ? [{ branch, text, imported: true }] : [];
+  });
+  return drafts.length === listed.length ? drafts : null;
+}
+
 async function importRun(entry: Json, attached: Blob, simulator: Reader): Promise<Problem | null> {
   if (!isObject(entry)) return damaged;
   const { id, hash, at, name, own, viewed, recording = null } = entry;
   if (typeof id !== 'string' || typeof hash !== 'string' || !hash.startsWith('#/')) return damaged;
   if (typeof at !== 'number' || Number.isNaN(new Date(at).getTime())) return damaged;
+  const drafts = readDrafts(entry['drafts'] ?? []);
+  if (!drafts) return damaged;
   const read = await simulator.readRecording(recording);
   if (!read.ok) return read.problem;
   const attachments = scenariosOf(read.value).flatMap((scenario) => attachmentOf(scenario) ?? []);
@@ -85,7 +97,7 @@ async function importRun(entry: Json, attached: Blob, simulator: Reader): Promis
   const run = { id, writer: 'import', hash, at, own: own === true, viewed: viewed === true, recording: read.value };
   try {
     await withRecent((recent) =>
-      recent.restoreRun(typeof name === 'string' ? { ...run, name: name.slice(0, NAME_MAX) } : run),
+      recent.restoreRun({ ...run, drafts, ...(typeof name === 'string' && { name: name.slice(0, NAME_MAX) }) }),
     );
     return null;
   } catch {

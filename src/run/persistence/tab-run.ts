@@ -2,6 +2,7 @@
  * The run that a tab keeps for a reload. Reading it comes with the first picture; writing (`kept-run.ts`) comes after.
  */
 import type { KeptRun } from '../state/source.ts';
+import { normalizeHash } from './route.ts';
 
 export const TAB_KEY = 'netsplit.run';
 
@@ -16,7 +17,7 @@ export function keptRun(): KeptRun | null {
   if (!isReturn()) return null;
   try {
     const kept: unknown = JSON.parse(sessionStorage.getItem(TAB_KEY) ?? 'null');
-    return isKept(kept) ? kept : null;
+    return isKept(kept) ? { ...kept, hash: normalizeHash(kept.hash) } : null;
   } catch {
     // Storage is refused, or holds what is not ours.
     return null;
@@ -24,7 +25,7 @@ export function keptRun(): KeptRun | null {
 }
 
 /** The worker checks the recording itself, like one from outside. */
-function isKept(value: unknown): value is KeptRun {
+export function isKept(value: unknown): value is KeptRun {
   return (
     typeof value === 'object' &&
     value !== null &&

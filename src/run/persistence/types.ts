@@ -1,7 +1,9 @@
 import type { KeptRun } from '../state/source.ts';
 
+/** Which state of a record a page has read. */
+export type Version = Pick<KeptRun, 'writer' | 'at'>;
+
 export type RecentRun = KeptRun & {
-  /** When something was last done in it (ms since 1970). */
   readonly at: number;
   /** The title that it was given in the gallery. */
   readonly name?: string;

@@ -27,6 +27,7 @@ function track(tape: Tape, clock: FakeClock, reducedMotion: boolean): Track {
     speed: 1,
     selection: null,
     positions: {},
+    drafts: [],
     hover: null,
     tool: 'select',
     drawer: 'closed',

@@ -68,6 +68,7 @@ function bench(tape: Tape, reducedMotion = false): Bench {
     speed: 1,
     selection: null,
     positions: {},
+    drafts: [],
     hover: null,
     tool: 'select',
     drawer: 'closed',

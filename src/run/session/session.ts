@@ -22,6 +22,7 @@ import { embedding } from '../../base/preferences/embedding.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { awaitedCode } from '../code/awaited-code.ts';
 import { factsOf, findBranch, isDrawn } from '../state/branches.ts';
+import { currentDraft } from '../state/drafts.ts';
 import type { SimulatorClient } from '../worker/client.ts';
 import { RunHistory } from './history.ts';
 import { IndexWatch } from '../state/index-watch.ts';
@@ -96,6 +97,16 @@ function withFacts({ run: _run, branches: [first, ...others], recorded: _recorde
   return first ? [{ ...first, facts }, ...others] : [];
 }
 
+/** A run that was left with a draft opens with its editor. */
+function keptDrafts(
+  source: Source,
+  branches: readonly BranchInfo[],
+  branch: BranchId,
+): Pick<SessionState, 'drafts' | 'writing'> {
+  const drafts = (source.kind === 'recording' && source.kept?.drafts) || [];
+  return { drafts, ...(currentDraft({ branches, branch, drafts }) && { writing: true }) };
+}
+
 /** The operations that a run hands to its pair (`pair.ts`), so that both runs get them. */
 export interface PairDelegate {
   readonly runs: readonly OpenSession[];
@@ -156,6 +167,7 @@ export class OpenSession implements Session {
       positions: recorded?.positions ?? {},
       comment: recorded?.comment ?? '',
       lesson,
+      ...keptDrafts(source, branches, current),
       hidden: recorded?.hidden ? hiddenAmong(facts, recorded.hidden) : (facts.belowSubject ?? []),
       hover: null,
       tool: 'select',

@@ -7,14 +7,19 @@ import type {
   Simulator,
 } from '../../../workers/service/contract.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
+import type { Draft } from './drafts.ts';
 
 /** A run as somebody left it, and at which address. */
 export type KeptRun = {
   readonly id: string;
   /** Which page wrote it, from its loading to its end. */
   readonly writer: string;
+  /** When something was last done in it (ms since 1970). Earlier versions left it out of a tab's own record. */
+  readonly at?: number;
   readonly hash: string;
   readonly recording: Recording;
+  /** By the numbers that their branches have in the recording. */
+  readonly drafts?: readonly Draft[];
   /** Nobody else's recording was there before. */
   readonly own: boolean;
   /** A built-in scenario that was only looked at. No other run is ever evicted. */

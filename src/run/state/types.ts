@@ -24,6 +24,7 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
 import type { DrawerPage } from '../../base/preferences/preferences.ts';
+import type { Draft } from './drafts.ts';
 import type { LessonState } from './lesson.ts';
 
 /** Where the person is looking: after `event` (−1: before the first), at `time`, which is before the next event's. */
@@ -122,6 +123,9 @@ export type SessionState = {
   readonly showsParts?: boolean;
   /** The scenario's text or code is open. Absent: code is, text is not. */
   readonly writing?: boolean;
+  readonly drafts: readonly Draft[];
+  /** The browser has refused to store the latest state. */
+  readonly unstored?: boolean;
   /** On a phone: the stage is enlarged, and shows its legend. */
   readonly enlarged?: boolean;
   /** Nothing is being loaded for the picture under the playhead. */
@@ -137,8 +141,6 @@ export type SessionState = {
         readonly because?: Problem;
         /** Said after it: what has become of a recording. */
         readonly findings?: readonly Problem[];
-        /** The run can be saved as a file instead. */
-        readonly save?: boolean;
       })
     | null;
   /** The worker died at this event; the stage stays, and the run can be restarted from there. */

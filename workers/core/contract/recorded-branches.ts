@@ -11,8 +11,22 @@ function beginsRecording({ edit }: BranchInfo): boolean {
 }
 
 /**
- * The branches of a run as a recording holds them. Where code was edited, the recording begins with the draft that
+ * The numbers that branches have in a recording. Where code was edited, the recording begins with the draft that
  * `current` runs, and the other drafts are left out.
+ */
+export function recordedNumbers(branches: readonly BranchInfo[], current: BranchId): ReadonlyMap<BranchId, BranchId> {
+  const byNumber = new Map(branches.map((info) => [info.branch, info]));
+  let root = byNumber.get(current);
+  while (root && root.parent !== null && !beginsRecording(root)) root = byNumber.get(root.parent);
+  const numbers = new Map([[root?.branch ?? 0, 0]]);
+  for (const info of branches) {
+    if (numbers.has(info.parent ?? -1) && info.edit && !beginsRecording(info)) numbers.set(info.branch, numbers.size);
+  }
+  return numbers;
+}
+
+/**
+ * The branches of a run as a recording holds them.
  * @param first the scenario of branch 0
  */
 export function recordedBranches(
@@ -21,15 +35,11 @@ export function recordedBranches(
   current: BranchId,
   undone: readonly BranchId[] = [],
 ): Recorded {
-  const byNumber = new Map(branches.map((info) => [info.branch, info]));
-  let root = byNumber.get(current);
-  while (root && root.parent !== null && !beginsRecording(root)) root = byNumber.get(root.parent);
-  const numbers = new Map([[root?.branch ?? 0, 0]]);
-  const kept = branches.flatMap((info) => {
-    const parent = numbers.get(info.parent ?? -1);
-    if (parent === undefined || info.edit === null || beginsRecording(info)) return [];
-    numbers.set(info.branch, numbers.size);
-    return [{ parent, edit: info.edit }];
+  const numbers = recordedNumbers(branches, current);
+  const root = branches.find(({ branch }) => numbers.get(branch) === 0);
+  const kept = branches.flatMap(({ branch, parent, edit }) => {
+    const number = numbers.get(parent ?? -1);
+    return number !== undefined && edit && numbers.has(branch) ? [{ parent: number, edit }] : [];
   });
   const scenario = root?.facts?.scenario ?? first;
   const redoable = undone.flatMap((branch) => numbers.get(branch) ?? []);

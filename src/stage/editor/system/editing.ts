@@ -4,15 +4,14 @@ import type { PlacedProblem, Problem, Served, ShortForm } from '../../../../work
 import { codeOf, type Source } from '../../../../workers/core/model/scenario.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import { agreeTo } from '../../../run/code/consent.ts';
-import type { Session } from '../../../run/state/types.ts';
-import { currentHash } from '../../../run/persistence/route.ts';
+import { currentDraft, draftBranch, withDraft } from '../../../run/state/drafts.ts';
+import { isPlayingLesson } from '../../../run/state/lesson.ts';
+import type { Session, SessionState } from '../../../run/state/types.ts';
 
 /** Text is read when it has been at rest for so long (ms). */
 const TYPING = 400;
 /** Half a line of code is an error more often than half a line of text. */
 const TYPING_CODE = 900;
-/** Text with errors is no scenario, so it is kept apart from the run: by the tab, and code by the device. */
-const DRAFT_KEY = 'netsplit.draft';
 
 export type EditingState = {
   readonly form: ShortForm | null;
@@ -38,21 +37,18 @@ export class Editing {
   /** One thing at a time: each edit builds on the form that the one before has left. */
   #queue = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #isEditing = false;
-  readonly #draftKey = DRAFT_KEY + currentHash();
+  /** The scenario that is about to come leaves the editor's text as it is. */
+  #keepsText = false;
 
   constructor(session: Session) {
     this.session = session;
     this.#enqueue(() => this.#refresh());
-    session.store.subscribe(({ info }, before) => {
-      if (info.scenario === before.info.scenario || this.#isEditing) return;
-      this.#forgetTyped();
-      this.#enqueue(() => this.#refresh());
+    this.#showDraft();
+    session.store.subscribe((now, before) => {
+      if (now.info.scenario !== before.info.scenario) return this.#scenarioChanged(now, before);
+      const draft = now.drafts === before.drafts ? undefined : currentDraft(now);
+      if (draft && draft.text !== this.store.getState().typed) this.#showDraft();
     });
-    const draft = this.#keptDraft();
-    if (draft === null) return;
-    this.type(draft);
-    session.store.setState({ writing: true });
   }
 
   select(selected: readonly string[]): void {
@@ -62,11 +58,13 @@ export class Editing {
 
   /** Changes the document. The text follows, with its comments. */
   change(edit: (document: JsonObject, form: ShortForm) => JsonObject): void {
+    // Text that was typed a moment ago comes first.
+    const draft = currentDraft(this.session.store.getState());
+    if (draft && !draft.imported) this.save();
     this.#enqueue(async () => {
       const { form } = this.store.getState();
       const document = form && edit(form.document, form);
       if (!document || document === form.document) return;
-      this.#forgetTyped();
       await this.#apply({ document, text: form.text });
     });
   }
@@ -89,7 +87,7 @@ export class Editing {
   runCodeIn(scenario: JsonObject): void {
     this.#enqueue(async () => {
       const code = this.#code;
-      if (code !== undefined) await this.#apply({ document: { ...scenario, code } });
+      if (code !== undefined) await this.#apply({ document: { ...scenario, code } }, { keepsText: true });
     });
   }
 
@@ -104,8 +102,7 @@ export class Editing {
     }
     this.#enqueue(async () => {
       if (JSON.stringify(served.source.document) === JSON.stringify(this.#source?.document)) return;
-      this.#forgetTyped();
-      await this.#apply(served.source, true);
+      await this.#apply(served.source, { rerun: true });
     });
   }
 
@@ -125,7 +122,7 @@ export class Editing {
     const answer = await this.session.simulator.expand(source.document);
     if (isStale()) return;
     this.store.setState({ problems: answer.ok ? [] : [atItsLine(answer.problem, code)] });
-    if (answer.ok && code !== this.#code) await this.#apply(source, true);
+    if (answer.ok && code !== this.#code) await this.#apply(source, { rerun: true, keepsText: true });
     if (!isStale() && code === this.#code) this.#keepDraft(null);
   }
 
@@ -135,27 +132,30 @@ export class Editing {
     const atStart = { line: 1, column: 1, from: 0, to: 0 };
     this.store.setState({ problems: answer.ok ? [] : (answer.problem.placed ?? [{ ...answer.problem, ...atStart }]) });
     if (!answer.ok || !answer.value.source) return;
-    if (text !== this.store.getState().form?.text) await this.#apply(answer.value.source);
-    if (this.store.getState().typed === text) this.#keepDraft(null);
+    const isRunning =
+      text === this.store.getState().form?.text || (await this.#apply(answer.value.source, { keepsText: true }));
+    if (isRunning && this.store.getState().typed === text) this.#keepDraft(null);
   }
 
   /**
    * The run begins again, and plays unless somebody has paused it to look at something.
    * @param rerun keeps the seed, the interventions, and the moment at which somebody has paused
+   * @returns whether the worker has taken the scenario
    */
-  async #apply(source: Source, rerun = false): Promise<void> {
+  async #apply(source: Source, { rerun = false, keepsText = false } = {}): Promise<boolean> {
     const { player, store } = this.session;
     const { playing, index, info } = store.getState();
     const isAtRest = player.playhead.event <= 0 || player.playhead.event >= (index?.events ?? 0) - 1;
     const { time } = player.playhead;
     const isAtEnd = time >= info.scenario.horizon;
-    this.#isEditing = true;
+    this.#keepsText = keepsText;
     await this.session
       .edit({ kind: 'draw', do: { kind: 'source', source, ...(rerun && { rerun }) } })
-      .finally(() => (this.#isEditing = false));
+      .finally(() => (this.#keepsText = false));
     await this.#refresh();
     if ((playing || isAtRest || isAtEnd) && store.getState().info.scenario.processes.length > 0) player.play();
     else if (rerun) player.seekTime(time);
+    return store.getState().info.scenario !== info.scenario;
   }
 
   async #refresh(): Promise<void> {
@@ -164,10 +164,27 @@ export class Editing {
     this.store.setState({ form: await this.session.simulator.shortForm(info.run, branch) });
   }
 
-  #forgetTyped(): void {
+  /** A draft stays with the scenario over which it was typed, where Undo finds it, unless the text is to stay. */
+  #scenarioChanged(now: SessionState, before: SessionState): void {
+    const left = currentDraft(before);
+    if (this.#keepsText) {
+      if (left) this.session.store.setState({ drafts: withDraft({ ...now, drafts: withDraft(before, null) }, left) });
+      return;
+    }
+    this.#enqueue(() => this.#refresh());
+    this.#showDraft();
+    if (currentDraft(now)) this.session.store.setState({ writing: true });
+    const isSetAside = left && now.branches !== before.branches && draftBranch(now) !== left.branch;
+    if (!isSetAside || isPlayingLesson(now)) return;
+    this.session.store.setState({ problem: { key: 'app.draft-aside', args: {} } });
+  }
+
+  #showDraft(): void {
     clearTimeout(this.#timer);
-    this.#keepDraft(null);
-    this.store.setState({ typed: null, problems: [] });
+    const draft = currentDraft(this.session.store.getState());
+    this.store.setState({ typed: draft?.text ?? null, problems: [] });
+    // Reading code runs it, so a stranger's draft waits for a key.
+    if (draft && !draft.imported) this.save();
   }
 
   #enqueue(work: () => Promise<void>): void {
@@ -175,25 +192,8 @@ export class Editing {
     this.#queue = this.#queue.then(work).catch(() => {});
   }
 
-  get #drafts(): Storage {
-    return this.#code === undefined ? sessionStorage : localStorage;
-  }
-
   #keepDraft(text: string | null): void {
-    try {
-      if (text === null) this.#drafts.removeItem(this.#draftKey);
-      else this.#drafts.setItem(this.#draftKey, text);
-    } catch {
-      // That storage is refused is told when the run is to be kept.
-    }
-  }
-
-  #keptDraft(): string | null {
-    try {
-      return this.#drafts.getItem(this.#draftKey);
-    } catch {
-      return null;
-    }
+    this.session.store.setState((state) => ({ drafts: withDraft(state, text === null ? null : { text }) }));
   }
 }
 
