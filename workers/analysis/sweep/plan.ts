@@ -2,7 +2,7 @@
 import type { SweepAxis, SweepPlan, SweepRequest, Variable, Varied, WarmUp } from '../../core/contract/sweep.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Parameter, Scenario } from '../../core/model/scenario.ts';
-import { parseDuration, type Nanoseconds } from '../../core/model/time.ts';
+import { parseDuration, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
 import type { Json } from '../../core/util/json.ts';
 import { generalParameters, knowsCapacity, loadParameter } from '../../io/scenarios/general-settings.ts';
 import { commonUnit, tidy } from '../../io/scenarios/setting-units.ts';
@@ -108,6 +108,7 @@ export function readWarmUp(text: string): WarmUp {
 
 export function readUntil(text: string): Nanoseconds {
   const until = readTime(text);
+  if ((parseDuration(text, Infinity) ?? 0) > TIME_MAX) throw new InputError('settings.too-long', { name: 'until' });
   if (!until) throw new InputError('sweep.until', { found: shown(text) });
   return until;
 }

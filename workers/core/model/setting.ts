@@ -7,7 +7,7 @@ import type { NoteArgs } from './event.ts';
 import type { Json, JsonObject } from '../util/json.ts';
 import { splitNames } from '../util/names.ts';
 import { shown } from '../util/shown.ts';
-import type { Nanoseconds } from './time.ts';
+import { TIME_MAX, type Nanoseconds } from './time.ts';
 import type { NodeId } from './topology.ts';
 import { isTraced, type Traced } from './trace.ts';
 
@@ -114,7 +114,7 @@ export type RequestOf<R extends Requests> = VariantOf<'kind', R>;
 /** A validation error: a text key, and the text's arguments. */
 export type Misfit = {
   readonly key:
-    | `settings.${'integer' | 'number' | 'boolean' | 'text' | 'choice' | 'between' | 'duration' | 'node' | 'trace' | 'prime' | 'list' | 'minimum' | 'maximum' | 'least' | 'minimum-with' | 'maximum-with'}`
+    | `settings.${'integer' | 'number' | 'boolean' | 'text' | 'choice' | 'between' | 'duration' | 'node' | 'trace' | 'prime' | 'list' | 'minimum' | 'maximum' | 'least' | 'too-long' | 'minimum-with' | 'maximum-with'}`
     | `value.${'missing' | 'type' | 'unknown-key' | 'one-of' | 'too-few'}`
     | 'scenario.duplicate';
   readonly args: NoteArgs;
@@ -154,6 +154,9 @@ function isPrime(number: number): boolean {
 
 function misfitOfOne(range: Range, value: Json, name: string, nodes: Nodes): Misfit | null {
   const wrong = (): Misfit => ({ key: `settings.${range.type}`, args: { name, found: shown(value) } });
+  if (range.type === 'duration' && typeof value === 'number' && value > TIME_MAX) {
+    return { key: 'settings.too-long', args: { name } };
+  }
   switch (range.type) {
     case 'integer':
     case 'duration':

@@ -23,12 +23,12 @@ const unitSizes: readonly (readonly [string, Nanoseconds])[] = [
  * Reads a duration such as `10s`, `1.5ms` or `250us` (a bare number is nanoseconds).
  * @returns whole nanoseconds, or null where the text is no duration or is out of range.
  */
-export function parseDuration(text: string): Nanoseconds | null {
+export function parseDuration(text: string, maximum = TIME_MAX): Nanoseconds | null {
   const match = /^(\d+(?:\.\d+)?)\s*(ns|us|µs|ms|min|s|h)?$/.exec(text.trim());
   if (!match) return null;
   const size = unitSizes.find(([unit]) => unit === (match[2] ?? 'ns'))?.[1] ?? 1;
   const value = Math.round(Number(match[1]) * size);
-  return value <= TIME_MAX ? value : null;
+  return value <= maximum ? value : null;
 }
 
 /** Formats a duration so that `parseDuration` can read the text: `250ms`. */

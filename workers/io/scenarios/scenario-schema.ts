@@ -18,7 +18,7 @@ import {
 } from '../text/validate.ts';
 
 /** Processes, workload and interventions that a document may hold: far beyond what a person writes. */
-const ENTRIES_MAX = 100_000;
+export const ENTRIES_MAX = 100_000;
 export const PARAMETERS_MAX = 200;
 /** Characters of a scenario in the short form. */
 export const SOURCE_LENGTH_MAX = 2_000_000;

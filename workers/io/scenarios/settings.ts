@@ -55,7 +55,7 @@ export function checkParameterNames(
 function readOne(parameter: Parameter, text: string): Json {
   if (parameter.type === 'integer' || parameter.type === 'number') return readNumber(parameter, text) ?? text;
   if (parameter.type === 'boolean') return text === 'true' ? true : text === 'false' ? false : text;
-  return parameter.type === 'duration' ? (parseDuration(text) ?? text) : text;
+  return parameter.type === 'duration' ? (parseDuration(text, Infinity) ?? text) : text;
 }
 
 /** Whether a value may also come from a file. */

@@ -72,6 +72,10 @@ const plain = {
   'code.loop': '{place}: this loop seems endless; it was stopped after {what} rounds in one step.',
   'code.flood': '{place}: one step has more than {what} messages, timers and notes.',
   'code.steps': '{place}: this step takes too long, and was stopped.',
+  'code.stopped':
+    'The code was stopped in a step that took too long, so there is no result. It runs again when you change it.',
+  'code.instant':
+    'The run stopped itself: {events} events at {time} ns, and time does not pass. A timer of zero that sets itself again, or messages without a delay, never end.',
   'code.memory': '{place}: this step takes too much memory, and was stopped.',
   'code.no-export': '{place}: the file must end in “export default defineProtocol({ name, start, receive })”.',
   'code.unknown-key': '{place}: defineProtocol has no key “{what}”; expected: {meant}.',
@@ -88,7 +92,7 @@ const plain = {
   'code.several': 'The branches of this recording hold different code; a run can have one algorithm.',
   'warning.interventions-dropped': 'Interventions that name something which is no longer there were left out: {count}.',
   'code.beside':
-    'The scenario names the file {file}, which only the command line can read; open that file itself, or write its source under code.',
+    'The scenario names the file {file}, which is read only where the command line runs or shows this scenario; open that file itself, or write its source under code.',
   'warning.code-impure':
     'The algorithm does something else when the same run is repeated: it keeps a variable outside its state. Stepping back, hunting and links will not show the same run.',
   'warning.code-unportable':
@@ -526,6 +530,12 @@ const plain = {
 
   'short.at': 'Line {line}, column {column}: {error}',
   'short.errors': '{count} errors. {errors}',
+  'short.many-errors': 'More than {count} errors. {errors}',
+  'short.many-named':
+    '{path}: up to here, the names in this scenario stand for more than {maximum} nodes and links together.',
+  'short.many-entries':
+    '{path} makes more than {maximum} interventions or requests in all; an event makes one for each of its nodes or links.',
+  'short.many-nodes': '{path} makes more than {maximum} nodes.',
   'short.syntax': 'This is no valid YAML ({message}).',
   'short.too-long': 'A scenario in the short form may have {maximum} characters; write a larger one in the full form.',
   'short.object': '{path} is {found}; keys with values are expected.',
@@ -650,6 +660,7 @@ const plain = {
   'settings.boolean': '{name} is {found}; true or false is expected.',
   'settings.text': '{name} is {found}; a text is expected.',
   'settings.choice': '{name} is {found}; one of these is expected: {known}.',
+  'settings.too-long': '{name} is longer than 104 days, where virtual time ends.',
   'settings.duration': '{name} is {found}; a duration such as 500ms or 10s is expected.',
   'settings.between': '{name} is {found}. Names of nodes separated by {between} are expected.',
   'settings.node': '{name} is {found}, and the scenario has no such node.',

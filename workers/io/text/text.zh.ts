@@ -64,6 +64,9 @@ const plain: Plain = {
   'code.loop': '{place}：这个循环似乎不会结束，在一步之内执行 {what} 轮后被中止。',
   'code.flood': '{place}：一步之内的消息、定时器和注记超过了 {what} 个。',
   'code.steps': '{place}：这一步耗时过长，已被中止。',
+  'code.stopped': '代码的某一步耗时过长，已被中止，因此没有结果。修改代码后会重新运行。',
+  'code.instant':
+    '运行已自动停止：在 {time} ns 这一时刻发生了 {events} 个事件，时间却没有前进。反复设置时长为零的定时器，或者来回发送没有时延的消息，都不会结束。',
   'code.memory': '{place}：这一步占用内存过多，已被中止。',
   'code.no-export': '{place}：文件里应当有“export default defineProtocol({ name, start, receive })”。',
   'code.unknown-key': '{place}：defineProtocol 没有“{what}”这个键；应为：{meant}。',
@@ -78,7 +81,8 @@ const plain: Plain = {
   'code.consent': '其中含有你尚未同意运行的代码。请以文件或链接的形式打开，先读一读代码。',
   'code.several': '这份记录的各个分支带着不同的代码；一次运行只能有一个算法。',
   'warning.interventions-dropped': '有 {count} 项干预的对象已不存在，因此没有保留。',
-  'code.beside': '场景引用了文件 {file}，只有命令行才能读取它；请直接打开那个文件，或把源代码写在 code 下面。',
+  'code.beside':
+    '场景引用了文件 {file}，只有在命令行里直接运行的场景才能这样做；请直接打开那个文件，或把源代码写在 code 下面。',
   'warning.code-impure':
     '同一次运行重复一遍，算法的行为却变了：它在状态之外保存了变量。后退、查找缺陷和分享链接都无法重现同一次运行。',
   'warning.code-unportable':
@@ -448,6 +452,10 @@ const plain: Plain = {
 
   'short.at': '第 {line} 行第 {column} 列：{error}',
   'short.errors': '共 {count} 处错误。{errors}',
+  'short.many-errors': '错误超过 {count} 处。{errors}',
+  'short.many-named': '{path}：到这里为止，场景中的名称合计指代了超过 {maximum} 个节点和链路。',
+  'short.many-entries': '{path} 使干预或请求的总数超过了 {maximum}；一个事件会为它涉及的每个节点或链路各生成一个。',
+  'short.many-nodes': '{path} 使节点总数超过了 {maximum}。',
   'short.syntax': 'YAML 语法有误（{message}）。',
   'short.too-long': '简写形式的场景最多 {maximum} 个字符，更大的场景请用完整形式。',
   'short.object': '{path} 是 {found}，这里应写键值对。',
@@ -561,6 +569,7 @@ const plain: Plain = {
   'settings.boolean': '{name} 是 {found}，应当是 true 或 false。',
   'settings.text': '{name} 是 {found}，应当是文本。',
   'settings.choice': '{name} 是 {found}，应当是以下之一：{known}。',
+  'settings.too-long': '{name} 超过了虚拟时间的上限 104 天。',
   'settings.duration': '{name} 是 {found}，应当是时长，例如 500ms 或 10s。',
   'settings.between': '{name} 是 {found}，应当是若干节点名，中间用 {between} 隔开。',
   'settings.node': '{name} 是 {found}，场景里没有这个节点。',

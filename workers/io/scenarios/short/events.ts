@@ -10,7 +10,7 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { shown } from '../../text/input-error.ts';
 import { validated } from '../../text/validate.ts';
 import { checkChange } from '../configuration.ts';
-import { interventionSchema } from '../scenario-schema.ts';
+import { ENTRIES_MAX, interventionSchema } from '../scenario-schema.ts';
 import { directionSettings, linkValues, readEnds, type Links } from './links.ts';
 import { readNode, type Names } from './nodes.ts';
 import { isList, itemsOf, omitted, picked, type Path, type Reader } from './reader.ts';
@@ -41,10 +41,10 @@ type Kind = {
 function linksOf(value: Json, path: Path, context: Context): readonly LinkSpec[] {
   const { reader, names, links } = context;
   if (names.isIncomplete) return [];
-  if (value === 'all' && !links.has(value)) return links.all;
+  if (value === 'all' && !links.has(value)) return reader.counted(links.all, path);
   if (!isList(value)) {
     const id = reader.name(value, path);
-    const link = links.all.find((each) => each.id === id) ?? links.all.find(({ ends: [a, b] }) => `${b}-${a}` === id);
+    const link = id === undefined ? undefined : links.find(id);
     if (!link && id !== undefined) {
       reader.unknownName(
         id,
@@ -80,7 +80,7 @@ function directed({ subject, at, given, path }: Event, context: Context): readon
 function partition({ subject, at }: Event, { reader, names, links }: Context): readonly JsonObject[] {
   const sides = isList(subject) && subject.some(isList) ? itemsOf(subject, at) : [[subject, at] as const];
   const sideOf = new Map(sides.flatMap(([side, path], index) => names.list(side, path).map((id) => [id, index])));
-  const cuts = links.all.filter(({ ends: [a, b] }) => sideOf.get(a) !== sideOf.get(b));
+  const cuts = reader.counted(links.all, at).filter(({ ends: [a, b] }) => sideOf.get(a) !== sideOf.get(b));
   if (sideOf.size > 0 && !names.isIncomplete && cuts.length === 0) {
     reader.report(at, 'short.no-link', { found: shown(subject) });
   }
@@ -226,7 +226,12 @@ function remember(action: Intervention, context: Context): void {
   if (action.kind === 'add-link' && !links.has(action.link.id)) links.add(action.link.ends, {}, {}, action.link.id);
 }
 
-function readActions(given: JsonObject, path: Path, context: Context): readonly Intervention[] {
+function checkCount(reader: Reader, count: number, path: Path): void {
+  if (count > ENTRIES_MAX) reader.refuse(path, 'short.many-entries', { maximum: ENTRIES_MAX });
+}
+
+/** @param before the number of interventions so far */
+function readActions(given: JsonObject, path: Path, context: Context, before: number): readonly Intervention[] {
   const { reader } = context;
   const errors = reader.findings.length;
   const kind = Object.keys(given).find(isKind);
@@ -246,6 +251,7 @@ function readActions(given: JsonObject, path: Path, context: Context): readonly 
       ? itemsOf(given['do'], at).map(([draft]) => draft)
       : eventKinds[kind].read({ subject: given[kind]!, at, given, path }, context).map((draft) => ({ kind, ...draft }));
   if (reader.findings.length > errors) return [];
+  checkCount(reader, before + drafts.length, path);
   const actions = drafts.flatMap(
     (draft) => reader.attempt(at, (name) => validated(interventionSchema, draft, name)) ?? [],
   );
@@ -268,6 +274,7 @@ export function readEvents(
 ): readonly (readonly [AddressedIntervention, Path])[] {
   const { reader } = context;
   const nextOrder = new Map<number, number>();
+  let count = 0;
   const timed = itemsOf(value, ['events']).flatMap(([item, path], index) => {
     if (!isObject(item)) return reader.report(path, 'short.object', { found: shown(item) }) ?? [];
     return [{ item, path, index, time: readTime(reader, item, path) }];
@@ -280,7 +287,8 @@ export function readEvents(
       const [done = 0, first = nextOrder.get(time) ?? 0] = ['done', 'order'].map((key) =>
         readNumber(reader, { type: 'integer', minimum: 0 }, item[key], [...path, key]),
       );
-      const actions = readActions(item, path, context);
+      const actions = readActions(item, path, context, count);
+      count += actions.length;
       nextOrder.set(time, first + actions.length);
       return actions.map((action, at) => {
         const address = { time, done, order: first + at };
@@ -292,11 +300,14 @@ export function readEvents(
 
 export function readWorkload(value: Json, context: Context): readonly WorkloadRequest[] {
   const { reader } = context;
+  let count = 0;
   return itemsOf(value, ['workload']).flatMap(([item, path]) => {
     const given = reader.fields(item, path, ['at', 'request', ...eventKinds.request.keys]);
     const time = readTime(reader, given, path);
     const at = [...path, 'request'];
     if (given['request'] === undefined) return reader.report(at, 'value.missing') ?? [];
-    return requests({ subject: given['request'], at, given, path }, context).map((request) => ({ time, ...request }));
+    const made = requests({ subject: given['request'], at, given, path }, context);
+    checkCount(reader, (count += made.length), path);
+    return made.map((request) => ({ time, ...request }));
   });
 }

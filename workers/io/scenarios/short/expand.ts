@@ -7,7 +7,6 @@ import type { Settings } from '../../../core/model/setting.ts';
 import { SECOND, writeDuration } from '../../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
-import { InputError } from '../../text/input-error.ts';
 import { json, validated } from '../../text/validate.ts';
 import { runsMaelstrom } from '../needs.ts';
 import { bugsOf, checkIntervention, namesOf, readScenario } from '../scenario.ts';
@@ -15,7 +14,7 @@ import { readEvents, readWorkload } from './events.ts';
 import { linksObject, readLinks } from './links.ts';
 import { completedTest, withDefaultsOfTest } from './maelstrom.ts';
 import { Names, readNodes, readRegions } from './nodes.ts';
-import { isList, itemsOf, picked, Reader, type Finding, type Path } from './reader.ts';
+import { isList, itemsOf, picked, Reader, ShortFormError, type Path } from './reader.ts';
 import { entriesOfRun, readRun, runnablesOf, type Running } from './run.ts';
 import { recordedKey, recordedWarnings } from './recorded.ts';
 import { readSettings } from './values.ts';
@@ -66,18 +65,6 @@ export type Expanded = {
   readonly warnings: readonly ProtocolWarning[];
   readonly instances: ShortForm['instances'];
 };
-
-/** All errors of a document. The message lists them. */
-export class ShortFormError extends InputError {
-  readonly findings: readonly Finding[];
-
-  constructor(findings: readonly Finding[]) {
-    const errors = findings.map(({ error }) => error.message).join(' ');
-    const [only] = findings.length === 1 ? findings : [];
-    super(only?.error.key ?? 'short.errors', only?.error.args ?? { count: findings.length, errors });
-    this.findings = findings;
-  }
-}
 
 /** A text in one language serves both. */
 function readText(reader: Reader, value: Json | undefined, path: Path, usual: InEachLanguage): InEachLanguage {
@@ -295,6 +282,16 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   return { scenario: { ...scenario, bugs }, parts, instances, warnings: all };
 }
 
+/** Deeper than any key of the short form; an alias of YAML can make a document endless. */
+const PATH_LENGTH_MAX = 10;
+
+/** The place of the first value that is no JSON, such as `.inf`. */
+function pathToNonJson(value: Json, path: Path = []): Path {
+  const entries = isList(value) ? [...value.entries()] : isObject(value) ? Object.entries(value) : [];
+  const wrong = path.length < PATH_LENGTH_MAX && entries.find(([key, item]) => !v.is(json, { [key]: item }));
+  return wrong ? pathToNonJson(wrong[1], [...path, wrong[0]]) : path;
+}
+
 /**
  * Expands a scenario in the short form. The scenario keeps the document as its `source`.
  * @param registry all protocols, because lower layers may be of any family
@@ -303,7 +300,9 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
  */
 export function expandShort(written: Json, registry: Registry, text?: string): Expanded {
   const reader = new Reader();
-  const document = v.is(json, written) ? reader.object(written, []) : reader.report([], 'value.json');
+  const document = v.is(json, written)
+    ? reader.object(written, [])
+    : reader.report(pathToNonJson(written), 'value.json');
   const draft = document && readDocument(reader, withDefaultsOfCode(reader, document, registry), registry);
   if (!draft || reader.findings.length > 0) throw new ShortFormError(reader.findings);
   const source = { document, ...(text !== undefined && { text }) };

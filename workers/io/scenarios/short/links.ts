@@ -82,7 +82,9 @@ function withValues(link: LinkSpec, values: JsonObject, back: JsonObject = {}, r
 export class Links {
   readonly all: LinkSpec[] = [];
   readonly #byEnds = new Map<string, number[]>();
-  readonly #ids = new Set<string>();
+  /** The index of each link by its id, and of the first link between two nodes by their names the other way round. */
+  readonly #ids = new Map<string, number>();
+  readonly #reversed = new Map<string, number>();
   readonly #usual: (ends: Pair) => JsonObject;
 
   /** @param usual the values of a link that has none of its own */
@@ -94,6 +96,10 @@ export class Links {
     return this.#ids.has(id);
   }
 
+  find(name: string): LinkSpec | undefined {
+    return this.all[this.#ids.get(name) ?? this.#reversed.get(name) ?? -1];
+  }
+
   /** The indices of the links between two nodes. */
   between(ends: Pair): readonly number[] {
     return this.#byEnds.get(joinNames(ends.toSorted())) ?? [];
@@ -103,7 +109,9 @@ export class Links {
     const bare = { id, ends, directions: [defaultDirection, defaultDirection], detection: DEFAULT_DETECTION } as const;
     const link = withValues(bare, { ...this.#usual(ends), ...values }, back);
     this.#byEnds.set(joinNames(ends.toSorted()), [...this.between(ends), this.all.length]);
-    this.#ids.add(id);
+    const reversed = `${ends[1]}-${ends[0]}`;
+    if (!this.#ids.has(id)) this.#ids.set(id, this.all.length);
+    if (!this.#reversed.has(reversed)) this.#reversed.set(reversed, this.all.length);
     this.all.push(link);
     return link;
   }
@@ -121,7 +129,10 @@ export function readEnds(reader: Reader, value: Json | undefined, path: Path, na
   const [from = [], to = []] = value.map((end, at) => names.list(end, [...path, at]));
   if (from.length === 1 && to.length === 1) return [[from[0]!, to[0]!]];
   if (!fits(reader, (from.length * to.length) / 2, path)) return [];
-  const pairs = from.flatMap((a) => to.flatMap((b): Pair[] => (a === b ? [] : [[a, b]])));
+  const pairs = reader.counted(
+    from.flatMap((a) => to.flatMap((b): Pair[] => (a === b ? [] : [[a, b]]))),
+    path,
+  );
   return [...new Map(pairs.toReversed().map((pair) => [joinNames(pair.toSorted()), pair])).values()].toReversed();
 }
 

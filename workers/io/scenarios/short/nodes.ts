@@ -29,6 +29,9 @@ export class Names {
 
   add(node: NodeSpec, path: Path): void {
     if (this.has(node.id)) return this.#reader.report(path, 'scenario.duplicate', { found: shown(node.id) });
+    if (this.nodes.length >= NODES_MAX && (path[0] === 'nodes' || path[0] === 'regions')) {
+      this.#reader.refuse(path, 'short.many-nodes', { maximum: NODES_MAX });
+    }
     this.nodes.push(node);
     this.ids.add(node.id);
   }
@@ -59,7 +62,8 @@ export class Names {
       if (this.ids.has(name)) return [name];
       const group = this.groups.get(name) ?? (name === 'all' ? this.nodes.map(({ id }) => id) : undefined);
       if (!group && this.isIncomplete && /-(\d+|monitor)$/.test(name)) return [];
-      return group ?? this.#reader.unknownName(name, at, [...this.ids, ...this.groups.keys()]) ?? [];
+      if (group) return this.#reader.counted(group, at);
+      return this.#reader.unknownName(name, at, [...this.ids, ...this.groups.keys()]) ?? [];
     });
   }
 }
@@ -105,11 +109,10 @@ export function readRegions(reader: Reader, value: Json | undefined, names: Name
       placeInRegion(reader, names, region, names.list(item, at), at);
     }
   }
-  const regions = new Set([...Object.keys(isObject(value) ? value : {}), ...names.regions.values()]);
-  for (const region of regions) {
-    const members = names.nodes.flatMap(({ id }) => (names.regions.get(id) === region ? [id] : []));
-    names.addGroup(region, members, ['regions', region]);
-  }
+  const regions = [...Object.keys(isObject(value) ? value : {}), ...names.regions.values()];
+  const groups = new Map(regions.map((region): [string, NodeId[]] => [region, []]));
+  for (const { id } of names.nodes) if (names.regions.has(id)) groups.get(names.regions.get(id)!)!.push(id);
+  for (const [region, members] of groups) names.addGroup(region, members, ['regions', region]);
 }
 
 export function placeInRegion(reader: Reader, names: Names, region: string, ids: readonly NodeId[], path: Path): void {

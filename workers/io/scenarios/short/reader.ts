@@ -36,13 +36,50 @@ export function omitted(object: JsonObject, keys: readonly string[]): JsonObject
   return Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key)));
 }
 
+/** All errors of a document. The message lists them. */
+export class ShortFormError extends InputError {
+  readonly findings: readonly Finding[];
+
+  constructor(findings: readonly Finding[], several: ProblemKey = 'short.errors') {
+    const errors = findings.map(({ error }) => error.message).join(' ');
+    const [only] = findings.length === 1 ? findings : [];
+    super(only?.error.key ?? several, only?.error.args ?? { count: findings.length, errors });
+    this.findings = findings;
+  }
+}
+
+/** Reading ends after so many errors: each costs a search for its place, and for what was meant. */
+export const ERRORS_MAX = 100;
+/** How many nodes and links all names of a document may stand for together: `all` is a short word for thousands. */
+export const NAMED_MAX = 2_000_000;
+
 export class Reader {
   readonly findings: Finding[] = [];
+  #named = 0;
+
+  /** Ends the reading at a limit. @throws ShortFormError */
+  refuse(path: Path, key: ProblemKey, args: NoteArgs): never {
+    throw new ShortFormError([
+      ...this.findings,
+      { path, error: new InputError(key, { path: pathName(path), ...args }) },
+    ]);
+  }
+
+  /** Counts the nodes or links that a name stands for. @throws ShortFormError */
+  counted<Item>(items: readonly Item[], path: Path): readonly Item[] {
+    this.#named += items.length;
+    return this.#named > NAMED_MAX ? this.refuse(path, 'short.many-named', { maximum: NAMED_MAX }) : items;
+  }
+
+  #add(finding: Finding): void {
+    if (this.findings.length >= ERRORS_MAX) throw new ShortFormError(this.findings, 'short.many-errors');
+    this.findings.push(finding);
+  }
 
   /** Records an error. The sentence's slots `path` and `name` are filled with the path. */
   report(path: Path, key: ProblemKey, args: NoteArgs = {}): undefined {
     const name = pathName(path);
-    this.findings.push({ path, error: new InputError(key, { path: name, name, ...args }) });
+    this.#add({ path, error: new InputError(key, { path: name, name, ...args }) });
     return undefined;
   }
 
@@ -51,8 +88,8 @@ export class Reader {
     try {
       return check(pathName(path));
     } catch (error) {
-      if (!(error instanceof InputError)) throw error;
-      this.findings.push({ path, error });
+      if (!(error instanceof InputError) || error instanceof ShortFormError) throw error;
+      this.#add({ path, error });
       return undefined;
     }
   }
@@ -78,7 +115,7 @@ export class Reader {
       meant === null
         ? new InputError('value.unknown-key', { path: name, known })
         : new InputError('value.unknown-key-nearest', { path: name, nearest: meant });
-    this.findings.push({ path, atKey: true, error });
+    this.#add({ path, atKey: true, error });
     return undefined;
   }
 

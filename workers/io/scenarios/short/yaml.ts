@@ -12,6 +12,7 @@ import {
   parseDocument,
   visit,
   type Node,
+  type Range,
 } from 'yaml';
 import type { PlacedProblem, Problem, ShortForm } from '../../../core/contract/types.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
@@ -19,13 +20,13 @@ import type { Source } from '../../../core/model/scenario.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { isSame } from '../../../core/util/canonical.ts';
 import { placesIn } from '../../text/decode.ts';
-import { InputError } from '../../text/input-error.ts';
+import { InputError, type ProblemKey } from '../../text/input-error.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import { codeIn, registryFor } from '../needs.ts';
 import { isCodeFile } from './detect.ts';
 import { SOURCE_LENGTH_MAX } from '../scenario-schema.ts';
-import { expandShort, ShortFormError, type Expanded } from './expand.ts';
-import { isList, objectOf, type Finding, type Path } from './reader.ts';
+import { expandShort, type Expanded } from './expand.ts';
+import { isList, objectOf, ShortFormError, type Finding, type Path } from './reader.ts';
 
 /** More errors than these are counted, and not listed. */
 const LISTED_MAX = 50;
@@ -37,7 +38,7 @@ type Located = { readonly error: InputError; readonly from: number; readonly to:
 class TextError extends InputError {
   readonly #placed: readonly PlacedProblem[];
 
-  constructor(text: string, errors: readonly Located[]) {
+  constructor(text: string, errors: readonly Located[], several: ProblemKey = 'short.errors') {
     const placeOf = placesIn(text);
     const listed = errors.toSorted((a, b) => a.from - b.from).slice(0, LISTED_MAX);
     const sentences = listed.map(
@@ -45,7 +46,7 @@ class TextError extends InputError {
     );
     const [only] = errors.length === 1 ? sentences : [];
     const all = { count: errors.length, errors: sentences.map(({ message }) => message).join(' ') };
-    super(only?.key ?? 'short.errors', only?.args ?? all);
+    super(only?.key ?? several, only?.args ?? all);
     this.#placed = listed.map(({ error: { key, args }, from, to }) => ({ key, args, from, to, ...placeOf(from) }));
   }
 
@@ -76,10 +77,32 @@ function located(document: Document, text: string, { path, atKey, error }: Findi
   return { error, from: start, to: Math.min(end, `${text}\n`.indexOf('\n', start)) };
 }
 
+/** The library compares each key with all before it, which takes minutes for a long mapping. */
+function repeatedKeys(document: Document): readonly Range[] {
+  const repeated: Range[] = [];
+  visit(document, {
+    Map(_key, { items }) {
+      const seen = new Set<unknown>();
+      for (const { key } of items) {
+        if (!isScalar(key) || !key.range) continue;
+        if (seen.has(key.value)) repeated.push(key.range);
+        seen.add(key.value);
+      }
+    },
+  });
+  return repeated;
+}
+
 /** @throws InputError with the line and column of every error */
 export function parseYaml(text: string): { readonly document: Document; readonly value: Json } {
   if (text.length > SOURCE_LENGTH_MAX) throw new InputError('short.too-long', { maximum: SOURCE_LENGTH_MAX });
-  const document = parseDocument(text, { prettyErrors: false, merge: true, stringKeys: true, logLevel: 'error' });
+  const document = parseDocument(text, {
+    prettyErrors: false,
+    merge: true,
+    stringKeys: true,
+    uniqueKeys: false,
+    logLevel: 'error',
+  });
   const syntax = (message: string, from: number, to: number): Located => ({
     error: new InputError('short.syntax', { message }),
     from,
@@ -88,6 +111,7 @@ export function parseYaml(text: string): { readonly document: Document; readonly
   const errors = [...document.errors, ...document.warnings].map(({ code, message, pos: [from, to] }) =>
     code === 'MULTIPLE_DOCS' ? { error: new InputError('short.documents'), from, to } : syntax(message, from, to),
   );
+  for (const [from, to] of repeatedKeys(document)) errors.push(syntax('Map keys must be unique', from, to));
   if (errors.length > 0) throw new TextError(text, errors);
   try {
     return { document, value: document.toJS() };
@@ -115,6 +139,7 @@ export function readShort(written: string, registry: Registry, code?: string): E
     throw new TextError(
       text,
       error.findings.map((finding) => located(document, text, finding)),
+      error.key,
     );
   }
 }
