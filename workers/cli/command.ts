@@ -19,7 +19,7 @@ import type { ServeOptions } from './commands/serve.ts';
 import type { SweepOptions } from './commands/sweep.ts';
 import { faultKinds } from '../core/model/fault.ts';
 import { codecNames } from '../wire/codec-names.ts';
-import { CommandError, oneLine } from './system/terminal.ts';
+import { CommandError, escaping } from './system/terminal.ts';
 import type { Terminal } from './system/terminal.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import type { ShowOptions } from './commands/show.ts';
@@ -116,7 +116,8 @@ function withCaptureFlags(command: Command): Command {
     )
     .option('--from <time>', 'of a capture: only the packets from this time on, counted from the first packet')
     .option('--to <time>', 'of a capture: only the packets up to this time')
-    .option('--filter <filter>', 'of a capture: only the packets that match, such as "tcp.port == 9092"');
+    .option('--filter <filter>', 'of a capture: only the packets that match, such as "tcp.port == 9092"')
+    .option('--no-mask', 'of a HAR file: keep queries, headers, bodies and messages, with the secrets in them');
 }
 
 function addRunning({ command, terminal, catalog, finished }: Adding): void {
@@ -343,6 +344,8 @@ function addTools({ command, terminal, catalog, finished }: Adding): void {
 /** What to print for an error that is somebody's to correct; null for a fault of ours. */
 function sentenceOf(error: unknown): string | null {
   if (error instanceof CommandError || error instanceof InputError) return error.message;
+  // By its name, because the error of a thread has lost its class.
+  if (error instanceof Error && error.name === 'CodeStopped') return error.message;
   if (error instanceof CommanderError) {
     return `${error.message.replace(/^error: |\.$/g, '')}; \`netsplit --help\` says what is expected`;
   }
@@ -356,10 +359,11 @@ function sentenceOf(error: unknown): string | null {
  */
 export async function netsplit(
   args: readonly string[],
-  terminal: Terminal,
+  rawTerminal: Terminal,
   catalog: Catalog,
   workerPool: () => Promise<WorkerPool> = async () => inThisThread(catalog),
 ): Promise<number> {
+  const terminal = escaping(rawTerminal);
   let status = 0;
   try {
     if (args.length === 0) throw new CommandError('a command is expected; `netsplit --help` names them');
@@ -369,7 +373,7 @@ export async function netsplit(
     if (error instanceof CommanderError && error.exitCode === 0) return 0;
     const sentence = sentenceOf(error);
     terminal.fail(
-      `netsplit: ${oneLine(sentence ?? `something failed that should not: ${error instanceof Error ? error.message : String(error)}`)}`,
+      `netsplit: ${sentence ?? `something failed that should not: ${error instanceof Error ? error.message : String(error)}`}`,
     );
     // A run that stopped itself is no fault of the input's form.
     const stopped = error instanceof InputError && error.key.startsWith('kernel.');

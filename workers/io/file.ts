@@ -76,11 +76,11 @@ function refusal(text: string, otherwise: 'file.unknown-document' | 'file.unknow
   return new InputError(isAccessLog(text) ? 'file.access-log' : otherwise);
 }
 
-function parseJsonFile(written: string, name: string): Parsed {
+function parseJsonFile(written: string, name: string, isMasked: boolean): Parsed {
   const text = listOfLines(written);
   const document = parseJson(text);
   if (typeof document === 'object' && document !== null && !Array.isArray(document)) {
-    if (isHar(document)) return { kind: 'capture', scenario: readHar(document, `${name}.har`) };
+    if (isHar(document)) return { kind: 'capture', scenario: readHar(document, `${name}.har`, isMasked) };
     if ('netsplit' in document) return { kind: 'recording', document };
     if (isDefinitions(document)) return { kind: 'config', format: 'rabbitmq', text };
     if (isShortDocument(document)) return { kind: 'short', text };
@@ -126,7 +126,7 @@ function parseCode(text: string): Parsed {
 }
 
 /** Any file but one of packets. */
-function parseFile(fileName: string, file: FileBytes): Parsed {
+function parseFile(fileName: string, file: FileBytes, isMasked = true): Parsed {
   const head = headOf(file);
   if (head.startsWith('{"netsplitRuns"')) throw new InputError('file.runs');
   const maximum = SAVED_START.test(head) ? SAVED_BYTES_MAX : BYTES_MAX;
@@ -142,7 +142,7 @@ function parseFile(fileName: string, file: FileBytes): Parsed {
   if (isCompose(text)) return { kind: 'config', format: 'compose', text };
   if (isShortText(fileName, start)) return { kind: 'short', text };
   if (start.startsWith('{') || (start.startsWith('[') && !LOG_START.test(start))) {
-    return parseJsonFile(text, baseName(fileName));
+    return parseJsonFile(text, baseName(fileName), isMasked);
   }
   if (/(^|\s)graph\s*\[/i.test(start) || /\.gml$/i.test(fileName)) {
     return { kind: 'graph', graph: readGml(composed(text), baseName(fileName)) };
@@ -176,6 +176,8 @@ export type LoadOptions = {
   /** Reads the source file that a short scenario names as its `code`. */
   readonly readBeside?: (name: string) => Promise<string>;
   readonly capture?: CaptureOptions | undefined;
+  /** False keeps the queries, headers and bodies of a HAR file as they are. */
+  readonly mask?: boolean | undefined;
   /** For a caller that shows progress. */
   readonly readPackets?: CaptureReader;
 };
@@ -188,13 +190,13 @@ export async function loadFile(
   fileName: string,
   file: FileBytes,
   catalog: Catalog,
-  { readBeside, capture = {}, readPackets = async (...read) => readCapture(...read) }: LoadOptions = {},
+  { readBeside, capture = {}, mask, readPackets = async (...read) => readCapture(...read) }: LoadOptions = {},
 ): Promise<Opened> {
   const scenario = await readPackets(fileName, file, capture);
   if (scenario) return { kind: 'capture', scenario };
   if (Object.keys(capture).length > 0) throw new InputError('capture.options');
   const parts = attachedParts(headOf(file), file);
-  const opened = await loadParsed(fileName, parseFile(fileName, parts?.json ?? file), catalog, readBeside);
+  const opened = await loadParsed(fileName, parseFile(fileName, parts?.json ?? file, mask), catalog, readBeside);
   const read: AttachmentReader = async ({ name, size, options }) =>
     parts?.attached.length === size ? readPackets(name, parts.attached, options) : null;
   if (opened.kind === 'recording') return { ...opened, recording: await withAttachments(opened.recording, read) };

@@ -1,6 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import type { Problem } from '../../../workers/service/contract.ts';
 import { COMMENT_LENGTH_MAX, EVENTS_MAX } from '../../../workers/core/model/recording.ts';
+import { isObject, type Json } from '../../../workers/core/util/json.ts';
 import { Progress } from '../../run/progress/Progress.tsx';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -81,6 +82,7 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
 
   return (
     <Dialog title={text('share.title')} close={close}>
+      {runs.some((run) => holdsRealTraffic(run.session.store.getState())) ? <p>{text('share.captured')}</p> : null}
       {made.kind === 'making' ? (
         <>
           <output>{text('share.making')}</output>
@@ -120,6 +122,14 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
       <SaveButtons scenario={() => saveScenario(session)} recording={save} primary={made.kind === 'too-long'} />
     </Dialog>
   );
+}
+
+/** A capture, what "Simulate this setting" has made of one, or a run with the keys of a log's requests. */
+function holdsRealTraffic({ info: { isCapture, scenario } }: SessionState): boolean {
+  const hasKeys = (value: Json): boolean =>
+    Array.isArray(value) && value.some((item) => isObject(item) && 'time' in item && 'key' in item);
+  const settings = scenario.processes.flatMap(({ config }) => (isObject(config) ? Object.values(config) : []));
+  return isCapture === true || scenario.source?.document['recorded'] !== undefined || settings.some(hasKeys);
 }
 
 /** Somebody else's comment is not passed on. */

@@ -17,6 +17,8 @@ export const texts = {
     'The link opens this branch at this step, with all other branches. The run is stored in the link itself, not on a server.',
   'share.what.lesson':
     'The link opens your lesson at its first step. The lesson is stored in the link itself, not on a server.',
+  'share.captured':
+    'This run was made from a capture or a log: the link and the file hold its addresses, names and paths, and of a packet capture or a ShiViz log also the payloads, with any passwords in them.',
   'share.both': 'Both runs are in it, side by side.',
   'share.one':
     'The two runs together are too long for one link. It holds run {run} alone, the one that you used last; a file holds both.',

@@ -7,6 +7,8 @@ export type CaptureFlags = {
   readonly from?: string;
   readonly to?: string;
   readonly filter?: string;
+  /** False with `--no-mask`. */
+  readonly mask?: boolean;
 };
 
 /** @throws CommandError */

@@ -120,7 +120,7 @@ export async function explore(
   catalog: Catalog,
 ): Promise<number> {
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
-  const { scenario: whole, registry } = prepared(await findScenario(name, catalog), options);
+  const { scenario: whole, registry } = prepared(await findScenario(name, catalog, { terminal }), options);
   warn(warningsOf(whole, registry), terminal);
   const scenario = explorable(whole, registry);
   const statesMax = options.states === undefined ? STATES_USUAL : wholeNumber('--states', options.states, STATES_MAX);

@@ -100,7 +100,7 @@ async function recordSeed(
 }
 
 async function hunted(name: string, options: HuntOptions, catalog: Catalog, context: Context): Promise<HuntResult> {
-  const { scenario, registry } = prepared(await findScenario(name, catalog), options);
+  const { scenario, registry } = prepared(await findScenario(name, catalog, context), options);
   if (isOfRealProcesses(scenario, registry)) throw new InputError('node.recorded');
   warn(warningsOf(scenario, registry), context.terminal);
   const faults = faultsOf(options.faults, protocolsOf(scenario, registry));

@@ -31,7 +31,7 @@ import { logLine, logLines, reportText, type Report, type SeedsResult } from '..
 import { wholeNumber } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
-import { CommandError, jsonText, oneLine, type Terminal } from '../system/terminal.ts';
+import { CommandError, jsonText, type Terminal } from '../system/terminal.ts';
 import { nativeDigest, runUntilInterrupted } from './execution.ts';
 import { rate } from './hunt-result.ts';
 import { saveRecording } from '../system/save-recording.ts';
@@ -281,7 +281,7 @@ export async function maelstrom(
   terminal: Terminal,
   newWorkerPool: () => Promise<WorkerPool>,
 ): Promise<number> {
-  const warn = (text: string): void => terminal.fail(`netsplit: ${oneLine(text)}`);
+  const warn = (text: string): void => terminal.fail(`netsplit: ${text}`);
   if (action !== 'test') {
     throw new CommandError('maelstrom has only the command test, not {action}; the page opens what --out writes', {
       action: shown(action),

@@ -145,7 +145,11 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
     throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
   }
   checkOutputs(outputsOf(options), await inputsOf(name, options, catalog));
-  const { recording, ...found } = await findRun(name, catalog, { capture: captureOptionsOf(options), terminal });
+  const { recording, ...found } = await findRun(name, catalog, {
+    capture: captureOptionsOf(options),
+    mask: options.mask,
+    terminal,
+  });
   const { scenario, registry } = prepared(found, options);
   const end = endOf(options, scenario, recording);
   const interventions = interventionsOf(scenario, addedInterventions(options.with, scenario, registry));

@@ -87,7 +87,7 @@ export async function serve(
   if (!existsSync(path.join(folder, 'index.html'))) {
     throw new CommandError('the page is not there: {folder} is missing', { folder });
   }
-  const served = file === undefined ? undefined : new ServedFile(file, catalog);
+  const served = file === undefined ? undefined : new ServedFile(file, catalog, { terminal });
   const server = pageServer(folder, served);
   try {
     const first = await served?.latest;

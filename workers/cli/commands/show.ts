@@ -4,7 +4,7 @@ import { simulated } from '../../io/simulate/simulate.ts';
 import { readScenario } from '../../io/scenarios/scenario.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import { findScenario } from '../system/input.ts';
-import { CommandError, jsonText } from '../system/terminal.ts';
+import { CommandError, jsonText, printable } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { captureOptionsOf, type CaptureFlags } from './capture-options.ts';
 import { warn } from './warnings.ts';
@@ -21,7 +21,7 @@ export async function show(
   terminal: Terminal,
   catalog: Catalog,
 ): Promise<number> {
-  const found = await findScenario(name, catalog, { capture: captureOptionsOf(flags), terminal });
+  const found = await findScenario(name, catalog, { capture: captureOptionsOf(flags), mask: flags.mask, terminal });
   if (!simulate && attachmentOf(found.scenario)) {
     throw new CommandError(
       '{name}: a scenario in JSON holds at most {maximum} packets ({megabytes} MB); run the capture itself, or select a part with --from, --to or --filter',
@@ -33,6 +33,8 @@ export async function show(
   const scenario = readScenario(simulate ? simulated(found.scenario, registry) : found.scenario, registry);
   warn(warningsOf(scenario, registry), terminal);
   const source = short && shortened(scenario, registry);
-  await terminal.write(source && !json ? writeShort(source) : jsonText(source?.document ?? scenario));
+  const yaml = source && !json && writeShort(source);
+  // An escape would change a text of YAML that has no quotation marks, and JSON is YAML too.
+  await terminal.write(yaml && printable(yaml) === yaml ? yaml : jsonText(source?.document ?? scenario));
   return 0;
 }

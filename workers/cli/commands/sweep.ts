@@ -65,8 +65,8 @@ function metricsOf(asked: readonly string[] | undefined, loaded: readonly Loaded
 }
 
 /** Reads the options, and checks every point before the first run. */
-async function planned(name: string, options: SweepOptions, catalog: Catalog) {
-  const loaded = await findScenario(name, catalog);
+async function planned(name: string, options: SweepOptions, catalog: Catalog, terminal: Terminal) {
+  const loaded = await findScenario(name, catalog, { terminal });
   const { scenario, registry } = loaded;
   const [set, bugs] = [settingsOf(loaded, options.set ?? []), options.bug ?? []];
   const seeds = seedsOf(options.seeds);
@@ -91,7 +91,7 @@ async function planned(name: string, options: SweepOptions, catalog: Catalog) {
 }
 
 async function swept(name: string, options: SweepOptions, catalog: Catalog, context: Context): Promise<SweepResult> {
-  const { id, of, axes, seeds, points, method, metrics } = await planned(name, options, catalog);
+  const { id, of, axes, seeds, points, method, metrics } = await planned(name, options, catalog, context.terminal);
   const shard = shardOf(options.shard);
   const ofPoints = points.flatMap(({ scenario, registry }) => warningsOf(scenario, registry));
   const warnings = warn([...new Map(ofPoints.map((each) => [JSON.stringify(each), each])).values()], context.terminal);

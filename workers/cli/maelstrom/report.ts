@@ -163,7 +163,7 @@ export function reportText(report: Report): string {
   return table(['workload', `${report.workload} on ${nodes}`], rows) + findingsText(report.findings);
 }
 
-export const logLine = (time: number, line: string): string => oneLine(`${seconds(time)} ${line}`);
+export const logLine = (time: number, line: string): string => `${seconds(time)} ${line}`;
 
 /** What `--log-stderr`, `--log-net-send` and `--log-net-recv` print of an event. */
 export function logLines(event: TapeEvent, { logStderr, logNetSend, logNetRecv }: MaelstromOptions): readonly string[] {

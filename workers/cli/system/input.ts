@@ -1,4 +1,4 @@
-import { closeSync, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { isCodeFile } from '../../io/scenarios/short/detect.ts';
 import type { CaptureOptions, Recording } from '../../service/contract.ts';
@@ -92,8 +92,12 @@ function bytesOfFile(file: string): FileBytes {
   return new BlockCache(size, (start, end) => readRange(file, start, end));
 }
 
-/** How a capture is read, and where its progress is shown. */
-export type Reading = { readonly capture?: CaptureOptions; readonly terminal?: Terminal };
+/** How a capture is read, and where its progress and the files that it takes in are told. */
+export type Reading = {
+  readonly capture?: CaptureOptions;
+  readonly mask?: boolean | undefined;
+  readonly terminal?: Terminal;
+};
 
 function readWithProgress(terminal: Terminal | undefined): CaptureReader {
   return async (name, bytes, options) => {
@@ -134,16 +138,23 @@ export async function loadTrusted<Value>(
   file: string,
   catalog: Catalog,
   take: (opened: Opened) => Value,
-  { capture, terminal }: Reading = {},
+  { capture, mask, terminal }: Reading = {},
   readCode = readSource,
 ): Promise<Value> {
   const readBeside = async (name: string): Promise<string> => {
-    const source = readCode(path.resolve(path.dirname(file), name));
+    const named = path.resolve(path.dirname(file), name);
+    const source = readCode(named);
+    const real = realpathSync(named);
+    if (!real.startsWith(path.join(realpathSync(path.dirname(file)), path.sep))) {
+      terminal?.fail(
+        `netsplit: ${file} takes in ${real} from outside its folder; what is shown or saved holds that file`,
+      );
+    }
     (await import('../../io/code/sources.ts')).declareOrigin(source, { file: path.basename(name) });
     return source;
   };
   if (isCodeFile(file)) (await import('./algorithm.ts')).trust(file, readSource(file));
-  return loadWith(file, catalog, take, { readBeside, capture, readPackets: readWithProgress(terminal) });
+  return loadWith(file, catalog, take, { readBeside, capture, mask, readPackets: readWithProgress(terminal) });
 }
 
 /** The files that a command reads: its scenario unless that is built in, `--with`, `--set NAME=@FILE`, `--merge`. */
@@ -238,6 +249,7 @@ export function wholeNumber(option: string, text: string, maximum = Number.MAX_S
 export function duration(option: string, text: string): number {
   const value = parseDuration(text);
   if (value !== null) return value;
+  if (parseDuration(text, Infinity) !== null) throw new InputError('settings.too-long', { name: option });
   throw new CommandError('{option} is {text}; a duration such as 10s, 500ms or 2min is expected', {
     option,
     text: shown(text),

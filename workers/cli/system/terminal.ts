@@ -24,15 +24,25 @@ export class CommandError extends Error {
   }
 }
 
-/**
- * Text of unknown origin in one line that cannot steer a terminal: control and direction characters are written out.
- */
-export function oneLine(text: string): string {
-  return text.replace(/[\p{Cc}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu, (characters) =>
-    /^\s+$/.test(characters)
-      ? ' '
-      : Array.from(characters, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`).join(''),
-  );
+/** Control and direction characters, but for the tab and the line feed. */
+// oxlint-disable-next-line no-control-regex -- these are what is looked for
+const STEERING = /[\0-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g;
+
+/** Text that cannot steer a terminal. What could is written as in JSON, so a JSON document keeps its value. */
+export function printable(text: string): string {
+  return text.replace(STEERING, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
+
+/** Text of unknown origin as one printable line. */
+export const oneLine = (text: string): string => printable(text.replace(/[\t-\r\u2028\u2029]+/g, ' '));
+
+/** The terminal that commands get: no text from a file reaches the real one unescaped. */
+export function escaping(terminal: Terminal): Terminal {
+  return {
+    ...terminal,
+    write: (text) => terminal.write(printable(text)),
+    fail: (line) => terminal.fail(oneLine(line)),
+  };
 }
 
 /** How wide a terminal draws a text: East Asian characters take two columns (Unicode, UAX 11), marks none. */

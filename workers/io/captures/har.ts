@@ -12,6 +12,7 @@ import { idOf, linkOf, nodesOf } from './hosts.ts';
 import { nameOfRequest } from './naming.ts';
 import { withoutLongPauses } from './pauses.ts';
 import { scenarioOf } from './scenario.ts';
+import { maskBody, maskHeader, maskUrls } from '../text/secrets.ts';
 
 const listAt = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
 const at = (value: Json | undefined, name: string): Json | undefined => (isObject(value) ? value[name] : undefined);
@@ -107,12 +108,19 @@ function exchangeOf(entry: Json, number: number): Exchange {
   };
 }
 
+/** What is done to the texts of an archive that may hold secrets. Sizes are those of the texts as they were. */
+type Mask = { readonly url: typeof maskUrls; readonly header: typeof maskHeader; readonly body: typeof maskBody };
+
+const masked: Mask = { url: maskUrls, header: maskHeader, body: maskBody };
+const unmasked: Mask = { url: (url) => url, header: (_name, value) => value, body: (body) => body };
+
 /** The message as HTTP/1.1 writes it, whatever version carried it. */
-function messageOf(message: Json | undefined, start: string, body: string): Uint8Array {
-  const headers = listAt(at(message, 'headers')).flatMap((header) =>
-    textAt(header, 'name').startsWith(':') ? [] : [`${textAt(header, 'name')}: ${textAt(header, 'value')}\r\n`],
-  );
-  return bytesOf(`${start}\r\n${headers.join('')}\r\n${body}`);
+function messageOf(message: Json | undefined, start: string, body: string, mask = unmasked): Uint8Array {
+  const headers = listAt(at(message, 'headers')).flatMap((header) => {
+    const name = textAt(header, 'name');
+    return name.startsWith(':') ? [] : [`${name}: ${mask.header(name, textAt(header, 'value'))}\r\n`];
+  });
+  return bytesOf(`${mask.url(start)}\r\n${headers.join('')}\r\n${mask.body(body)}`);
 }
 
 /** The tag that names the protocol of what follows, and the last one. */
@@ -122,15 +130,17 @@ function packetsOf(
   { host, client, sent, answered, entry }: Exchange,
   first: number,
   latency: Nanoseconds,
+  mask: Mask,
 ): readonly Sighting[] {
   const [request, response] = [at(entry, 'request'), at(entry, 'response')];
   const { pathname, search } = new URL(textAt(request, 'url'));
   const [method, status] = [textAt(request, 'method'), textAt(response, 'status')];
-  const asked = messageOf(request, `${method} ${pathname}${search} HTTP/1.1`, textAt(at(request, 'postData'), 'text'));
+  const [start, body] = [`${method} ${pathname}${search} HTTP/1.1`, textAt(at(request, 'postData'), 'text')];
   const told = messageOf(
     response,
     `HTTP/1.1 ${status} ${textAt(response, 'statusText')}`,
     textAt(at(response, 'content'), 'text'),
+    mask,
   );
   const when = (time: number): Nanoseconds => Math.max(0, Math.round((time - first) * MILLISECOND));
   const common = { protocol: 'http', link: MESSAGE_LINK };
@@ -141,9 +151,9 @@ function packetsOf(
       from: idOf(client),
       to: [idOf(host)],
       name: method,
-      about: `${pathname}${search}`.slice(0, 120),
-      length: transferredOf(request) ?? asked.length,
-      bytes: tags + hexOf(asked),
+      about: mask.url(pathname + search).slice(0, 120),
+      length: transferredOf(request) ?? messageOf(request, start, body).length,
+      bytes: tags + hexOf(messageOf(request, start, body, mask)),
     },
     // A request without an answer has the status 0.
     ...(Number(status) > 0
@@ -168,7 +178,7 @@ const messagesOf = ({ entry }: Exchange): readonly Json[] => listAt(at(entry, '_
 /** The opcode of a frame whose data the archive has in Base64 (RFC 6455, section 5.2). */
 const BINARY = 2;
 
-function framesOf(exchange: Exchange, first: number, latency: Nanoseconds): readonly Sighting[] {
+function framesOf(exchange: Exchange, first: number, latency: Nanoseconds, mask: Mask): readonly Sighting[] {
   const [client, host] = [idOf(exchange.client), idOf(exchange.host)];
   return messagesOf(exchange).map((message) => {
     const isSent = textAt(message, 'type') === 'send';
@@ -180,7 +190,7 @@ function framesOf(exchange: Exchange, first: number, latency: Nanoseconds): read
       to: [isSent ? host : client],
       protocol: 'websocket',
       name: isBinary ? 'binary' : 'text',
-      about: isBinary ? '' : data.slice(0, 120),
+      about: isBinary ? '' : mask.body(data).slice(0, 120),
       length: isBinary ? Math.floor(0.75 * data.replace(/={1,2}$/, '').length) : bytesOf(data).length,
     };
   });
@@ -211,7 +221,7 @@ function requestOf(
   const { pathname, host } = new URL(textAt(at(entry, 'request'), 'url'));
   const status = Math.floor(timeAt(at(entry, 'response'), 'status') ?? 0);
   return {
-    name: nameOfRequest(pathname, host),
+    name: nameOfRequest(maskUrls(pathname), host),
     status,
     start: (started - first) * MILLISECOND,
     phases: phases.map((phase) => Math.round(phase * MILLISECOND)),
@@ -223,7 +233,7 @@ const CLIENT = 'client';
 const REQUESTS_MAX = 50_000;
 
 /** @throws InputError that names the entry */
-export function readHar(document: JsonObject, title: string): Scenario {
+export function readHar(document: JsonObject, title: string, isMasked = true): Scenario {
   const log = document['log'];
   const entries = listAt(at(log, 'entries')).map((entry, index) => exchangeOf(entry, index + 1));
   // Browsers also list what needed no network: data: and blob: have no host.
@@ -257,7 +267,9 @@ export function readHar(document: JsonObject, title: string): Scenario {
       links: [...pairs.values()].map(({ client, host }) => linkOf(idOf(client), host, latencies.get(host)!)),
       packets: exchanges
         .flatMap((exchange) =>
-          [packetsOf, framesOf].flatMap((of) => of(exchange, first, latencies.get(exchange.host)!)),
+          [packetsOf, framesOf].flatMap((of) =>
+            of(exchange, first, latencies.get(exchange.host)!, isMasked ? masked : unmasked),
+          ),
         )
         .toSorted((a, b) => a.time - b.time),
       requests: exchanges.map((exchange) => requestOf(exchange, first)).toSorted((a, b) => a.start - b.start),

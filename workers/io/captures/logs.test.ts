@@ -73,7 +73,7 @@ describe('an HTTP archive', () => {
 
   test('tells requests and answers at their times', () => {
     expect(told(scenario).map(({ name, about, time }) => [name, about, time / MILLISECOND])).toEqual([
-      ['GET', '/orders?id=7', 43],
+      ['GET', '/orders?id=***', 43],
       // It came after 60 ms, 20 of which it was on its way.
       ['200', 'OK', 83],
       ['GET', '/a.png', 101],
@@ -126,7 +126,7 @@ describe('an HTTP archive', () => {
       told(recorded('websocket.har'))
         .slice(2)
         .map(({ from, about }) => `${from} ${about}`),
-    ).toEqual(['client tick 0', 'chat-example tick 1', 'client tick 2', 'chat-example tick 3']);
+    ).toEqual(['client ******', 'chat-example ******', 'client ******', 'chat-example ******']);
   });
 
   test('may gather months, whose pauses are shortened', () => {

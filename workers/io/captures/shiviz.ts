@@ -7,6 +7,7 @@ import type { Warning } from '../scenarios/warnings.ts';
 import { idOf, linkOf, nodesOf } from './hosts.ts';
 import { scenarioOf } from './scenario.ts';
 import { eventsIn, type Logged } from './shiviz-events.ts';
+import { maskUrls } from '../text/secrets.ts';
 
 const EVENTS_MAX = 100_000;
 
@@ -60,8 +61,8 @@ class Messages {
       from: idOf(sender.host),
       to: [idOf(receiver.host)],
       protocol: 'log',
-      name: sender.says.slice(0, 60) || 'message',
-      about: receiver.says.slice(0, 120),
+      name: maskUrls(sender.says).slice(0, 60) || 'message',
+      about: maskUrls(receiver.says).slice(0, 120),
       length: 0,
     });
   }

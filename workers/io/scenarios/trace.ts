@@ -10,6 +10,7 @@ import { hasDecimalComma, isAmbiguous, plainCharacters, withPoint } from '../tex
 import { spelledDuration, spelledTime, unitOf, type Spelled } from '../text/spelled-time.ts';
 import { tableIn, type Row } from '../text/table.ts';
 import { isAccessLog, readAccessLog } from './access-log.ts';
+import { maskUrls } from '../text/secrets.ts';
 
 const COLUMNS = ['time', 'key', 'work'] as const;
 
@@ -170,15 +171,32 @@ function headerError({ fields, line }: Row): InputError {
   return new InputError('trace.header', { line, found: shown(fields.join(',')) });
 }
 
+/** Gives each key that may be a secret another name. Different keys stay different, which is all that a run needs of them. */
+function withMaskedKeys(requests: readonly Traced[], mask: (key: string) => string): Traced[] {
+  const names = new Map<string, string>();
+  return requests.map((item) => {
+    if (typeof item === 'number' || item.key === undefined || mask(item.key) === item.key) return item;
+    if (!names.has(item.key)) names.set(item.key, `${mask(item.key)} ${names.size + 1}`);
+    return { ...item, key: names.get(item.key)! };
+  });
+}
+
+/** In the place of the client's address or host name, a log may have a user's name or an API key. */
+const maskClient = (client: string): string =>
+  /^([\d.:]+|[\da-fA-F.[\]]*:[\da-fA-F.:[\]]*|[a-z][a-z\d-]{0,14}|([a-z\d-]+\.)+[a-z]+|-)$/.test(client)
+    ? client
+    : 'client';
+
 function requestsIn(text: string, clock: Clock): Traced[] {
   if (isAccessLog(text)) {
-    return readAccessLog(text).map(({ at, client, line }) => {
+    const accesses = readAccessLog(text).map(({ at, client, line }) => {
       const date = new Date(Number(at / 1_000_000n)).toJSON();
       return request(clock.time({ at, from: '1970' }, date, line), client, null);
     });
+    return withMaskedKeys(accesses, maskClient);
   }
   const [header, ...rows] = tableIn(text, isHeader) ?? [];
-  return header ? tabled(header, rows, clock) : listed(text, clock);
+  return withMaskedKeys(header ? tabled(header, rows, clock) : listed(text, clock), maskUrls);
 }
 
 /**

@@ -2,6 +2,7 @@
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Span } from './spans.ts';
 import type { Placed } from './tree.ts';
+import { maskUrls } from '../text/secrets.ts';
 
 /** Who made the requests with which traces begin. */
 const CLIENTS = 'clients';
@@ -25,10 +26,8 @@ export type SpanCall = {
 const NAME_LENGTH_MAX = 80;
 
 function tagOf(span: Span | undefined, ...keys: readonly string[]): string | undefined {
-  return keys
-    .map((key) => span?.tags.get(key))
-    .find(Boolean)
-    ?.slice(0, NAME_LENGTH_MAX);
+  const tag = keys.map((key) => span?.tags.get(key)).find(Boolean);
+  return tag ? maskUrls(tag).slice(0, NAME_LENGTH_MAX) : undefined;
 }
 
 export const statusOf = (span: Span): string | undefined =>
@@ -39,7 +38,7 @@ const hasFailed = (span: Span): boolean => (statusOf(span) ? Number(statusOf(spa
 /** What a client's span calls its callee, where that wrote no span. */
 function peerOf(span: Span): { readonly to: string; readonly kind: string } | null {
   const store = tagOf(span, 'db.system.name', 'db.system', 'db.type');
-  const host = /^\w+:\/\/(?:[^@/]*@)?([^/?#]{1,80})/.exec(
+  const host = /^\w+:\/\/(?:[^/?#]*@)?([^/?#;]{1,80})/.exec(
     span.tags.get('url.full') ?? span.tags.get('http.url') ?? '',
   )?.[1];
   const to =

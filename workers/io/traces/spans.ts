@@ -3,6 +3,7 @@ import { MICROSECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { InputError } from '../text/input-error.ts';
 import { contentsOf, type TraceFormat } from './detect.ts';
+import { maskStatement, maskUrls } from '../text/secrets.ts';
 
 /** In the order of OTLP's numbers, from 1. */
 const KINDS = ['internal', 'server', 'client', 'producer', 'consumer'] as const;
@@ -120,8 +121,8 @@ export function spansIn(document: Json, format: TraceFormat): readonly Span[] {
     .flatMap(readers[format])
     .map((span) => ({
       ...span,
-      service: span.service.slice(0, NAME_LENGTH_MAX) || 'unknown_service',
-      name: span.name.slice(0, NAME_LENGTH_MAX) || span.kind,
+      service: maskUrls(span.service).slice(0, NAME_LENGTH_MAX) || 'unknown_service',
+      name: maskStatement(span.name).slice(0, NAME_LENGTH_MAX) || span.kind,
       duration: Number.isFinite(span.duration) ? Math.max(0, span.duration) : 0,
     }));
 }
