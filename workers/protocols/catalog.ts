@@ -2,6 +2,7 @@
 import type { Family } from '../core/model/presentation/family.ts';
 import type { FamilyDefinition, ProtocolEntry, Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
+import type { CodePermission } from '../core/model/fault.ts';
 import revisions from './revisions/current.json' with { type: 'json' };
 
 /** What is known of a family before its code is loaded. */
@@ -30,7 +31,7 @@ export interface Catalog {
   scenarios(): Promise<readonly Scenario[]>;
   families(): Promise<readonly FamilyDefinition[]>;
   /** Whether an algorithm's source may be loaded. Absent: any may. */
-  mayRun?(code: string): Promise<boolean>;
+  mayRun?(code: string): Promise<CodePermission>;
 }
 
 export function createCatalog(loaders: readonly FamilyLoader[]): Catalog {

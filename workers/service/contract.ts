@@ -1,4 +1,5 @@
 /** The interface through which the page calls the worker. The data types are in `workers/core/contract/`. */
+import type { CodePermission, RunningCode } from '../core/model/fault.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { FileSummary, Offer, OpenFileRequest, OpenRequest } from '../core/contract/open.ts';
 import type { PlannedStep, StepMark, TaskStart, Verdict } from '../core/contract/lesson.ts';
@@ -49,7 +50,13 @@ export type Alive = { readonly lock: string };
  * Asked before an algorithm's source is compiled or evaluated. After a no, the call that needed the source answers with
  * the problem `code.consent`, whose argument `code` is the source.
  */
-export type MayRun = (code: string) => Promise<boolean>;
+export type MayRun = (code: string) => Promise<CodePermission>;
+
+/**
+ * The worker's message that code in the sandbox keeps it from answering; null when it answers again. After `isStopped`
+ * the worker is of no more use.
+ */
+export type Blocked = { readonly blockedBy: RunningCode | null; readonly isStopped: boolean };
 
 /**
  * The worker's service. Long work runs in slices of about 10 ms, the newest chunk request first. Errors in the user's

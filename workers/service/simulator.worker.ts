@@ -1,9 +1,11 @@
 import { expose } from 'comlink';
-import type { Alive } from './contract.ts';
+import type { Alive, Blocked } from './contract.ts';
 import { withShortForm } from './short-form.ts';
 import { createSimulator } from './simulator.ts';
 import { createCatalog } from '../protocols/catalog.ts';
 import { familyLoaders } from '../protocols/families.ts';
+import { watchers } from '../io/code/watchdog.ts';
+import type { RunningCode } from '../core/model/fault.ts';
 
 /**
  * A page has less to spare than a terminal: its engine lets garbage grow to four times what is kept. Much less than
@@ -29,4 +31,26 @@ function holdLock(): void {
   held.catch(() => {});
 }
 
+/** Code that runs for longer without a pause (ms) is reported to the page. */
+const BLOCKED_AFTER = 250;
+
+/** A worker that runs code cannot hear Stop. The page then ends it, and has to know which code not to start again. */
+function reportBlocking(): void {
+  const tell = (blocked: Blocked): void => postMessage(blocked);
+  let blocking: { readonly since: number; told?: RunningCode } | null = null;
+  const end = (): void => {
+    if (blocking?.told !== undefined) tell({ blockedBy: null, isStopped: false });
+    blocking = null;
+  };
+  watchers.add((running, isStopped) => {
+    if (!blocking) setTimeout(end);
+    blocking ??= { since: performance.now() };
+    const isTold = blocking.told?.code === running.code && blocking.told.isLoading === running.isLoading;
+    if (!isStopped && (isTold || performance.now() - blocking.since < BLOCKED_AFTER)) return;
+    blocking.told = running;
+    tell({ blockedBy: running, isStopped });
+  });
+}
+
 holdLock();
+reportBlocking();

@@ -41,6 +41,7 @@ export function useSession(
     let left = false;
     stopped.current = false;
     const begin = async (): Promise<void> => {
+      client.forgetStopped();
       await client.restart();
       if (left) return;
       const start = readStartOptions();

@@ -11,7 +11,7 @@ import type {
   SweepRun,
 } from '../../../workers/service/contract.ts';
 import { currentHash, parseRoute, scenarioHash } from '../../run/persistence/route.ts';
-import { connect } from '../../run/worker/client.ts';
+import { connect, isCodeStopped } from '../../run/worker/client.ts';
 import { startWorker } from '../../run/worker/start-worker.ts';
 import { evictExperiments, readExperiment, storeExperiment } from './stored-experiments.ts';
 
@@ -116,6 +116,6 @@ export function startExperiment({ scenario, behaviours }: RunFacts, asked: Asked
   show(true);
   Promise.all(clients.map(async ({ simulator }) => work(simulator))).then(
     () => end(),
-    () => end({ key: 'experiment.failed', args: {} }),
+    (error: unknown) => end({ key: isCodeStopped(error) ? 'code.stopped' : 'experiment.failed', args: {} }),
   );
 }

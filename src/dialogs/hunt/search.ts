@@ -2,7 +2,7 @@
 import { use, useEffect, useRef, useState } from 'react';
 import type { Counterexample, Problem, Simulator } from '../../../workers/service/contract.ts';
 import { OpenRequestContext } from '../open/OpenFile.tsx';
-import { connect } from '../../run/worker/client.ts';
+import { connect, isCodeStopped } from '../../run/worker/client.ts';
 import { startWorker } from '../../run/worker/start-worker.ts';
 
 type Searching = { readonly phase: string; readonly problem: Problem | null };
@@ -35,7 +35,10 @@ export function useSearch<State extends Searching>(): SearchControl<State> {
       };
       search(client.simulator, tell).then(
         () => end.current(),
-        () => setState((before) => before && { ...before, phase: 'over', problem: { key: 'open.failed', args: {} } }),
+        (error: unknown) => {
+          const problem = { key: isCodeStopped(error) ? 'code.stopped' : 'open.failed', args: {} };
+          setState((before) => before && { ...before, phase: 'over', problem });
+        },
       );
     },
     stop() {

@@ -77,7 +77,8 @@ function Failure({ session }: { readonly session: Session }): ReactNode {
   const told = useStore(session.store, (state) => state.problem);
   const halted = useStore(session.store, (state) => state.index?.problem ?? null);
   const stoppedAt = useStore(session.store, (state) => state.stoppedAt);
-  if (stoppedAt !== null) {
+  // After stopped code the worker starts again by itself.
+  if (stoppedAt !== null && told?.key !== 'code.stopped') {
     return (
       <div className="trouble" role="alert">
         <p>{text('caption.stopped', { step: formatCount(Math.max(0, stoppedAt)) })}</p>

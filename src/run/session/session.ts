@@ -23,7 +23,7 @@ import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { awaitedCode } from '../code/awaited-code.ts';
 import { factsOf, findBranch, isDrawn } from '../state/branches.ts';
 import { currentDraft } from '../state/drafts.ts';
-import type { SimulatorClient } from '../worker/client.ts';
+import { isCodeStopped, type SimulatorClient, type WorkerDied } from '../worker/client.ts';
 import { RunHistory } from './history.ts';
 import { IndexWatch } from '../state/index-watch.ts';
 import type { AnimationClock } from '../playback/playback.ts';
@@ -137,6 +137,8 @@ export class OpenSession implements Session {
   private readonly chunks: ChunkCache;
   private readonly unsubscribe: readonly (() => void)[];
   private readonly index: IndexWatch;
+  /** Settles when the runs are open again after code has ended their worker. */
+  recovery = Promise.resolve();
 
   constructor(client: SimulatorClient, source: Source, info: RunInfo, options: SessionOptions) {
     const { clock = windowClock, reducedMotion = prefersStill, drawer = 'closed', waits = false } = options;
@@ -194,7 +196,7 @@ export class OpenSession implements Session {
     });
     this.index = new IndexWatch(this.simulator, this.store);
     this.unsubscribe = [
-      client.onDeath(() => this.stop()),
+      client.onDeath((reason) => this.stop(reason)),
       this.store.subscribe((now, before) => this.stateChanged(now, before)),
     ];
     this.chunks.setWatch(this.watched(this.store.getState()));
@@ -346,8 +348,13 @@ export class OpenSession implements Session {
 
   private inTurn(work: () => Promise<void>): Promise<void> {
     const { playback } = this.player;
-    // What still waits for its turn when a run is closed is not done any more.
-    return this.survive(playback.during(playback.turns.take(async () => (this.closed ? undefined : work()))));
+    const attempt = async (): Promise<void> => {
+      await this.runs[0]?.recovery;
+      // What still waits for its turn when a run is closed is not done any more.
+      if (this.closed) return;
+      await work().catch((error: unknown) => (isCodeStopped(error) ? attempt() : Promise.reject(error)));
+    };
+    return this.survive(playback.during(playback.turns.take(attempt)));
   }
 
   /** This run, and the one beside it. */
@@ -385,7 +392,8 @@ export class OpenSession implements Session {
     }
     this.chunks.reopen(info.run);
     this.store.setState({
-      info: { ...info, ...factsOf(made, branch) },
+      // The same object, or an editor would take it for another scenario and drop what has been typed.
+      info: { ...info, ...factsOf(made, branch), scenario: this.state.info.scenario },
       branches: made,
       stoppedAt: null,
       problem: null,
@@ -403,10 +411,12 @@ export class OpenSession implements Session {
     }
   }
 
-  private stop(): void {
+  private stop(reason: WorkerDied): void {
     this.index.rest();
     this.player.pause();
-    this.store.setState({ stoppedAt: Math.max(0, this.player.playhead.event) });
+    const problem = reason.stopped && { key: 'code.stopped', args: {} };
+    this.store.setState({ stoppedAt: Math.max(0, this.player.playhead.event), problem });
+    if (reason.stopped && this.runs[0] === this) this.recovery = this.restartWorker();
   }
 
   private stateChanged(now: SessionState, before: SessionState): void {

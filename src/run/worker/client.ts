@@ -7,6 +7,8 @@ import {
   CONTRACT_VERSION,
   type Alive,
   type Answer,
+  type Blocked,
+  type MayRun,
   type BranchInfo,
   type Counterexample,
   type Explored,
@@ -26,14 +28,28 @@ import {
   type RunInfo,
   type ShortForm,
   type Simulator,
+  type Task,
 } from '../../../workers/service/contract.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { trackWork } from '../../base/util/pending-work.ts';
+import type { CodePermission, RunningCode } from '../../../workers/core/model/fault.ts';
 
 /** What a call is answered with when the worker has died. */
 export class WorkerDied extends Error {
   override readonly name = 'WorkerDied';
+  /** The code because of which the worker was ended. The next worker does not start that code. */
+  readonly stopped: RunningCode | null;
+
+  constructor(message: string, stopped: RunningCode | null = null) {
+    super(message);
+    this.stopped = stopped;
+  }
 }
+
+export const isCodeStopped = (error: unknown): boolean => error instanceof WorkerDied && error.stopped !== null;
+
+/** How long code may keep a worker from answering Stop (ms). */
+const STOP_WAIT = 500;
 
 export interface SimulatorClient {
   /** The same object through restarts. */
@@ -42,10 +58,12 @@ export interface SimulatorClient {
   onDeath(listener: (reason: WorkerDied) => void): () => void;
   /** Starts a new worker if the old one is dead. @returns when it has answered the handshake. */
   restart(): Promise<void>;
+  /** Lets code that was stopped run again. */
+  forgetStopped(): void;
   close(): void;
 }
 
-async function mayRun(code: string): Promise<boolean> {
+async function isAgreedTo(code: string): Promise<boolean> {
   return (await importWithRetry(() => import('../code/consent.ts'))).isAgreedTo(code);
 }
 
@@ -59,6 +77,8 @@ class Connection {
    * it lives.
    */
   private readonly waiting = new Set<(reason: WorkerDied) => void>();
+  private blockedBy: RunningCode | null = null;
+  private isStopOverdue = false;
   dead: WorkerDied | null = null;
 
   constructor(worker: Worker, onDeath: (reason: WorkerDied) => void) {
@@ -71,7 +91,11 @@ class Connection {
     worker.addEventListener('messageerror', () => {
       this.die(new WorkerDied('The worker sent what cannot be read'));
     });
-    worker.addEventListener('message', ({ data }: MessageEvent<Partial<Alive> | null>) => {
+    worker.addEventListener('message', ({ data }: MessageEvent<Partial<Alive & Blocked> | null>) => {
+      if (data?.blockedBy !== undefined) {
+        this.blockedBy = data.blockedBy;
+        if (data.isStopped || this.isStopOverdue) this.stopCode();
+      }
       if (data?.lock !== undefined) {
         // WebKit rejects the request when the page enters its back-forward cache; the worker lives on.
         navigator.locks.request(data.lock, () => this.die(new WorkerDied('The worker ended'))).catch(() => {});
@@ -86,6 +110,24 @@ class Connection {
     for (const reject of this.waiting) reject(reason);
     this.waiting.clear();
     this.onDeath(reason);
+  }
+
+  private stopCode(): void {
+    if (this.blockedBy) this.die(new WorkerDied('The code was stopped', this.blockedBy));
+  }
+
+  /** A worker that is in the middle of somebody's code hears nothing, and is ended. */
+  async stop(task: Task): Promise<void> {
+    const timer = setTimeout(() => {
+      this.isStopOverdue = true;
+      this.stopCode();
+    }, STOP_WAIT);
+    try {
+      await this.call((remote) => remote.stop(task));
+    } finally {
+      clearTimeout(timer);
+      this.isStopOverdue = false;
+    }
   }
 
   /** A worker that throws has a broken run behind it: it is not asked again. */
@@ -108,7 +150,7 @@ class Connection {
     }
   }
 
-  async greet(): Promise<void> {
+  async greet(mayRun: MayRun): Promise<void> {
     const { version } = await this.call((remote) => remote.hello(CONTRACT_VERSION, proxy(mayRun)));
     if (version === CONTRACT_VERSION) return;
     // An old page from a cache with a new worker, or the other way round.
@@ -167,32 +209,65 @@ function joined(chunk: EventChunk, parts: readonly ChunkPart[]): EventChunk {
  */
 export function connect(start: () => Worker, { tracked = false } = {}): SimulatorClient {
   const listeners = new Set<(reason: WorkerDied) => void>();
-  const open = (): Connection => new Connection(start(), (reason) => listeners.forEach((listener) => listener(reason)));
-  let connection = open();
-  let greeting = connection.greet();
+  const stopped = new Map<string, CodePermission>();
+  const mayRun: MayRun = async (code) => (await isAgreedTo(code)) && (stopped.get(code) ?? true);
+  const died = (reason: WorkerDied): void => {
+    if (reason.stopped) {
+      const { code, isLoading } = reason.stopped;
+      stopped.set(code, isLoading || stopped.has(code) ? 'stopped-loading' : 'stopped');
+    }
+    for (const listener of listeners) listener(reason);
+  };
+  let connection = new Connection(start(), died);
+  let greeting = connection.greet(mayRun);
   greeting.catch(() => {});
 
+  const restart = async (): Promise<void> => {
+    if (connection.dead) {
+      connection = new Connection(start(), died);
+      greeting = connection.greet(mayRun);
+      greeting.catch(() => {});
+    }
+    await greeting;
+  };
   // Polls do not count as pending work: they go on for as long as the tape is computed ahead.
   const poll = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
     await greeting;
     return connection.call(question);
   };
   const ask: typeof poll = (question) => (tracked ? trackWork('answers', poll(question)) : poll(question));
+  /** For what needs no open run: where code ends the worker, the next worker is asked. */
+  const askAny = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
+    try {
+      return await ask(question);
+    } catch (error) {
+      if (!isCodeStopped(error)) throw error;
+      await restart();
+      return askAny(question);
+    }
+  };
 
-  // What follows from a late answer may still ask about a run that has been closed. The worker would throw, and be
-  // given up with all other runs.
+  // What follows from a late answer may still ask about a run that has been closed, or that died with an earlier worker.
+  // The worker would throw, and be given up with all other runs.
   const closed = new Set<string>();
+  const openedIn = new Map<string, Connection>();
   const askOf = <Value>(
     run: string,
     question: (remote: Remote<Simulator>) => Promise<Value>,
     send = ask,
-  ): Promise<Value> => (closed.has(run) ? new Promise(() => {}) : send(question));
+  ): Promise<Value> => {
+    if (closed.has(run)) return new Promise(() => {});
+    const death = openedIn.get(run)?.dead;
+    return death ? Promise.reject(death) : send(question);
+  };
   const askToOpen = async (
     question: (remote: Remote<Simulator>) => Promise<Answer<RunInfo>>,
   ): Promise<Answer<RunInfo>> => {
-    const answer = await ask(question);
+    const answer = await askAny(question);
+    if (!answer.ok) return answer;
     // A new worker uses the names of the old one again.
-    if (answer.ok) closed.delete(answer.value.run);
+    closed.delete(answer.value.run);
+    openedIn.set(answer.value.run, connection);
     return answer;
   };
 
@@ -202,17 +277,17 @@ export function connect(start: () => Worker, { tracked = false } = {}): Simulato
       open: (request) => askToOpen((remote) => remote.open(request)),
       offers: () => ask((remote) => remote.offers()),
       shortForm: (run, branch) => askOf<ShortForm>(run, (remote) => remote.shortForm(run, branch)),
-      readShort: (text) => ask<Answer<Scenario>>((remote) => remote.readShort(text)),
+      readShort: (text) => askAny<Answer<Scenario>>((remote) => remote.readShort(text)),
       nodeChallenges: () => ask((remote) => remote.nodeChallenges()),
-      expand: (document) => ask<Answer<Scenario>>((remote) => remote.expand(document)),
+      expand: (document) => askAny<Answer<Scenario>>((remote) => remote.expand(document)),
       readText: (bytes) => ask<Answer<string>>((remote) => remote.readText(bytes)),
-      summarize: (name, bytes) => ask<Answer<FileSummary>>((remote) => remote.summarize(name, bytes)),
+      summarize: (name, bytes) => askAny<Answer<FileSummary>>((remote) => remote.summarize(name, bytes)),
       openFile: (request) => askToOpen((remote) => remote.openFile(request)),
       chunk: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
       locate: (run, branch, time) => askOf(run, (remote) => remote.locate(run, branch, time)),
       interrupt: (run) => askOf(run, (remote) => remote.interrupt(run)),
       progress: (task) => poll((remote) => remote.progress(task)),
-      stop: (task) => ask((remote) => remote.stop(task)),
+      stop: (task) => greeting.then(() => connection.stop(task)),
       branch: (run, parent, edit) => askOf<Answer<BranchInfo>>(run, (remote) => remote.branch(run, parent, edit)),
       index: (run, branch) => askOf(run, (remote) => remote.index(run, branch), poll),
       computeTo: (run, branch, time) => askOf(run, (remote) => remote.computeTo(run, branch, time)),
@@ -235,7 +310,7 @@ export function connect(start: () => Worker, { tracked = false } = {}): Simulato
       share: (run, branch, playhead, extras) => askOf(run, (remote) => remote.share(run, branch, playhead, extras)),
       openLink: (link) => askToOpen((remote) => remote.openLink(link)),
       openRecording: (recording) => askToOpen((remote) => remote.openRecording(recording)),
-      readRecording: (recording) => ask<Answer<Recording>>((remote) => remote.readRecording(recording)),
+      readRecording: (recording) => askAny<Answer<Recording>>((remote) => remote.readRecording(recording)),
       save: (document) => ask<Answer<Uint8Array<ArrayBuffer>>>((remote) => remote.save(document)),
       hunt: (request, seeds) => ask<Answer<readonly HuntOutcome[]>>((remote) => remote.hunt(request, seeds)),
       counterexample: (request, seed, small) =>
@@ -252,6 +327,7 @@ export function connect(start: () => Worker, { tracked = false } = {}): Simulato
         askOf<Answer<readonly StepMark[]>>(run, (remote) => remote.markLesson(run, ...rest)),
       close(run) {
         closed.add(run);
+        openedIn.delete(run);
         return ask((remote) => remote.close(run));
       },
     },
@@ -259,14 +335,8 @@ export function connect(start: () => Worker, { tracked = false } = {}): Simulato
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    async restart() {
-      if (connection.dead) {
-        connection = open();
-        greeting = connection.greet();
-        greeting.catch(() => {});
-      }
-      await greeting;
-    },
+    restart,
+    forgetStopped: () => stopped.clear(),
     close: () => connection.close(),
   };
 }

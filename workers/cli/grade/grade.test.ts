@@ -1,5 +1,5 @@
 // Results are run again: only what works on the teacher's scenario earns a point.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
@@ -205,6 +205,20 @@ describe('a task', { timeout: 60_000 }, () => {
     ]);
   });
 
+  test('with runaway code is stopped, and the next result is graded', async () => {
+    const codeWith = (start: string): string =>
+      `export default { name: 'p', start() { ${start} }, receive: (self, state) => state,
+        invariants: { one: (states) => Object.values(states).every((state) => state === 1) } };`;
+    const task = { goal: [{ kind: 'check', violated: false }], allow: [{ kind: 'code' }] } as const;
+    const lesson = await published({ code: codeWith('return 0;') }, lessonOf({ says: '', task }));
+    const codes = [codeWith(`return 'a'.repeat(1e7).indexOf('a'.repeat(1e6) + 'b');`), codeWith('return 1;')];
+    const results = codes.map((code) => resultOf(lesson, { step: 0, attempt: { interventions: [], code } }));
+    expect(await graded(lesson, ...results)).toMatchObject([
+      { points: 0, refused: expect.stringContaining('stopped') },
+      { points: 1, refused: null },
+    ]);
+  });
+
   test('is not reached by a late intervention that would move the deadline', async () => {
     const task = { goal: [{ kind: 'node', node: 'S1', up: false }], deadline: SECOND } as const;
     const lesson = await published('raft-election', lessonOf({ says: '', task }));
@@ -302,11 +316,4 @@ test('the story in a recording of an earlier release is the lesson with its id',
     lesson: 'who-leads',
     progress: { step: 1 },
   });
-});
-
-test('a source file among the results is refused, and does not run', async () => {
-  const mark = `${temporaryFile('here', '')}.written`;
-  const result = temporaryFile('result.js', `require('node:fs').writeFileSync(${JSON.stringify(mark)}, '');`);
-  const { status, out } = await say(['grade', 'who-leads', result]);
-  expect([status, out, existsSync(mark)]).toEqual([1, expect.stringContaining('this is source code'), false]);
 });

@@ -17,6 +17,8 @@ import type { PlannedStep, Problem, Recording, StepMark } from '../../service/co
 import { findRecording } from '../system/input.ts';
 import { checkOutputs, writeFile } from '../system/output.ts';
 import { CommandError, jsonText, oneLine, table, type Terminal } from '../system/terminal.ts';
+import { CodeStopped } from '../../core/model/fault.ts';
+import { withTimeBudget } from '../../io/code/watchdog.ts';
 
 export type GradeOptions = { readonly csv?: string; readonly json?: true };
 
@@ -86,24 +88,37 @@ function refusalOf(recording: Recording, { lesson, scenario }: Teaching): string
   return isSame(essenceOf(scenarioIn(recording)), essenceOf(scenario)) ? null : 'The scenario was changed.';
 }
 
-/** One unreadable file does not keep a class from being graded. */
+/** How long the code of one result may run, in all its steps together (ms). */
+export const RESULT_TIME_MAX = 60_000;
+
+/** Neither an unreadable file nor runaway code keeps a class from being graded. */
 async function rowOf(name: string, label: string, teaching: Teaching): Promise<Row> {
-  const nothing = { recording: label, learner: null, points: 0, steps: [], notes: [] };
-  const recording = await findRecording(name, teaching.catalog).catch((error: unknown) => {
-    if (error instanceof CommandError || error instanceof InputError) return error.message;
-    throw error;
-  });
-  if (typeof recording === 'string') return { ...nothing, refused: recording };
+  let learner: string | null = null;
+  try {
+    return await withTimeBudget(RESULT_TIME_MAX, async () => {
+      const recording = await findRecording(name, teaching.catalog);
+      learner = recording.progress?.learner ?? null;
+      const refused = refusalOf(recording, teaching);
+      if (refused !== null) throw new CommandError(refused);
+      return markRecording(recording, label, teaching);
+    });
+  } catch (error) {
+    if (!(error instanceof CommandError || error instanceof InputError || error instanceof CodeStopped)) throw error;
+    return { recording: label, learner, points: 0, steps: [], notes: [], refused: error.message };
+  }
+}
+
+async function markRecording(recording: Recording, label: string, teaching: Teaching): Promise<Row> {
   const { learner = null, responses = [] } = recording.progress ?? {};
-  const refused = refusalOf(recording, teaching);
-  if (refused !== null) return { ...nothing, learner, refused };
-  const marks = await markResponses(teaching, teaching.lesson, teaching.plan, responses);
+  // An earlier result may have had the lesson's own code stopped.
+  const registry = await registryFor(teaching.scenario, teaching.catalog);
+  const marks = await markResponses({ ...teaching, registry }, teaching.lesson, teaching.plan, responses);
   const changed = changedProtocols(recording.behaviours, teaching.registry);
   return {
     recording: label,
     learner,
     points: marks.filter(({ outcome }) => outcome === 'passed').length,
-    refused,
+    refused: null,
     steps: marks.map(({ step, why, ...mark }) => ({ step: step + 1, ...mark, ...(why && { why: sentenceOf(why) }) })),
     notes: changed.length > 0 ? [`Made with another version of ${changed.join(', ')}; judged with this one.`] : [],
   };

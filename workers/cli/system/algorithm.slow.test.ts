@@ -114,3 +114,23 @@ describe('code from a scenario file', () => {
     expect(await failure(statement)).toContain(sentence);
   });
 });
+
+describe('many events at one instant', () => {
+  const run = (definition: string, nodes: number) => {
+    const source = `export default { name: 'p', receive: (self, state) => state, ${definition}, scenario: { nodes: ${nodes} } };`;
+    return say(['run', ways['as a module'](source), '--no-digest']);
+  };
+  const tick = "(self) => (self.setTimer('t', 0), {})";
+
+  test('stop the run where a timer of zero sets itself again', async () => {
+    expect(await run(`start: ${tick}, expire: ${tick}`, 2)).toMatchObject({
+      status: 2,
+      error: expect.stringContaining('20000 events at 0 ns, and time does not pass'),
+    });
+  });
+
+  test('are no loop where they do not cause each other', async () => {
+    const start = 'start(self) { for (let i = 0; i < 7000; i++) self.setTimer(`t${i}`, 0); return {}; }';
+    expect(await run(`${start}, expire: (self, state) => state`, 3)).toMatchObject({ status: 0 });
+  });
+});

@@ -10,7 +10,7 @@ import { declareOrigin } from '../../io/code/sources.ts';
 import { decodeText } from '../../io/text/decode.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import * as netsplit from '../../protocols/algorithms/own/interface.ts';
-import { probesOf, type Result, type Runner, type Trace } from '../../protocols/algorithms/own/runner.ts';
+import { mistakeOf, probesOf, type Result, type Runner, type Trace } from '../../protocols/algorithms/own/runner.ts';
 
 /** How the threads of a hunt or a sweep learn which file the user has named. */
 const NAMED = 'netsplit: the named algorithm';
@@ -39,8 +39,8 @@ function load(compiled: Compiled): Result<Runner> {
     return { value: directRunner(guarded(() => run(compiled, trace, new Map())).default, trace) };
   } catch (error) {
     if (error instanceof InputError || !(error instanceof Error)) throw error;
-    const what = `${error.name}: ${error.message.split('\n', 1)[0]}`;
-    return { mistake: { kind: 'error', what, line: 0, stack: error.stack ?? '' } };
+    const mistake = mistakeOf(error, trace);
+    return { mistake: { ...mistake, what: mistake.what.split('\n', 1)[0]! } };
   }
 }
 

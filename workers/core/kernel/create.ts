@@ -164,6 +164,8 @@ export function createWorld(setup: Setup, folds: readonly Json[]): World {
     time: 0,
     event: 0,
     done: 0,
+    chain: 0,
+    chainFrom: 0,
     sequence: 0,
     intervention: 0,
     breakpoints: [],

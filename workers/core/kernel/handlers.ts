@@ -21,6 +21,7 @@ import {
   type World,
   type Halt,
 } from './world.ts';
+import { CodeStopped } from '../model/fault.ts';
 
 /** The result of handling a queue entry: an event without number, time and cause. */
 export type Handled = {
@@ -133,6 +134,7 @@ export class Handlers {
 
   /** Halts the run because a handler has thrown. The events so far are kept. */
   #fail(index: number, error: unknown): void {
+    if (error instanceof CodeStopped) throw error;
     const process = this.#world.processes[index]!;
     const what = error instanceof Error ? error.message : String(error);
     this.#world.halt = isMistake(error)

@@ -24,6 +24,13 @@ import { isRunning, type ProcessRecord, type QueueEntry, type Halt, type Setup, 
 export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
 
 /**
+ * The same for an algorithm in code, whose events take far longer. Many of its events at one instant are a
+ * loop only where they cause each other.
+ */
+export const CODE_EVENTS_AT_ONE_INSTANT_MAX = 20_000;
+const CODE_CHAIN_MAX = 100;
+
+/**
  * More pending entries than this mean runaway traffic, such as a broadcast storm. The largest network that can be
  * opened stays below it.
  */
@@ -200,6 +207,7 @@ export class Kernel {
     if (time > world.time) {
       world.time = time;
       world.done = 0;
+      world.chain = 0;
     }
   }
 
@@ -244,15 +252,28 @@ export class Kernel {
     }
     const { work } = entry;
     const handled = work.kind === 'exit' ? this.#exit(work.node) : this.#withHeld(this.#handlers.handle(work));
-    if (++world.done >= EVENTS_AT_ONE_INSTANT_MAX) {
-      world.halt = { key: 'kernel.instant', args: { time: world.time, events: EVENTS_AT_ONE_INSTANT_MAX } };
-    }
+    this.#countAtInstant(entry, handled);
     sweepTimers(world);
     if (world.eventQueue.size > EVENT_QUEUE_MAX) {
       world.halt = { key: 'kernel.storm', args: { time: world.time, entries: EVENT_QUEUE_MAX } };
     }
     this.#countStep(stepLayerOf(world, this.setup.registry, entry, handled));
     return this.#record(entry.cause, entry.by, handled);
+  }
+
+  /** Halts a loop without a delay. */
+  #countAtInstant({ cause }: QueueEntry, { process }: Handled): void {
+    const { world } = this;
+    if (cause !== null && cause >= world.chainFrom) {
+      world.chain++;
+      world.chainFrom = world.event;
+    }
+    if (++world.done < CODE_EVENTS_AT_ONE_INSTANT_MAX) return;
+    const args = { time: world.time, events: world.done };
+    if (world.done >= EVENTS_AT_ONE_INSTANT_MAX) world.halt = { key: 'kernel.instant', args };
+    else if (world.chain >= CODE_CHAIN_MAX && process !== null && world.processes[process]!.entry.code) {
+      world.halt ??= { key: 'code.instant', args };
+    }
   }
 
   #countStep(layer: StepLayer): void {

@@ -207,7 +207,7 @@ export type Halt = {
     | 'kernel.storm'
     | 'kernel.fault'
     | 'kernel.misfit'
-    | `code.${MistakeKind | 'transcript'}`;
+    | `code.${MistakeKind | 'transcript' | 'instant' | 'stopped'}`;
   readonly args: { readonly [slot: string]: string | number };
 };
 
@@ -240,6 +240,9 @@ export type World = {
   event: number;
   /** The number of events at the current instant so far, without interventions. */
   done: number;
+  /** The longest chain of causes at the current instant, and the first event of its last link. */
+  chain: number;
+  chainFrom: number;
   sequence: number;
   /** Index of the next intervention. */
   intervention: number;

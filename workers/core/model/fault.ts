@@ -28,6 +28,17 @@ export function usualFaults(
   return survivableFaults.filter((kind) => !protocols.some(({ fatalFaults }) => fatalFaults?.includes(kind)));
 }
 
+/** The source that runs in the sandbox. `isLoading`: its top level does, and no function of its definition. */
+export type RunningCode = { readonly code: string; readonly isLoading: boolean };
+
+/** Whether a source may run. One that was stopped in a step is loaded and not started, and one that was loading not even that. */
+export type CodePermission = boolean | 'stopped' | 'stopped-loading';
+
+/** The watchdog's verdict. It depends on the clock, so it must become no part of a run: whoever catches it passes it on. */
+export class CodeStopped extends Error {
+  override readonly name = 'CodeStopped';
+}
+
 /** What an algorithm's author has done wrong. Each has the text `code.KIND` in `workers/io/text/`. */
 export type MistakeKind =
   | 'error'

@@ -2,6 +2,8 @@
 import { QuickJS } from 'quickjs-wasi';
 import wasm from 'quickjs-wasi/quickjs.wasm?url&inline';
 import { bytesOf } from './data-address.ts';
+import { withWatchdog } from './watched-module.ts';
+import { WATCHDOG_CLOCK, type Watchdog } from './watchdog.ts';
 
 export const MEMORY_MAX = 64 * 1024 * 1024;
 /** With more, the stack of a browser's worker overflows before QuickJS notices. */
@@ -11,7 +13,8 @@ export const POLLS_MAX = 1000;
 
 let compiled: Promise<WebAssembly.Module> | undefined;
 
-export const compiledQuickJs = (): Promise<WebAssembly.Module> => (compiled ??= WebAssembly.compile(bytesOf(wasm)));
+export const compiledQuickJs = (): Promise<WebAssembly.Module> =>
+  (compiled ??= WebAssembly.compile(withWatchdog(bytesOf(wasm))));
 
 export type Sandbox = {
   readonly vm: QuickJS;
@@ -19,8 +22,7 @@ export type Sandbox = {
   readonly limited: <Value>(run: () => Value) => Value;
 };
 
-/** @param now the time that the guest's `Date` shows (ns) */
-export async function createSandbox(now: () => number = () => 0): Promise<Sandbox> {
+export async function createSandbox(watchdog: Watchdog): Promise<Sandbox> {
   let polls = 0;
   const vm = await QuickJS.create({
     wasm: await compiledQuickJs(),
@@ -29,8 +31,9 @@ export async function createSandbox(now: () => number = () => 0): Promise<Sandbo
     timezoneOffset: 0,
     interruptHandler: () => ++polls > POLLS_MAX,
     wasi: (memory) => ({
-      clock_time_get(_clock: number, _precision: bigint, result: number) {
-        new DataView(memory.buffer).setBigUint64(result, BigInt(now()), true);
+      clock_time_get(clock: number, _precision: bigint, result: number) {
+        if (clock === WATCHDOG_CLOCK) watchdog.readClock();
+        else new DataView(memory.buffer).setBigUint64(result, 0n, true);
         return 0;
       },
       random_get(start: number, length: number) {

@@ -1,6 +1,7 @@
 /** A runner whose algorithm lives in the sandbox. Only JSON text crosses the border, and only what has changed. */
 import type { JSValueHandle } from 'quickjs-wasi';
 import * as v from 'valibot';
+import { CodeStopped } from '../../core/model/fault.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import type { Handled, Known, Mistake, Result, Runner } from '../../protocols/algorithms/own/runner.ts';
@@ -8,6 +9,7 @@ import type { Handled, Known, Mistake, Result, Runner } from '../../protocols/al
 import runnerSource from '../../protocols/algorithms/own/runner.ts?raw';
 import { PARAMETERS, toCommonJs, type Compiled } from './compile.ts';
 import { createSandbox } from './quickjs.ts';
+import type { Watchdog } from './watchdog.ts';
 
 /** Characters of one answer: a state with the messages of its event. */
 export const ANSWER_MAX = 2_000_000;
@@ -42,7 +44,13 @@ const GUEST = `(exported, random) => {
   return (text, load) => {
     if (load) {
       const exports = {};
-      guarded(() => load(exports, require, exported.probesOf(trace)));
+      try {
+        guarded(() => load(exports, require, exported.probesOf(trace)));
+      } catch (error) {
+        const mistake = exported.mistakeOf(error, trace);
+        if (mistake.kind === 'error') throw error;
+        return stringify({ mistake });
+      }
       runner = exported.createRunner(exports.default, trace, guarded);
     }
     const [method, ...args] = parse(text);
@@ -59,7 +67,7 @@ function isMistake(value: unknown): boolean {
 
 /** What no `catch` in the guest can stop, and errors while the file is loaded. */
 function mistakeOf(error: unknown): Mistake {
-  if (!(error instanceof Error)) throw error;
+  if (!(error instanceof Error) || error instanceof CodeStopped) throw error;
   const mistake = { what: `${error.name}: ${error.message}`, line: 0, stack: error.stack ?? '' };
   if ('dispose' in error && typeof error.dispose === 'function') error.dispose();
   return {
@@ -69,8 +77,8 @@ function mistakeOf(error: unknown): Mistake {
 }
 
 /** @returns the runner, or the mistake that the file has made while it was loaded */
-export async function sandboxedRunner({ body, file }: Compiled): Promise<Result<Runner>> {
-  const { vm, limited } = await createSandbox();
+export async function sandboxedRunner({ body, file }: Compiled, watchdog: Watchdog): Promise<Result<Runner>> {
+  const { vm, limited } = await createSandbox(watchdog);
   let random = (_below: number): number => 0;
   const draw = vm.newFunction('random', (below) =>
     vm.newNumber(random(Math.max(1, Math.floor(below.toNumber()) || 1))),
@@ -81,6 +89,7 @@ export async function sandboxedRunner({ body, file }: Compiled): Promise<Result<
   const sent = new Map<string, { -readonly [Key in keyof Known]?: Json }>();
 
   function call<Value>(request: readonly unknown[], load?: () => JSValueHandle): Result<Value> {
+    watchdog.beginStep(load !== undefined);
     const text = vm.newString(JSON.stringify(request));
     try {
       const answer = limited(() => vm.callFunction(guest, vm.undefined, text, load?.() ?? vm.undefined));
@@ -94,7 +103,7 @@ export async function sandboxedRunner({ body, file }: Compiled): Promise<Result<
       sent.clear();
       return { mistake: mistakeOf(error) };
     } finally {
-      text.dispose();
+      if (!watchdog.hasStopped) text.dispose();
     }
   }
 

@@ -5,6 +5,7 @@ import type { Catalog } from '../../protocols/catalog.ts';
 import { InputError } from '../text/input-error.ts';
 import { compile, type Compiled } from './compile.ts';
 import { ownProtocolOf, withOwn } from './load.ts';
+import { Watchdog, watchers } from './watchdog.ts';
 
 /** What errors call a source that is no file. */
 const UNNAMED = 'code';
@@ -23,6 +24,9 @@ export type ProtocolLoader = (source: string, builtin: Registry) => Promise<Prot
 
 const kept = new Map<string, { readonly load: ProtocolLoader; readonly entry: Promise<ProtocolEntry> }>();
 
+// Whoever asks for a source again after it was stopped gets a new engine.
+watchers.add(({ code }, isStopped) => isStopped && kept.delete(code));
+
 /**
  * Says which file a source is, for its errors. With `load` the source does not run in the sandbox: only the command
  * line gives one, for the file that the user has named. Nothing in a scenario, a recording or a link leads here with one.
@@ -35,8 +39,18 @@ export function declareOrigin(source: string, origin: Origin): void {
 async function loadAlgorithm(source: string, builtin: Registry): Promise<ProtocolEntry> {
   const { file, load } = origins.get(source) ?? { file: UNNAMED };
   const compiled = compile(source, file);
-  const runner = load ? await load(compiled) : await (await import('./sandboxed.ts')).sandboxedRunner(compiled);
+  const runner = load
+    ? await load(compiled)
+    : await (await import('./sandboxed.ts')).sandboxedRunner(compiled, new Watchdog(source, file));
   return ownProtocolOf(runner, compiled, builtin);
+}
+
+/** A run of code that was stopped ends at its first event, so that the editor can stand beside it. */
+function withoutStart(entry: ProtocolEntry): ProtocolEntry {
+  const start = (): never => {
+    throw new InputError('code.stopped');
+  };
+  return { ...entry, protocol: { ...entry.protocol, start }, warnings: () => [] };
 }
 
 /**
@@ -48,7 +62,9 @@ export async function registryWith(
   catalog: Catalog,
   load: ProtocolLoader = loadAlgorithm,
 ): Promise<Registry> {
-  if (catalog.mayRun && !(await catalog.mayRun(source))) throw new InputError('code.consent', { code: source });
+  const permission = (await catalog.mayRun?.(source)) ?? true;
+  if (permission === false) throw new InputError('code.consent', { code: source });
+  if (permission === 'stopped-loading') throw new InputError('code.stopped');
   const builtin = await catalog.registry();
   const known = kept.get(source);
   const entry = known?.load === load ? known.entry : load(source, builtin);
@@ -57,5 +73,5 @@ export async function registryWith(
   const most = load === loadAlgorithm ? KEPT_MAX : NODES_KEPT_MAX;
   for (const old of [...kept.keys()].slice(0, -most)) kept.delete(old);
   entry.catch(() => kept.delete(source));
-  return withOwn(builtin, await entry);
+  return withOwn(builtin, permission === 'stopped' ? withoutStart(await entry) : await entry);
 }

@@ -7,6 +7,6 @@ import type { NodeProgram } from '../../../protocols/maelstrom/node.ts';
  * @throws InputError
  */
 export async function programOf(code: string, file: string): Promise<NodeProgram> {
-  if (code.startsWith('data:application/wasm')) return (await import('./go/program.ts')).goProgram(code);
+  if (code.startsWith('data:application/wasm')) return (await import('./go/program.ts')).goProgram(code, file);
   return (await import('./javascript/program.ts')).javaScriptProgram(code, file);
 }

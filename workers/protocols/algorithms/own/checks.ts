@@ -5,6 +5,7 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { lookUp } from '../../../core/util/names.ts';
 import { valueOf, type Program } from './program.ts';
 import type { Group } from './runner.ts';
+import { CodeStopped } from '../../../core/model/fault.ts';
 
 const REASON_MAX = 300;
 
@@ -27,7 +28,7 @@ function evaluated(program: Program, group: Group, states: JsonObject, config: J
   try {
     return valueOf(program, program.runner.evaluate(group, states, config), group);
   } catch (error) {
-    if (error instanceof Error) return error;
+    if (error instanceof Error && !(error instanceof CodeStopped)) return error;
     throw error;
   }
 }

@@ -118,7 +118,7 @@ function assertJson(value: unknown, name: string): asserts value is Json {
 /** How V8, SpiderMonkey, JavaScriptCore and QuickJS refuse to change a frozen object. */
 const FROZEN = /read.?only|not extensible|non-writable|(cannot|could not|unable to) delete|non-configurable/i;
 
-function mistakeOf(error: unknown, { line }: Trace): Mistake {
+export function mistakeOf(error: unknown, { line }: Trace): Mistake {
   if (!(error instanceof Error)) return { kind: 'error', what: String(error), line, stack: '' };
   const isFrozen = error instanceof TypeError && FROZEN.test(error.message);
   const kind = error instanceof MistakeError ? error.kind : isFrozen ? 'changed' : 'error';

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { NodeProgram } from '../../../../protocols/maelstrom/node.ts';
+import { withTimeBudget } from '../../../code/watchdog.ts';
 import { programOf } from '../program.ts';
 import { drive } from '../testing/drive.ts';
 import { addressOf } from './address.ts';
@@ -46,6 +47,11 @@ describe.runIf(hasGo)(`a node in Go ${NEEDS_GO}`, () => {
     ['grow', { kind: 'memory' }],
   ])('fails by %s', (command, failure) => {
     expect(drive(program, [command]).failure).toMatchObject(failure);
+  });
+
+  // Last, because a program that was stopped does not run again.
+  test('is stopped where it copies memory without an end', async () => {
+    await expect(withTimeBudget(200, async () => drive(program, ['copy']))).rejects.toThrow('stopped');
   });
 });
 

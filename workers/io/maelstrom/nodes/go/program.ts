@@ -6,6 +6,9 @@ import type {
   NodeOutput,
   NodeProgram,
 } from '../../../../protocols/maelstrom/node.ts';
+import { CodeStopped } from '../../../../core/model/fault.ts';
+import { Watchdog } from '../../../code/watchdog.ts';
+import { withWatchdog } from '../../../code/watched-module.ts';
 import { InputError } from '../../../text/input-error.ts';
 import { moduleAt } from './address.ts';
 import { GO_MEMORY_MAX, instrument } from './instrument.ts';
@@ -38,10 +41,12 @@ class GoNode implements NodeInstance {
   private running: { readonly wasi: Wasi; readonly exports: Exports } | undefined;
   private hasStarted = false;
   private readonly report: string[] = [];
+  private readonly watchdog: Watchdog;
 
-  constructor(module: WebAssembly.Module, wasi: Wasi) {
+  constructor(module: WebAssembly.Module, wasi: Wasi, watchdog: Watchdog) {
+    this.watchdog = watchdog;
     const names = WebAssembly.Module.imports(module).map(({ name }) => name);
-    const exports = new WebAssembly.Instance(module, { [WASI]: wasi.imports(names) }).exports as Exports;
+    const exports = new WebAssembly.Instance(module, { [WASI]: wasi.imports(names, watchdog) }).exports as Exports;
     wasi.memory = exports.memory;
     this.running = { wasi, exports };
   }
@@ -53,12 +58,14 @@ class GoNode implements NodeInstance {
     wasi.time = Math.max(wasi.time, Math.floor(now));
     if (line !== undefined) wasi.receive(line);
     exports.fuel.value = FUEL;
+    this.watchdog.beginStep();
     try {
       if (!this.hasStarted) {
         this.hasStarted = true;
         exports['_start']();
       } else if (wasi.waiting && wasi.answer(wasi.waiting)) resume(wasi, exports, wasi.waiting);
     } catch (error) {
+      if (error instanceof CodeStopped) throw error;
       if (exports.fuel.value === 0) wasi.output.fail({ kind: 'never-rests', what: '' });
       else if (error !== LEAVE) wasi.output.fail({ kind: 'exception', what: String(error) });
     }
@@ -105,13 +112,13 @@ function resume(wasi: Wasi, { stackPointer, resume: run }: Exports, poll: Poll):
 }
 
 /** @throws InputError */
-export async function goProgram(address: string): Promise<NodeProgram> {
+export async function goProgram(address: string, file: string): Promise<NodeProgram> {
   const { module: bytes, args } = moduleAt(address);
   if (!WebAssembly.validate(bytes)) throw new InputError('node.module-damaged');
-  const instrumented = instrument(bytes);
   try {
-    const module = await WebAssembly.compile(instrumented);
-    const program: NodeProgram = { create: (seed) => new GoNode(module, new Wasi(seed, args)) };
+    const module = await WebAssembly.compile(withWatchdog(instrument(bytes)));
+    const watchdog = new Watchdog(address, file);
+    const program: NodeProgram = { create: (seed) => new GoNode(module, new Wasi(seed, args), watchdog) };
     // A module that imports anything but WASI, as one for `GOOS=js` does, fails here and not within a run.
     program.create(0).dispose();
     return program;

@@ -1,5 +1,6 @@
 /** WASI preview 1 for one node: arguments, clocks, randomness and the three standard streams. No disk, no sockets. */
 import { Output, randomBlock, wallClockOffset } from '../environment.ts';
+import { WATCHDOG_CLOCK, type Watchdog } from '../../../code/watchdog.ts';
 
 const [SUCCESS, EAGAIN, EBADF, ENOENT, ENOSYS] = [0, 6, 8, 44, 52];
 /** Descriptors: the root folder, and the first file. Many nodes log into a file, so what is written there goes to the log. */
@@ -77,7 +78,7 @@ export class Wasi {
   }
 
   /** The functions that a module imports. A call of any other ends the node: an error would lead to a wrong verdict. */
-  imports(names: readonly string[]): WebAssembly.ModuleImports {
+  imports(names: readonly string[], watchdog: Watchdog): WebAssembly.ModuleImports {
     const environment = [encoder.encode('HOME=/\0')];
     const provided: { readonly [name: string]: (...args: never[]) => number | void } = {
       args_sizes_get: this.writeSizes.bind(this, this.args),
@@ -85,7 +86,9 @@ export class Wasi {
       environ_sizes_get: this.writeSizes.bind(this, environment),
       environ_get: this.writeStrings.bind(this, environment),
       clock_time_get: (clock: number, _precision: bigint, result: number) =>
-        this.view.setBigUint64(result, (clock === 0 ? this.wallClock : UPTIME) + BigInt(this.time++), true),
+        clock === WATCHDOG_CLOCK
+          ? watchdog.readClock()
+          : this.view.setBigUint64(result, (clock === 0 ? this.wallClock : UPTIME) + BigInt(this.time++), true),
       random_get: this.fillRandom.bind(this),
       fd_fdstat_get: this.describe.bind(this),
       fd_fdstat_set_flags: () => SUCCESS,

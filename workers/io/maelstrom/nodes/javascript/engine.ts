@@ -3,6 +3,7 @@
  * asynchronously, and the kernel needs a new node within an event: at a restart, and on a branch.
  */
 import { MEMORY_MAX, POLLS_MAX, STACK_MAX } from '../../../code/quickjs.ts';
+import { WATCHDOG_CLOCK, type Watchdog } from '../../../code/watchdog.ts';
 
 /** The address of a value in the guest. Whoever gets one frees it. */
 export type Handle = number;
@@ -26,6 +27,7 @@ export type Host = {
   /** For `Date` (ns). */
   readonly wallClock: () => bigint;
   readonly hasFailed: () => boolean;
+  readonly watchdog: Watchdog;
 };
 
 /** An engine between two calls. Its handles hold in every copy. */
@@ -45,6 +47,7 @@ export class Engine {
   readonly rejections = new Map<number, { readonly promise: Handle; readonly reason: Handle }>();
   private readonly wasm: Exports;
   private readonly scratch: number;
+  private readonly watchdog: Watchdog;
   private polls = 0;
   private view = new Uint8Array(0);
   private words = new Uint32Array(0);
@@ -52,6 +55,7 @@ export class Engine {
   constructor(module: WebAssembly.Module, host: Host, snapshot?: Snapshot) {
     const wasm = new WebAssembly.Instance(module, this.imports(host)).exports as Exports;
     this.wasm = wasm;
+    this.watchdog = host.watchdog;
     if (snapshot) {
       wasm.memory.grow((snapshot.memory.length - this.bytes.length) / PAGE);
       this.bytes.set(snapshot.memory);
@@ -77,6 +81,7 @@ export class Engine {
   }
 
   resetSteps(): void {
+    this.watchdog.beginStep();
     this.polls = 0;
   }
 
@@ -210,8 +215,9 @@ export class Engine {
         host_module_load: () => 0,
       },
       wasi_snapshot_preview1: {
-        clock_time_get: (_clock: number, _precision: bigint, result: number) => {
-          new DataView(this.bytes.buffer).setBigUint64(result, host.wallClock(), true);
+        clock_time_get: (clock: number, _precision: bigint, result: number) => {
+          if (clock === WATCHDOG_CLOCK) host.watchdog.readClock();
+          else new DataView(this.bytes.buffer).setBigUint64(result, host.wallClock(), true);
           return 0;
         },
         random_get: (start: number, length: number) => void this.bytes.fill(0, start, start + length),

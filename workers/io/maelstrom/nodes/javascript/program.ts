@@ -18,6 +18,8 @@ import { Engine, type Handle, type Snapshot } from './engine.ts';
 import type { Definition } from './guest/loader.ts';
 import { moduleOf } from './module.ts';
 import { HOST_FUNCTIONS, runtimeText } from './runtime.ts';
+import { CodeStopped } from '../../../../core/model/fault.ts';
+import { Watchdog } from '../../../code/watchdog.ts';
 
 /** Characters of a program with its packages. */
 export const PROGRAM_LENGTH_MAX = 8_000_000;
@@ -29,6 +31,7 @@ type Template = {
   readonly snapshot: Snapshot;
   readonly entries: Entries;
   readonly files: readonly string[];
+  readonly watchdog: Watchdog;
 };
 
 const hashes = new Map(Object.entries({ md5, sha1, sha256, sha512 }));
@@ -77,6 +80,7 @@ class JavaScriptNode implements NodeInstance {
       call: (name: string, argument: string) => this.answer(name, argument),
       wallClock: () => offset + BigInt(Math.floor(this.now)),
       hasFailed: () => this.isRunning && this.output.failure !== undefined,
+      watchdog: template.watchdog,
     };
     this.engine = new Engine(template.module, host, template.snapshot);
   }
@@ -91,6 +95,7 @@ class JavaScriptNode implements NodeInstance {
     try {
       timer = this.run(engine, input);
     } catch (error) {
+      if (error instanceof CodeStopped) throw error;
       if (engine.isOutOfSteps) output.fail({ kind: 'never-rests', what: '' });
       if (!engine.isOutOfMemory) output.fail(failureOf(`exception\0${(error as Error).message}`, []));
     }
@@ -105,7 +110,8 @@ class JavaScriptNode implements NodeInstance {
     engine.resetSteps();
     try {
       return { ...JSON.parse(engine.takeString(engine.call(this.template.entries.variables))) };
-    } catch {
+    } catch (error) {
+      if (error instanceof CodeStopped) throw error;
       // The program has used up its memory, or replaced what the runtime needs.
       return {};
     }
@@ -170,7 +176,8 @@ export async function javaScriptProgram(code: string, file: string): Promise<Nod
   if (code.length > PROGRAM_LENGTH_MAX) throw new InputError('code.too-long', { maximum: PROGRAM_LENGTH_MAX });
   const files = unbundle(code, file);
   const module = await compiledQuickJs();
-  const engine = new Engine(module, { call: () => undefined, wallClock: () => 0n, hasFailed: () => false });
+  const watchdog = new Watchdog(code, files[0]?.name ?? file);
+  const engine = new Engine(module, { call: () => undefined, wallClock: () => 0n, hasFailed: () => false, watchdog });
   const hostFunctions = HOST_FUNCTIONS.map((name) => engine.hostFunction(name));
   const exported = engine.call(engine.evaluate(runtimeText(), 'node:internal'), ...hostFunctions);
   const entry = (name: string): Handle => engine.call(exported, engine.newString(name));
@@ -195,6 +202,6 @@ export async function javaScriptProgram(code: string, file: string): Promise<Nod
     rejected: entry('rejected'),
     variables: entry('variables'),
   };
-  const template = { module, entries, snapshot: engine.snapshot(), files: files.map(({ name }) => name) };
+  const template = { module, watchdog, entries, snapshot: engine.snapshot(), files: files.map(({ name }) => name) };
   return { create: (seed) => new JavaScriptNode(template, seed) };
 }

@@ -50,6 +50,11 @@ func obey(command string) {
 	case "spin":
 		for {
 		}
+	case "copy":
+		from, to := make([]byte, 20<<20), make([]byte, 20<<20)
+		for {
+			copy(to, from)
+		}
 	case "flood":
 		for {
 			fmt.Println("{}")
