@@ -273,12 +273,15 @@ export function readHar(document: JsonObject, title: string, isMasked = true): S
         )
         .toSorted((a, b) => a.time - b.time),
       requests: exchanges.map((exchange) => requestOf(exchange, first)).toSorted((a, b) => a.start - b.start),
-      warnings: reportOf(
-        exchanges,
-        entries.length,
-        messages,
-        [...latencies.values()].filter((latency) => latency === 0).length,
-      ),
+      warnings: [
+        ...reportOf(
+          exchanges,
+          entries.length,
+          messages,
+          [...latencies.values()].filter((latency) => latency === 0).length,
+        ),
+        ...(isMasked ? [{ key: 'warning.har-masked', args: {} } as const] : []),
+      ],
     }),
   );
 }

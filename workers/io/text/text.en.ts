@@ -167,6 +167,7 @@ const plain = {
   'har.no-traffic': 'No entry of the HTTP archive went over the network: all came from a cache or have no host.',
   'warning.har-read':
     'Requests read from the HTTP archive: {requests}; WebSocket messages: {messages}. All HTTP is shown as HTTP/1.1. A delay is estimated as half of the fastest connect.',
+  'warning.har-masked': 'Queries, cookies, most headers and all bodies are masked.',
   'warning.har-no-traffic': 'Entries that came from a cache or have no host are left out ({count}).',
   'warning.har-no-delay': 'Hosts to which no connection was opened have a delay of 0 ({count}).',
   'warning.har-sizes': 'Responses without a transferred size count with the size of their content ({count}).',

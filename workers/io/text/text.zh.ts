@@ -148,6 +148,7 @@ const plain: Plain = {
   'har.no-traffic': 'HTTP 归档里没有经过网络的条目：它们都来自缓存，或者没有主机。',
   'warning.har-read':
     '从 HTTP 归档读到 {requests} 个请求、{messages} 条 WebSocket 消息。HTTP 一律按 HTTP/1.1 显示；时延按最快一次建连耗时的一半估算。',
+  'warning.har-masked': '查询参数、Cookie、大部分头部和全部正文已被遮盖。',
   'warning.har-no-traffic': '来自缓存或没有主机的条目已略去（{count} 个）。',
   'warning.har-no-delay': '没有记录到建连的主机，时延按 0 计（{count} 台）。',
   'warning.har-sizes': '没有传输大小的响应按内容大小计（{count} 个）。',
