@@ -16,7 +16,8 @@ export default defineConfig({
   retries: 0,
   // A slow machine is no failure; what never comes still fails.
   timeout: 300_000,
-  expect: { timeout: 60_000 },
+  // Loading and computing are waited for apart from this: `settle` and `WORK` in e2e/support/person.ts.
+  expect: { timeout: 10_000 },
   fullyParallel: true,
   workers: 2,
   reporter: [['list'], ['json', { outputFile: 'build/e2e.json' }]],

@@ -1,8 +1,8 @@
 // axe finds nothing on either screen, in either theme and language, with what can be open open.
 import type { Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { openStoppedAt, settle } from './support/person.ts';
-import { expect, test, testInOpenPage } from './support/test.ts';
+import { openGallery, openScenario, settle, WORK } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 const words = {
   en: { network: 'Network', drawer: 'Timeline' },
@@ -11,12 +11,11 @@ const words = {
 
 async function speakChinese(page: Page): Promise<void> {
   await page.getByRole('button', { name: '中文', exact: true }).click();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans', WORK);
 }
 
 test('the gallery', async ({ page }) => {
-  await page.goto('#/');
-  await settle(page);
+  await openGallery(page);
   await isAccessible(page);
   await speakChinese(page);
   await isAccessible(page);
@@ -25,9 +24,10 @@ test('the gallery', async ({ page }) => {
 for (const language of ['en', 'zh'] as const) {
   test(`a scenario, with inspector, drawer and menu open, ${language}`, async ({ page }) => {
     const { network, drawer } = words[language];
-    await openStoppedAt(page, 'routing-abilene', '10.305 s');
+    await openScenario(page, 'routing-abilene', '10.305 s');
     if (language === 'zh') await speakChinese(page);
     await page.getByRole('button', { name: drawer, exact: true }).click();
+    await settle(page);
     for (const tab of await page.getByRole('tab').all()) {
       await tab.click();
       await isAccessible(page, '.drawer');
@@ -51,14 +51,14 @@ for (const language of ['en', 'zh'] as const) {
   });
 }
 
-testInOpenPage('a phone', async ({ page }) => {
+test('a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openStoppedAt(page, 'routing-abilene', '10.305 s');
+  await openScenario(page, 'routing-abilene', '10.305 s');
   await isAccessible(page);
 });
 
-testInOpenPage('dialogs', async ({ page }) => {
-  await openStoppedAt(page, 'routing-abilene', '10.3 s');
+test('dialogs', async ({ page }) => {
+  await openScenario(page, 'routing-abilene', '10.3 s');
   await page.getByRole('button', { name: 'Partition', exact: true }).click();
   await isAccessible(page, 'dialog');
   await page.keyboard.press('Escape');

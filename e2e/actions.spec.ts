@@ -4,27 +4,27 @@ import {
   button,
   caption,
   clickAt,
+  cutByScissors,
   cutLinks,
   drag,
   drawer,
   link,
   network,
   node,
-  openStoppedAt,
+  openScenario,
   placeOfNode,
   placeOnLink,
   settle,
   takeTool,
-  cutByScissors,
   type Place,
 } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
 /** A probe is half way between Seattle and Denver. */
 const PROBE_ON_ITS_WAY = '10.305 s';
 
 test.beforeEach(async ({ page }) => {
-  await openStoppedAt(page, 'routing-abilene', PROBE_ON_ITS_WAY);
+  await openScenario(page, 'routing-abilene', PROBE_ON_ITS_WAY);
 });
 
 /** Chooses from the menu that a press of the right button opens at a place. */
@@ -32,6 +32,7 @@ async function choose(page: Page, at: Place, item: string): Promise<void> {
   await clickAt(page, at, { button: 'right' });
   await page.getByRole('menuitem', { name: item, exact: true }).click();
   await expect(page.getByRole('menu')).toBeHidden();
+  await settle(page);
 }
 
 /**
@@ -39,8 +40,8 @@ async function choose(page: Page, at: Place, item: string): Promise<void> {
  * again.
  */
 async function isRecorded(page: Page, sentence: RegExp, action: string): Promise<void> {
-  await expect(caption(page)).toContainText(sentence);
   await settle(page);
+  await expect(caption(page)).toContainText(sentence);
   const events = await drawer(page, 'Events');
   await expect(events.locator('[aria-current="step"]')).toContainText(sentence);
   await button(page, `Undo: ${action}`).click();
@@ -65,6 +66,7 @@ async function placeOfProbe(page: Page): Promise<Place> {
   for (const fraction of [0.5, 0.45, 0.55, 0.4, 0.6]) {
     const at = await placeOnLink(line, fraction);
     await page.mouse.move(at.x, at.y, { steps: 3 });
+    await settle(page);
     if (await probe.isVisible()) return at;
   }
   throw new Error('No probe is on its way between Seattle and Denver');
@@ -141,7 +143,7 @@ test('a packet that is held stays where it is until it is let go', async ({ page
   await expect(caption(page)).toContainText(/You released Probe \(packet/);
 });
 
-test('X cuts the selected link and H heals it', async ({ page }) => {
+test('X cuts the selected link and H heals it', { tag: '@journey' }, async ({ page }) => {
   await clickAt(page, await placeOnLink(link(page, 'ATLA–HSTN'), 0.3));
   await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('Link');
   await page.keyboard.press('x');

@@ -1,12 +1,12 @@
 // Who waits and who works, on one clock; and the bar of delay of a message that is looked at.
 import { isAccessible } from './support/accessible.ts';
-import { clickAt, drawer, goTo, link, openAddress, openStoppedAt, pause, placeOnLink } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { clickAt, drawer, goTo, link, openScenario, placeOnLink } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 test('a synchronous publisher has sent three orders while the other has sent thirteen, and the orders wait instead', async ({
   page,
 }) => {
-  await openStoppedAt(page, 'message-slow-subscriber', '249.5 ms');
+  await openScenario(page, 'message-slow-subscriber', '249.5 ms');
   const clock = await drawer(page, 'On one clock');
   const runs = clock.getByRole('img');
   const told = [
@@ -30,10 +30,7 @@ test('a synchronous publisher has sent three orders while the other has sent thi
 test('a message that is longer than its link can be clicked anywhere, and shows what its delay is made of', async ({
   page,
 }) => {
-  // Its only link lies level, so it has no area: there is none to wait for.
-  await openAddress(page, 'message-end-to-end');
-  await pause(page);
-  await goTo(page, '6 ms');
+  await openScenario(page, 'message-end-to-end', '6 ms');
   await clickAt(page, await placeOnLink(link(page, 'truck–depot'), 0.3));
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector).toContainText('8,192 B ÷ 10 Mb/s');

@@ -1,15 +1,14 @@
 // An address says where its run is paused.
-import { alertSaying, button, cutByScissors, goTo, link, now, settle } from './support/person.ts';
+import { alertSaying, button, cutByScissors, goTo, link, now, reload, settle, visit, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const SECOND = 1e9;
 
 test('a run plays by itself, unless its address pauses it', async ({ page }) => {
-  await page.goto('#/routing-ring');
-  await settle(page);
+  await visit(page, '#/routing-ring');
   await expect(button(page, 'Pause')).toBeVisible();
-  await page.goto('#/routing-ring?at=12.5s');
-  await expect(page.locator('main')).toHaveAttribute('data-time', String(12.5 * SECOND));
+  await visit(page, '#/routing-ring?at=12.5s');
+  expect((await now(page)).time).toBe(12.5 * SECOND);
   await expect(button(page, 'Play')).toBeVisible();
 });
 
@@ -20,40 +19,34 @@ for (const address of [
   '?embed&at=4.5s#/raft-election',
 ]) {
   test(`${address} opens paused at its time`, async ({ page }) => {
-    await page.goto(address);
-    await settle(page);
+    await visit(page, address);
     expect((await now(page)).time).toBe(4.5 * SECOND);
     await expect(button(page, 'Pause')).toBeHidden();
   });
 }
 
 test('a reload and a link go on where the reader was, and a link takes a time of its own', async ({ page }) => {
-  await page.goto('?at=12s#/routing-ring');
-  await settle(page);
+  await visit(page, '?at=12s#/routing-ring');
   await cutByScissors(page, 'R2–R3', 0.5);
   await goTo(page, '14 s');
-  await page.reload();
-  await settle(page);
+  await reload(page);
   expect((await now(page)).time).toBe(14 * SECOND);
   await button(page, 'Share').click();
   const field = page.getByRole('dialog').getByRole('textbox', { name: /link/i }).first();
-  await expect(field).toHaveValue(/\/#\/routing-ring\?r=[\w-]+$/);
-  await page.goto(`${await field.inputValue()}&at=13s`);
-  await settle(page);
+  await expect(field).toHaveValue(/\/#\/routing-ring\?r=[\w-]+$/, WORK);
+  await visit(page, `${await field.inputValue()}&at=13s`);
   expect((await now(page)).time).toBe(13 * SECOND);
   await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
 });
 
 test('a time that cannot be read is named, and the run waits', async ({ page }) => {
-  await page.goto('#/routing-ring?at=soon');
-  await settle(page);
+  await visit(page, '#/routing-ring?at=soon');
   await expect(alertSaying(page, 'at=soon')).toBeVisible();
   await expect(button(page, 'Play')).toBeVisible();
 });
 
 test('the page is not idle while a panel is being loaded', async ({ page }) => {
-  await page.goto('#/routing-ring?paused');
-  await settle(page);
+  await visit(page, '#/routing-ring?paused');
   const asked = new Promise<() => Promise<void>>((resolve) => {
     void page.route('**/ShareDialog*.js', (route) => resolve(() => route.continue()));
   });

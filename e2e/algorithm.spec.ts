@@ -3,7 +3,18 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright/test';
-import { alertSaying, button, node, settle } from './support/person.ts';
+import {
+  alertSaying,
+  button,
+  node,
+  openGallery,
+  openScenario,
+  reload,
+  settle,
+  untilOpened,
+  visit,
+  WORK,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 /** A node leads when no higher one has spoken in time; mended, only when a majority has voted for it. */
@@ -43,7 +54,8 @@ async function write(page: Page, code: string, then: string | RegExp = 'No error
   await editor(page).press('ControlOrMeta+a');
   await page.keyboard.insertText(code);
   await page.keyboard.press('ControlOrMeta+s');
-  await expect(status(page)).toContainText(then);
+  await expect(status(page)).toContainText(then, WORK);
+  await settle(page);
 }
 
 async function hunt(page: Page): Promise<Locator> {
@@ -57,7 +69,7 @@ async function hunt(page: Page): Promise<Locator> {
 async function linkOf(page: Page): Promise<string> {
   await button(page, 'Share').click();
   const field = page.getByRole('dialog').getByRole('textbox').first();
-  await expect(field).toHaveValue(/\?r=/);
+  await expect(field).toHaveValue(/\?r=/, WORK);
   return field.inputValue();
 }
 
@@ -65,16 +77,19 @@ test('an election is written, broken by a hunt, mended, and runs from a link onc
   page,
   browser,
 }) => {
-  await page.goto('#/');
+  await openGallery(page);
   await page.getByRole('link', { name: 'Write an algorithm' }).click();
+  await untilOpened(page);
   await expect(page.getByRole('note', { name: /legend/i })).toContainText('Ping');
   await write(page, broken);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('election');
 
   const dialog = await hunt(page);
-  await expect(dialog.getByText(/^With seed \d+, a check fails at /)).toBeVisible();
-  await expect(dialog.getByText('Reducing the faults …')).toBeHidden();
+  await expect(dialog.getByText(/^With seed \d+, a check fails at /)).toBeVisible(WORK);
+  await expect(dialog.getByText('Reducing the faults …')).toBeHidden(WORK);
   await dialog.getByRole('button', { name: 'Open this run' }).click();
+  await expect(page).toHaveURL(/\?r=/, WORK);
+  await settle(page);
   await expect(violated(page)).toContainText('one leader');
   await expect(pane(page).locator('.shaded').first()).toContainText('receive(');
   const seed = await page.locator('.bar .sub').first().innerText();
@@ -87,9 +102,10 @@ test('an election is written, broken by a hunt, mended, and runs from a link onc
   await expect(violated(page)).toHaveCount(0);
   await expect(page.locator('.bar .sub').first()).toHaveText(seed);
   await button(page, /^Undo/).click();
+  await settle(page);
   await expect(violated(page)).toContainText('one leader');
   await button(page, /^Redo/).click();
-  await expect((await hunt(page)).getByText(/^100 of 100 seeds/)).toBeVisible();
+  await expect((await hunt(page)).getByText(/^100 of 100 seeds/)).toBeVisible(WORK);
   await expect(page.getByText(/^With seed/)).toHaveCount(0);
   await page.keyboard.press('Escape');
 
@@ -97,18 +113,18 @@ test('an election is written, broken by a hunt, mended, and runs from a link onc
   const sandboxes: string[] = [];
   other.on('request', (request) => request.url().includes('sandboxed') && sandboxes.push(request.url()));
   await other.goto(await linkOf(page));
-  await expect(consent(other).getByRole('textbox')).toHaveValue(mended);
+  await expect(consent(other).getByRole('textbox')).toHaveValue(mended, WORK);
   expect(sandboxes).toEqual([]);
   await button(other, 'Run the code').click();
-  await expect(node(other, 'n5')).toBeVisible();
+  await expect(node(other, 'n5')).toBeVisible(WORK);
   expect(sandboxes).not.toEqual([]);
-  await other.reload();
+  await reload(other);
   await expect(editor(other)).toContainText('peers.length / 2');
   await other.close();
 });
 
-test('errors stand at their line, and code with errors survives a reload', async ({ page }) => {
-  await page.goto('#/my-algorithm-1');
+test('errors stand at their line, and code with errors survives a reload', { tag: '@journey' }, async ({ page }) => {
+  await openScenario(page, 'my-algorithm-1');
   await write(
     page,
     broken.replace('self.persist(true)', "self.send('nobody', {})"),
@@ -116,7 +132,7 @@ test('errors stand at their line, and code with errors survives a reload', async
   );
   await expect(pane(page).locator('.cm-lintRange-error')).toHaveText("self.send('nobody', {});");
   await write(page, broken.replace('expire(self, state)', 'expire(self state)'), 'Line 15: ');
-  await page.reload();
+  await reload(page);
   await expect(status(page)).toContainText('Line 15: ');
   await expect(editor(page)).toContainText('expire(self state)');
 
@@ -126,19 +142,20 @@ test('errors stand at their line, and code with errors survives a reload', async
 });
 
 test('the code of a built-in example can be edited', async ({ page }) => {
-  await page.goto('#/algorithm-bully');
+  await openScenario(page, 'algorithm-bully');
   await button(page, 'Edit the code').click();
+  await settle(page);
   await expect(editor(page)).toContainText("from 'netsplit'");
   await expect(status(page)).toContainText('No errors');
 });
 
 test('a file with code is shown before it is even checked', async ({ page }) => {
-  await page.goto('#/');
+  await openGallery(page);
   const buffer = Buffer.from("throw new Error('it has run');");
   await page.locator('input[type=file]').setInputFiles({ name: 'theirs.js', mimeType: 'text/javascript', buffer });
-  await expect(consent(page).getByRole('textbox')).toHaveValue(buffer.toString());
+  await expect(consent(page).getByRole('textbox')).toHaveValue(buffer.toString(), WORK);
   await button(page, 'Run the code').click();
-  await expect(alertSaying(page, 'Error: it has run')).toBeVisible();
+  await expect(alertSaying(page, 'Error: it has run')).toBeVisible(WORK);
 });
 
 test('netsplit serve FILE runs the file again when it is saved, and keeps a crash', async ({ page }, info) => {
@@ -147,17 +164,19 @@ test('netsplit serve FILE runs the file again when it is saved, and keeps a cras
   const server = spawn(process.execPath, ['build/netsplit.js', 'serve', file, '--no-open', '--port', '0']);
   try {
     const [said] = await once(server.stdout, 'data');
-    await page.goto(/http\S+/.exec(String(said))![0]);
+    await visit(page, `${/http\S+/.exec(String(said))![0]}?paused`);
     await expect(status(page)).toContainText('Edit election.js in your own editor');
     await node(page, 'n2').click();
     await button(page, /^Crash/).click();
+    await settle(page);
     await expect(button(page, /^Restart/).first()).toBeVisible();
     writeFileSync(file, mended.replace("'election'", "'vote'"));
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('vote');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('vote', WORK);
     await page.getByRole('slider').first().press('End');
+    await settle(page);
     await expect(node(page, 'n2')).toHaveAccessibleName(/^n2, down/);
     writeFileSync(file, 'export default {');
-    await expect(status(page)).toContainText('Line 1: ');
+    await expect(status(page)).toContainText('Line 1: ', WORK);
     await page.goto('about:blank');
   } finally {
     server.kill();

@@ -1,10 +1,10 @@
 // The same as backbone-by-mouse.spec.ts, without ever touching the pointer.
 import type { Locator, Page } from 'playwright/test';
 import {
-  drawerView,
   button,
   caption,
   cutLinks,
+  drawerView,
   goTo,
   link,
   network,
@@ -15,17 +15,13 @@ import {
   settle,
   standsAt,
   stepUntil,
+  WORK,
 } from './support/person.ts';
-import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
-/** Opens Abilene and stops it by the keys alone. */
-async function openStopped(page: Page): Promise<void> {
-  await openScenario(page, 'routing-abilene');
-  await page.keyboard.press(' ');
-  await expect(button(page, 'Play')).toBeVisible();
-  await settle(page);
-  await goTo(page, '10.3 s');
-}
+test.beforeEach(async ({ page }) => {
+  await openScenario(page, 'routing-abilene', '10.3 s');
+});
 
 async function hasFocus(element: Locator): Promise<boolean> {
   return element.evaluate((each) => each === document.activeElement);
@@ -55,7 +51,6 @@ async function walkToLink(page: Page, from: string, ends: string): Promise<void>
 test('a person without a mouse cuts a link, watches, steps back, cuts another, and has both branches', async ({
   page,
 }) => {
-  await openStopped(page);
   const before = await now(page);
 
   await walkToLink(page, 'DNVR', 'DNVR–KSCY');
@@ -105,17 +100,26 @@ test('a person without a mouse cuts a link, watches, steps back, cuts another, a
 
   await test.step('the ends of the branches are compared in the drawer', async () => {
     await page.keyboard.press('s');
+    await settle(page);
     await press(page, 'Tab', drawerView(page, 'Branches'));
     await page.keyboard.press('Enter');
     await press(page, 'Tab', button(page, 'Compare outcomes'));
     await page.keyboard.press('Enter');
-    await expect(page.locator('.digest')).toHaveCount(3);
+    await expect(page.locator('.digest')).toHaveCount(3, WORK);
     expect(new Set(await page.locator('.digest').allInnerTexts()).size).toBe(3);
   });
 });
 
+test('Space plays and pauses, and G goes to a time', async ({ page }) => {
+  await page.keyboard.press(' ');
+  await expect(button(page, 'Pause')).toBeVisible();
+  await page.keyboard.press(' ');
+  await expect(button(page, 'Play')).toBeVisible();
+  await goTo(page, '9 s');
+  expect((await now(page)).time).toBe(9_000_000_000);
+});
+
 test('the network is one stop of Tab, nodes are walked inside it, and Esc leaves', async ({ page }) => {
-  await openStopped(page);
   const nodes = network(page).getByRole('button', { name: /, router, / });
   const focused = nodes.and(page.locator(':focus'));
   for (let times = 0; times < 30 && (await focused.count()) === 0; times++) await page.keyboard.press('Tab');
@@ -134,7 +138,6 @@ test('the network is one stop of Tab, nodes are walked inside it, and Esc leaves
 });
 
 test('M picks a node up, arrows move it, Enter puts it down, and the run stays as it is', async ({ page }) => {
-  await openStopped(page);
   const before = await now(page);
   await walkToNode(page, 'KSCY');
   const at = await placeOfNode(node(page, 'KSCY'));
@@ -160,7 +163,6 @@ test('M picks a node up, arrows move it, Enter puts it down, and the run stays a
 });
 
 test('Shift F10 opens the menu of what has the focus', async ({ page }) => {
-  await openStopped(page);
   await walkToLink(page, 'SNVA', 'LOSA–SNVA');
   await page.keyboard.press('Shift+F10');
   const menu = page.getByRole('menu');
@@ -186,7 +188,6 @@ test('Shift F10 opens the menu of what has the focus', async ({ page }) => {
 });
 
 test('keys of tools work wherever the focus is, except where letters are typed', async ({ page }) => {
-  await openStopped(page);
   const scissors = page.getByRole('toolbar', { name: 'Stage tools' }).getByRole('button', { name: 'Cut', exact: true });
   await press(page, 'Tab', button(page, 'Step forward'));
   await page.keyboard.press('c');
@@ -201,8 +202,8 @@ test('keys of tools work wherever the focus is, except where letters are typed',
 });
 
 test('T swaps the stage for tables with the same commands', async ({ page }) => {
-  await openStopped(page);
   await page.keyboard.press('t');
+  await settle(page);
   const tables = page.getByRole('region', { name: 'The network as tables' });
   await press(page, 'Tab', tables.getByRole('button', { name: /^Crash/ }).first());
   await page.keyboard.press('Enter');
@@ -213,7 +214,6 @@ test('T swaps the stage for tables with the same commands', async ({ page }) => 
 });
 
 test('Ctrl K finds a command by a few words, and Enter does it', async ({ page }) => {
-  await openStopped(page);
   await page.keyboard.press('Control+k');
   const palette = page.getByRole('dialog', { name: 'Search or run' });
   await palette.getByRole('textbox').fill('crash denver');
@@ -223,8 +223,7 @@ test('Ctrl K finds a command by a few words, and Enter does it', async ({ page }
   await expect(caption(page)).toContainText('You crashed');
 });
 
-testAlone('single keys can be turned off, and then only their buttons act', async ({ page }) => {
-  await openStopped(page);
+test('single keys can be turned off, and then only their buttons act', async ({ page }) => {
   await press(page, 'Tab', button(page, 'More'));
   await page.keyboard.press('Enter');
   await press(page, 'ArrowDown', page.getByRole('menuitem', { name: 'Turn single-key shortcuts off' }));

@@ -1,4 +1,5 @@
 // The first paragraph of what this is for: cut a real backbone, step back, cut it elsewhere, keep both branches.
+import { builtinScenarios } from '../workers/protocols/registry.ts';
 import {
   button,
   caption,
@@ -12,32 +13,31 @@ import {
   network,
   node,
   now,
-  openStoppedAt,
-  pause,
+  openScenario,
   placeOfNode,
   settle,
   standsAt,
   stepUntil,
   switchTo,
+  visit,
 } from './support/person.ts';
-import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
 const ABILENE = 'routing-abilene';
 /** Every router has settled by then, and nothing is on its way between Denver and Kansas City. */
 const QUIET = '10.3 s';
 
-testAlone('without an address the page opens Abilene, running', async ({ page }) => {
-  await page.goto('');
+test('without an address the page opens Abilene, running', { tag: '@journey' }, async ({ page }) => {
+  await visit(page, '');
   await expect(page).toHaveURL(/#\/routing-abilene$/);
   await expect(button(page, 'Pause')).toBeVisible();
   await expect(network(page).getByRole('button', { name: /^DNVR, router, Denver/ })).toBeVisible();
   const { event } = await now(page);
   await expect.poll(async () => (await now(page)).event).toBeGreaterThan(event);
-  await pause(page);
 });
 
 test('dragging a router moves it on the sheet and leaves the run as it is', async ({ page }) => {
-  await openStoppedAt(page, ABILENE, QUIET);
+  await openScenario(page, ABILENE, QUIET);
   const before = await now(page);
   const digest = await digests(page);
   const at = await placeOfNode(node(page, 'DNVR'));
@@ -49,7 +49,7 @@ test('dragging a router moves it on the sheet and leaves the run as it is', asyn
 });
 
 test('the wheel zooms about the pointer, and after Fit a drag pans from the fitted picture', async ({ page }) => {
-  await openStoppedAt(page, ABILENE, QUIET);
+  await openScenario(page, ABILENE, QUIET);
   const [denver, kansas] = [node(page, 'DNVR'), node(page, 'KSCY')];
   const [first, second] = [await placeOfNode(denver), await placeOfNode(kansas)];
   await page.mouse.move(first.x, first.y);
@@ -66,7 +66,7 @@ test('the wheel zooms about the pointer, and after Fit a drag pans from the fitt
 });
 
 test('a person cuts a link, watches, steps back, cuts another, and has both branches', async ({ page }) => {
-  await openStoppedAt(page, ABILENE, QUIET);
+  await openScenario(page, ABILENE, QUIET);
   const before = await now(page);
 
   await cutByScissors(page, 'DNVR–KSCY', 0.4);
@@ -136,7 +136,7 @@ test('a person cuts a link, watches, steps back, cuts another, and has both bran
 });
 
 test('a click on a crack with the scissors heals it, and so does the pill beside it', async ({ page }) => {
-  await openStoppedAt(page, ABILENE, QUIET);
+  await openScenario(page, ABILENE, QUIET);
   await cutByScissors(page, 'DNVR–KSCY', 0.5);
   await button(page, 'Restore Denver–Kansas City').or(button(page, 'Restore DNVR–KSCY')).click();
   await expect(cutLinks(page)).toHaveCount(0);
@@ -146,11 +146,11 @@ test('a click on a crack with the scissors heals it, and so does the pill beside
 test('stepping over a recorded cut plays it again, and back takes it away; what to watch can be read at any time', async ({
   page,
 }) => {
-  await openStoppedAt(page, ABILENE, QUIET);
+  await openScenario(page, ABILENE, QUIET);
   const before = await now(page);
   await cutByScissors(page, 'IPLS–KSCY', 0.5);
   await button(page, 'What to watch, and a first thing to try').click();
-  await expect(caption(page)).toContainText('Cut Denver–Kansas City (DNVR–KSCY): the probes from Seattle');
+  await expect(caption(page)).toContainText(builtinScenarios.find(({ id }) => id === ABILENE)!.text.en.try);
   await button(page, 'Step back').click();
   await standsAt(page, before.event);
   await expect(cutLinks(page)).toHaveCount(0);
@@ -164,7 +164,7 @@ test('stepping over a recorded cut plays it again, and back takes it away; what 
 });
 
 test('the playhead is dragged on the rail, and a click on an event goes there', async ({ page }) => {
-  await openStoppedAt(page, ABILENE, QUIET);
+  await openScenario(page, ABILENE, QUIET);
   const playhead = page.getByRole('slider', { name: 'Playhead' });
   const box = await page.getByRole('contentinfo').locator('.scrub').boundingBox();
   if (!box) throw new Error('The rail has no place');
@@ -188,7 +188,7 @@ test('the playhead is dragged on the rail, and a click on an event goes there', 
 });
 
 test('a click on a router opens the inspector with its forwarding table, and Esc closes it', async ({ page }) => {
-  await openStoppedAt(page, ABILENE, QUIET);
+  await openScenario(page, ABILENE, QUIET);
   await clickAt(page, await placeOfNode(node(page, 'DNVR')));
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'Denver' })).toBeVisible();

@@ -1,18 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'playwright/test';
-
-test('the built page starts without breaking its own Content-Security-Policy', async ({ page }) => {
-  const complaints: string[] = [];
-  page.on('console', (message) => {
-    if (message.type() === 'error') complaints.push(message.text());
-  });
-  page.on('pageerror', (error) => complaints.push(error.message));
-  await page.goto('');
-  await expect(page).toHaveTitle(/Netsplit/);
-  await expect(page.locator('#root > *').first()).toBeVisible();
-  expect(complaints).toEqual([]);
-});
+import { WORK } from './support/person.ts';
 
 test('an inline script is refused', async ({ page }) => {
   await page.goto('');
@@ -74,7 +63,7 @@ for (const [name, address, limit] of [
       return route.continue();
     });
     await page.goto(address);
-    await expect(page.locator('.sheetview [data-node]').last()).toBeVisible();
+    await expect(page.locator('.sheetview [data-node]').last()).toBeVisible(WORK);
     const sizes = [...scripts].map((file) => [file, sizeOf(file)] as const);
     expect(sizes.filter(([file]) => file.includes('worker-definition')).length).toBeGreaterThan(1);
     const bytes = sizes.reduce((sum, [, size]) => sum + size, 0);

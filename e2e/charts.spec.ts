@@ -2,8 +2,8 @@
 // side.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { drawerView, button, drawer, goTo, openScenario, openStoppedAt, settle } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { button, drawer, drawerView, goTo, openScenario, settle } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 /** Shows a chart as its table. */
 async function tableOf(charts: Locator, title: string): Promise<Locator> {
@@ -29,32 +29,31 @@ async function axes(page: Page): Promise<{ readonly time: number; readonly waiti
   return { time: numbers(isTime), waiting: numbers((tick) => !isTime(tick)) };
 }
 
-test('two policies under the same arrivals: four unequal servers are served far better by two choices', async ({
-  page,
-}) => {
-  await openStoppedAt(page, 'balance-unequal', '6 s');
-  const charts = await drawer(page, 'Compare');
-  await expect(page.locator('.drawer .legend')).toHaveText(/A Round-robin.*B Power of two choices/);
+test(
+  'two policies under the same arrivals: four unequal servers are served far better by two choices',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openScenario(page, 'balance-unequal', '6 s');
+    const charts = await drawer(page, 'Compare');
+    await expect(page.locator('.drawer .legend')).toHaveText(/A Round-robin.*B Power of two choices/);
 
-  const latency = await tableOf(charts, 'Latency percentiles since the start');
-  const [a, b] = await row(latency, 'p99');
-  // Round-robin lets the slow server drown: seconds against milliseconds.
-  expect(a).toMatch(/ s$/);
-  expect(b).toMatch(/ ms$/);
-  // The figures beside the runs' names are those of late.
-  const lately = await tableOf(charts, 'Latency, last 3 s');
-  // Measures arrive after the playhead, so both are read until they agree.
-  await expect(async () =>
-    expect(await page.locator('.figures .large dd').allTextContents()).toEqual(await row(lately, 'p99')),
-  ).toPass();
+    const latency = await tableOf(charts, 'Latency percentiles since the start');
+    const [a, b] = await row(latency, 'p99');
+    // Round-robin lets the slow server drown: seconds against milliseconds.
+    expect(a).toMatch(/ s$/);
+    expect(b).toMatch(/ ms$/);
+    // The figures beside the runs' names are those of late.
+    const lately = await tableOf(charts, 'Latency, last 3 s');
+    expect(await page.locator('.figures .large dd').allTextContents()).toEqual(await row(lately, 'p99'));
 
-  const [share, capacity] = await row(await tableOf(charts, 'Share of requests'), 'S4');
-  expect([share, capacity]).toEqual(['25%', '14%']);
-  await expect((await tableOf(charts, 'Waiting at each server')).getByRole('row')).toHaveCount(9);
-});
+    const [share, capacity] = await row(await tableOf(charts, 'Share of requests'), 'S4');
+    expect([share, capacity]).toEqual(['25%', '14%']);
+    await expect((await tableOf(charts, 'Waiting at each server')).getByRole('row')).toHaveCount(9);
+  },
+);
 
 test('what is measured follows the playhead, and is the same on the way back', async ({ page }) => {
-  await openStoppedAt(page, 'balance-unequal', '3 s');
+  await openScenario(page, 'balance-unequal', '3 s');
   const charts = await drawer(page, 'Compare');
   const latency = await tableOf(charts, 'Latency percentiles since the start');
   const count = charts.locator('figcaption em').filter({ hasText: 'requests' }).first();
@@ -68,15 +67,15 @@ test('what is measured follows the playhead, and is the same on the way back', a
 });
 
 test('numbers are those up to the playhead, of both runs', async ({ page }) => {
-  await openStoppedAt(page, 'balance-unequal', '2 s');
+  await openScenario(page, 'balance-unequal', '2 s');
   const metrics = await drawer(page, 'Metrics');
   const arrived = metrics
     .getByRole('row')
     .filter({ has: page.getByRole('rowheader', { name: 'Requests arrived', exact: true }) })
     .getByRole('cell');
   await expect(arrived).toHaveCount(2);
-  // The same arrivals: what one run has received, the other has. Each is measured by itself, so one may come first.
-  await expect.poll(async () => new Set(await arrived.allInnerTexts()).size).toBe(1);
+  // The same arrivals: what one run has received, the other has.
+  expect(new Set(await arrived.allInnerTexts()).size).toBe(1);
   const [a] = await arrived.allInnerTexts();
   // Letters are names of tabs while one of them has the focus.
   await button(page, 'Step forward').click();
@@ -87,6 +86,7 @@ test('numbers are those up to the playhead, of both runs', async ({ page }) => {
 test('while it plays, axes stand still or grow', async ({ page }) => {
   await openScenario(page, 'balance-unequal');
   await drawer(page, 'Compare');
+  await button(page, 'Play').click();
   let last = { time: 0, waiting: 0 };
   for (let looks = 0; looks < 20; looks++) {
     const seen = await page.locator('.clock').first().innerText();
@@ -99,7 +99,7 @@ test('while it plays, axes stand still or grow', async ({ page }) => {
 });
 
 test('who points at a server’s share sees its line in both runs', async ({ page }) => {
-  await openStoppedAt(page, 'balance-unequal', '3 s');
+  await openScenario(page, 'balance-unequal', '3 s');
   const charts = await drawer(page, 'Compare');
   const waiting = charts.locator('figure').first();
   await expect(waiting.locator('.endname').filter({ hasText: 'Round-robin S4' })).toHaveCount(1);
@@ -121,7 +121,7 @@ test('one run alone has its charts, without letters', async ({ page }) => {
 test('every run has the charts of its network: delay, throughput, share delivered, each with its table', async ({
   page,
 }) => {
-  await openStoppedAt(page, 'routing-abilene', '10.4 s');
+  await openScenario(page, 'routing-abilene', '10.4 s');
   const charts = await drawer(page, 'Charts');
   await expect(charts.getByText(/reliability\s*\d+ delivered ÷ \(\d+ \+ 0 lost\) = 100%/)).toBeVisible();
   await expect(
@@ -132,7 +132,7 @@ test('every run has the charts of its network: delay, throughput, share delivere
 });
 
 test('charts and tables can be read by everybody', async ({ page }) => {
-  await openStoppedAt(page, 'balance-unequal', '2 s');
+  await openScenario(page, 'balance-unequal', '2 s');
   const charts = await drawer(page, 'Compare');
   await tableOf(charts, 'Latency percentiles since the start');
   await isAccessible(page, '.drawer');
@@ -151,6 +151,7 @@ test('on a phone each chart has a view of its own', async ({ page }) => {
     ['Shares', 'Share of requests'],
   ] as const) {
     await drawerView(page, tab).click();
+    await settle(page);
     const figures = page.locator('.charts figure');
     await expect(figures).toHaveCount(1);
     await expect(figures.getByRole('button', { name: `Table: ${title}` })).toBeVisible();

@@ -1,5 +1,5 @@
 // The Chinese page: every region works and speaks Chinese.
-import { button, openStoppedAt, settle, standsAt, now } from './support/person.ts';
+import { button, now, openGallery, openScenario, reload, settle, standsAt, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 /** Two English words one after the other. Names of messages, nodes and fields stay Latin, so one alone is none. */
@@ -8,9 +8,10 @@ const ENGLISH = /\b[a-z]{2,} [a-z]{2,} [a-z]{2,}\b/;
 test('a scenario speaks Chinese: every region, the caption at every step, the inspector, a cut and its undo', async ({
   page,
 }) => {
-  await openStoppedAt(page, 'routing-abilene', '10.3 s');
+  await openScenario(page, 'routing-abilene', '10.3 s');
   await button(page, '中文').click();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans', WORK);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const link = page.getByRole('group', { name: '网络' }).getByRole('button', { name: /^链路 DNVR–KSCY，畅通/ });
   await expect(link).toBeVisible();
   await expect(button(page, '播放')).toBeVisible();
@@ -42,23 +43,24 @@ test('a scenario speaks Chinese: every region, the caption at every step, the in
       .or(page.getByRole('group', { name: '视图' }).getByRole('button', named))
       .click();
     const region = page.getByRole('region', { name, exact: true });
+    await settle(page);
     await expect(region).toBeVisible();
     expect(await region.innerText()).not.toMatch(ENGLISH);
   }
 });
 
-test('the gallery speaks Chinese and turns dark; both choices are kept', async ({ page }) => {
-  await page.goto('#/');
+test('the gallery speaks Chinese and turns dark; both choices are kept', { tag: '@journey' }, async ({ page }) => {
+  await openGallery(page);
   const html = page.locator('html');
   await button(page, 'Dark theme').click();
   await expect(html).toHaveAttribute('data-theme', 'dark');
   await button(page, '中文').click();
-  await expect(page.getByRole('heading', { level: 1, name: '把网络拆开来看。' })).toBeVisible();
-  await page.reload();
-  await expect(page.getByRole('heading', { level: 1, name: '把网络拆开来看。' })).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/[\u4e00-\u9fff]/);
+  await reload(page);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/[\u4e00-\u9fff]/);
   await expect(html).toHaveAttribute('lang', 'zh-Hans');
   await expect(html).toHaveAttribute('data-theme', 'dark');
-  await expect(page.getByRole('link', { name: 'OSPF：断线之后流量改道' })).toBeVisible();
+  await expect(page.locator('a[href="#/routing-abilene"]').first()).toHaveAccessibleName(/[\u4e00-\u9fff]/);
   await button(page, 'English').click();
   await expect(html).toHaveAttribute('lang', 'en');
   await button(page, 'Light theme').click();

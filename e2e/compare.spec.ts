@@ -7,14 +7,15 @@ import {
   clickAt,
   goTo,
   now,
-  openAddress,
   openScenario,
   pause,
   placeOfNode,
   settle,
   standsAt,
+  visit,
+  WORK,
 } from './support/person.ts';
-import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
 /** Round-robin (A) beside two random choices (B), over four servers of different speed. */
 const SCENARIO = 'balance-unequal';
@@ -31,13 +32,8 @@ function policy(page: Page, letter: 'A' | 'B'): Locator {
   return run(page, letter).getByRole('button', { name: /^policy: / });
 }
 
-async function openPair(page: Page, where = '2.5 s'): Promise<void> {
-  await openAddress(page, SCENARIO);
-  await expect(run(page, 'B').getByRole('group', { name: 'Network' })).toBeVisible();
-  // It takes its room from the stages, on which there is then another number of slots.
-  await expect(page.getByRole('region', { name: 'Compare' })).toBeVisible();
-  await pause(page);
-  await goTo(page, where);
+async function openPair(page: Page): Promise<void> {
+  await openScenario(page, SCENARIO, '2.5 s');
 }
 
 /** The names of all nodes and links of a run, with what they say of their state, and its slots as they are drawn. */
@@ -57,6 +53,7 @@ async function fromMenu(page: Page, name: RegExp): Promise<void> {
 }
 
 test('a step is one event of the focused run, and back shows both as they were', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPair(page);
   for (const letter of ['A', 'B'] as const) {
     await clickAt(page, await placeOfNode(node(page, letter, 'LB')));
@@ -130,6 +127,7 @@ test('what is done to a server is done in both, what is set at a balancer in one
 });
 
 test('the caption says what both made of the same request', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPair(page);
   for (let steps = 0; steps < 40; steps++) {
     if (/takes S\d, which is next in turn\..*samples S\d/s.test(await caption(page).innerText())) return;
@@ -142,21 +140,19 @@ test('the caption says what both made of the same request', async ({ page }) => 
 
 test('runs that no policy names are compared by a setting, which stands above each', async ({ page }) => {
   await openScenario(page, 'raft-chaos');
-  await pause(page);
   await fromMenu(page, /^Compare two runs/);
   await page.getByRole('menuitem', { name: 'PreVote before an election: on' }).click();
+  await settle(page);
   await expect(run(page, 'A')).toContainText('PreVote before an election off');
   await expect(run(page, 'B')).toContainText('PreVote before an election on');
 });
 
 test('a run is compared by the menu, and one of the two goes on alone', async ({ page }) => {
-  await openScenario(page, 'balance-round-robin');
-  await pause(page);
-  await goTo(page, '0.4 s');
+  await openScenario(page, 'balance-round-robin', '0.4 s');
   const { event, time } = await now(page);
   await fromMenu(page, /^Compare with another policy/);
   await page.getByRole('menuitemradio', { name: /^Shortest queue|^Join shortest queue|^Shortest line/ }).click();
-  await expect(run(page, 'B').getByRole('group', { name: 'Network' })).toBeVisible();
+  await expect(run(page, 'B').getByRole('group', { name: 'Network' })).toBeVisible(WORK);
   await settle(page);
   expect(await now(page)).toEqual({ event, time });
   await clickAt(page, await placeOfNode(node(page, 'B', 'LB')));
@@ -177,6 +173,8 @@ test('run anew with another rate, both have it, and each keeps its policy', asyn
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel(/^requests per second/).fill('60');
   await dialog.getByRole('button', { name: 'Apply and restart' }).click();
+  await expect(dialog).toBeHidden(WORK);
+  await settle(page);
   await expect(run(page, 'B').getByRole('group', { name: 'Network' })).toBeVisible();
   await expect(policy(page, 'A')).toHaveAccessibleName('policy: Round-robin');
   await expect(policy(page, 'B')).toHaveAccessibleName('policy: Power of two choices');
@@ -208,45 +206,44 @@ test('two runs break no rule of accessibility', async ({ page }) => {
 test('a closed loop says that the two cannot get the same requests, an open one that they do', async ({ page }) => {
   await openPair(page);
   await expect(page.getByText('Both runs get the same requests at the same times.')).toBeVisible();
-  await page.goto('#/balance-closed-loop');
+  await openScenario(page, 'balance-closed-loop');
   await expect(
     page.getByText('Clients wait for answers (closed loop), so the runs get different requests.'),
   ).toBeVisible();
 });
 
-testAlone(
-  'a link holds both runs, with what was done in both and in one alone, and is undone as it was done',
-  async ({ page, context }) => {
-    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    await openPair(page);
-    await clickAt(page, await placeOfNode(node(page, 'A', 'S4')));
-    await page.keyboard.press('k');
-    await settle(page);
-    const { time } = await now(page);
-    await button(page, 'Share').click();
-    const dialog = page.getByRole('dialog');
-    await expect(dialog).toContainText('Both runs are in it');
-    await expect(dialog).toContainText('The link is on the clipboard.');
-    await page.goto(await dialog.getByRole('textbox').first().inputValue());
-    await settle(page);
-    for (const letter of ['A', 'B'] as const) {
-      await expect(node(page, letter, 'S4')).toHaveAccessibleName(/, down/);
-    }
-    await expect(policy(page, 'A')).toHaveAccessibleName(/Round-robin/);
-    await expect(policy(page, 'B')).toHaveAccessibleName(/Power of two choices/);
-    expect(await now(page)).toMatchObject({ time });
-    await page.keyboard.press('Control+z');
-    await settle(page);
-    for (const letter of ['A', 'B'] as const) {
-      await expect(node(page, letter, 'S4')).not.toHaveAccessibleName(/, down/);
-    }
-  },
-);
+test('a link holds both runs, with what was done in both and in one alone, and is undone as it was done', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await openPair(page);
+  await clickAt(page, await placeOfNode(node(page, 'A', 'S4')));
+  await page.keyboard.press('k');
+  await settle(page);
+  const { time } = await now(page);
+  await button(page, 'Share').click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('Both runs are in it');
+  await expect(dialog).toContainText('The link is on the clipboard.', WORK);
+  await visit(page, await dialog.getByRole('textbox').first().inputValue());
+  for (const letter of ['A', 'B'] as const) {
+    await expect(node(page, letter, 'S4')).toHaveAccessibleName(/, down/);
+  }
+  await expect(policy(page, 'A')).toHaveAccessibleName(/Round-robin/);
+  await expect(policy(page, 'B')).toHaveAccessibleName(/Power of two choices/);
+  expect(await now(page)).toMatchObject({ time });
+  await page.keyboard.press('Control+z');
+  await settle(page);
+  for (const letter of ['A', 'B'] as const) {
+    await expect(node(page, letter, 'S4')).not.toHaveAccessibleName(/, down/);
+  }
+});
 
-testAlone.describe('on a phone', () => {
-  testAlone.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  testAlone('both runs stand one above the other, and a tap turns to one of them', async ({ page }) => {
+  test('both runs stand one above the other, and a tap turns to one of them', async ({ page }) => {
     await openPair(page);
     const [upper, lower] = [await run(page, 'A').boundingBox(), await run(page, 'B').boundingBox()];
     expect((upper?.y ?? 0) + (upper?.height ?? 0)).toBeLessThanOrEqual((lower?.y ?? 0) + 1);

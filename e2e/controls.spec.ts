@@ -10,12 +10,12 @@ import {
   goTo,
   node,
   now,
-  openStoppedAt,
+  openScenario,
   placeOfNode,
   settle,
   standsAt,
 } from './support/person.ts';
-import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
 /** The policy's name above the stage, which opens the list of the others. */
 function policy(page: Page): Locator {
@@ -38,13 +38,14 @@ function inspector(page: Page): Locator {
 
 async function inspect(page: Page, label: string): Promise<Locator> {
   await clickAt(page, await placeOfNode(node(page, label).first()));
+  await settle(page);
   await expect(inspector(page).getByRole('heading', { name: label, exact: true })).toBeVisible();
   return inspector(page);
 }
 
 test.describe('in one run', () => {
   test.beforeEach(async ({ page }) => {
-    await openStoppedAt(page, 'balance-round-robin', '0.3 s');
+    await openScenario(page, 'balance-round-robin', '0.3 s');
   });
 
   test('the policy is changed, stepped back over, undone and done again', async ({ page }) => {
@@ -148,7 +149,7 @@ test.describe('in one run', () => {
 });
 
 test('a hash ring tells which keys have moved since a server went; the table says the same', async ({ page }) => {
-  await openStoppedAt(page, 'balance-losing-a-server', '1.5 s');
+  await openScenario(page, 'balance-losing-a-server', '1.5 s');
   const panel = inspector(page);
   await expect(panel.getByRole('figure', { name: 'A ring with 400 points and 40 keys' })).toBeVisible();
   const [, moved = ''] = /(\d+) of 40 keys moved; modulo would have moved (\d+)/.exec(await panel.innerText()) ?? [];
@@ -164,12 +165,13 @@ test('a hash ring tells which keys have moved since a server went; the table say
   await choosePolicy(page, /^Maglev/);
   for (let steps = 0; steps < 60 && !(await panel.locator('.hashtable').isVisible()); steps++) {
     await page.keyboard.press('ArrowRight');
+    await settle(page);
   }
   await expect(panel.getByRole('figure', { name: 'A table of 1009 entries with 40 keys' })).toBeVisible();
 });
 
-testAlone('policies and settings speak Chinese', async ({ page }) => {
-  await openStoppedAt(page, 'balance-round-robin', '0.3 s');
+test('policies and settings speak Chinese', async ({ page }) => {
+  await openScenario(page, 'balance-round-robin', '0.3 s');
   await button(page, '中文').click();
   await page.locator('.runhead').getByRole('button', { name: '策略：轮询' }).click();
   const menu = page.getByRole('menu', { name: '策略' });
@@ -180,7 +182,7 @@ testAlone('policies and settings speak Chinese', async ({ page }) => {
 });
 
 test('axe finds nothing in the list of policies, the settings, and what a hash is drawn as', async ({ page }) => {
-  await openStoppedAt(page, 'balance-losing-a-server', '1.5 s');
+  await openScenario(page, 'balance-losing-a-server', '1.5 s');
   const panel = inspector(page);
   await expect(panel.locator('.hashring')).toBeVisible();
   await panel.locator('details > summary').first().click();
@@ -191,12 +193,13 @@ test('axe finds nothing in the list of policies, the settings, and what a hash i
   await settle(page);
   for (let steps = 0; steps < 60 && !(await panel.locator('.hashtable').isVisible()); steps++) {
     await page.keyboard.press('ArrowRight');
+    await settle(page);
   }
   await isAccessible(page, '.inspector');
 });
 
 test('a double click on the name of a policy opens the list, and chooses nothing', async ({ page }) => {
-  await openStoppedAt(page, 'balance-unequal', '1 s');
+  await openScenario(page, 'balance-unequal', '1 s');
   // There is no room for the whole list below the lower of the two: it lies under the pointer.
   const lower = page
     .locator('.runhead')
@@ -211,7 +214,7 @@ test('a double click on the name of a policy opens the list, and chooses nothing
 });
 
 test('of two runs side by side, one gets another policy, and both a server that fails', async ({ page }) => {
-  await openStoppedAt(page, 'balance-unequal', '1 s');
+  await openScenario(page, 'balance-unequal', '1 s');
   const policies = page.locator('.runhead').getByRole('button', { name: /^policy: / });
   await expect(policies).toHaveCount(2);
   await policies.nth(1).click();
@@ -233,7 +236,7 @@ test('of two runs side by side, one gets another policy, and both a server that 
 });
 
 test('the inspector of a worker offers the power failure that its scenario names', async ({ page }) => {
-  await openStoppedAt(page, 'broker-work-queue', '2s');
+  await openScenario(page, 'broker-work-queue', '2s');
   await (await inspect(page, 'w1')).getByRole('button', { name: 'Power failure' }).click();
   await expect(node(page, 'w1')).toHaveAccessibleName(/, down/);
 });

@@ -16,7 +16,7 @@ function cut(scenario: Scenario): BranchEdit {
   };
 }
 
-/** One document, which does nothing besides, and its worker serve all scenarios. */
+/** A document that does nothing besides. Its worker serves many scenarios, as that of the page does, and closes each run. */
 const test = base.extend<object, { readonly inBrowser: Simulator }>({
   inBrowser: [
     async ({ browser }, use, { project }) => {

@@ -1,7 +1,18 @@
 // Five routers drawn, named and joined; Dijkstra's algorithm from the third, a cut, and the link to it in another
 // browser: by mouse, by keys alone, by touch.
 import type { Browser, Locator, Page } from 'playwright/test';
-import { clickAt, placeOfNode, settle, type Place } from './support/person.ts';
+import {
+  clickAt,
+  openGallery,
+  openScenario,
+  placeOfNode,
+  settle,
+  standsAt,
+  untilOpened,
+  visit,
+  WORK,
+  type Place,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const words = {
@@ -65,11 +76,10 @@ async function stage(page: Page): Promise<(place: readonly [number, number]) => 
 /** Steps to the end. @returns what was tried on the way, as the sheet shows it */
 async function stepThrough(page: Page, step: () => Promise<void>): Promise<readonly string[]> {
   const tried: string[] = [];
-  const main = page.locator('main');
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   for (let event = 0; event < 60; event++) {
     await step();
-    await expect(main).toHaveAttribute('data-event', String(event));
-    await settle(page);
+    await standsAt(page, event);
     const [shown] = await page.locator('.tried').allTextContents();
     if (shown) tried.push(shown);
     if (/∞/.test((await page.locator('.faces').allTextContents()).join('')) || event < 10) continue;
@@ -81,12 +91,11 @@ async function stepThrough(page: Page, step: () => Promise<void>): Promise<reado
 /** Opens the link to this run where nothing is known of it. */
 async function openElsewhere(page: Page, browser: Browser): Promise<void> {
   const link = page.getByRole('dialog').getByRole('textbox').first();
-  await expect(link).toHaveValue(/\?r=/);
+  await expect(link).toHaveValue(/\?r=/, WORK);
   const address = await link.inputValue();
   const event = await page.locator('main').getAttribute('data-event');
   const other = await (await browser.newContext({ serviceWorkers: 'block' })).newPage();
-  await other.goto(address);
-  await settle(other);
+  await visit(other, address);
   await expect(other.locator('main')).toHaveAttribute('data-event', event!);
   for (const name of names) await expect(node(other, name)).toBeVisible();
   await expect(other.locator('.ln.cut')).toHaveCount(1);
@@ -99,9 +108,9 @@ for (const language of ['en', 'zh'] as const satisfies readonly Language[]) {
     const said = words[language];
 
     test('by mouse', async ({ page, browser }) => {
-      await page.goto('#/');
+      await openGallery(page);
       await page.getByRole('link', { name: said.draw }).click();
-      await settle(page);
+      await untilOpened(page);
       const at = await stage(page);
       for (const [index, name] of names.entries()) {
         const { x, y } = at(places[index]!);
@@ -140,10 +149,10 @@ for (const language of ['en', 'zh'] as const satisfies readonly Language[]) {
 }
 
 test('by keys alone', async ({ page, browser }) => {
-  await page.goto('#/');
+  await openGallery(page);
   await page.getByRole('link', { name: words.en.draw }).focus();
   await page.keyboard.press('Enter');
-  await settle(page);
+  await untilOpened(page);
   await page.keyboard.press('n');
   for (const name of names) {
     await page.keyboard.press('n');
@@ -173,9 +182,9 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('by touch', async ({ page, browser }) => {
-    await page.goto('#/');
+    await openGallery(page);
     await page.getByRole('link', { name: words.en.draw }).tap();
-    await settle(page);
+    await untilOpened(page);
     const at = await stage(page);
     const touch = await page.context().newCDPSession(page);
     for (const [index, name] of names.entries()) {
@@ -210,7 +219,7 @@ test.describe('on a phone', () => {
 test('a typed list is kept when it is closed, selecting shifts nothing, and a slow double click renames its node', async ({
   page,
 }) => {
-  await page.goto('#/sheet-list');
+  await openScenario(page, 'sheet-list');
   await page.getByRole('button', { name: 'Start from a shape' }).click();
   await page.getByLabel('Paste a list').fill('Home Lab 3');
   await page.keyboard.press('Escape');
@@ -229,11 +238,12 @@ test('a typed list is kept when it is closed, selecting shifts nothing, and a sl
 test('the palette opens a sheet, a node that is dropped on another is linked to it, and L goes on from there', async ({
   page,
 }) => {
-  await page.goto('#/routing-textbook');
+  await openScenario(page, 'routing-textbook');
   await page.getByRole('button', { name: /^Search or run/ }).click();
   await page.keyboard.type('draw your own\n');
   await expect(page).toHaveURL(/#\/sheet-/);
-  await expect(page.locator('.emptynote')).toBeVisible();
+  await expect(page.locator('.emptynote')).toBeVisible(WORK);
+  await settle(page);
   const at = await stage(page);
   for (const [index, name] of ['Home', 'Lab', 'Park'].entries()) {
     const { x, y } = at(places[index]!);
@@ -259,7 +269,7 @@ test('the palette opens a sheet, a node that is dropped on another is linked to 
 });
 
 test('each node gets its role, and all links one latency', async ({ page }) => {
-  await page.goto('#/sheet-roles');
+  await openScenario(page, 'sheet-roles');
   await page.getByRole('button', { name: 'Start from a shape' }).click();
   await page.getByLabel('Paste a list').fill('LB A\nLB B\nLB S');
   await page.keyboard.press('Escape');

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { FrameLocator, Page } from 'playwright/test';
 import { BufferSource, Input, MP4, WEBM } from 'mediabunny';
-import { button, cutByScissors, now, openStoppedAt, settle } from './support/person.ts';
+import { button, cutByScissors, now, openScenario, settle, standsAt, WORK } from './support/person.ts';
 import { openHost } from './support/host.ts';
 import { expect, test } from './support/test.ts';
 
@@ -19,35 +19,39 @@ const send = (page: Page, message: object): Promise<void> =>
 
 async function frameOf(page: Page, index = 0): Promise<FrameLocator> {
   const frame = page.frameLocator('iframe').nth(index);
-  await expect(frame.locator('main')).toHaveAttribute('data-idle', 'true');
+  await expect(frame.locator('main')).toHaveAttribute('data-idle', 'true', WORK);
   return frame;
 }
 
-test('the embed code shows the run paused, as its host looks, and opens it in Netsplit', async ({ page, context }) => {
-  await openStoppedAt(page, 'routing-ring', '12 s');
-  await cutByScissors(page, 'R2–R3', 0.5);
-  const { event } = await now(page);
-  await button(page, 'Share').click();
-  await button(page, 'Copy embed code').click();
-  await expect(page.getByText('The embed code is on the clipboard.')).toBeVisible();
-  const code = await page.evaluate(() => navigator.clipboard.readText());
+test(
+  'the embed code shows the run paused, as its host looks, and opens it in Netsplit',
+  { tag: '@journey' },
+  async ({ page, context }) => {
+    await openScenario(page, 'routing-ring', '12 s');
+    await cutByScissors(page, 'R2–R3', 0.5);
+    const { event } = await now(page);
+    await button(page, 'Share').click();
+    await button(page, 'Copy embed code').click();
+    await expect(page.getByText('The embed code is on the clipboard.')).toBeVisible(WORK);
+    const code = await page.evaluate(() => navigator.clipboard.readText());
 
-  await openHost(page, `<html lang="zh-CN"><body style="color: #eee; background: #111">${code}`);
-  const frame = await frameOf(page);
-  await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await expect(frame.getByRole('button', { name: '播放', exact: true })).toBeVisible();
-  await page.evaluate(() => (document.documentElement.lang = 'en'));
-  await expect(frame.locator('main')).toHaveAttribute('data-event', String(event));
-  await frame.getByRole('button', { name: 'Step forward' }).click();
-  await expect(frame.locator('main')).toHaveAttribute('data-event', String(event + 1));
+    await openHost(page, `<html lang="zh-CN"><body style="color: #eee; background: #111">${code}`);
+    const frame = await frameOf(page);
+    await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await expect(frame.getByRole('button', { name: '播放', exact: true })).toBeVisible();
+    await page.evaluate(() => (document.documentElement.lang = 'en'));
+    await expect(frame.locator('main')).toHaveAttribute('data-event', String(event));
+    await frame.getByRole('button', { name: 'Step forward' }).click();
+    await expect(frame.locator('main')).toHaveAttribute('data-event', String(event + 1));
 
-  const [tab] = await Promise.all([
-    context.waitForEvent('page'),
-    frame.getByRole('link', { name: 'Open in Netsplit' }).click(),
-  ]);
-  await expect(tab.locator('main')).toHaveAttribute('data-event', String(event + 1));
-  await expect(tab.getByRole('button', { name: /^Link R2–R3, .*cut/ })).toBeAttached();
-});
+    const [tab] = await Promise.all([
+      context.waitForEvent('page'),
+      frame.getByRole('link', { name: 'Open in Netsplit' }).click(),
+    ]);
+    await standsAt(tab, event + 1);
+    await expect(tab.getByRole('button', { name: /^Link R2–R3, .*cut/ })).toBeAttached();
+  },
+);
 
 test('of ten frames without storage only those in view work, and wheel and keys stay with the host', async ({
   page,
@@ -91,28 +95,30 @@ test('the parent, and no other frame, moves a lesson and hears of its steps and 
   const iframe = `<iframe src="${baseURL}?embed#/raft-election?lesson=who-leads" width="800" height="600"></iframe>`;
   await openHost(page, `${LISTENER}${iframe}<iframe srcdoc="other"></iframe>`);
   const frame = await frameOf(page);
-  await expect.poll(() => heard(page)).toContainEqual({ netsplit: 'ready' });
+  await expect.poll(() => heard(page), WORK).toContainEqual({ netsplit: 'ready' });
   const other = page.frames().find((each) => each.url() === 'about:srcdoc')!;
   await other.evaluate(() => parent.frames[0]!.postMessage({ netsplit: 'go-to', step: 999 }, '*'));
   await send(page, { netsplit: 'jump' });
   await send(page, { netsplit: 'go-to', step: 6 });
-  await expect.poll(() => heard(page)).toContainEqual(expect.objectContaining({ netsplit: 'step-reached', step: 6 }));
+  await expect
+    .poll(() => heard(page), WORK)
+    .toContainEqual(expect.objectContaining({ netsplit: 'step-reached', step: 6 }));
   expect((await heard(page)).filter((message) => 'text' in message)).toEqual([
     { netsplit: 'error', text: 'The commands are go-to, play, pause and appearance.' },
   ]);
   await frame.getByRole('button', { name: /^S\d, leader/i }).click();
   await frame.getByRole('button', { name: /^Crash/ }).click();
-  await expect.poll(() => heard(page)).toContainEqual({ netsplit: 'task-done', step: 6 });
+  await expect.poll(() => heard(page), WORK).toContainEqual({ netsplit: 'task-done', step: 6 });
 });
 
 test('a range of a run is exported as a GIF and as a video, and the playhead stays', async ({ page }) => {
-  await openStoppedAt(page, 'raft-election', '1 s');
+  await openScenario(page, 'raft-election', '1 s');
   const before = await now(page);
   await button(page, 'More').click();
   await page.getByRole('menuitem', { name: 'Export animation' }).click();
   const exported = async (format: string): Promise<Buffer> => {
     await page.getByLabel('Format').selectOption(format);
-    const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Export').click()]);
+    const [file] = await Promise.all([page.waitForEvent('download', WORK), button(page, 'Export').click()]);
     await expect(button(page, 'Export')).toBeVisible();
     return readFile(await file.path());
   };

@@ -4,17 +4,17 @@ import type { Locator, Page } from 'playwright/test';
 import {
   button,
   caption,
-  goTo,
   link,
   network,
   node,
   now,
+  openGallery,
   openScenario,
-  openStoppedAt,
-  pause,
   settle,
+  visit,
+  WORK,
 } from './support/person.ts';
-import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
 function fixture(name: string): string {
   return path.join(import.meta.dirname, 'fixtures', name);
@@ -46,14 +46,8 @@ async function dropFile(page: Page, name: string): Promise<Locator> {
   return page.getByRole('dialog', { name });
 }
 
-/** The gallery, when it stands: what a file is dragged over must not be replaced before it is let go. */
-async function openGallery(page: Page): Promise<void> {
-  await page.goto('#/');
-  await expect(button(page, 'Open a file')).toBeVisible();
-}
-
 async function openedFromFile(page: Page): Promise<void> {
-  await expect(page).toHaveURL(/#\/file/);
+  await expect(page).toHaveURL(/#\/file/, WORK);
   await settle(page);
   await expect(
     network(page)
@@ -63,9 +57,9 @@ async function openedFromFile(page: Page): Promise<void> {
 }
 
 test('a GraphML file is chosen in the gallery, and Link-State runs on it by the cost of its own', async ({ page }) => {
-  await page.goto('#/');
+  await visit(page, '#/');
   const dialog = await chooseFile(page, 'kite.graphml', button(page, 'Open a file'));
-  await expect(dialog).toContainText('A graph of 4 nodes and 4 links.');
+  await expect(dialog).toContainText('A graph of 4 nodes and 4 links.', WORK);
   await expect(dialog.getByRole('radio', { name: /^Link-State/ })).toBeChecked();
   await dialog.getByLabel('Cost of a link').selectOption('length');
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
@@ -76,24 +70,28 @@ test('a GraphML file is chosen in the gallery, and Link-State runs on it by the 
   await expect.poll(async () => (await now(page)).event).toBeGreaterThan(event);
 });
 
-test('a GraphML file is dropped, and Dijkstra runs on it from a chosen source', async ({ page }) => {
-  await openScenario(page, 'routing-abilene');
-  const dialog = await dropFile(page, 'kite.graphml');
-  await dialog.getByRole('radio', { name: /^Dijkstra/ }).check();
-  await dialog.getByRole('combobox', { name: /^Shortest paths from/ }).selectOption('Dogwood');
-  await dialog.getByLabel('Cost of a link').selectOption('length');
-  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
-  await openedFromFile(page);
-  await page.keyboard.press('End');
-  await settle(page);
-  // Ash over Birch: 2 + 3 + 4, not 2 + 9.
-  await expect(network(page).getByRole('button', { name: /^Ash, .*distance 9/ })).toBeVisible();
-});
+test(
+  'a GraphML file is dropped, and Dijkstra runs on it from a chosen source',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openScenario(page, 'routing-abilene');
+    const dialog = await dropFile(page, 'kite.graphml');
+    await dialog.getByRole('radio', { name: /^Dijkstra/ }).check();
+    await dialog.getByRole('combobox', { name: /^Shortest paths from/ }).selectOption('Dogwood');
+    await dialog.getByLabel('Cost of a link').selectOption('length');
+    await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+    await openedFromFile(page);
+    await page.keyboard.press('End');
+    await settle(page);
+    // Ash over Birch: 2 + 3 + 4, not 2 + 9.
+    await expect(network(page).getByRole('button', { name: /^Ash, .*distance 9/ })).toBeVisible();
+  },
+);
 
 test('node-link JSON is read too', async ({ page }) => {
   await openGallery(page);
   const dialog = await dropFile(page, 'path.json');
-  await expect(dialog).toContainText('A graph of 3 nodes and 2 links.');
+  await expect(dialog).toContainText('A graph of 3 nodes and 2 links.', WORK);
   await dialog.getByLabel('Cost of a link').selectOption('weight');
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   await openedFromFile(page);
@@ -107,6 +105,7 @@ test('a directed drawing is read in one sentence, its costs are made whole, and 
   const dialog = await dropFile(page, 'office.gml');
   await expect(dialog).toContainText(
     'A graph of 3 nodes and 3 links. Costs are taken from “weight”, node positions from the file.',
+    WORK,
   );
   await expect(dialog).toContainText('2 edges are one-way in the file; they are used in both directions.');
   await expect(dialog.getByLabel('Divide the costs by')).toHaveValue('0.1');
@@ -119,9 +118,9 @@ test('a directed drawing is read in one sentence, its costs are made whole, and 
   expect(top && left && right && left.x < top.x && top.x < right.x && top.y < left.y).toBe(true);
 });
 
-testAlone('a graph is pasted as text, and a word opens nothing', async ({ page, context }) => {
+test('a graph is pasted as text, and a word opens nothing', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto('#/');
+  await visit(page, '#/');
   const paste = async (text: string): Promise<void> => {
     await page.evaluate(async (words) => navigator.clipboard.writeText(words), text);
     await page.keyboard.press('Control+V');
@@ -130,15 +129,16 @@ testAlone('a graph is pasted as text, and a word opens nothing', async ({ page, 
   await paste('{"nodes": ["a", "b"], "edges": [["a", "b", 5]]}');
   await expect(page.getByRole('dialog', { name: 'Pasted text' })).toContainText(
     'A graph of 2 nodes and 1 link. Costs are taken from “weight”, and the file has no node positions.',
+    WORK,
   );
 });
 
 test('a broken file is refused in one sentence that says where, and what was open still is', async ({ page }) => {
-  await openStoppedAt(page, 'routing-abilene', '10.3 s');
+  await openScenario(page, 'routing-abilene', '10.3 s');
   const before = await now(page);
   const dialog = await dropFile(page, 'broken.graphml');
   const problem = dialog.getByRole('alert');
-  await expect(problem).toContainText('nobody');
+  await expect(problem).toContainText('nobody', WORK);
   await expect(problem).toContainText('5');
   expect((await problem.innerText()).match(/[.!?](\s|$)/g)).toHaveLength(1);
   await page.keyboard.press('Escape');
@@ -149,17 +149,15 @@ test('a broken file is refused in one sentence that says where, and what was ope
 });
 
 test('what a person has done can be left for a file and is not lost on the way to a refusal', async ({ page }) => {
-  await openScenario(page, 'routing-ring');
-  await pause(page);
-  await goTo(page, '1 s');
+  await openScenario(page, 'routing-ring', '1 s');
   const title = await page.getByRole('heading', { level: 1 }).innerText();
   await button(page, title.trim()).click();
   await page.getByRole('menu').waitFor();
   const chooser = page.waitForEvent('filechooser');
   await page.getByRole('menuitem', { name: /Open a file/ }).click();
   await (await chooser).setFiles(fixture('broken.graphml'));
-  await expect(page.getByRole('dialog').getByRole('alert')).toBeVisible();
+  await expect(page.getByRole('dialog').getByRole('alert')).toBeVisible(WORK);
   await page.keyboard.press('Escape');
-  await expect(page).toHaveURL(/#\/routing-ring$/);
+  await expect(page).toHaveURL(/#\/routing-ring\?at=/);
   await expect(caption(page)).toBeVisible();
 });

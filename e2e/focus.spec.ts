@@ -1,14 +1,13 @@
 // The keyboard focus never falls to the page.
-import { button, node, openStoppedAt, settle } from './support/person.ts';
+import { button, node, openGallery, openScenario, settle, untilOpened } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('after a scenario is opened from the gallery, and after Delete, the network has the focus', async ({ page }) => {
   const network = page.getByRole('group', { name: 'Network', exact: true });
-  await page.goto('#/');
+  await openGallery(page);
   await page.locator('a[href="#/routing-two-ways"]').first().press('Enter');
+  await untilOpened(page);
   await expect(network).toBeFocused();
-  await button(page, 'Pause').click();
-  await settle(page);
   await node(page, 'D').press('Delete');
   await expect(node(page, 'D')).toHaveCount(0);
   await expect(network).toBeFocused();
@@ -17,8 +16,9 @@ test('after a scenario is opened from the gallery, and after Delete, the network
 });
 
 test('Esc closes "Why?"', async ({ page }) => {
-  await openStoppedAt(page, 'raft-election', '20');
+  await openScenario(page, 'raft-election', '20');
   await button(page, 'Why?').press('Enter');
+  await settle(page);
   const answer = page.locator('.inspectorbody.why');
   await expect(answer).toBeFocused();
   await page.keyboard.press('Escape');

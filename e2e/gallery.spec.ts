@@ -1,26 +1,27 @@
 // The gallery: every scenario by its title, and the way there and back.
 import type { Locator, Page } from 'playwright/test';
-import { button, network, openAddress, openScenario, pause, settle } from './support/person.ts';
+import { button, network, node, openScenario, settle, untilIdle, untilOpened, visit, WORK } from './support/person.ts';
 import { builtinScenarios } from '../workers/protocols/registry.ts';
 import { kinds } from './support/kinds.ts';
-import { expect, test, testInOpenPage } from './support/test.ts';
+import { expect, test } from './support/test.ts';
+
+const findTitle = (scenario: string): string => builtinScenarios.find(({ id }) => id === scenario)!.text.en.title;
 
 test('the brand leads from a scenario to the gallery, and a card from there to its scenario', async ({ page }) => {
   await openScenario(page, 'routing-textbook');
   await page.getByRole('link', { name: /^Netsplit/ }).click();
   await expect(page).toHaveURL(/#\/$/);
-  await expect(page.getByRole('heading', { level: 1, name: 'Take a network apart.' })).toBeVisible();
-  await page.getByRole('link', { name: 'OSPF: traffic reroutes after a cut', exact: true }).click();
+  await page.getByRole('link', { name: findTitle('routing-abilene'), exact: true }).click();
   await expect(page).toHaveURL(/#\/routing-abilene$/);
-  await settle(page);
-  await expect(page).toHaveTitle(/OSPF: traffic reroutes after a cut/);
+  await untilOpened(page);
+  await expect(page).toHaveTitle(`${findTitle('routing-abilene')} · Netsplit`);
 });
 
 /** The cards of the featured scenarios, and the titles of all others. */
 const titles = (page: Page): Locator => page.getByRole('region', { name: 'All scenarios' }).getByRole('link');
 
 test('each scenario is one link, named by its title', async ({ page }) => {
-  await page.goto('#/');
+  await visit(page, '#/');
   await expect(titles(page)).toHaveCount(builtinScenarios.length);
   const found = await titles(page).evaluateAll((list) =>
     list.map((link) => ({ name: link.ariaLabel ?? link.textContent ?? '', href: link.getAttribute('href') ?? '' })),
@@ -30,22 +31,24 @@ test('each scenario is one link, named by its title', async ({ page }) => {
 });
 
 for (const { name, scenarios } of kinds) {
-  testInOpenPage(`each kind of scenario of ${name.en} opens from its address, running`, async ({ page }) => {
+  test(`each kind of scenario of ${name.en} opens from its address`, async ({ page }) => {
     for (const scenario of scenarios) {
-      await openAddress(page, scenario.id);
+      await page.goto(`#/${scenario.id}?paused`);
+      await expect(page).toHaveTitle(`${scenario.text.en.title} · Netsplit`, WORK);
+      await untilIdle(page);
       // A link that lies straight has no area: it does not count as seen.
       await expect(
         network(page)
           .getByRole('button', { name: /^Link / })
           .first(),
       ).toBeAttached();
-      await expect(button(page, 'Pause').or(button(page, 'Play'))).toBeVisible();
+      await expect(button(page, 'Play')).toBeVisible();
     }
   });
 }
 
 test('a topic shows its scenarios when it is chosen, with their pictures; so do words', async ({ page }) => {
-  await page.goto('#/');
+  await visit(page, '#/');
   await page
     .getByRole('navigation', { name: 'Topics' })
     .getByRole('button', { name: /^Raft \d/ })
@@ -54,27 +57,25 @@ test('a topic shows its scenarios when it is chosen, with their pictures; so do 
   await expect(cards).toHaveCount(builtinScenarios.filter(({ family }) => family === 'raft').length);
   // Where a run has leaders and candidates, its card shows them, as soon as the run was asked.
   await expect(
-    page
-      .getByRole('link', { name: 'Raft: a leader on the wrong side of a partition', exact: true })
-      .locator('.role-solid text'),
-  ).toHaveText('S1');
+    page.getByRole('link', { name: findTitle('raft-wrong-side'), exact: true }).locator('.role-solid text'),
+  ).toHaveText('S1', WORK);
   await page.getByRole('searchbox').fill('wrong side');
-  await expect(cards.first()).toHaveAccessibleName('Raft: a leader on the wrong side of a partition');
+  await expect(cards.first()).toHaveAccessibleName(findTitle('raft-wrong-side'));
   await expect(page.getByRole('navigation', { name: 'Topics' })).toBeHidden();
 });
 
 test('a card gets its picture when it is scrolled into view', async ({ page }) => {
-  await page.goto('#/');
-  await expect(page.locator('.path .thumb svg')).toHaveCount(8);
+  await visit(page, '#/');
+  await expect(page.locator('.path .thumb svg')).toHaveCount(8, WORK);
   const last = page.locator('.thumb').last();
   await expect(last.locator('svg')).toHaveCount(0);
   await last.scrollIntoViewIfNeeded();
-  await expect(last.locator('svg')).toBeVisible();
+  await expect(last.locator('svg')).toBeVisible(WORK);
 });
 
 test('the gallery offers to go on where the last run was left', async ({ page }) => {
   await openScenario(page, 'routing-ring');
-  await pause(page);
+  await node(page, 'R1').click();
   await page.getByRole('link', { name: /^Netsplit/ }).click();
   await page.getByRole('link', { name: /^Continue at step/ }).click();
   await expect(page).toHaveURL(/#\/routing-ring$/);
@@ -83,15 +84,15 @@ test('the gallery offers to go on where the last run was left', async ({ page })
 
 test('an address of nothing says so, and the way to the gallery is there', async ({ page }) => {
   await page.goto('#/routing-nowhere');
-  await expect(page.getByRole('alert')).toContainText('routing-nowhere');
+  await expect(page.getByRole('alert')).toContainText('routing-nowhere', WORK);
   await page.getByRole('link', { name: 'All scenarios' }).click();
   await expect(page).toHaveURL(/#\/$/);
 });
 
 test('the title is a menu of scenarios', async ({ page }) => {
   await openScenario(page, 'routing-abilene');
-  await button(page, 'OSPF: traffic reroutes after a cut').click();
-  await expect(page.getByRole('menuitemradio', { name: 'OSPF: traffic reroutes after a cut' })).toBeChecked();
+  await button(page, findTitle('routing-abilene')).click();
+  await expect(page.getByRole('menuitemradio', { name: findTitle('routing-abilene') })).toBeChecked();
   const others = page.getByRole('menuitemradio', { checked: false });
   await expect(others).toHaveCount(builtinScenarios.length - 1);
   await others.first().click();
@@ -101,7 +102,7 @@ test('the title is a menu of scenarios', async ({ page }) => {
 
 test('the menu of scenarios begins with a search and with the family that is running', async ({ page }) => {
   await openScenario(page, 'paxos-count');
-  await button(page, 'Paxos: model checking three servers').click();
+  await button(page, findTitle('paxos-count')).click();
   await expect(page.getByRole('menuitemradio', { checked: true })).toBeInViewport();
   await expect(page.getByRole('menuitem', { name: 'Find a scenario…' })).toBeFocused();
   await page.keyboard.press('Enter');
@@ -112,9 +113,8 @@ test('the menu of scenarios begins with a search and with the family that is run
 });
 
 test('the gallery begins with eight topics, and finds a subject by another name', async ({ page }) => {
-  await page.goto('#/');
+  await visit(page, '#/');
   await expect(page.getByRole('region', { name: /^Start here/ }).getByRole('listitem')).toHaveCount(8);
-  await expect(page.locator('main')).toHaveAttribute('data-idle', 'true');
   await page.keyboard.press('/');
   await page.keyboard.type('pubsub');
   await expect(page.getByRole('status')).toContainText('Publish/subscribe');

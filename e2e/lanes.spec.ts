@@ -11,19 +11,19 @@ import {
   network,
   node,
   now,
-  openStoppedAt,
+  openScenario,
   placeOfNode,
   settle,
   standsAt,
 } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
 /** One run; from 1 s on S3 fails, and is ejected after five errors in a row. */
 const SCENARIO = 'balance-black-hole';
 const SERVERS = ['S1', 'S2', 'S3', 'S4'];
 
 test.beforeEach(async ({ page }) => {
-  await openStoppedAt(page, SCENARIO, '0.9 s');
+  await openScenario(page, SCENARIO, '0.9 s');
 });
 
 /** How many slots are drawn before a server. */
@@ -67,6 +67,7 @@ test('clients stand on the left, the balancer beside them, servers on the right,
 });
 
 test('each who waits has a slot, at every step there and back', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   // A step leads to an event's own time, wherever one came from.
   await stepForward(page);
   const before = await picture(page);
@@ -82,7 +83,7 @@ test('each who waits has a slot, at every step there and back', async ({ page })
   expect(seen).toBeGreaterThan(0);
   for (let step = 0; step < 20; step += 1) await page.keyboard.press('ArrowLeft');
   await settle(page);
-  await expect.poll(() => picture(page)).toBe(before);
+  expect(await picture(page)).toBe(before);
 });
 
 test('the lane of the last choice is named and heavy, and only that one', async ({ page }) => {

@@ -7,15 +7,15 @@ import {
   link,
   node,
   now,
-  openAddress,
-  openStoppedAt,
+  openScenario,
   placeOfNode,
   placeOnLink,
   settle,
   standsAt,
+  visit,
   type Place,
 } from './support/person.ts';
-import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
 /** What sticks out to the right or left of the window, by its tag and class. */
 async function overflowing(page: Page): Promise<readonly string[]> {
@@ -55,11 +55,10 @@ for (const size of [
     page,
   }) => {
     await page.setViewportSize(size);
-    await page.goto('#/');
-    await settle(page);
+    await visit(page, '#/');
     expect(await overflowing(page)).toEqual([]);
 
-    await openStoppedAt(page, 'routing-abilene', '10.3 s');
+    await openScenario(page, 'routing-abilene', '10.3 s');
     expect(await overflowing(page)).toEqual([]);
     await clickAt(page, await placeOnLink(link(page, 'DNVR–STTL'), 0.4));
     await page.keyboard.press('x');
@@ -72,6 +71,7 @@ for (const size of [
     expect(await overflowing(page)).toEqual([]);
     const opener = page.locator('.opener');
     if (await opener.isVisible()) await opener.click();
+    await settle(page);
     expect(await overflowing(page)).toEqual([]);
   });
 }
@@ -79,7 +79,7 @@ for (const size of [
 test('the stage keeps its height, however long the sentence below it is', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 720 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openStoppedAt(page, 'raft-wrong-side', '0.2s');
+  await openScenario(page, 'raft-wrong-side', '0.2s');
   const heightOf = async (selector: string): Promise<number | undefined> =>
     (await page.locator(selector).boundingBox())?.height;
   const [stages, sentences] = [new Set<number | undefined>(), new Set<number | undefined>()];
@@ -93,8 +93,8 @@ test('the stage keeps its height, however long the sentence below it is', async 
   expect(stages.size, `with sentences of ${[...sentences].join(', ')} px`).toBe(1);
 });
 
-testAlone.describe('with a finger', () => {
-  testAlone.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+test.describe('with a finger', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   /** Puts a finger down and leaves it there. @returns lifts it. */
   async function hold(page: Page, { x, y }: Place): Promise<() => Promise<void>> {
@@ -105,39 +105,33 @@ testAlone.describe('with a finger', () => {
     };
   }
 
-  testAlone(
-    'a tap selects, a long press opens the menu, and what is touched is at least 44 px high',
-    async ({ page }) => {
-      await openAddress(page, 'routing-abilene');
-      await button(page, 'Pause').tap();
-      await settle(page);
-      for (const control of await page.getByRole('contentinfo').getByRole('button').all()) {
-        if (!(await control.isVisible())) continue;
-        const box = await control.boundingBox();
-        expect(
-          box?.height,
-          await control.evaluate((element) => element.outerHTML.slice(0, 120)),
-        ).toBeGreaterThanOrEqual(44);
-      }
+  test('a tap selects, a long press opens the menu, and what is touched is at least 44 px high', async ({ page }) => {
+    await openScenario(page, 'routing-abilene');
+    for (const control of await page.getByRole('contentinfo').getByRole('button').all()) {
+      if (!(await control.isVisible())) continue;
+      const box = await control.boundingBox();
+      expect(box?.height, await control.evaluate((element) => element.outerHTML.slice(0, 120))).toBeGreaterThanOrEqual(
+        44,
+      );
+    }
 
-      const lift = await hold(page, await placeOfNode(node(page, 'HSTN')));
-      const crash = page.getByRole('menuitem', { name: 'Crash' });
-      await expect(crash).toBeVisible();
-      await lift();
-      await expect(crash).toBeVisible();
-      await crash.tap();
-      await expect(node(page, 'HSTN')).toHaveAccessibleName(/, down/);
+    const lift = await hold(page, await placeOfNode(node(page, 'HSTN')));
+    const crash = page.getByRole('menuitem', { name: 'Crash' });
+    await expect(crash).toBeVisible();
+    await lift();
+    await expect(crash).toBeVisible();
+    await crash.tap();
+    await expect(node(page, 'HSTN')).toHaveAccessibleName(/, down/);
 
-      const { x, y } = await placeOfNode(node(page, 'ATLA'));
-      await page.touchscreen.tap(x, y);
-      await expect(
-        page.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'Atlanta' }),
-      ).toBeVisible();
-    },
-  );
+    const { x, y } = await placeOfNode(node(page, 'ATLA'));
+    await page.touchscreen.tap(x, y);
+    await expect(
+      page.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'Atlanta' }),
+    ).toBeVisible();
+  });
 
-  testAlone('all tabs are in view; the description, the legend and the costs open on a tap', async ({ page }) => {
-    await openAddress(page, 'routing-abilene');
+  test('all tabs are in view; the description, the legend and the costs open on a tap', async ({ page }) => {
+    await openScenario(page, 'routing-abilene');
     await button(page, 'Read all').tap();
     await expect(page.getByText('then computes its own routes')).toBeInViewport({ ratio: 1 });
     await page.locator('.caption').getByRole('button', { name: 'Close' }).tap();
@@ -152,7 +146,7 @@ testAlone.describe('with a finger', () => {
 });
 
 test('the buttons of the caption keep their places while one steps and reads the instructions', async ({ page }) => {
-  await openStoppedAt(page, 'raft-election', '20');
+  await openScenario(page, 'raft-election', '20');
   const [about, why] = [button(page, 'What to watch, and a first thing to try'), button(page, 'Why?')];
   await expect(why).toBeVisible();
   const places = [await about.boundingBox(), await why.boundingBox()];
@@ -170,7 +164,7 @@ test('the buttons of the caption keep their places while one steps and reads the
 
 test('at 200% zoom the stage keeps a useful height, and the transport stays in view', async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
-  await openStoppedAt(page, 'raft-election', '20');
+  await openScenario(page, 'raft-election', '20');
   await expect.poll(async () => (await page.locator('.stage').boundingBox())?.height).toBeGreaterThan(250);
   await expect(button(page, 'Step forward')).toBeInViewport({ ratio: 1 });
 });

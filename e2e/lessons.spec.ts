@@ -1,7 +1,7 @@
 // Lessons: taken, made, handed in and graded.
 import { execFileSync } from 'node:child_process';
 import type { Locator, Page } from 'playwright/test';
-import { button, goTo, link, node, openStoppedAt, settle } from './support/person.ts';
+import { button, goTo, link, node, openScenario, reload, settle, visit, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const press = (within: Locator, name: string): Promise<void> =>
@@ -11,27 +11,33 @@ async function crash(page: Page, label: string): Promise<void> {
   await settle(page);
   await node(page, label).focus();
   await page.keyboard.press('k');
+  await settle(page);
   await expect(node(page, label)).toHaveAccessibleName(/down|crashed/i);
 }
 
-test('a story’s old address opens its lesson, whose task is checked and whose progress is kept', async ({ page }) => {
-  await page.goto('#/routing-two-ways?story=which-way');
-  const lesson = page.getByRole('region', { name: 'Link-State: which way leads to B?' });
-  await expect(lesson).toContainText('A sends a message to B');
-  await press(lesson, 'Go to step 4 of the lesson');
-  await expect(lesson).toContainText('Cut one link');
-  await settle(page);
-  await link(page, 'A–C').focus();
-  await page.keyboard.press('x');
-  await expect(lesson.getByRole('status')).toHaveText('Done.');
-  await page.reload();
-  await expect(lesson.getByRole('status')).toHaveText('Done.');
-  await press(lesson, 'Leave the lesson');
-  await expect(lesson).toHaveCount(0);
-});
+test(
+  'a story’s old address opens its lesson, whose task is checked and whose progress is kept',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await visit(page, '#/routing-two-ways?story=which-way');
+    const lesson = page.getByRole('region', { name: 'Link-State: which way leads to B?' });
+    await expect(lesson).toContainText('A sends a message to B');
+    await press(lesson, 'Go to step 4 of the lesson');
+    await expect(lesson).toContainText('Cut one link');
+    await settle(page);
+    await link(page, 'A–C').focus();
+    await page.keyboard.press('x');
+    await settle(page);
+    await expect(lesson.getByRole('status')).toHaveText('Done.');
+    await reload(page);
+    await expect(lesson.getByRole('status')).toHaveText('Done.');
+    await press(lesson, 'Leave the lesson');
+    await expect(lesson).toHaveCount(0);
+  },
+);
 
 test('a lesson is made on the page, solved from its link on a phone, and graded', async ({ page, context }) => {
-  await openStoppedAt(page, 'raft-election', '100ms');
+  await openScenario(page, 'raft-election', '100ms');
   await button(page, 'More').click();
   await page.getByRole('menuitem', { name: 'Make a lesson' }).click();
   const editor = page.getByRole('region', { name: 'Lesson editor' });
@@ -51,11 +57,11 @@ test('a lesson is made on the page, solved from its link on a phone, and graded'
   await expect(editor.getByRole('status')).toContainText('Your run solves this task.');
   await press(editor, 'Link or file');
   const shared = page.getByRole('dialog').getByRole('textbox').first();
-  await expect(shared).toHaveValue(/\?r=/);
+  await expect(shared).toHaveValue(/\?r=/, WORK);
   const address = await shared.inputValue();
 
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto(address);
+  await visit(page, address);
   const lesson = page.getByRole('region', { name: 'Elections' });
   await expect(lesson).toContainText('Who <b>wins</b>?');
   await lesson.getByRole('radio', { name: 'S4' }).check();
@@ -70,16 +76,16 @@ test('a lesson is made on the page, solved from its link on a phone, and graded'
   await expect(lesson).toContainText('Points: 2 of 2.');
   await press(lesson, 'Save result');
   const result = page.getByRole('dialog').getByRole('textbox', { name: 'Link' });
-  await expect(result).toHaveValue(/\?r=/);
+  await expect(result).toHaveValue(/\?r=/, WORK);
   const command = ['build/netsplit.js', 'grade', address, await result.inputValue(), '--json'];
   const out = execFileSync(process.execPath, command, { encoding: 'utf8' });
   expect(JSON.parse(out)).toMatchObject({ maximum: 2, results: [{ points: 2 }] });
 
   // The gallery lists a run once all its changes are stored.
-  await page.goto('#/');
+  await visit(page, '#/');
   await expect(page.getByRole('region', { name: 'Recent' })).toBeVisible();
   const nextVisit = await context.newPage();
-  await nextVisit.goto(address);
+  await visit(nextVisit, address);
   const resumed = nextVisit.getByRole('region', { name: 'Elections' });
   await expect(resumed).toContainText('Points: 2 of 2.');
   await press(resumed, 'Save result');

@@ -1,17 +1,17 @@
 // A new user asks why a write was lost, or late: three clicks lead to the cut.
-import { node, openAddress, settle } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { openScenario, settle } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 test('three clicks lead from a lost write to the cut that lost it', async ({ page }) => {
-  await openAddress(page, 'application-lost-write');
+  await openScenario(page, 'application-lost-write');
+  await page.keyboard.press('End');
   const main = page.getByRole('main');
   const lost = page.getByRole('button', { name: /saved writes? lost/ });
-  await lost.waitFor();
   await lost.click();
+  await settle(page);
   const steps = page.getByRole('region', { name: 'Inspector' }).getByRole('listitem');
   await expect(steps.first()).toContainText('is lost: shop was told that it was saved');
   await steps.filter({ hasText: 'reaches the cut' }).first().getByRole('button').click();
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
   const cut = steps.filter({ hasText: 'Cut 6 links' }).first().getByRole('button');
   await cut.click();
   await expect(main).toHaveAttribute('data-time', '2000000000');
@@ -21,13 +21,11 @@ test('three clicks lead from a lost write to the cut that lost it', async ({ pag
 test('a late write is drawn through its layers, from the cut; a layer that is hidden is passed over', async ({
   page,
 }) => {
-  await openAddress(page, 'application-layers');
+  await openScenario(page, 'application-layers');
   const late = page.getByRole('button', { name: /write late/ });
-  // Until its own network is there, the run before may still be the one that has settled.
-  await expect(node(page, 'CHIN')).toBeVisible();
-  await settle(page);
   await page.keyboard.press('End');
   await late.click();
+  await settle(page);
   const layers = page.getByRole('region', { name: 'Layers' });
   await expect(layers.getByRole('button', { name: /Cut Indianapolis–Kansas City/ })).toBeVisible();
   const step = layers.getByRole('button', { name: /has finished handling message/ });

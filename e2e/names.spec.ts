@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
 import { renamed } from '../workers/dev/testing/renaming.ts';
 import { builtinScenarios, registry } from '../workers/protocols/registry.ts';
-import { button, caption, drawer, network, pause, settle } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { button, caption, drawer, network, openGallery, settle, untilOpened } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 const names = [
   'constructor',
@@ -29,7 +29,7 @@ async function saved(page: Page, control: Locator): Promise<string> {
 }
 
 test('a network with awkward names is shown and saved like any other', async ({ page }) => {
-  await page.goto('#/');
+  await openGallery(page);
   const chooser = page.waitForEvent('filechooser');
   await button(page, 'Open a file').click();
   await (
@@ -37,9 +37,8 @@ test('a network with awkward names is shown and saved like any other', async ({ 
   ).setFiles({ name: 'ring.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(ring)) });
   const dialog = page.getByRole('dialog', { name: 'ring.json' });
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+  await untilOpened(page);
   await expect(page).toHaveURL(/#\/file/);
-  await settle(page);
-  await pause(page);
   await page.keyboard.press('End');
   await settle(page);
 
@@ -84,14 +83,14 @@ for (const scenario of new Set([...ofEachFamily, overTcp])) {
     const awkward = renamed(scenario, registry, (name, named) =>
       named === 'node' ? (nodeNames[ids.indexOf(name)] ?? name) : name,
     );
-    await page.goto('#/');
+    await openGallery(page);
     const chooser = page.waitForEvent('filechooser');
     await button(page, 'Open a file').click();
     const buffer = Buffer.from(JSON.stringify(awkward));
     await (await chooser).setFiles({ name: 'awkward.json', mimeType: 'application/json', buffer });
     await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+    await untilOpened(page);
     await expect(page).toHaveURL(/#\/file/);
-    await settle(page);
     await page.keyboard.press('End');
     await settle(page);
     for (const name of nodeNames.slice(0, 2)) {

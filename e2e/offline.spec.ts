@@ -6,17 +6,15 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright/test';
 import { pageServer, portOf } from '../workers/cli/commands/serve.ts';
-import { button, caption, cutByScissors, link, openScenario, openStoppedAt, pause, settle } from './support/person.ts';
+import { button, caption, cutByScissors, link, openScenario, reload, settle, visit, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
 /** Until the browser has all files of the page: nothing on the page says so. */
 async function untilKept(page: Page): Promise<void> {
-  // A run that plays meanwhile would take a core.
-  await pause(page);
   await page.evaluate(() => navigator.serviceWorker.ready);
-  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', null, WORK);
 }
 
 /** Lets the browser look for a newer version, and waits until it has all files of that one. */
@@ -36,14 +34,14 @@ test.describe('without a network', () => {
     await openScenario(page, 'routing-ring');
     await untilKept(page);
     await context.setOffline(true);
-    await page.reload();
-    await openStoppedAt(page, 'routing-abilene', '10.3 s');
+    await reload(page);
+    await openScenario(page, 'routing-abilene', '10.3 s');
     await cutByScissors(page, 'DNVR–KSCY', 0.4);
     await expect(caption(page)).toContainText('You cut Denver–Kansas City');
     await button(page, 'Timeline').click();
     await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
 
-    await page.goto('#/');
+    await visit(page, '#/');
     await page.getByRole('link', { name: 'Help' }).click();
     await expect(page.getByRole('main').getByRole('img').first()).toHaveJSProperty('naturalWidth', 1280);
     await page.getByRole('link', { name: 'Glossary' }).first().click();
@@ -59,8 +57,7 @@ test('a new version is offered; until the page is loaded again, it goes on with 
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   try {
-    await page.goto(`http://127.0.0.1:${portOf(server)}/any/folder/#/routing-ring`);
-    await settle(page);
+    await visit(page, `http://127.0.0.1:${portOf(server)}/any/folder/#/routing-ring?paused`);
     await untilKept(page);
     publishAnother(site);
     await untilNewerKept(page);
@@ -69,7 +66,7 @@ test('a new version is offered; until the page is loaded again, it goes on with 
     await button(page, 'Timeline').click();
     await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
     await offer.click();
-    await expect(page.locator('script[src*="another-index"]')).toBeAttached();
+    await expect(page.locator('script[src*="another-index"]')).toBeAttached(WORK);
     await settle(page);
     await expect(link(page, 'R2–R3')).toBeVisible();
     await expect(offer).toBeHidden();

@@ -1,20 +1,8 @@
 // Why clients do not see one store: the story of a client that asks twice, with its sessions switched off.
 import type { Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import {
-  button,
-  clickAt,
-  drawer,
-  goTo,
-  node,
-  now,
-  openScenario,
-  openStoppedAt,
-  pause,
-  placeOfNode,
-  settle,
-} from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { button, clickAt, drawer, goTo, node, now, openScenario, placeOfNode, settle, WORK } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 /** Runs the scenario anew without sessions. */
 async function withoutSessions(page: Page): Promise<void> {
@@ -23,7 +11,7 @@ async function withoutSessions(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog', { name: 'Settings' });
   await dialog.getByLabel('sessions').uncheck();
   await dialog.getByRole('button', { name: 'Apply and restart' }).click();
-  await expect(dialog).toBeHidden();
+  await expect(dialog).toBeHidden(WORK);
   await settle(page);
 }
 
@@ -31,7 +19,6 @@ test('with sessions one order explains every answer; without them the page says 
   page,
 }) => {
   await openScenario(page, 'raft-retry');
-  await pause(page);
   const before = await drawer(page, 'Operations');
   await expect(before.getByText('x: one order explains every answer')).toBeVisible();
   await before.getByRole('button', { name: /^C1, operation 2: x: 1 → 2, answered/ }).hover();
@@ -57,14 +44,8 @@ test('with sessions one order explains every answer; without them the page says 
 
 test('by keyboard: arrows go from one operation to the next, Enter goes to where it was asked', async ({ page }) => {
   await openScenario(page, 'raft-retry');
-  await pause(page);
   const operations = await drawer(page, 'Operations');
   const other = operations.getByRole('button', { name: /^C2, operation 1/ });
-  // The first view fits the operations that have been computed by then.
-  await expect(async () => {
-    if (!(await other.isVisible())) await operations.getByRole('button', { name: 'Show a longer time' }).click();
-    await expect(other).toBeVisible({ timeout: 500 });
-  }).toPass();
   const first = operations.getByRole('button', { name: /^C1, operation 1/ });
   await first.focus();
   await page.keyboard.press('ArrowRight');
@@ -81,7 +62,7 @@ test('by keyboard: arrows go from one operation to the next, Enter goes to where
 });
 
 test('a person asks a client to write, and a server to stand for election', async ({ page }) => {
-  await openStoppedAt(page, 'raft-retry', '2.2 s');
+  await openScenario(page, 'raft-retry', '2.2 s');
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await inspector.getByLabel('Request type').selectOption('Write a key');
   await inspector.getByLabel('key').fill('color');

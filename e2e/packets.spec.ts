@@ -1,11 +1,10 @@
 // The list of packets: a filter is typed with its completions, and finds one packet among a thousand.
 import { isAccessible } from './support/accessible.ts';
-import { drawer, openScenario, pause } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { drawer, openScenario } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 test('one filter finds the packet that makes a leader step down', async ({ page }) => {
   await openScenario(page, 'raft-disruptive');
-  await pause(page);
   const packets = await drawer(page, 'Packets');
   const filter = packets.getByRole('textbox', { name: 'Display filter' });
   await expect(packets.getByRole('table')).toBeVisible();

@@ -5,7 +5,7 @@ import {
   clickAt,
   link,
   now,
-  openStoppedAt,
+  openScenario,
   placeOnLink,
   settle,
   standsAt,
@@ -22,7 +22,7 @@ test('a part that cannot be had says so in its own place and is had at the next 
   // The stage's tools would be loaded ahead, as soon as the network has the focus.
   const tools = /\/tools-/;
   await page.route(tools, (route) => route.abort());
-  await openStoppedAt(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-ring', '12 s');
   const { event } = await now(page);
   const missing = page.getByRole('alert').filter({ hasText: 'A part of the page could not be loaded' });
 

@@ -7,7 +7,19 @@ import { readLink, writeLink } from '../workers/io/recordings/share.ts';
 import { RECORDING_VERSION } from '../workers/core/model/recording.ts';
 import { SECOND } from '../workers/core/model/time.ts';
 import { builtinScenarios, catalog } from '../workers/protocols/registry.ts';
-import { alertSaying, button, drawer, network, now, openStoppedAt, settle } from './support/person.ts';
+import {
+  alertSaying,
+  button,
+  drawer,
+  drawerView,
+  network,
+  now,
+  openGallery,
+  openScenario,
+  untilIdle,
+  visit,
+  WORK,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -44,11 +56,18 @@ function notice(page: Page): Locator {
   return alertSaying(page, 'You stopped computing at step');
 }
 
+/** `drawer` would wait for the end of the run. */
+async function branches(page: Page): Promise<Locator> {
+  await button(page, 'Timeline').click();
+  await drawerView(page, 'Branches').click();
+  return page.getByRole('region', { name: 'Branches', exact: true });
+}
+
 /** Presses Stop when some progress has been shown. */
 async function pressStop(page: Page): Promise<void> {
-  await expect(page.getByText(/^Computing the run, now at step [1-9]/)).toBeVisible();
+  await expect(page.getByText(/^Computing the run, now at step [1-9]/)).toBeVisible(WORK);
   await button(page, 'Stop').press('Enter');
-  await settle(page);
+  await untilIdle(page);
 }
 
 /** Stops on the way to a step that is hours away. @returns the step at which the run stands then */
@@ -76,25 +95,25 @@ test('a link to a late step shows progress before its first picture, stops where
 test('a branch that begins late is there after Stop', async ({ page }) => {
   await open(page, lateBranch);
   await stop(page);
-  await expect(await drawer(page, 'Branches')).toContainText(/crash/i);
+  await expect(await branches(page)).toContainText(/crash/i);
 });
 
 test('one Stop ends the opening of two runs', async ({ page }) => {
   await open(page, { ...lateBranch, beside: lateBranch });
-  await expect(page.getByText(/^Computing the run, now at step [1-9]/)).toBeVisible();
+  await expect(page.getByText(/^Computing the run, now at step [1-9]/)).toBeVisible(WORK);
   await button(page, 'Stop').click();
-  await settle(page);
+  await untilIdle(page);
   await expect(notice(page)).toBeVisible();
   await expect(page.getByRole('group', { name: 'Run B' })).toBeVisible();
 });
 
 test('leaving a link that is being opened frees the worker for the next run', async ({ page }) => {
   await open(page, lateBranch);
-  await expect(page.getByRole('progressbar')).toBeVisible();
-  await openStoppedAt(page, 'routing-ring', '12 s');
+  await expect(page.getByRole('progressbar')).toBeVisible(WORK);
+  await openScenario(page, 'routing-ring', '12 s');
   // The digest is less urgent than the opening: it would never get its turn.
   await button(page, 'Share').click();
-  await expect(page.getByText('The link is on the clipboard.')).toBeVisible();
+  await expect(page.getByText('The link is on the clipboard.')).toBeVisible(WORK);
 });
 
 /** From now on the worker's long work does not advance, until `stop` reaches the worker. Questions are answered. */
@@ -111,7 +130,7 @@ async function holdWork(page: Page): Promise<void> {
 }
 
 test('Stop in Share gives a link without a digest, which opens at the same step', async ({ page, context }) => {
-  await openStoppedAt(page, 'raft-chaos', '5 s');
+  await openScenario(page, 'raft-chaos', '5 s');
   const before = await now(page);
   await holdWork(page);
   await button(page, 'Share').click();
@@ -119,23 +138,22 @@ test('Stop in Share gives a link without a digest, which opens at the same step'
   await expect(dialog.getByRole('progressbar', { name: 'Computing the digest' })).toBeVisible();
   await dialog.getByRole('button', { name: 'Stop' }).click();
   await expect(dialog.getByRole('alert')).toContainText('You stopped the digest');
-  await expect(dialog.getByText('The link is on the clipboard.')).toBeVisible();
+  await expect(dialog.getByText('The link is on the clipboard.')).toBeVisible(WORK);
   const other = await context.newPage();
   const link = await dialog.getByRole('textbox').first().inputValue();
   expect((await readLink(link, catalog)).digest).toBeUndefined();
-  await other.goto(link);
-  await settle(other);
+  await visit(other, link);
   expect(await now(other)).toEqual(before);
 });
 
 test('Stop in Save gives a file without a digest, with the whole run', async ({ page }) => {
-  await openStoppedAt(page, 'raft-chaos', '5 s');
+  await openScenario(page, 'raft-chaos', '5 s');
   const { event } = await now(page);
   // A digest that Share has computed would be there for Save at once.
   await holdWork(page);
   await button(page, 'Share').click();
   await button(page, 'Stop').click();
-  await expect(page.getByText('The link is on the clipboard.')).toBeVisible();
+  await expect(page.getByText('The link is on the clipboard.')).toBeVisible(WORK);
   await holdWork(page);
   const download = page.waitForEvent('download');
   await button(page, 'Save as a file').click();
@@ -145,7 +163,7 @@ test('Stop in Save gives a file without a digest, with the whole run', async ({ 
 });
 
 async function openAsFile(page: Page, recording: Recording): Promise<void> {
-  await page.goto('#/');
+  await openGallery(page);
   const chooser = page.waitForEvent('filechooser');
   await button(page, 'Open a file').click();
   const buffer = Buffer.from(JSON.stringify(recording));
@@ -155,17 +173,17 @@ async function openAsFile(page: Page, recording: Recording): Promise<void> {
 
 test('a file that is reloaded while it is computed, and again after Stop, keeps its late branch', async ({ page }) => {
   await openAsFile(page, lateBranch);
-  await expect(page.getByText(/^Computing the run/)).toBeVisible();
+  await expect(page.getByText(/^Computing the run/)).toBeVisible(WORK);
   await page.reload();
   await stop(page);
   await page.reload();
   // The kept step is near: it may be reached before this Stop, and then there is no notice.
   await pressStop(page);
-  await expect(await drawer(page, 'Branches')).toContainText(/crash/i);
+  await expect(await branches(page)).toContainText(/crash/i);
 });
 
 test('an export that is stopped gives no file', async ({ page }) => {
-  await openStoppedAt(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-ring', '12 s');
   const packets = await drawer(page, 'Packets');
   const files: string[] = [];
   page.on('download', (file) => files.push(file.suggestedFilename()));
@@ -193,6 +211,6 @@ test('a network too large for its protocol says so, and runs', async ({ page }) 
     opening,
   };
   await open(page, { ...late, scenario: large, playhead: 5, events: 6 });
-  await expect(alertSaying(page, 'Raft runs well on up to 100 nodes, and here it runs on 101')).toBeVisible();
-  await settle(page);
+  await expect(alertSaying(page, 'Raft runs well on up to 100 nodes, and here it runs on 101')).toBeVisible(WORK);
+  await untilIdle(page);
 });

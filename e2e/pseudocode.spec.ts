@@ -1,6 +1,6 @@
 // The algorithm beside the stage: the line that just ran, with its values.
 import { isAccessible } from './support/accessible.ts';
-import { button, drawerView, node, openScenario, settle } from './support/person.ts';
+import { button, drawerView, node, openScenario, reload, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('the pseudocode follows the steps, yields to a selection, and stays closed until it is asked for', async ({
@@ -22,7 +22,7 @@ test('the pseudocode follows the steps, yields to a selection, and stays closed 
   await expect(button(page, 'Show all of the pseudocode')).toContainText('d(v) = d(u) + cost');
   await button(page, 'Show all of the pseudocode').click();
   await button(page, 'Hide the pseudocode').click();
-  await page.reload();
+  await reload(page);
   await expect(button(page, 'Pseudocode')).toHaveAttribute('aria-expanded', 'false');
   await expect(panel).toBeHidden();
   await page.keyboard.press('a');

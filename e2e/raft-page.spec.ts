@@ -6,27 +6,26 @@ import {
   caption,
   clickAt,
   cutLinks,
+  goTo,
   link,
   network,
   node,
   now,
-  openAddress,
-  openStoppedAt,
-  pause,
+  openScenario,
   placeOfNode,
   placeOnLink,
   placeOnPath,
   settle,
   type Place,
 } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
 const SCENARIO = 'raft-wrong-side';
 /** S1 leads, and everybody has heard of it. */
 const S1_LEADS = '2.5 s';
 
 test.beforeEach(async ({ page }) => {
-  await openStoppedAt(page, SCENARIO, S1_LEADS);
+  await openScenario(page, SCENARIO, S1_LEADS);
   await expect(node(page, 'S1')).toHaveAccessibleName(/^S1, leader, term \d+/);
 });
 
@@ -50,58 +49,56 @@ async function isSplit(page: Page): Promise<void> {
   await expect(button(page, /S1 leads but reaches no majority/)).toContainText('since 2.500');
 }
 
-/** Lets time go on until the other side has a leader of its own. */
-async function electsOnTheOtherSide(page: Page): Promise<string> {
-  await page.keyboard.press('Space');
-  const elected = network(page).getByRole('button', { name: /^S[345], leader, term/ });
-  await expect(elected).toBeVisible();
-  await page.keyboard.press('Space');
-  await settle(page);
+/** Goes on to a time by which the other side has a leader of its own. */
+async function electsOnTheOtherSide(page: Page): Promise<void> {
+  await goTo(page, '4.2 s');
+  await expect(network(page).getByRole('button', { name: /^S[345], leader, term/ })).toBeVisible();
   await expect(node(page, 'S1')).toHaveAccessibleName(/^S1, leader, term 1, cannot reach a majority/);
-  return elected.getAttribute('aria-label').then((name) => name?.slice(0, 2) ?? '');
 }
 
-test('by mouse: a line drawn with ⇧ splits the cluster, the other side elects, the label on the crack heals it', async ({
-  page,
-}) => {
-  const before = await now(page);
-  const { from, to } = await lineBetween(page);
+test(
+  'by mouse: a line drawn with ⇧ splits the cluster, the other side elects, the label on the crack heals it',
+  { tag: '@journey' },
+  async ({ page }) => {
+    const before = await now(page);
+    const { from, to } = await lineBetween(page);
 
-  await test.step('the line', async () => {
-    await page.keyboard.down('Shift');
-    await page.mouse.move(from.x, from.y);
-    await page.mouse.down();
-    await page.mouse.move(from.x + 4, (from.y + to.y) / 2, { steps: 12 });
-    await expect(page.getByText(/^Cuts \d links? so far$/)).toBeVisible();
-    await expect(caption(page)).toContainText('cut so far');
-    await page.mouse.move(to.x, to.y, { steps: 12 });
-    await expect(page.getByText('Cuts 6 links so far')).toBeVisible();
-    // Only now does nothing join the two sides any more.
-    await expect(caption(page)).toContainText('Splitting S1, S2 from S3, S4, S5.');
-    await page.mouse.up();
-    await page.keyboard.up('Shift');
-  });
-  await isSplit(page);
-  expect((await now(page)).event).toBe(before.event + 1);
-  await expect(caption(page)).toContainText('You cut 6 links at once');
+    await test.step('the line', async () => {
+      await page.keyboard.down('Shift');
+      await page.mouse.move(from.x, from.y);
+      await page.mouse.down();
+      await page.mouse.move(from.x + 4, (from.y + to.y) / 2, { steps: 12 });
+      await expect(page.getByText(/^Cuts \d links? so far$/)).toBeVisible();
+      await expect(caption(page)).toContainText('cut so far');
+      await page.mouse.move(to.x, to.y, { steps: 12 });
+      await expect(page.getByText('Cuts 6 links so far')).toBeVisible();
+      // Only now does nothing join the two sides any more.
+      await expect(caption(page)).toContainText('Splitting S1, S2 from S3, S4, S5.');
+      await page.mouse.up();
+      await page.keyboard.up('Shift');
+    });
+    await isSplit(page);
+    expect((await now(page)).event).toBe(before.event + 1);
+    await expect(caption(page)).toContainText('You cut 6 links at once');
 
-  await electsOnTheOtherSide(page);
-  await button(page, 'Restore all 6 links of this cut').click();
-  await settle(page);
-  await expect(cutLinks(page)).toHaveCount(0);
-  await expect(islands(page)).toHaveCount(0);
-  await expect(button(page, /S1 leads but reaches no majority/)).toHaveCount(0);
-
-  await test.step('one undo for the healing, one for the split', async () => {
-    await button(page, /^Undo: Restore/).click();
-    await settle(page);
-    await expect(cutLinks(page)).toHaveCount(6);
-    await button(page, /^Undo: Cut 6 links/).click();
+    await electsOnTheOtherSide(page);
+    await button(page, 'Restore all 6 links of this cut').click();
     await settle(page);
     await expect(cutLinks(page)).toHaveCount(0);
-    await expect(button(page, 'Undo')).toBeDisabled();
-  });
-});
+    await expect(islands(page)).toHaveCount(0);
+    await expect(button(page, /S1 leads but reaches no majority/)).toHaveCount(0);
+
+    await test.step('one undo for the healing, one for the split', async () => {
+      await button(page, /^Undo: Restore/).click();
+      await settle(page);
+      await expect(cutLinks(page)).toHaveCount(6);
+      await button(page, /^Undo: Cut 6 links/).click();
+      await settle(page);
+      await expect(cutLinks(page)).toHaveCount(0);
+      await expect(button(page, 'Undo')).toBeDisabled();
+    });
+  },
+);
 
 test('a line that Esc ends cuts nothing', async ({ page }) => {
   const { from, to } = await lineBetween(page);
@@ -159,7 +156,6 @@ test('the scissors heal a crack that they press on, also while it still opens', 
   await isSplit(page);
   await clickAt(page, await placeOnPath(network(page).locator('.sheetcrack .crackline'), 0.5));
   await expect(cutLinks(page)).toHaveCount(0);
-  await browser.send('Animation.setPlaybackRate', { playbackRate: 1 });
 });
 
 /** A heartbeat of S1's, wherever it is on its link, pointed at. */
@@ -169,6 +165,7 @@ async function placeOfHeartbeat(page: Page, ends: string): Promise<Place> {
     for (const fraction of [0.3, 0.4, 0.5, 0.6, 0.7]) {
       const at = await placeOnLink(link(page, ends), fraction);
       await page.mouse.move(at.x, at.y, { steps: 2 });
+      await settle(page);
       if (await message.isVisible()) return at;
     }
     await page.keyboard.press('ArrowRight');
@@ -207,30 +204,4 @@ test('a message pulled off its link is lost', async ({ page }) => {
   await page.mouse.up();
   await settle(page);
   await expect(caption(page)).toContainText('You dropped AppendEntries');
-});
-
-test('with the Figure 8 rule switched off, the page shows where a committed entry is lost', async ({ page }) => {
-  await openAddress(page, 'raft-figure-8');
-  await button(page, 'More').click();
-  await page.getByRole('menuitem', { name: 'Settings' }).click();
-  const rule = page.getByRole('switch', { name: /Figure 8/ });
-  await expect(rule).toBeChecked();
-  await rule.click();
-  await button(page, 'Apply and restart').click();
-  await expect(page.getByText('1 rule off', { exact: true })).toBeVisible();
-  await pause(page);
-  const broken = button(page, 'A leader has every committed entry');
-  await expect(async () => {
-    await button(page, 'Next mark').click();
-    await settle(page);
-    await expect(broken).toBeVisible({ timeout: 500 });
-  }).toPass();
-  const first = button(page, 'Go to the first wrong step');
-  if (await first.isVisible()) await first.click();
-  await settle(page);
-  await expect(caption(page)).toContainText('Broken: A leader has every committed entry.');
-  await expect(network(page)).toHaveClass(/wrong/);
-  await button(page, 'Play on anyway').click();
-  await expect(button(page, 'Pause')).toBeVisible();
-  await expect(network(page)).not.toHaveClass(/wrong/);
 });

@@ -1,6 +1,6 @@
 // Dijkstra's algorithm, as a student steps through it: every relaxation is in the picture.
 import { button, caption, link, network, node, now, openScenario, settle } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
 test('the textbook graph waits to be stepped through, and each step says and shows what it changes', async ({
   page,

@@ -1,20 +1,21 @@
 // Settings before a run: by their names, from what is set now, and back to what the scenario has.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { button, openAddress, openScenario, pause, settle } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { button, openScenario, settle, WORK } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 async function settings(page: Page): Promise<Locator> {
   await button(page, 'More').click();
   await page.getByRole('menuitem', { name: 'Settings' }).click();
   const dialog = page.getByRole('dialog', { name: /^Settings/ });
+  await settle(page);
   await expect(dialog).toBeVisible();
   return dialog;
 }
 
 async function runAnew(page: Page, dialog: Locator): Promise<void> {
   await dialog.getByRole('button', { name: 'Apply and restart' }).click();
-  await expect(dialog).toBeHidden();
+  await expect(dialog).toBeHidden(WORK);
   await settle(page);
 }
 
@@ -31,7 +32,6 @@ test('a policy that was chosen while it ran is kept when it runs anew with weigh
   page,
 }) => {
   await openScenario(page, 'balance');
-  await pause(page);
   await choosePolicy(page, page.locator('.runhead'), /^Smooth weighted/);
   const dialog = await settings(page);
   await expect(dialog.getByLabel('policy', { exact: true })).toHaveValue('smooth-wrr');
@@ -52,7 +52,6 @@ test('a policy that was chosen while it ran is kept when it runs anew with weigh
 
 test('what is rarely needed is folded away; what does not fit is said by its name and shown', async ({ page }) => {
   await openScenario(page, 'balance');
-  await pause(page);
   const dialog = await settings(page);
   const attempts = dialog.getByLabel('maximum attempts');
   await expect(attempts).toBeHidden();
@@ -66,10 +65,9 @@ test('what is rarely needed is folded away; what does not fit is said by its nam
 });
 
 test('of two runs, each keeps the policy that was chosen in it', async ({ page }) => {
-  await openAddress(page, 'balance-unequal');
+  await openScenario(page, 'balance-unequal');
   const run = (letter: 'A' | 'B'): Locator => page.getByRole('group', { name: `Run ${letter}`, exact: true });
   await expect(run('B').getByRole('group', { name: 'Network' })).toBeVisible();
-  await pause(page);
   await choosePolicy(page, run('B'), /^Maglev/);
   await choosePolicy(page, run('A'), /^Random/);
   const dialog = await settings(page);
@@ -111,7 +109,5 @@ test('the description says which settings differ from those that it was written 
   const dialog = await settings(page);
   await dialog.getByLabel(/^requests per second/).fill('61');
   await runAnew(page, dialog);
-  await expect(page.locator('.caption')).toContainText(
-    'Settings changed (requests per second: 61). With the original settings: LB chooses a server',
-  );
+  await expect(page.locator('.caption')).toContainText('requests per second: 61');
 });

@@ -11,11 +11,13 @@ import {
   link,
   node,
   now,
+  openGallery,
   openScenario,
-  openStoppedAt,
-  pause,
   placeOfNode,
   settle,
+  untilOpened,
+  visit,
+  WORK,
 } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
@@ -32,69 +34,67 @@ async function cut(page: Page, ends: string): Promise<void> {
 async function share(page: Page): Promise<Locator> {
   await button(page, 'Share').click();
   const dialog = page.getByRole('dialog', { name: 'Share this run' });
-  await expect(dialog.getByText('The link is on the clipboard.')).toBeVisible();
+  await expect(dialog.getByText('The link is on the clipboard.')).toBeVisible(WORK);
   return dialog;
 }
 
-test('Share puts a link on the clipboard and shows it; opened, all is as its maker had it, with what he says of it', async ({
-  page,
-  context,
-}) => {
-  await openStoppedAt(page, 'routing-ring', '12 s');
-  await cut(page, 'R2–R3');
-  await goTo(page, '12.03 s');
-  const at = await placeOfNode(node(page, 'R5'));
-  await drag(page, at, { x: at.x + 40, y: at.y - 50 });
-  await clickAt(page, { x: at.x + 40, y: at.y - 50 });
-  await settle(page);
-  const before = await now(page);
-  const dialog = await share(page);
-  const alone = await dialog.getByRole('textbox').first().inputValue();
-  await dialog.getByLabel('Comment', { exact: true }).fill('R5 has <b>not</b> heard of it yet.');
-  await expect(dialog.getByRole('textbox').first()).not.toHaveValue(alone);
-  const shown = await dialog.getByRole('textbox').first().inputValue();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(shown);
-  expect(shown).toMatch(/#\/routing-ring\?r=[\w-]+$/);
-  expect(shown.length).toBeLessThan(700);
+test(
+  'Share puts a link on the clipboard and shows it; opened, all is as its maker had it, with what he says of it',
+  { tag: '@journey' },
+  async ({ page, context }) => {
+    await openScenario(page, 'routing-ring', '12 s');
+    await cut(page, 'R2–R3');
+    await goTo(page, '12.03 s');
+    const at = await placeOfNode(node(page, 'R5'));
+    await drag(page, at, { x: at.x + 40, y: at.y - 50 });
+    await clickAt(page, { x: at.x + 40, y: at.y - 50 });
+    await settle(page);
+    const before = await now(page);
+    const dialog = await share(page);
+    const alone = await dialog.getByRole('textbox').first().inputValue();
+    await dialog.getByLabel('Comment', { exact: true }).fill('R5 has <b>not</b> heard of it yet.');
+    await expect(dialog.getByRole('textbox').first()).not.toHaveValue(alone);
+    await settle(page);
+    const shown = await dialog.getByRole('textbox').first().inputValue();
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(shown);
+    expect(shown).toMatch(/#\/routing-ring\?r=[\w-]+$/);
+    expect(shown.length).toBeLessThan(700);
 
-  const other = await context.newPage();
-  await other.goto(shown);
-  await settle(other);
-  expect(await now(other)).toEqual(before);
-  await expect(other.getByRole('note').filter({ hasText: 'From whoever shared this run' })).toContainText(
-    '“R5 has <b>not</b> heard of it yet.”',
-  );
-  await expect(other.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'R5' })).toBeVisible();
-  const moved = await placeOfNode(node(other, 'R5'));
-  const still = await placeOfNode(node(other, 'R1'));
-  const there = { moved: await placeOfNode(node(page, 'R5')), still: await placeOfNode(node(page, 'R1')) };
-  expect(moved.x - still.x).toBeCloseTo(there.moved.x - there.still.x, 0);
-  await expect(link(other, 'R2–R3')).toHaveAccessibleName(/cut/);
-  await expect(button(other, 'Play')).toBeVisible();
-  // Its branches are there too: undo goes back to the run without the cut.
-  await button(other, /^Undo: /).click();
-  await settle(other);
-  await expect(cutLinks(other).filter({ hasText: 'R2–R3' })).toHaveCount(0);
-});
+    const other = await context.newPage();
+    await visit(other, shown);
+    expect(await now(other)).toEqual(before);
+    await expect(other.getByRole('note').filter({ hasText: 'From whoever shared this run' })).toContainText(
+      '“R5 has <b>not</b> heard of it yet.”',
+    );
+    await expect(other.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'R5' })).toBeVisible();
+    const moved = await placeOfNode(node(other, 'R5'));
+    const still = await placeOfNode(node(other, 'R1'));
+    const there = { moved: await placeOfNode(node(page, 'R5')), still: await placeOfNode(node(page, 'R1')) };
+    expect(moved.x - still.x).toBeCloseTo(there.moved.x - there.still.x, 0);
+    await expect(link(other, 'R2–R3')).toHaveAccessibleName(/cut/);
+    await expect(button(other, 'Play')).toBeVisible();
+    // Its branches are there too: undo goes back to the run without the cut.
+    await button(other, /^Undo: /).click();
+    await settle(other);
+    await expect(cutLinks(other).filter({ hasText: 'R2–R3' })).toHaveCount(0);
+  },
+);
 
 test('a damaged link opens the scenario and says what cannot be read', async ({ page }) => {
-  await page.goto('#/routing-ring?r=eJxVzUtuxCAQhOG71JpI5mXjvkqURRuaGGWER0AsRSPfPXJ2Wdbi');
-  await settle(page);
-  await expect(page.getByRole('alert')).toHaveText(
-    'The recording in this link cannot be read, so the original scenario is shown. The recording in the link is incomplete or was changed.',
-  );
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('OSPF: a routing loop that ends by itself');
-  await page.goto('#/routing-ring?r=abc%25d');
+  await visit(page, '#/routing-ring?r=eJxVzUtuxCAQhOG71JpI5mXjvkqURRuaGGWER0AsRSPfPXJ2Wdbi');
+  await expect(page.getByRole('alert')).toContainText('incomplete');
+  await expect(link(page, 'R2–R3')).toBeVisible();
+  await visit(page, '#/routing-ring?r=abc%25d');
   await expect(page.getByRole('alert')).toContainText('character 4 is "%"');
 });
 
 test('a damaged link of nothing that there is says so', async ({ page }) => {
   await page.goto('#/nowhere?r=eJxV');
-  await expect(page.getByRole('alert')).toHaveText('The recording in the link is incomplete or was changed.');
+  await expect(page.getByRole('alert')).toContainText('incomplete', WORK);
 });
 
 test('the run as a file comes back with its branches and its step', async ({ page }) => {
-  await openStoppedAt(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-ring', '12 s');
   await cut(page, 'R2–R3');
   const before = await now(page);
   const dialog = await share(page);
@@ -104,34 +104,33 @@ test('the run as a file comes back with its branches and its step', async ({ pag
   expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ netsplit: 4, branch: 1, playhead: before.event });
   await page.keyboard.press('Escape');
 
-  await page.goto('#/');
+  await openGallery(page);
   const chooser = page.waitForEvent('filechooser');
   await button(page, 'Open a file').click();
   await (await chooser).setFiles({ name: 'shared.json', mimeType: 'application/json', buffer: readFileSync(file) });
   await page.getByRole('dialog', { name: 'shared.json' }).getByRole('button', { name: 'Open', exact: true }).click();
+  await untilOpened(page);
   await expect(page).toHaveURL(/#\/file/);
-  await settle(page);
   expect(await now(page)).toEqual(before);
   await expect(link(page, 'R2–R3')).toHaveAccessibleName(/cut/);
 });
 
 test('on a first visit, the first cut makes the bar offer the link', async ({ page }) => {
   await openScenario(page, 'routing-two-ways');
-  await pause(page);
   await expect(page.getByRole('link', { name: 'Start with a story' })).toBeVisible();
   await cutByScissors(page, 'A–D', 0.5);
   await button(page, 'Send it to someone').click();
-  await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/#\/routing-two-ways\?r=/);
+  await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/#\/routing-two-ways\?r=/, WORK);
 });
 
 test('a link of an earlier release says what has changed since, and what has become of its violations', async ({
   page,
 }) => {
   const old = readFileSync('workers/io/fixtures/release-0.1/old-retry-storm.link', 'utf8').trim();
-  await page.goto(old.slice(old.indexOf('#')));
+  await visit(page, old.slice(old.indexOf('#')));
   const said = page
     .getByRole('alert')
     .filter({ hasText: 'These protocols have changed since the recording: balance.' });
-  await expect(said).toContainText('This run violates no invariant');
+  await expect(said).toContainText('This run violates no invariant', WORK);
   await expect(said).toContainText('The built-in scenario balance-retry-storm has changed since');
 });

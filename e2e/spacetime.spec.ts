@@ -1,28 +1,28 @@
 // The space–time diagram: opened by S, walked by pointer and keys, zoomed, and pulled by its arrows.
 import type { Locator, Page } from 'playwright/test';
 import {
-  drawerView,
   button,
   caption,
   clickAt,
   cutLinks,
   drag,
   drawer,
+  drawerView,
   goTo,
   now,
-  openStoppedAt,
+  openScenario,
   settle,
   standsAt,
   type Place,
 } from './support/person.ts';
-import { expect, test as testAlone, testInOpenPage as test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 
 const diagram = (page: Page): Locator => page.getByRole('group', { name: /^Space–time diagram/ });
 const lifeline = (page: Page, label: string): Locator =>
   diagram(page).getByRole('button', { name: new RegExp(`^${label}\\b`) });
 
 async function opened(page: Page, scenario: string, where: string): Promise<void> {
-  await openStoppedAt(page, scenario, where);
+  await openScenario(page, scenario, where);
   await drawer(page, 'Space–time');
   await expect(diagram(page)).toBeVisible();
   // On a button, Space is the button's.
@@ -44,8 +44,8 @@ async function atPlayhead(page: Page, label: string): Promise<Place> {
   return { x: box.x + along, y: row.y + row.height / 2 };
 }
 
-testAlone('S opens and closes it, and it is the first page of the drawer', async ({ page }) => {
-  await openStoppedAt(page, 'raft-wrong-side', '2.4 s');
+test('S opens and closes it, and it is the first page of the drawer', async ({ page }) => {
+  await openScenario(page, 'raft-wrong-side', '2.4 s');
   await page.keyboard.press('s');
   await expect(drawerView(page, 'Space–time')).toHaveAttribute('aria-pressed', 'true');
   await expect(lifeline(page, 'S1')).toHaveAccessibleName('S1, Leader');
@@ -191,7 +191,7 @@ test('the lifelines of the sides of a cut stand apart', async ({ page }) => {
 
 test('on a phone it is a tab, and time runs downwards', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openStoppedAt(page, 'raft-wrong-side', '2.4 s');
+  await openScenario(page, 'raft-wrong-side', '2.4 s');
   await drawer(page, 'Space–time');
   const [one, other] = [await lifeline(page, 'S1').boundingBox(), await lifeline(page, 'S2').boundingBox()];
   expect(other?.x ?? 0).toBeGreaterThan(one?.x ?? 0);

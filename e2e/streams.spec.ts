@@ -1,12 +1,10 @@
 // A socket, byte under byte: what is missing at one end is sent again by the other.
 import { isAccessible } from './support/accessible.ts';
-import { drawer, goTo, openAddress, pause } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { drawer, goTo, openScenario } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 test('a lost segment is missing at the receiver, and closes the gap when it comes again', async ({ page }) => {
-  // Its only link lies level, so it has no area: there is none to wait for.
-  await openAddress(page, 'message-socket');
-  await pause(page);
+  await openScenario(page, 'message-socket');
   const ends = await drawer(page, 'Both ends');
   const strips = ends.getByRole('img');
   await ends.focus();

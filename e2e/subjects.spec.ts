@@ -1,6 +1,6 @@
 // The stage draws what a scenario is about.
-import { goTo, network, openScenario, openStoppedAt } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { goTo, network, openScenario } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 test('weighted servers show their weights', async ({ page }) => {
   await openScenario(page, 'balance-weighted');
@@ -21,18 +21,18 @@ test('the links of BGP say who is whose customer', async ({ page }) => {
 });
 
 test('Kafka marks the committed offset and the lag in each partition that has records', async ({ page }) => {
-  await openStoppedAt(page, 'broker-partitions', '7 s');
+  await openScenario(page, 'broker-partitions', '7 s');
   await expect(network(page).locator('.lag text')).toHaveText(['committed 20', 'lag 8', 'committed 30', 'lag 12']);
 });
 
 test('a broadcast shows who has the latest message, and the tree by which it came', async ({ page }) => {
-  await openStoppedAt(page, 'message-broadcast', '0.09 s');
+  await openScenario(page, 'message-broadcast', '0.09 s');
   await expect(page.getByText('8 of 8 have the latest message')).toHaveCount(2);
   await expect(network(page).first().locator('.hearsay path')).toHaveCount(7);
 });
 
 test('the clients that write to Raft stand at their servers, from their first write on', async ({ page }) => {
-  await openStoppedAt(page, 'raft-wrong-side', '2.6 s');
+  await openScenario(page, 'raft-wrong-side', '2.6 s');
   const clients = network(page).locator('.clients text');
   await expect(clients).toHaveText([/x ← 4/]);
   await goTo(page, '7.1 s');

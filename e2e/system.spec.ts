@@ -1,6 +1,6 @@
 // Systems as a new user builds them: by mouse on the sheet of parts, and as text.
 import type { Locator, Page } from 'playwright/test';
-import { button, drawer, node, pause, settle } from './support/person.ts';
+import { button, drawer, goTo, node, openGallery, reload, settle, untilOpened, visit, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const sheet = (page: Page): Locator => page.getByRole('region', { name: 'System', exact: true });
@@ -10,55 +10,74 @@ const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'The s
 const metrics = (page: Page): Locator => page.getByRole('region', { name: 'Live metrics' });
 
 async function begin(page: Page): Promise<void> {
-  await page.goto('#/');
+  await openGallery(page);
   await page.getByRole('link', { name: 'Build a system' }).click();
+  await untilOpened(page);
   await expect(button(page, 'Add: Clients')).toBeVisible();
 }
 
 /** Adds a part, which is then selected. */
 async function add(page: Page, kind: string, name: string): Promise<void> {
   await button(page, `Add: ${kind}`).click();
+  await settle(page);
   await expect(page.getByRole('textbox', { name: 'Name', exact: true })).toHaveValue(name);
+}
+
+/** Figures are read at a known time. In a field, G would be a letter. */
+async function readAt(page: Page, time: string): Promise<void> {
+  await button(page, 'Step forward').focus();
+  await goTo(page, time);
 }
 
 async function set(page: Page, name: string, value: string): Promise<void> {
   const field = page.getByRole('textbox', { name, exact: true });
   await field.fill(value);
   await field.press('Enter');
+  await settle(page);
 }
 
-test('two clients, a balancer and three servers give their p99, and travel in a link', async ({ page, browser }) => {
-  await begin(page);
-  await add(page, 'Clients', 'clients');
-  await set(page, 'Instances', '2');
-  await add(page, 'Load balancer', 'balancer');
-  await expect(page.getByText('balancer has no servers')).toBeVisible();
-  await add(page, 'Service', 'service');
-  await set(page, 'Instances', '3');
-  await set(page, 'Name', 'api');
-  await expect(part(page, 'api ×3')).toContainText(/[1-9]\d?% busy/);
-  await expect(metrics(page)).toContainText(/p99\s*\d.*requests\/s/s);
+test(
+  'two clients, a balancer and three servers give their p99, and travel in a link',
+  { tag: '@journey' },
+  async ({ page, browser }) => {
+    await begin(page);
+    await add(page, 'Clients', 'clients');
+    await set(page, 'Instances', '2');
+    await add(page, 'Load balancer', 'balancer');
+    await expect(page.getByText('balancer has no servers')).toBeVisible();
+    await add(page, 'Service', 'service');
+    await set(page, 'Instances', '3');
+    await set(page, 'Name', 'api');
+    await readAt(page, '3 s');
+    await expect(part(page, 'api ×3')).toContainText(/[1-9]\d?% busy/);
+    await expect(metrics(page)).toContainText(/p99\s*\d.*requests\/s/s);
 
-  await pause(page);
-  const before = await part(page, 'balancer').boundingBox();
-  await part(page, 'balancer').click();
-  await expect(page.getByRole('combobox', { name: 'Policy' })).toBeVisible();
-  expect(await part(page, 'balancer').boundingBox()).toEqual(before);
+    const before = await part(page, 'balancer').boundingBox();
+    await part(page, 'balancer').click();
+    await expect(page.getByRole('combobox', { name: 'Policy' })).toBeVisible();
+    expect(await part(page, 'balancer').boundingBox()).toEqual(before);
 
-  await page.reload();
-  await expect(part(page, 'api ×3')).toBeVisible();
-  await button(page, /^Undo/).click();
-  await expect(part(page, 'service ×3')).toBeVisible();
-  await settle(page);
-  await button(page, 'Share').click();
-  const field = page.getByRole('dialog').getByRole('textbox').first();
-  await expect(field).toHaveValue(/\?r=/);
-  const other = await browser.newPage();
-  await other.goto(await field.inputValue());
-  await expect(part(other, 'clients ×2')).toBeVisible();
-  await button(other, 'Nodes').click();
-  await expect(node(other, 'service-3')).toBeVisible();
-  await other.close();
+    await reload(page);
+    await expect(part(page, 'api ×3')).toBeVisible();
+    await button(page, /^Undo/).click();
+    await expect(part(page, 'service ×3')).toBeVisible();
+    await settle(page);
+    await button(page, 'Share').click();
+    const field = page.getByRole('dialog').getByRole('textbox').first();
+    await expect(field).toHaveValue(/\?r=/, WORK);
+    const other = await browser.newPage();
+    await visit(other, await field.inputValue());
+    await expect(part(other, 'clients ×2')).toBeVisible();
+    await button(other, 'Nodes').click();
+    await expect(node(other, 'service-3')).toBeVisible();
+    await other.close();
+  },
+);
+
+test('a system plays as soon as it has something to run', async ({ page }) => {
+  await visit(page, '#/my-system-1');
+  await add(page, 'Raft cluster', 'raft');
+  await expect(button(page, 'Pause')).toBeVisible();
 });
 
 test('Kafka gets two topics and two groups by mouse, and the text follows', async ({ page }) => {
@@ -77,8 +96,10 @@ test('Kafka gets two topics and two groups by mouse, and the text follows', asyn
   await button(page, 'Publishes to: add kafka').click();
   await set(page, 'Publishes to: topic or queue 2', 'clicks');
   await button(page, 'Text').click();
+  await settle(page);
   await expect(editor(page)).toContainText('clients: { is: clients, publishes: [kafka/orders, kafka/clicks] }');
   await expect(editor(page)).toContainText('service2: { is: service, consumes: kafka/clicks }');
+  await readAt(page, '5 s');
   for (const group of ['service', 'service2']) await expect(part(page, group)).toContainText(/[1-9]\d?% busy/);
 });
 
@@ -94,6 +115,7 @@ test('seven Raft servers are spread over three regions by mouse, in one branch',
   }
   await expect(part(page, 'raft')).toContainText(['×3', '×2', '×2']);
   await expect(sheet(page).getByText('80 ms round trip')).toHaveCount(2);
+  await readAt(page, '3 s');
   await button(page, 'Nodes').click();
   await expect(page.getByRole('button', { name: /^raft-\d.*, leader/ })).toBeVisible();
   await expect((await drawer(page, 'Branches')).getByRole('listitem')).toHaveCount(1);
@@ -109,18 +131,20 @@ test('text with errors names each at its line and outlasts a reload; mended, it 
 `;
   await begin(page);
   await button(page, 'Text').click();
+  await settle(page);
   await editor(page).fill(text.replace('rate', 'rat').replace('10ms', '10'));
-  await page.reload();
+  await reload(page);
   await expect(page.getByRole('region', { name: 'Text' }).getByRole('listitem')).toHaveText([
     /^Line 2, column 35: .*did you mean "rate"/,
     /^Line 4, column 39: .*write 10ms or 10s/,
   ]);
   await editor(page).fill(text);
   await part(page, 'api ×3').click();
+  await readAt(page, '3 s');
   await expect(metrics(page)).toContainText(/p99\s*\d/);
   await set(page, 'Work time, mean', '20');
   await expect(editor(page)).toContainText(/# the shop's.*work: 20ms/s);
 
   await editor(page).fill('regions: { eu: 3, us: 2, ap: 2 }\nlinks: { between: { latency: 20ms } }\nrun: raft\n');
-  await expect(node(page, 'ap2')).toBeVisible();
+  await expect(node(page, 'ap2')).toBeVisible(WORK);
 });

@@ -1,10 +1,11 @@
-import { openScenario } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { openScenario, settle } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 test('a system names its busiest part, and follows one request through all parts', async ({ page }) => {
-  await openScenario(page, 'system-checkout');
+  await openScenario(page, 'system-checkout', '10 s');
   await expect(page.getByText(/The (bottleneck|busiest part) is db/)).toBeVisible();
   await page.getByRole('button', { name: 'Slowest' }).click();
+  await settle(page);
   const spans = page.getByRole('table', { name: /through all parts/ }).getByRole('rowheader');
   await expect(spans).toContainText([
     'request of users',

@@ -1,7 +1,7 @@
 // Requests that come by a trace from a file: docs/file-formats.md, "Traces of requests".
 import type { Locator, Page } from 'playwright/test';
-import { button, openScenario, pause, settle } from './support/person.ts';
-import { expect, testInOpenPage as test } from './support/test.ts';
+import { button, openScenario, settle, WORK } from './support/person.ts';
+import { expect, test } from './support/test.ts';
 
 async function settings(page: Page): Promise<Locator> {
   await button(page, 'More').click();
@@ -25,14 +25,13 @@ async function choose(
 
 test('a trace is chosen, what is wrong with it is told by its line, and the requests come by it', async ({ page }) => {
   await openScenario(page, 'balance');
-  await pause(page);
   const dialog = await settings(page);
   await choose(dialog, 'wrong.txt', '1\nsoon\n');
   await expect(dialog.getByRole('alert')).toContainText('Line 2: the time is "soon"');
 
   // As Excel saves "Unicode Text".
   await choose(dialog, 'morning.txt', '\uFEFFtime\tkey\twork\n0,2\tann\t20ms\n0,5\tbob\t30ms\n', 'utf16le');
-  await expect(dialog).toBeHidden();
+  await expect(dialog).toBeHidden(WORK);
   await settle(page);
   const again = await settings(page);
   await expect(again.getByLabel('arrivals')).toHaveValue('trace');

@@ -7,9 +7,10 @@ import {
   link,
   network,
   now,
-  openStoppedAt,
+  openScenario,
   settle,
   standsAt,
+  WORK,
 } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
@@ -21,7 +22,7 @@ test.describe('a worker that dies', () => {
   test('leaves the stage, says at which step it was, and starts again there with the branch that was open', async ({
     page,
   }) => {
-    await openStoppedAt(page, 'routing-abilene', '10.3 s');
+    await openScenario(page, 'routing-abilene', '10.3 s');
     await cutByScissors(page, 'DNVR–KSCY', 0.4);
     const { event } = await now(page);
     const [worker] = page.workers();
@@ -36,7 +37,7 @@ test.describe('a worker that dies', () => {
     await expect(message).toBeVisible();
     await expect(link(page, 'DNVR–KSCY')).toHaveAccessibleName(/, cut/);
     await message.getByRole('button', { name: 'Restart from there' }).click();
-    await expect(message).toBeHidden();
+    await expect(message).toBeHidden(WORK);
     await standsAt(page, event);
     await expect(link(page, 'DNVR–KSCY')).toHaveAccessibleName(/, cut/);
     await expect(caption(page)).toContainText('You cut Denver–Kansas City');
@@ -49,14 +50,14 @@ test.describe('a worker that dies', () => {
 });
 
 test('a worker that ends without a word is noticed, and the run goes on from its step', async ({ page }) => {
-  await openStoppedAt(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-ring', '12 s');
   const { event } = await now(page);
   await page.workers()[0]?.evaluate(() => {
     setTimeout(() => self.close());
   });
   const message = page.getByRole('alert').filter({ hasText: `The run stopped at step ${event.toLocaleString('en')}.` });
   await message.getByRole('button', { name: 'Restart from there' }).click();
-  await expect(message).toBeHidden();
+  await expect(message).toBeHidden(WORK);
   await page.keyboard.press('ArrowRight');
   await standsAt(page, event + 1);
 });
@@ -66,8 +67,8 @@ test.describe('a worker that does not load', () => {
 
   test('is said in one sentence, and can be tried again', async ({ page }) => {
     await page.route(WORKER, (route) => route.abort());
-    await page.goto('#/routing-abilene');
-    await expect(page.getByRole('alert')).toContainText('The simulator did not start');
+    await page.goto('#/routing-abilene?paused');
+    await expect(page.getByRole('alert')).toContainText('The simulator did not start', WORK);
     await page.unroute(WORKER);
     await button(page, 'Try again').click();
     await settle(page);
@@ -86,8 +87,8 @@ test('a worker of another version is refused before it is asked for anything', a
       });`,
     }),
   );
-  await page.goto('#/routing-abilene');
-  await expect(page.getByRole('alert')).toContainText(`different versions (${CONTRACT_VERSION}, ${other})`);
+  await page.goto('#/routing-abilene?paused');
+  await expect(page.getByRole('alert')).toContainText(`different versions (${CONTRACT_VERSION}, ${other})`, WORK);
   await page.unroute(WORKER);
   await button(page, 'Try again').click();
   await settle(page);
@@ -99,8 +100,8 @@ test.describe('a family of protocols that does not load', () => {
 
   test('is said in one sentence, and can be tried again', async ({ page, context }) => {
     await context.route('**/worker-definition-*.js', (route) => route.abort());
-    await page.goto('#/routing-abilene');
-    await expect(page.getByRole('alert')).toContainText('The simulator did not start');
+    await page.goto('#/routing-abilene?paused');
+    await expect(page.getByRole('alert')).toContainText('The simulator did not start', WORK);
     await context.unroute('**/worker-definition-*.js');
     await button(page, 'Try again').click();
     await settle(page);

@@ -5,7 +5,7 @@ import { test, type Page } from 'playwright/test';
 import { median } from '../../workers/dev/bench/support/measure.ts';
 import { goal, table, type Cell } from '../../workers/dev/bench/support/table.ts';
 import { builtinScenarios } from '../../workers/protocols/registry.ts';
-import { openAddress } from '../support/person.ts';
+import { visit } from '../support/person.ts';
 import { sampleWhile, type Sample } from './frames.ts';
 import { inFreshPage, openPeer } from './pages.ts';
 
@@ -36,7 +36,7 @@ test('each scenario plays, beside force-graph', async ({ browser, baseURL }) => 
   const ours = await inFreshPage(browser, baseURL ?? '', async (page) => {
     const samples: (Sample & { readonly id: string })[] = [];
     for (const { id } of scenarios) {
-      await openAddress(page, id);
+      await visit(page, `#/${id}`);
       samples.push({ id, ...(await watch(page)) });
     }
     return samples.toSorted((a, b) => b.main - a.main);

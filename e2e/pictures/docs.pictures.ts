@@ -1,8 +1,41 @@
 // Each picture is set up in English, and then taken in both languages.
 import { writeFile } from 'node:fs/promises';
 import type { Page } from 'playwright/test';
-import { button, cutByScissors, drawer, goTo, node, openStoppedAt, pause, settle } from '../support/person.ts';
-import { expect, testInOpenPage as test } from '../support/test.ts';
+import {
+  button,
+  cutByScissors,
+  drawer,
+  goTo,
+  node,
+  openGallery,
+  openScenario,
+  settle,
+  untilOpened,
+  visit,
+} from '../support/person.ts';
+import { expect, test } from '../support/test.ts';
+
+/** The pictures show no greeting. */
+const preferences = {
+  version: 1,
+  state: {
+    theme: 'system',
+    language: 'en',
+    singleKeys: true,
+    large: false,
+    greeted: true,
+    columns: null,
+    drawers: {},
+    pseudocode: null,
+  },
+};
+
+test.use({
+  storageState: async ({ baseURL = '' }, use) => {
+    const localStorage = [{ name: 'netsplit.preferences', value: JSON.stringify(preferences) }];
+    await use({ cookies: [], origins: [{ origin: new URL(baseURL).origin, localStorage }] });
+  },
+});
 
 async function inEachLanguage(page: Page, take: (suffix: string) => Promise<void>): Promise<void> {
   await take('');
@@ -52,7 +85,7 @@ async function animation(
 /** A window in which the stage has the size of a picture in the README. */
 async function openAlone(page: Page, scenario: string, where: string): Promise<void> {
   await page.setViewportSize({ width: 900, height: 680 });
-  await openStoppedAt(page, scenario, where);
+  await openScenario(page, scenario, where);
   await page.keyboard.press('Escape');
   const close = button(page, 'Close the drawer');
   if (await close.isVisible()) await close.click();
@@ -82,20 +115,20 @@ test('README: Kafka', async ({ page }) => {
 });
 
 test('watch', async ({ page }) => {
-  await openStoppedAt(page, 'raft-wrong-side', '2.66 s');
+  await openScenario(page, 'raft-wrong-side', '2.66 s');
   await node(page, 'S1').press('Enter');
   await screenshot(page, 'watch');
 });
 
 test('break', async ({ page }) => {
-  await openStoppedAt(page, 'routing-abilene', '10.3 s');
+  await openScenario(page, 'routing-abilene', '10.3 s');
   await cutByScissors(page, 'DNVR–KSCY', 0.4);
   await goTo(page, '10.322 s');
   await screenshot(page, 'break');
 });
 
 test('go back', async ({ page }) => {
-  await openStoppedAt(page, 'raft-wrong-side', '2.6 s');
+  await openScenario(page, 'raft-wrong-side', '2.6 s');
   await partition(page, 'S1', 'S2');
   await goTo(page, '2.5 s');
   await node(page, 'S1').focus();
@@ -107,21 +140,19 @@ test('go back', async ({ page }) => {
 });
 
 test('compare', async ({ page }) => {
-  await openStoppedAt(page, 'balance-unequal', '4 s');
+  await openScenario(page, 'balance-unequal', '4 s');
   await screenshot(page, 'compare');
 });
 
 test('build a system', async ({ page }) => {
-  await page.goto('#/system-checkout');
-  await pause(page);
-  await goTo(page, '10 s');
+  await openScenario(page, 'system-checkout', '10 s');
   await button(page, 'Parts').click();
   await button(page, /^api /).click();
   await screenshot(page, 'system');
 });
 
 test('sweep', async ({ page }) => {
-  await openStoppedAt(page, 'balance-two-choices', '1 s');
+  await openScenario(page, 'balance-two-choices', '1 s');
   await choose(page, 'Experiment…');
   await page.getByLabel('Seeds').fill('3');
   await page.getByLabel('Length of a run').fill('20s');
@@ -131,29 +162,29 @@ test('sweep', async ({ page }) => {
 });
 
 test('open a capture', async ({ page }) => {
-  await page.goto('#/');
+  await openGallery(page);
   const chooser = page.waitForEvent('filechooser');
   await button(page, 'Open a file').click();
   await (await chooser).setFiles('workers/io/fixtures/recorded/running-other-port.pcap');
   await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await untilOpened(page);
   await expect(page.getByRole('dialog')).toBeHidden();
-  await pause(page);
   await goTo(page, '8');
   await expect(await drawer(page, 'Packets')).toContainText('Kafka');
   await screenshot(page, 'capture');
 });
 
 test('write an algorithm', async ({ page }) => {
-  await page.goto('#/');
+  await openGallery(page);
   await page.getByRole('link', { name: 'Write an algorithm' }).click();
+  await untilOpened(page);
   await expect(page.getByRole('region', { name: 'Code', exact: true })).toContainText('No errors');
-  await pause(page);
   await goTo(page, '8');
   await screenshot(page, 'algorithm');
 });
 
 test('teach', async ({ page }) => {
-  await page.goto('#/raft-election?lesson=who-leads');
+  await visit(page, '#/raft-election?lesson=who-leads');
   await button(page, 'Go to step 3 of the lesson').click();
   await expect(page.getByRole('radio').first()).toBeVisible();
   await screenshot(page, 'lesson');

@@ -1,10 +1,12 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from 'playwright/test';
+import { settle } from './person.ts';
 
 /**
  * axe finds nothing on the page, or in a part of it: every rule in the light theme, and contrast in the dark one too.
  */
 export async function isAccessible(page: Page, part?: string): Promise<void> {
+  await settle(page);
   if (part !== undefined) await expect(page.locator(part).first()).toBeAttached();
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });

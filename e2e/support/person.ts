@@ -7,27 +7,50 @@ export type Place = { readonly x: number; readonly y: number };
 /** Where the playhead is, as the page says it. */
 export type Now = { readonly event: number; readonly time: number };
 
-/**
- * Opens a built-in scenario by its address, paused: at a step or a time, or else at its opening.
- */
-export async function openAddress(page: Page, scenario: string, at?: string): Promise<void> {
-  const address = `#/${scenario}?${at === undefined ? 'paused' : `at=${encodeURIComponent(at)}`}`;
-  // Going to another hash would show the run before it as idle for a moment, and then what was kept of this one.
-  if (page.url() !== 'about:blank') await page.goto('about:blank');
+/** Loading and computing take as long as the machine needs. What follows from them is expected sooner. */
+export const WORK = { timeout: 120_000 };
+
+/** Waits for an element. Playwright's own waiting looks only twice a second, once some time has passed. */
+async function waitForElement(page: Page, selector: string): Promise<void> {
+  await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector, { ...WORK, polling: 20 });
+}
+
+/** Waits until no picture, module or answer of the worker is pending. The run may still be computed ahead. */
+export async function untilIdle(page: Page): Promise<void> {
+  await waitForElement(page, 'main[data-idle="true"]');
+}
+
+/** Like `untilIdle`, and waits until the run is known to its end: then nothing changes by itself any more. */
+export async function settle(page: Page): Promise<void> {
+  await waitForElement(page, 'main[data-idle="true"]:not([data-computing="true"])');
+}
+
+/** Like `settle`, on the way from the gallery, which is idle too, to a run. */
+export async function untilOpened(page: Page): Promise<void> {
+  await waitForElement(page, 'main[data-idle="true"][data-computing="false"]');
+}
+
+/** Goes to an address, and waits for its run or the gallery. */
+export async function visit(page: Page, address: string): Promise<void> {
   await page.goto(address);
+  // Where only the hash has changed, the page hears of it in a task of its own.
+  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve)));
   await settle(page);
 }
 
-/** Like `openAddress`, and waits until the network is drawn. */
+export async function reload(page: Page): Promise<void> {
+  await page.reload();
+  await settle(page);
+}
+
+/** Opens a built-in scenario by its address, paused: at a step or a time, or else at its opening. */
 export async function openScenario(page: Page, scenario: string, at?: string): Promise<void> {
-  await openAddress(page, scenario, at);
-  // A link that lies level or upright has no area: it does not count as seen.
-  await expect(
-    network(page)
-      .getByRole('button', { name: /^Link / })
-      .filter({ visible: true })
-      .first(),
-  ).toBeVisible();
+  await visit(page, `#/${scenario}?${at === undefined ? 'paused' : `at=${encodeURIComponent(at)}`}`);
+}
+
+/** Opens the gallery. The runs that are opened from there are paused. */
+export async function openGallery(page: Page): Promise<void> {
+  await visit(page, '?paused#/');
 }
 
 /** Leaves what was done to a run behind. */
@@ -37,14 +60,6 @@ export async function startAfresh(page: Page): Promise<void> {
   await settle(page);
 }
 
-/** Loading and computing take as long as the machine needs. What follows from them is expected sooner. */
-export const WORK = { timeout: 120_000 };
-
-/** Waits until no picture, module or answer of the worker is pending. */
-export async function settle(page: Page): Promise<void> {
-  await expect(page.locator('main')).toHaveAttribute('data-idle', 'true', WORK);
-}
-
 export async function now(page: Page): Promise<Now> {
   const main = page.locator('main');
   return { event: Number(await main.getAttribute('data-event')), time: Number(await main.getAttribute('data-time')) };
@@ -52,8 +67,8 @@ export async function now(page: Page): Promise<Now> {
 
 /** Waits until the playhead stands on an event. */
 export async function standsAt(page: Page, event: number): Promise<void> {
-  await expect(page.locator('main')).toHaveAttribute('data-event', String(event));
   await settle(page);
+  await expect(page.locator('main')).toHaveAttribute('data-event', String(event));
 }
 
 export function network(page: Page): Locator {
@@ -82,7 +97,9 @@ export function button(page: Page, name: string | RegExp): Locator {
   return page.getByRole('button', { name, exact: typeof name === 'string' });
 }
 
+/** Where the run stands then depends on the machine: a test goes to a known place next, or reads nothing of it. */
 export async function pause(page: Page): Promise<void> {
+  await settle(page);
   if (await button(page, 'Pause').isVisible()) await button(page, 'Pause').click();
   await expect(button(page, 'Play')).toBeVisible();
   await settle(page);
@@ -149,8 +166,8 @@ export async function takeTool(page: Page, name: 'Select and move' | 'Cut' | 'Ad
 export async function cutByScissors(page: Page, ends: string, fraction: number): Promise<void> {
   await takeTool(page, 'Cut');
   await clickAt(page, await placeOnLink(link(page, ends), fraction));
-  await expect(link(page, ends)).toHaveAccessibleName(/, cut/);
   await settle(page);
+  await expect(link(page, ends)).toHaveAccessibleName(/, cut/);
   await takeTool(page, 'Select and move');
 }
 
@@ -187,13 +204,13 @@ export type DrawerPage =
 export async function drawer(page: Page, name: DrawerPage): Promise<Locator> {
   const [tabName, view] = drawerPlaces[name] ?? [name];
   const tab = page.getByRole('tab', { name: new RegExp(`^${tabName}`) });
-  // A drawer that is open from the start is there once its script is.
+  await settle(page);
   const opener = button(page, /^(Timeline|Metrics)$/);
-  await expect(tab.or(opener).first()).toBeVisible();
   if (!(await tab.isVisible())) await opener.click();
   await tab.click();
   if (view) await drawerView(page, view).click();
   const region = page.getByRole('region', { name: name.replace('–', '-'), exact: true });
+  await settle(page);
   await expect(region).toBeVisible();
   return region;
 }
@@ -219,7 +236,7 @@ export async function digests(page: Page): Promise<ReadonlyMap<string, string>> 
   const branches = await drawer(page, 'Branches');
   await branches.getByRole('button', { name: 'Compare outcomes' }).click();
   const rows = branches.locator('.branchrow');
-  await expect(branches.locator('.digest')).toHaveCount(await rows.count());
+  await expect(branches.locator('.digest')).toHaveCount(await rows.count(), WORK);
   const found = await rows.evaluateAll((list) =>
     list.map(
       (row) =>
@@ -234,8 +251,8 @@ export async function switchTo(page: Page, branch: string): Promise<void> {
   const branches = await drawer(page, 'Branches');
   const row = branches.getByRole('button', { name: new RegExp(`^${branch}`) });
   await row.click();
-  await expect(row).toHaveAttribute('aria-current', 'true');
   await settle(page);
+  await expect(row).toHaveAttribute('aria-current', 'true');
 }
 
 /** One alert of the several that a page may show, in an order that nobody promises. */

@@ -8,6 +8,7 @@ import { askWhy } from '../../panels/shared/ask-why.ts';
 import { togglePseudocode } from '../../panels/pseudocode/toggle.ts';
 import { algorithmOf } from '../../panels/pseudocode/visibility.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
+import { seekEnd } from '../../panels/timeline/position.ts';
 
 export type CommandActions = {
   readonly session: Session;
@@ -82,7 +83,7 @@ export const commands: readonly RunCommand[] = [
     icon: 'restart',
     execute: ({ session }) => session.player.seekEvent(-1),
   },
-  { id: 'end', group: 'time', keys: ['End'], icon: 'nextMark', execute: ({ session }) => toEnd(session) },
+  { id: 'end', group: 'time', keys: ['End'], icon: 'nextMark', execute: ({ session }) => seekEnd(session) },
   { id: 'go-to', group: 'time', keys: ['G'], icon: 'clock', execute: ({ goTo }) => goTo() },
   { id: 'fork', group: 'run', keys: ['F'], icon: 'fork', execute: ({ fork }) => fork() },
   { id: 'undo', group: 'run', keys: ['⌘Z'], icon: 'undo', execute: ({ session }) => session.undo() },
@@ -100,12 +101,6 @@ export const commands: readonly RunCommand[] = [
   { id: 'palette', group: 'run', keys: ['⌘K'], icon: 'search', execute: ({ palette }) => palette() },
   { id: 'shortcuts', group: 'run', keys: ['?'], icon: 'about', execute: ({ shortcuts }) => shortcuts() },
 ];
-
-/** As far as the run is known. */
-function toEnd({ store, player }: Session): void {
-  const { index } = store.getState();
-  if (index) player.seekEvent(index.events - 1);
-}
 
 function selectedNode({ store }: Session): string | undefined {
   const { selection } = store.getState();

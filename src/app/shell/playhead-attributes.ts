@@ -1,7 +1,7 @@
 import { pendingWork } from '../../base/util/pending-work.ts';
 import type { Session } from '../../run/state/types.ts';
 
-/** A page that plays may never run out of tasks: it is waited for so long (ms). */
+/** Queued tasks are waited for at most so long (ms). */
 const BUSY_MAX = 250;
 
 /** @returns cancels it */
@@ -14,38 +14,46 @@ function afterQueuedTasks(work: () => void): () => void {
   return () => clearTimeout(timer);
 }
 
-function isIdle({ store }: Session): boolean {
+function readStatus({ store }: Session): 'busy' | 'computing' | 'done' {
   const { idle, playing } = store.getState();
-  const { modules, answers } = pendingWork.getState();
+  const { modules, answers, tapes } = pendingWork.getState();
   // A run that plays asks the worker without end.
-  return idle && modules === 0 && (playing || answers === 0);
+  if (!idle || modules > 0 || (answers > 0 && !playing)) return 'busy';
+  return tapes > 0 ? 'computing' : 'done';
 }
 
 /**
- * Writes where the playhead is onto an element, past React: `data-event`, `data-time` (ns), and `data-idle` while no
- * picture, module or answer of the worker is pending. Whoever drives the page from outside reads them.
+ * Writes where the playhead is onto an element, past React: `data-event` and `data-time` (ns). `data-idle` says that no
+ * picture, module or answer of the worker is pending, and `data-computing` that the run is not known to its end yet.
+ * Whoever drives the page from outside reads them.
  */
 export function writePlayheadAttributes(element: HTMLElement, session: Session): () => void {
   const { player, store } = session;
-  let wasIdle: boolean | undefined;
+  let shown: ReturnType<typeof readStatus> | undefined;
   let cancel: (() => void) | undefined;
   const showPlayhead = (): void => {
     const { event, time } = player.playhead;
     element.dataset['event'] = String(event);
     element.dataset['time'] = String(time);
   };
-  const showIdle = (): void => {
-    if (isIdle(session) === wasIdle) return;
-    wasIdle = isIdle(session);
+  const showStatus = (): void => {
+    const status = readStatus(session);
+    if (status === shown) return;
+    shown = status;
     cancel?.();
     // Idle is said of the playhead that stands here, not of the one that the next picture brings.
     showPlayhead();
-    element.dataset['idle'] = 'false';
-    // Finished work may begin more, once React has rendered its result.
-    if (wasIdle) cancel = afterQueuedTasks(() => (element.dataset['idle'] = 'true'));
+    const write = (): void => {
+      element.dataset['idle'] = String(status !== 'busy');
+      element.dataset['computing'] = String(status !== 'done');
+    };
+    // Finished work may begin more, once React has rendered its result. A page that plays never runs out of tasks.
+    if (status === 'busy' || store.getState().playing) write();
+    else cancel = afterQueuedTasks(write);
   };
-  showIdle();
-  const stops = [player.onFrame(showPlayhead), store.subscribe(showIdle), pendingWork.subscribe(showIdle)];
+  element.dataset['idle'] = 'false';
+  showStatus();
+  const stops = [player.onFrame(showPlayhead), store.subscribe(showStatus), pendingWork.subscribe(showStatus)];
   return () => {
     cancel?.();
     for (const stop of stops) stop();

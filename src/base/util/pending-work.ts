@@ -1,19 +1,25 @@
-/** Counts the work that the page has begun and not finished, for `data-idle`. */
+/** Counts the work that the page has begun and not finished, for `data-idle` and `data-computing`. */
 import { createStore } from 'zustand/vanilla';
 
-/** `modules` that are being loaded; `answers` of the worker, and the short delays before a question is asked. */
-type Counts = { readonly modules: number; readonly answers: number };
+type Counts = {
+  /** Modules that are being loaded. */
+  readonly modules: number;
+  /** Answers of the worker, and the short delays before a question is asked. */
+  readonly answers: number;
+  /** Tapes that are still computed ahead of the playhead. */
+  readonly tapes: number;
+};
 
-export const pendingWork = createStore<Counts>(() => ({ modules: 0, answers: 0 }));
+export const pendingWork = createStore<Counts>(() => ({ modules: 0, answers: 0, tapes: 0 }));
 
-function count(kind: keyof Counts, by: 1 | -1): void {
+export function countWork(kind: keyof Counts, by: 1 | -1): void {
   pendingWork.setState((counts) => ({ [kind]: counts[kind] + by }));
 }
 
 /** Counts a promise until it is settled. */
 export function trackWork<Value>(kind: keyof Counts, work: Promise<Value>): Promise<Value> {
-  count(kind, 1);
-  return work.finally(() => count(kind, -1));
+  countWork(kind, 1);
+  return work.finally(() => countWork(kind, -1));
 }
 
 /** A `setTimeout` that counts as pending work. @returns cancels it */
@@ -21,13 +27,13 @@ export function delayWork(work: () => void, delay: number): () => void {
   let isPending = true;
   const cancel = (): void => {
     clearTimeout(timer);
-    if (isPending) count('answers', -1);
+    if (isPending) countWork('answers', -1);
     isPending = false;
   };
   const timer = setTimeout(() => {
     cancel();
     work();
   }, delay);
-  count('answers', 1);
+  countWork('answers', 1);
   return cancel;
 }

@@ -32,11 +32,12 @@ const TICKS_APART = 90;
 export function Operations({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const history = useOperations(session);
+  const isComputing = useStore(session.store, ({ index }) => index?.computing ?? true);
   const empty = !history || history.operations.length === 0;
   return (
     <section className="operations" aria-label={text('operations.title')}>
       {empty ? (
-        <p className="empty">{text(history ? 'operations.none' : 'operations.reading')}</p>
+        <p className="empty">{text(history && !isComputing ? 'operations.none' : 'operations.reading')}</p>
       ) : (
         <Chart session={session} history={history} />
       )}
@@ -44,14 +45,24 @@ export function Operations({ session }: { readonly session: Session }): ReactNod
   );
 }
 
-/** The stretch of time in view: it follows the playhead, and is zoomed and moved by hand. */
-function useSpan({ player }: Session, history: OperationHistory, extent: Extent) {
-  const [wanted, setSpan] = useState<Span>(() =>
-    firstView(history.operations, player.playhead.time, Math.max(4, Math.floor(innerWidth / READABLE))),
+/**
+ * The stretch of time in view: it follows the playhead, and is zoomed and moved by hand. Until then it fits the
+ * operations, also those that are computed later.
+ */
+function useSpan({ player }: Session, { operations }: OperationHistory, extent: Extent) {
+  const [openedAt] = useState(player.playhead.time);
+  const followed = useRef(openedAt);
+  const [chosen, setSpan] = useState<Span>();
+  const wanted = useMemo(
+    () => chosen ?? firstView(operations, openedAt, Math.max(4, Math.floor(innerWidth / READABLE))),
+    [chosen, operations, openedAt],
   );
   const span = moved(zoomed('time', wanted, extent, wanted.start, 1), extent, 0);
   const follow = useEffectEvent((): void => {
-    const next = following(span, extent, player.playhead.time);
+    const { time } = player.playhead;
+    if (time === followed.current) return;
+    followed.current = time;
+    const next = following(span, extent, time);
     if (next !== span) setSpan(next);
   });
   useEffect(() => player.onFrame(() => follow()), [player]);

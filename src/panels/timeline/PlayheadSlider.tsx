@@ -3,6 +3,7 @@ import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import type { Playhead, Session } from '../../run/state/types.ts';
 import { valueOf, type AxisKind, type Extent } from './axis.ts';
+import { seekEnd } from './position.ts';
 
 /** The slider's value is said anew at most this often (ms) while it moves by itself. */
 const SAY_INTERVAL = 500;
@@ -58,8 +59,9 @@ function positionText({ event, time }: Playhead, text: Translate): string {
 }
 
 /** Arrows are events here as everywhere; pages are tenths of what is known. */
-function walk(press: KeyboardEvent, { player, store }: Session): void {
+function walk(press: KeyboardEvent, session: Session): void {
   if (press.metaKey || press.ctrlKey || press.altKey || press.shiftKey) return;
+  const { player, store } = session;
   const { index } = store.getState();
   const last = (index?.events ?? 1) - 1;
   const page = Math.max(1, Math.round(last / 10));
@@ -71,7 +73,7 @@ function walk(press: KeyboardEvent, { player, store }: Session): void {
     PageUp: () => player.seekEvent(Math.min(last, player.playhead.event + page)),
     PageDown: () => player.seekEvent(Math.max(-1, player.playhead.event - page)),
     Home: () => player.seekEvent(-1),
-    End: () => player.seekEvent(last),
+    End: () => seekEnd(session),
   };
   const move = moves[press.key];
   if (!move) return;

@@ -1,6 +1,6 @@
 /** What a person writes to go somewhere: a step, or a time. */
 import { SECOND, parseDuration, type Nanoseconds } from '../../../workers/core/model/time.ts';
-import type { Player } from '../../run/state/types.ts';
+import type { Player, Session } from '../../run/state/types.ts';
 
 export type Position = { readonly event: number } | { readonly time: Nanoseconds };
 
@@ -18,4 +18,11 @@ export function parsePosition(written: string): Position | null {
 export function seek(player: Player, position: Position): void {
   if ('event' in position) player.seekEvent(position.event);
   else player.seekTime(position.time);
+}
+
+/** Goes to where the rail ends: while the run is still computed, that is its horizon. */
+export function seekEnd({ store, player }: Session): void {
+  const { index, info } = store.getState();
+  if (index && !index.computing) player.seekEvent(index.events - 1);
+  else player.seekTime(Math.max(info.scenario.horizon, index?.time ?? 0));
 }

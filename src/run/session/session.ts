@@ -20,6 +20,7 @@ import { senderOf } from '../../../workers/core/model/packet.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
+import { trackWork } from '../../base/util/pending-work.ts';
 import { awaitedCode } from '../code/awaited-code.ts';
 import { factsOf, findBranch, isDrawn } from '../state/branches.ts';
 import { currentDraft } from '../state/drafts.ts';
@@ -164,6 +165,7 @@ export class OpenSession implements Session {
       undone: recorded?.undone ?? [],
       index: null,
       playing: false,
+      startsPaused: options.paused ?? false,
       speed: recorded?.speed ?? facts.scenario.opening.speed,
       selection: null,
       positions: recorded?.positions ?? {},
@@ -340,10 +342,13 @@ export class OpenSession implements Session {
 
   /**
    * A closed run is asked for nothing more: the worker has forgotten it, and an answer to `locate` may still be on its
-   * way here.
+   * way here. The index is never behind a chunk, or playing could pass a violation.
    */
-  private askChunk(request: ChunkRequest, slot: ChunkSlot): Promise<EventChunk | null> {
-    return this.closed ? new Promise(() => {}) : this.simulator.chunk(request, slot);
+  private async askChunk(request: ChunkRequest, slot: ChunkSlot): Promise<EventChunk | null> {
+    if (this.closed) return new Promise(() => {});
+    const chunk = await this.simulator.chunk(request, slot);
+    if (chunk) await trackWork('answers', this.index.catchUp(request.branch, request.first + chunk.events.length - 1));
+    return chunk;
   }
 
   private inTurn(work: () => Promise<void>): Promise<void> {
@@ -430,9 +435,6 @@ export class OpenSession implements Session {
     if (now.branch !== before.branch) this.store.setState({ index: null, interrupted: null });
     if (now.branch !== before.branch || (now.playing && !before.playing)) this.index.poll();
     else if (before.idle && !now.idle) this.index.pollLater();
-    else if (!now.playing && now.idle && (before.playing || !before.idle)) {
-      this.index.catchUp(this.player.playhead.event);
-    }
   }
 
   /**

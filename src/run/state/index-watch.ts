@@ -1,16 +1,22 @@
 /** Keeps the index of a run's tape up to date as long as it grows. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Simulator, TapeIndex } from '../../../workers/service/contract.ts';
-import { trackWork } from '../../base/util/pending-work.ts';
+import type { BranchId, Simulator, TapeIndex } from '../../../workers/service/contract.ts';
+import { countWork, trackWork } from '../../base/util/pending-work.ts';
 import type { SessionState } from './types.ts';
 
-/** While the worker computes or the run plays, the index of the tape is asked for so often (ms). */
+/**
+ * While the worker computes or the run plays, the index of the tape is asked for so often (ms). Most tapes are complete
+ * soon, so the first pauses are shorter.
+ */
 const INTERVAL = 250;
+const FIRST_INTERVAL = 60;
 
 export class IndexWatch {
   private readonly simulator: Pick<Simulator, 'index'>;
   private readonly store: StoreApi<SessionState>;
   private timer: ReturnType<typeof setTimeout> | undefined;
+  private interval = FIRST_INTERVAL;
+  private isComputing = false;
   private closed = false;
 
   constructor(simulator: Pick<Simulator, 'index'>, store: StoreApi<SessionState>) {
@@ -20,40 +26,51 @@ export class IndexWatch {
 
   /** Asks at once. */
   poll(): void {
+    this.interval = FIRST_INTERVAL;
     void trackWork('answers', this.ask());
   }
 
-  /** Asks at once if the index may lack something that has happened up to an event. */
-  catchUp(event: number): void {
-    if ((this.store.getState().index?.events ?? -1) <= event) this.poll();
+  /** Resolves when the index knows the violations, losses and marks of a branch up to an event. */
+  async catchUp(branch: BranchId, event: number): Promise<void> {
+    const { index, branch: current } = this.store.getState();
+    if (branch === current && (index?.events ?? 0) <= event) await this.ask();
   }
 
   private async ask(): Promise<void> {
-    this.rest();
+    this.cancelTimer();
     const { branch, stoppedAt, info } = this.store.getState();
     if (this.closed || stoppedAt !== null) return;
-    await this.simulator.index(info.run, branch).then(
-      (index) => {
-        const now = this.store.getState();
-        if (this.closed || now.branch !== branch) return;
-        if (!sameIndex(now.index, index)) this.store.setState({ index });
-        this.pollLater();
-      },
-      () => {},
-    );
+    // That the worker died is told elsewhere.
+    const index = await this.simulator.index(info.run, branch).catch(() => null);
+    const now = this.store.getState();
+    if (!index || this.closed || now.branch !== branch) return;
+    if (!sameIndex(now.index, index)) this.store.setState({ index });
+    this.setComputing(index.computing);
+    this.pollLater();
+  }
+
+  private setComputing(isComputing: boolean): void {
+    if (isComputing !== this.isComputing) countWork('tapes', isComputing ? 1 : -1);
+    this.isComputing = isComputing;
   }
 
   /** Asks again after a while, if the tape may have grown by then. */
   pollLater(): void {
     this.timer ??= setTimeout(() => {
       this.timer = undefined;
+      this.interval = Math.min(INTERVAL, this.interval * 1.5);
       const { index, playing, idle } = this.store.getState();
       if (!idle || playing || index?.computing) void this.ask();
-    }, INTERVAL);
+    }, this.interval);
   }
 
   /** Asks no more until it is told to. */
   rest(): void {
+    this.cancelTimer();
+    this.setComputing(false);
+  }
+
+  private cancelTimer(): void {
     clearTimeout(this.timer);
     this.timer = undefined;
   }

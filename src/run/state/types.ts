@@ -95,6 +95,8 @@ export type SessionState = {
   readonly undone?: readonly BranchId[];
   readonly index: TapeIndex | null;
   readonly playing: boolean;
+  /** The address says `paused`: the run does not play by itself, also after an edit. */
+  readonly startsPaused?: boolean;
   readonly speed: Speed;
   readonly selection: Selection | null;
   /** Where nodes were put by hand. */

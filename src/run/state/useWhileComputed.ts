@@ -7,15 +7,16 @@ import type { Session } from './types.ts';
 const INTERVAL = 1000;
 
 /**
- * Asks something of the current branch, and again when more of it is computed.
+ * Asks something of the current branch, again when more of it is computed, and at once when all of it is.
  * @param ask answers with what to do if the answer is still wanted; must stay the same function while the question does
  */
 export function useWhileComputed({ store }: Session, ask: (run: RunId, branch: BranchId) => Promise<() => void>): void {
   const run = useStore(store, (state) => state.info.run);
   const branch = useStore(store, (state) => state.branch);
+  const isComplete = useStore(store, ({ index }) => index !== null && !index.computing);
   useEffect(() => {
     let wanted = true;
-    let known = -1;
+    let known: number | undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const update = async (): Promise<void> => {
       const index = store.getState().index;
@@ -34,5 +35,5 @@ export function useWhileComputed({ store }: Session, ask: (run: RunId, branch: B
       wanted = false;
       clearTimeout(timer);
     };
-  }, [store, run, branch, ask]);
+  }, [store, run, branch, ask, isComplete]);
 }

@@ -144,7 +144,7 @@ export class Editing {
    */
   async #apply(source: Source, { rerun = false, keepsText = false } = {}): Promise<boolean> {
     const { player, store } = this.session;
-    const { playing, index, info } = store.getState();
+    const { playing, startsPaused, index, info } = store.getState();
     const isAtRest = player.playhead.event <= 0 || player.playhead.event >= (index?.events ?? 0) - 1;
     const { time } = player.playhead;
     const isAtEnd = time >= info.scenario.horizon;
@@ -153,7 +153,8 @@ export class Editing {
       .edit({ kind: 'draw', do: { kind: 'source', source, ...(rerun && { rerun }) } })
       .finally(() => (this.#keepsText = false));
     await this.#refresh();
-    if ((playing || isAtRest || isAtEnd) && store.getState().info.scenario.processes.length > 0) player.play();
+    const plays = playing || (!startsPaused && (isAtRest || isAtEnd));
+    if (plays && store.getState().info.scenario.processes.length > 0) player.play();
     else if (rerun) player.seekTime(time);
     return store.getState().info.scenario !== info.scenario;
   }
