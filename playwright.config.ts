@@ -9,6 +9,8 @@ const port = (process.env['NETSPLIT_E2E_PORT'] ??= String(await freePort()));
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
+  // Bundles need no translation.
+  build: { external: ['**/build/*.js'] },
   outputDir: 'build/e2e',
   // A test that was left alone by mistake must not pass for the whole suite.
   forbidOnly: true,

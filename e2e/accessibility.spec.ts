@@ -2,7 +2,9 @@
 import type { Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
 import { openGallery, openScenario, settle, WORK } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 const words = {
   en: { network: 'Network', drawer: 'Timeline' },

@@ -18,7 +18,9 @@ import {
   takeTool,
   type Place,
 } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 /** A probe is half way between Seattle and Denver. */
 const PROBE_ON_ITS_WAY = '10.305 s';
@@ -166,8 +168,9 @@ test('a link is cut and restored by its menu', async ({ page }) => {
 test('the pill at a crack heals it, and so does a click on the crack with the scissors', async ({ page }) => {
   await cutByScissors(page, 'ATLA–HSTN', 0.5);
   await button(page, /^Restore /).click();
-  await expect(cutLinks(page)).toHaveCount(0);
   await settle(page);
+  await expect(cutLinks(page)).toHaveCount(0);
+  await expect(button(page, 'Undo: Restore Atlanta–Houston')).toBeEnabled();
   await page.keyboard.press('Control+z');
   await expect(cutLinks(page)).toHaveCount(1);
   await settle(page);
@@ -235,38 +238,39 @@ test('the Partition button parts chosen nodes from the others', async ({ page })
   await expect(cutLinks(page)).toHaveCount(0);
 });
 
-for (const { item, sentence, action } of [
-  { item: 'Drop', sentence: /You dropped Probe \(packet/, action: /^Undo: Drop / },
-  { item: 'Delay', sentence: /You delayed Probe \(packet .*\) by/, action: /^Undo: Delay / },
-  { item: 'Hold', sentence: /You took hold of Probe \(packet/, action: /^Undo: Hold / },
-  { item: 'Duplicate', sentence: /You duplicated Probe \(packet/, action: /^Undo: Duplicate / },
-]) {
-  test(`a packet's menu: ${item}`, async ({ page }) => {
+test('a packet is dropped, delayed, held and duplicated by its menu', async ({ page }) => {
+  const events = await drawer(page, 'Events');
+  for (const { item, sentence, action } of [
+    { item: 'Drop', sentence: /You dropped Probe \(packet/, action: /^Undo: Drop / },
+    { item: 'Delay', sentence: /You delayed Probe \(packet .*\) by/, action: /^Undo: Delay / },
+    { item: 'Hold', sentence: /You took hold of Probe \(packet/, action: /^Undo: Hold / },
+    { item: 'Duplicate', sentence: /You duplicated Probe \(packet/, action: /^Undo: Duplicate / },
+  ]) {
     await choose(page, await placeOfProbe(page), item);
     await expect(caption(page)).toContainText(sentence);
     await settle(page);
-    const events = await drawer(page, 'Events');
     await expect(events.locator('[aria-current="step"]')).toContainText(sentence);
     await button(page, action).click();
     await settle(page);
     await expect(button(page, 'Undo')).toBeDisabled();
     // Taken back, the probe is where it was.
     await placeOfProbe(page);
-  });
-}
+  }
+});
 
-for (const { key, sentence } of [
-  { key: 'Backspace', sentence: /You dropped Probe \(packet/ },
-  { key: 'd', sentence: /You delayed Probe \(packet .*\) by/ },
-  { key: 'Shift+C', sentence: /You duplicated Probe \(packet/ },
-]) {
-  test(`a packet's key: ${key}`, async ({ page }) => {
+test('a packet is dropped, delayed and duplicated by its keys', async ({ page }) => {
+  for (const { key, sentence } of [
+    { key: 'Backspace', sentence: /You dropped Probe \(packet/ },
+    { key: 'd', sentence: /You delayed Probe \(packet .*\) by/ },
+    { key: 'Shift+C', sentence: /You duplicated Probe \(packet/ },
+  ]) {
+    await node(page, 'STTL').focus();
     await focusProbe(page);
     await page.keyboard.press(key);
     await expect(caption(page)).toContainText(sentence);
     await isUndone(page);
-  });
-}
+  }
+});
 
 test('a packet that is pulled off its link is lost, one that is let go nearer springs back', async ({ page }) => {
   const at = await placeOfProbe(page);

@@ -17,7 +17,9 @@ import {
   stepUntil,
   WORK,
 } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 test.beforeEach(async ({ page }) => {
   await openScenario(page, 'routing-abilene', '10.3 s');

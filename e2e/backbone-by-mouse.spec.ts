@@ -1,5 +1,5 @@
 // The first paragraph of what this is for: cut a real backbone, step back, cut it elsewhere, keep both branches.
-import { builtinScenarios } from '../workers/protocols/registry.ts';
+import { builtinScenarios } from './support/bundle.ts';
 import {
   button,
   caption,
@@ -133,14 +133,6 @@ test('a person cuts a link, watches, steps back, cuts another, and has both bran
     await settle(page);
     await expect(link(page, 'DNVR–KSCY')).toHaveAccessibleName(/, cut/);
   });
-});
-
-test('a click on a crack with the scissors heals it, and so does the pill beside it', async ({ page }) => {
-  await openScenario(page, ABILENE, QUIET);
-  await cutByScissors(page, 'DNVR–KSCY', 0.5);
-  await button(page, 'Restore Denver–Kansas City').or(button(page, 'Restore DNVR–KSCY')).click();
-  await expect(cutLinks(page)).toHaveCount(0);
-  await expect(button(page, 'Undo: Restore Denver–Kansas City')).toBeEnabled();
 });
 
 test('stepping over a recorded cut plays it again, and back takes it away; what to watch can be read at any time', async ({

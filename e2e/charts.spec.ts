@@ -3,7 +3,9 @@
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
 import { button, drawer, drawerView, goTo, openScenario, settle } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 /** Shows a chart as its table. */
 async function tableOf(charts: Locator, title: string): Promise<Locator> {

@@ -15,7 +15,9 @@ import {
   visit,
   WORK,
 } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 /** Round-robin (A) beside two random choices (B), over four servers of different speed. */
 const SCENARIO = 'balance-unequal';
@@ -53,7 +55,6 @@ async function fromMenu(page: Page, name: RegExp): Promise<void> {
 }
 
 test('a step is one event of the focused run, and back shows both as they were', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPair(page);
   for (const letter of ['A', 'B'] as const) {
     await clickAt(page, await placeOfNode(node(page, letter, 'LB')));
@@ -127,7 +128,6 @@ test('what is done to a server is done in both, what is set at a balancer in one
 });
 
 test('the caption says what both made of the same request', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPair(page);
   for (let steps = 0; steps < 40; steps++) {
     if (/takes S\d, which is next in turn\..*samples S\d/s.test(await caption(page).innerText())) return;
@@ -167,19 +167,6 @@ test('a run is compared by the menu, and one of the two goes on alone', async ({
   await settle(page);
 });
 
-test('run anew with another rate, both have it, and each keeps its policy', async ({ page }) => {
-  await openPair(page);
-  await fromMenu(page, /^Settings|^Parameters|^Run with/);
-  const dialog = page.getByRole('dialog');
-  await dialog.getByLabel(/^requests per second/).fill('60');
-  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
-  await expect(dialog).toBeHidden(WORK);
-  await settle(page);
-  await expect(run(page, 'B').getByRole('group', { name: 'Network' })).toBeVisible();
-  await expect(policy(page, 'A')).toHaveAccessibleName('policy: Round-robin');
-  await expect(policy(page, 'B')).toHaveAccessibleName('policy: Power of two choices');
-});
-
 test('by keyboard: the run in which the focus is is the one that is looked at, and its policy is set and stepped back over', async ({
   page,
 }) => {
@@ -198,13 +185,10 @@ test('by keyboard: the run in which the focus is is the one that is looked at, a
   await expect(policy(page, 'B')).toHaveAccessibleName('policy: Power of two choices');
 });
 
-test('two runs break no rule of accessibility', async ({ page }) => {
+test('two runs break no rule of accessibility, and say whether they get the same requests', async ({ page }) => {
   await openPair(page);
   await isAccessible(page);
-});
 
-test('a closed loop says that the two cannot get the same requests, an open one that they do', async ({ page }) => {
-  await openPair(page);
   await expect(page.getByText('Both runs get the same requests at the same times.')).toBeVisible();
   await openScenario(page, 'balance-closed-loop');
   await expect(

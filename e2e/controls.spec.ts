@@ -15,7 +15,9 @@ import {
   settle,
   standsAt,
 } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 /** The policy's name above the stage, which opens the list of the others. */
 function policy(page: Page): Locator {

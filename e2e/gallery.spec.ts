@@ -1,7 +1,7 @@
 // The gallery: every scenario by its title, and the way there and back.
 import type { Locator, Page } from 'playwright/test';
+import { builtinScenarios } from './support/bundle.ts';
 import { button, network, node, openScenario, settle, untilIdle, untilOpened, visit, WORK } from './support/person.ts';
-import { builtinScenarios } from '../workers/protocols/registry.ts';
 import { kinds } from './support/kinds.ts';
 import { expect, test } from './support/test.ts';
 

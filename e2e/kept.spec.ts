@@ -2,7 +2,7 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { BrowserContext, Locator, Page } from 'playwright/test';
-import { udpCapture } from '../workers/io/captures/testing/files.ts';
+import { udpCapture } from './support/bundle.ts';
 import {
   alertSaying,
   button,
@@ -186,13 +186,13 @@ test('what could not be stored is said, and no older state passes for it', async
   await cutByScissors(page, 'R4–R5', 0.5);
   await expect(alertSaying(page, 'cannot store runs')).toBeVisible();
   await page.reload();
-  await expect(alertSaying(page, 'This is an earlier state of the run')).toBeVisible();
+  await expect(alertSaying(page, 'This is an earlier state of the run')).toBeVisible(WORK);
   await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
 
   await openFile(page, capture('lost.pcap', 400));
-  await expect(alertSaying(page, 'cannot store runs')).toBeVisible();
+  await expect(alertSaying(page, 'cannot store runs')).toBeVisible(WORK);
   await page.reload();
-  await expect(alertSaying(page, 'does not keep the file at this address')).toBeVisible();
+  await expect(alertSaying(page, 'does not keep the file at this address')).toBeVisible(WORK);
 });
 
 test('runs are renamed, removed and brought back, and exported into another browser', async ({
@@ -225,11 +225,11 @@ test('runs are renamed, removed and brought back, and exported into another brow
 
   const other = await browser.newPage({ baseURL: baseURL!, serviceWorkers: 'block' });
   await openFile(other, exported);
-  await expect(keptRuns(other)).toHaveCount(2);
+  await expect(keptRuns(other)).toHaveCount(2, WORK);
   await keptRuns(other).filter({ hasText: 'Monday’s outage' }).click();
   await expectOpen(other, 'Monday’s outage');
   await other.goto('#/routing-ring');
-  await expect(other.getByRole('note').filter({ hasText: 'Watch R2.' })).toBeVisible();
+  await expect(other.getByRole('note').filter({ hasText: 'Watch R2.' })).toBeVisible(WORK);
   await other.close();
 });
 
@@ -246,7 +246,7 @@ test('a file is there again from the gallery and after a reload, as one run that
   await page.reload();
   await node(page, 'Birch').press('Enter');
   await page.goto('#/');
-  await expect(keptRuns(page)).toHaveCount(1);
+  await expect(keptRuns(page)).toHaveCount(1, WORK);
   const [, line = ''] = readFileSync(await downloaded(page, 'Export all'), 'utf8').split('\n');
   expect(JSON.parse(line)).toMatchObject({ viewed: false });
 });
@@ -260,7 +260,7 @@ test('starting a file afresh adds a kept run only where something was done in th
   await startAfresh(page);
   await startAfresh(page);
   await page.goto('#/');
-  await expect(keptRuns(page)).toHaveText([/step \d|at the start/, /Cut Ash–Birch/]);
+  await expect(keptRuns(page)).toHaveText([/step \d|at the start/, /Cut Ash–Birch/], WORK);
 });
 
 test('a drawing that has not run yet names no step in the gallery', async ({ page }) => {
@@ -271,7 +271,7 @@ test('a drawing that has not run yet names no step in the gallery', async ({ pag
   await page.keyboard.press('Enter');
   await settle(page);
   await page.goto('#/');
-  await expect(page.getByRole('link', { name: 'Continue the last run' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Continue the last run' })).toBeVisible(WORK);
   await expect(page.locator('main')).not.toContainText('step -1');
 });
 
@@ -389,7 +389,7 @@ for (const [name, { address, begin, write, expectWord, save }] of Object.entries
       await write(second, 'four');
       await first.close();
       await second.goto('#/');
-      await expect(keptRuns(second)).toHaveCount(2);
+      await expect(keptRuns(second)).toHaveCount(2, WORK);
       await keptRuns(second).last().click();
       await settle(second);
       await expectWord(second, 'three');
@@ -443,7 +443,7 @@ test('code with errors stays when its run starts afresh, and goes when it is men
   await page.keyboard.press('ControlOrMeta+s');
   await expect(status).toContainText('No errors', WORK);
   await page.goto('#/');
-  await expect(keptRuns(page)).toHaveCount(1);
+  await expect(keptRuns(page)).toHaveCount(1, WORK);
   await expect(keptRuns(page)).not.toContainText('draft');
 });
 

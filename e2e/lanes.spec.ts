@@ -16,7 +16,9 @@ import {
   settle,
   standsAt,
 } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 /** One run; from 1 s on S3 fails, and is ejected after five errors in a row. */
 const SCENARIO = 'balance-black-hole';
@@ -52,7 +54,7 @@ async function picture(page: Page): Promise<string> {
   return JSON.stringify([names, drawn]);
 }
 
-test('clients stand on the left, the balancer beside them, servers on the right, one above the other', async ({
+test('clients, balancer and servers stand from left to right, each column from above, and Tab reads them so', async ({
   page,
 }) => {
   const [client, balancer, ...servers] = await Promise.all(
@@ -64,10 +66,17 @@ test('clients stand on the left, the balancer beside them, servers on the right,
     expect(server.x).toBe(servers[0]?.x);
     expect(server.y).toBeGreaterThan(servers[at - 1]?.y ?? 0);
   }
+
+  await node(page, 'C1').focus();
+  const read: string[] = [];
+  for (let at = 0; at < 8; at += 1) {
+    read.push(await page.evaluate(() => document.activeElement?.getAttribute('aria-label')?.split(',')[0] ?? ''));
+    await page.keyboard.press('Tab');
+  }
+  expect(read).toEqual(['C1', 'C2', 'C3', 'LB', 'S1', 'S2', 'S3', 'S4']);
 });
 
 test('each who waits has a slot, at every step there and back', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   // A step leads to an event's own time, wherever one came from.
   await stepForward(page);
   const before = await picture(page);
@@ -86,13 +95,11 @@ test('each who waits has a slot, at every step there and back', async ({ page })
   expect(await picture(page)).toBe(before);
 });
 
-test('the lane of the last choice is named and heavy, and only that one', async ({ page }) => {
+test('a lane says that it was chosen last, or that its server was ejected', async ({ page }) => {
   const chosen = network(page).getByRole('button', { name: /^Link LB–S\d, up, chosen last$/ });
   await expect(chosen).toHaveCount(1);
   await expect(chosen.locator('.net')).toHaveCSS('stroke-width', '2.5px');
-});
 
-test('a server that was ejected says so, and its lane', async ({ page }) => {
   await goTo(page, '2 s');
   await expect(node(page, 'S3')).toHaveAccessibleName(/^S3, server, .*ejected/);
   await expect(link(page, 'LB–S3')).toHaveAccessibleName('Link LB–S3, up, gets nothing');
@@ -106,16 +113,6 @@ test('a press on those who wait is one on their server', async ({ page }) => {
   await expect(
     page.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'S1', exact: true }),
   ).toBeVisible();
-});
-
-test('Tab reads clients, balancer and servers from left to right, each column from above', async ({ page }) => {
-  await node(page, 'C1').focus();
-  const read: string[] = [];
-  for (let at = 0; at < 8; at += 1) {
-    read.push(await page.evaluate(() => document.activeElement?.getAttribute('aria-label')?.split(',')[0] ?? ''));
-    await page.keyboard.press('Tab');
-  }
-  expect(read).toEqual(['C1', 'C2', 'C3', 'LB', 'S1', 'S2', 'S3', 'S4']);
 });
 
 test('a server is dragged without a change of the run', async ({ page }) => {

@@ -1,7 +1,9 @@
 // A step is the next event of the layers that are shown, and at first only the subject's layer is shown.
 import type { Page } from 'playwright/test';
 import { button, openScenario, reload, settle } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 async function step(page: Page): Promise<number> {
   await button(page, 'Step forward').click();

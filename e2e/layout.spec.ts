@@ -15,7 +15,9 @@ import {
   visit,
   type Place,
 } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 /** What sticks out to the right or left of the window, by its tag and class. */
 async function overflowing(page: Page): Promise<readonly string[]> {
@@ -78,7 +80,6 @@ for (const size of [
 
 test('the stage keeps its height, however long the sentence below it is', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 720 });
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await openScenario(page, 'raft-wrong-side', '0.2s');
   const heightOf = async (selector: string): Promise<number | undefined> =>
     (await page.locator(selector).boundingBox())?.height;

@@ -1,10 +1,11 @@
 // Names are only names: in the inspector, on every page of the drawer, and in the files that the page saves.
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
-import { renamed } from '../workers/dev/testing/renaming.ts';
-import { builtinScenarios, registry } from '../workers/protocols/registry.ts';
+import { builtinScenarios, registry, renamed } from './support/bundle.ts';
 import { button, caption, drawer, network, openGallery, settle, untilOpened } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 const names = [
   'constructor',

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright/test';
-import { pageServer, portOf } from '../workers/cli/commands/serve.ts';
+import { pageServer, portOf } from './support/bundle.ts';
 import { button, caption, cutByScissors, link, openScenario, reload, settle, visit, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 

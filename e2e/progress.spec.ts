@@ -3,10 +3,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
 import type { Recording } from '../workers/service/contract.ts';
-import { readLink, writeLink } from '../workers/io/recordings/share.ts';
 import { RECORDING_VERSION } from '../workers/core/model/recording.ts';
 import { SECOND } from '../workers/core/model/time.ts';
-import { builtinScenarios, catalog } from '../workers/protocols/registry.ts';
+import { builtinScenarios, catalog, readLink, writeLink } from './support/bundle.ts';
 import {
   alertSaying,
   button,

@@ -59,7 +59,7 @@ test('2c2a2b5d: a run of every family, a drawing and two files are in the galler
   await install(page, snapshot);
   const kept = page.getByRole('region', { name: 'Recent' }).getByRole('link');
   await page.goto('./#/');
-  await expect(kept).toHaveCount(snapshot.shown.length);
+  await expect(kept).toHaveCount(snapshot.shown.length, WORK);
   const addresses = [];
   for (const { title } of snapshot.shown) addresses.push(await kept.filter({ hasText: title }).getAttribute('href'));
   for (const [at, shown] of snapshot.shown.entries()) {

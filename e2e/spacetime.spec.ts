@@ -15,7 +15,9 @@ import {
   standsAt,
   type Place,
 } from './support/person.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
 
 const diagram = (page: Page): Locator => page.getByRole('group', { name: /^Space–time diagram/ });
 const lifeline = (page: Page, label: string): Locator =>

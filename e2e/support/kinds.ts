@@ -1,7 +1,7 @@
 // Scenarios that run the same protocols are simulated and drawn by the same code: one of them shows whether the browser
 // can do it.
 import type { Scenario } from '../../workers/core/model/scenario.ts';
-import { families } from '../../workers/protocols/registry.ts';
+import { families } from './bundle.ts';
 
 const protocolsOf = ({ processes }: Scenario): string =>
   [...new Set(processes.map(({ protocol }) => protocol))].toSorted().join();

@@ -33,4 +33,7 @@ export const test = base.extend<Fixtures & Options>({
   ],
 });
 
+/** For tests that take many steps and look only at where they end: drawing the motion costs more than the steps. */
+export const withoutMotion = { contextOptions: { reducedMotion: 'reduce' } } as const;
+
 export { expect };

@@ -31,7 +31,7 @@ export function useOpening(
 } {
   const session = first!.session;
   const beside = second?.session ?? null;
-  const [over, setOver] = useState(false);
+  const [over, setOver] = useState(session.store.getState().skipsOpening ?? false);
   const reading = useStore(session.store, (state) => state.reading ?? false);
   useEffect(() => {
     const sessions = beside ? [session, beside] : [session];
@@ -81,6 +81,8 @@ export function useOpening(
         end();
       }),
     ]);
+    // A paused run may have had its only frame before the caption came.
+    if (sessions.every(({ player }) => player.frame())) update();
     return () => {
       for (const stop of stops) stop();
     };

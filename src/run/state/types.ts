@@ -97,6 +97,8 @@ export type SessionState = {
   readonly playing: boolean;
   /** The address says `paused`: the run does not play by itself, also after an edit. */
   readonly startsPaused?: boolean;
+  /** The address names a moment: the caption speaks of that, not of the scenario. */
+  readonly skipsOpening?: boolean;
   readonly speed: Speed;
   readonly selection: Selection | null;
   /** Where nodes were put by hand. */

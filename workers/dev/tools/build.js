@@ -12,6 +12,7 @@ const bundles = {
   netsplit: { entry: 'workers/cli/main.ts', standsAlone: true },
   pin: { entry: 'workers/dev/pins/update.ts', standsAlone: true },
   conformance: { entry: 'workers/dev/conformance/main.ts', standsAlone: false },
+  'browser-tests': { entry: 'workers/dev/testing/for-browser-tests.ts', standsAlone: false },
   bench: { entry: 'workers/dev/bench/main.ts', standsAlone: false },
 };
 
