@@ -1,4 +1,5 @@
 // What the browser keeps, also where a page that was left stays frozen in the back-forward cache.
+import { udpCapture } from '../../workers/io/captures/testing/files.ts';
 import { clickButton, load, settle } from './person.ts';
 import { expect, test } from './test.ts';
 
@@ -38,4 +39,24 @@ test('storage: a page that was left while it created a database does not block t
 
   await load(tab, `${site}#/my-algorithm-1`);
   await expect.poll(async () => tab.evaluate(() => document.body.innerText)).toContain('No errors');
+});
+
+/** Runs in the page: drops a capture that has its one packet so many times. */
+function dropCapture(capture: readonly number[], packets: number): void {
+  const [header, packet] = [Uint8Array.from(capture.slice(0, 24)), capture.slice(24)];
+  const body = Uint8Array.from({ length: packets * packet.length }, (_, at) => packet[at % packet.length]!);
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([header, body], 'many.pcap'));
+  dispatchEvent(new DragEvent('drop', { dataTransfer }));
+}
+
+// WebKit's driver opens a private window.
+test('storage: a capture that is too large for JSON survives a reload', async ({ tab, site }) => {
+  const title = async () => tab.evaluate(() => document.querySelector('h1')?.textContent);
+  await load(tab, `${site}#/routing-ring?paused`);
+  await tab.evaluate(dropCapture, [...udpCapture(1, 0)], 100_001);
+  await clickButton(tab, 'Open');
+  await expect.poll(title).toBe('many.pcap');
+  await tab.reload();
+  await expect.poll(title).toBe('many.pcap');
 });

@@ -5,6 +5,7 @@
 import { del, get, set } from 'idb-keyval';
 import type { OpenFileRequest } from '../../../workers/service/contract.ts';
 import { storeIn } from './database.ts';
+import { restoreFile, storeFile } from './stored-file.ts';
 
 /** A file at its address. */
 export type OpenedFile = { readonly hash: string; readonly request: OpenFileRequest };
@@ -14,13 +15,21 @@ const store = storeIn('netsplit-pending', 'files');
 /** One key for all files, so that openings that were given up do not pile up. */
 const KEY = 'file';
 
+function withBytes({ hash, request }: OpenedFile, bytes: OpenFileRequest['bytes']): OpenedFile {
+  return { hash, request: { ...request, bytes } };
+}
+
 export async function storePendingFile(file: OpenedFile): Promise<void> {
-  await set(KEY, file, store);
+  const { bytes } = file.request;
+  if ('blob' in bytes) await storeFile(bytes, (stored) => set(KEY, withBytes(file, stored), store));
+  else await set(KEY, file, store);
 }
 
 export async function pendingFileAt(hash: string): Promise<OpenedFile | null> {
   const file = await get<OpenedFile>(KEY, store);
-  return file?.hash === hash ? file : null;
+  if (file?.hash !== hash) return null;
+  const { bytes } = file.request;
+  return 'blob' in bytes ? withBytes(file, restoreFile(bytes)) : file;
 }
 
 export async function deletePendingFile(hash: string): Promise<void> {

@@ -1,6 +1,7 @@
 /** The runs that this browser keeps in IndexedDB: each is a record of its own. */
 import { del, delMany, get, getMany, keys, set, update, values } from 'idb-keyval';
 import type { Simulator } from '../../../workers/service/contract.ts';
+import { attachmentOf, type PickedFile } from '../../../workers/core/model/attachment.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { storeIn } from './database.ts';
 import { FILE_HASH, fileHash, normalizeHash } from './route.ts';
@@ -8,6 +9,7 @@ import { hasFailedSince, noteFailedWrite } from './failed-writes.ts';
 import { takeLastRun } from './last-run.ts';
 import { outlined, scenariosOf, withScenarios } from './outline.ts';
 import { listPendingRuns } from './pending-runs.ts';
+import { restoreFile, storeFile } from './stored-file.ts';
 import type { RecentRun, Version } from './types.ts';
 import type { KeptRun } from '../state/source.ts';
 
@@ -79,9 +81,28 @@ export async function keepPending(except?: string): Promise<void> {
   }
 }
 
+function withAttachedFile(scenario: Scenario, picked: PickedFile): Scenario {
+  const attachment = { ...attachmentOf(scenario), picked };
+  const processes = scenario.processes.map((process) =>
+    process.config['attachment'] ? { ...process, config: { ...process.config, attachment } } : process,
+  );
+  return { ...scenario, processes };
+}
+
+function storeScenario(key: string, scenario: Scenario): Promise<void> {
+  const picked = attachmentOf(scenario)?.picked;
+  if (!picked) return set(key, scenario, scenarioStore);
+  return storeFile(picked, (stored) => set(key, withAttachedFile(scenario, stored), scenarioStore));
+}
+
+function restoreScenario(stored: Scenario): Scenario {
+  const picked = attachmentOf(stored)?.picked;
+  return picked ? withAttachedFile(stored, restoreFile(picked)) : stored;
+}
+
 async function storeScenarios(scenarioKeys: readonly string[], scenarios: readonly Scenario[]): Promise<void> {
   for (const [at, key] of scenarioKeys.entries()) {
-    if (!(await keys(scenarioStore)).includes(key)) await set(key, scenarios[at], scenarioStore);
+    if (!(await keys(scenarioStore)).includes(key)) await storeScenario(key, scenarios[at]!);
   }
 }
 
@@ -139,7 +160,7 @@ export async function completed<Run extends KeptRun>(run: Run): Promise<Run | nu
   const stored = await getMany<Scenario | undefined>([...run.scenarioKeys], scenarioStore);
   if (!stored.every((scenario) => scenario !== undefined)) return null;
   // An outline has the present title.
-  const scenarios = scenariosOf(run.recording).map(({ text }, at) => ({ ...stored[at]!, text }));
+  const scenarios = scenariosOf(run.recording).map(({ text }, at) => ({ ...restoreScenario(stored[at]!), text }));
   return { ...run, recording: withScenarios(run.recording, scenarios) };
 }
 
