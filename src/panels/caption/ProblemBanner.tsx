@@ -52,7 +52,7 @@ function Unstored({ session }: { readonly session: Session }): ReactNode {
   const { scenario } = store.getState().info;
   const file = `${scenario.id}.${codeOf(scenario) === undefined ? 'yaml' : 'ts'}`;
   return (
-    <div className="trouble" role="alert">
+    <div className="trouble unstored" role="alert">
       <Icon name="warning" />
       <p>{text('app.not-kept')}</p>
       {draft ? (
