@@ -143,3 +143,13 @@ describe('when the designated router dies', () => {
     expect(violations(back)).toEqual([]);
   });
 });
+
+test('10.3: a neighbour whose Hellos never list this router stays in Init, and no adjacency is said to end', () => {
+  const config = { helloInterval: SECOND, deadInterval: 4 * SECOND, segments: ['LAN'] };
+  const star = ['a', 'b'].map((router) => [router, 'LAN'] as const);
+  const deaf = at(0, { kind: 'set-link', link: 'b-LAN', from: 'LAN', set: { loss: 1 } });
+  const done = run(network(star, config), 6 * SECOND, [deaf]);
+  expect(phases(done, 'a')).toEqual(['b Init']);
+  expect(notes(done, 'link-state.hello-first')).toHaveLength(1);
+  expect(notes(done, 'link-state.one-way')).toEqual([]);
+});
