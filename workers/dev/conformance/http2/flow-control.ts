@@ -3,7 +3,8 @@ import { createServer } from 'node:http2';
 import { connect, type Socket } from 'node:net';
 import { DAY, SECOND } from '../../../core/model/time.ts';
 import { LARGEST, USUAL_WINDOW } from '../../../protocols/messaging/http/settings.ts';
-import { notes, run } from '../../../protocols/routing/testing/run.ts';
+import { notes } from '../../../protocols/routing/testing/run.ts';
+import { runBare } from '../run.ts';
 import type { Random, Suite } from '../suite.ts';
 import { listen, LOOPBACK } from './loopback.ts';
 import { pageLoadWith } from './page-load.ts';
@@ -101,7 +102,7 @@ export const flowControlSuite: Suite<Load, number> = {
   },
   simulate(load) {
     const http = { ...load, version: '2', readAfter: [DAY], pieceBytes: 16_384 };
-    const done = run(pageLoadWith({ http }), 60 * SECOND);
+    const done = runBare(pageLoadWith({ http }), 60 * SECOND);
     const progress = [...notes(done, 'http.read'), ...notes(done, 'http.done')];
     const read = new Map(progress.map(({ args }) => [args['path'], Number(args['read'] ?? args['of'])]));
     return { result: [...read.values()].reduce((sum, bytes) => sum + bytes, 0), warnings: [] };

@@ -5,7 +5,8 @@ import { connect, createServer } from 'node:tls';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { Config } from '../../../protocols/messaging/tls/state.ts';
-import { at, notes, run, type Run } from '../../../protocols/routing/testing/run.ts';
+import { at, notes, type Run } from '../../../protocols/routing/testing/run.ts';
+import { runBare } from '../run.ts';
 import { installDebianPackage } from '../programs.ts';
 import type { Suite } from '../suite.ts';
 import { listen, LOOPBACK } from './loopback.ts';
@@ -105,9 +106,9 @@ function changeOf({ time, packet, text }: ReturnType<typeof segmentsOf>[number])
 function simulated({ isServerTrusted, clientCertificate, changed }: Exchange): Outcome {
   const tls = { untrusted: isServerTrusted ? [] : ['S'], clientCertificate };
   const scenario = pageLoadWith({ tls, http: { pageBytes: 1000 } });
-  const plain = run(scenario, SECOND);
+  const plain = runBare(scenario, SECOND);
   const record = changed && segmentsOf(plain, changed).find(({ text }) => text.includes('"path":"/"'));
-  const done = record ? run(scenario, SECOND, [changeOf(record)]) : plain;
+  const done = record ? runBare(scenario, SECOND, [changeOf(record)]) : plain;
   const reopened = notes(done, 'tls.open')[1]?.time ?? Infinity;
   const happened = (key: string): boolean => notes(done, key).some(({ time }) => time < reopened);
   const closed = ['C', 'S'].every((node) => segmentsOf(done, node).some(({ text }) => /FIN|RST/.test(text)));

@@ -1,5 +1,4 @@
 /** A case in Netsplit. */
-import { Kernel } from '../../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Intervention } from '../../../core/model/intervention.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
@@ -8,7 +7,8 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import type { ClientState, Publish } from '../../../protocols/brokers/mqtt/state.ts';
 import { registry } from '../../../protocols/registry.ts';
-import { actions, linkOf, nodeOf, scenarioOf, setupOf, type Action } from '../../testing/small.ts';
+import { actions, linkOf, nodeOf, scenarioOf, type Action } from '../../testing/small.ts';
+import { bareKernel } from '../run.ts';
 import type { Simulated } from '../suite.ts';
 import { WAIT_SECONDS, type Case, type Client, type Seen, type Step } from './cases.ts';
 
@@ -118,7 +118,7 @@ function newsIn({ effects }: TapeEvent): string[] {
 
 export function simulate(given: Case): Simulated<Seen> {
   const scenario = scenarioFor(given);
-  const kernel = new Kernel(setupOf(scenario, registry));
+  const kernel = bareKernel(scenario);
   const times = timesOf(given);
   const seen: string[] = [];
   const known = new Set<Publish>();

@@ -1,5 +1,4 @@
 /** Plays a case in Netsplit, a step every second. */
-import { Kernel } from '../../../core/kernel/kernel.ts';
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
@@ -9,7 +8,8 @@ import { qualified } from '../../../protocols/brokers/rabbitmq/definitions/names
 import { headersOf } from '../../../protocols/brokers/rabbitmq/headers.ts';
 import type { BrokerState, Message, Request } from '../../../protocols/brokers/rabbitmq/state.ts';
 import { tcpDefinition } from '../../../protocols/messaging/tcp/definition.ts';
-import { eventsOf, linkOf, nodeOf, scenarioOf, setupOf } from '../../testing/small.ts';
+import { eventsOf, linkOf, nodeOf, scenarioOf } from '../../testing/small.ts';
+import { bareKernel } from '../run.ts';
 import type { Simulated } from '../suite.ts';
 import { BODY_BYTES, type Action, type Case, type Transcript } from './cases.ts';
 import { deliveryText, Inbox, stepText } from './transcript.ts';
@@ -57,12 +57,12 @@ export function simulate(given: Case): Simulated<Transcript> {
   const scenario = scenarioFor(given);
   const inboxes = new Map(given.programs.map(([name]) => [name, new Inbox()]));
   const interventions: AddressedIntervention[] = [];
-  let kernel = new Kernel(setupOf(scenario, registry));
+  let kernel = bareKernel(scenario);
   let time = 0;
   // Which delivery a step answers depends on the run so far, so the kernel goes on with one more intervention.
   const advance = (action: Intervention | null): void => {
     if (action) interventions.push({ id: String(time), at: { time: time + 1, done: 0, order: 0 }, do: action });
-    kernel = new Kernel(setupOf(scenario, registry, [...interventions]), kernel.world);
+    kernel = bareKernel(scenario, interventions, kernel.world);
     for (const { node, process, input } of eventsOf(kernel, (time += SECOND))) {
       const inbox = inboxes.get(node ?? '');
       if (inbox && process === 'rabbitmq' && input.kind === 'receive') hear(inbox, input.message as Message);

@@ -1,5 +1,6 @@
 /** OSPF, RIP and BGP against FRR. */
 import { execFileSync } from 'node:child_process';
+import { Kernel } from '../../../core/kernel/kernel.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { defaultDirection } from '../../../core/model/topology.ts';
@@ -7,8 +8,9 @@ import { tableForEach } from '../../../core/util/table.ts';
 import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import { registry } from '../../../protocols/registry.ts';
 import { plainNode, routingScenario } from '../../../protocols/routing/scenarios/build.ts';
-import { at, run, violations, type Run } from '../../../protocols/routing/testing/run.ts';
+import { at, continueRun, violations, type Run } from '../../../protocols/routing/testing/run.ts';
 import { link } from '../../../protocols/shared/scenarios/topology.ts';
+import { setupOf } from '../../testing/small.ts';
 import { installDebianPackage } from '../programs.ts';
 import type { Simulated, Suite } from '../suite.ts';
 import { generate, range, routeText, type Case, type Result, type Tables } from './cases.ts';
@@ -66,9 +68,11 @@ function tablesOf({ routers }: Case, { kernel }: Run): Tables {
 
 function simulate(given: Case): Simulated<Result> {
   const scenario = scenarioOf(given);
-  const [before, after] = [run(scenario, PHASE - 1), run(scenario, 2 * PHASE)];
+  const kernel = new Kernel({ ...setupOf(scenario, registry), folds: 'invariants' });
+  const before = tablesOf(given, continueRun(kernel, PHASE - 1));
+  const after = continueRun(kernel, 2 * PHASE);
   return {
-    result: { before: tablesOf(given, before), after: tablesOf(given, after), violations: violations(after) },
+    result: { before, after: tablesOf(given, after), violations: violations(after) },
     warnings: warningsOf(scenario, registry).map((warning) => writtenWarning(warning).code),
   };
 }

@@ -1,5 +1,4 @@
 /** A transfer in Netsplit. */
-import { Kernel } from '../../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
@@ -8,6 +7,7 @@ import { socketScenario } from '../../../protocols/messaging/scenarios/tcp/build
 import { tcpDefaults } from '../../../protocols/messaging/tcp/settings.ts';
 import type { Segment } from '../../../protocols/messaging/tcp/state.ts';
 import { registry } from '../../../protocols/registry.ts';
+import { bareKernel } from '../run.ts';
 import type { Simulated } from '../suite.ts';
 import { LIMIT_SECONDS, type Outcome, type Transfer } from './cases.ts';
 
@@ -30,7 +30,7 @@ function scenarioOf(transfer: Transfer): Scenario {
 }
 
 function eventsOf(scenario: Scenario): TapeEvent[] {
-  const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: scenario.interventions });
+  const kernel = bareKernel(scenario);
   const events: TapeEvent[] = [];
   const limit = LIMIT_SECONDS * SECOND;
   for (let event = kernel.step(limit); event; event = kernel.step(limit)) events.push(event);

@@ -1,12 +1,13 @@
 /** A case in Netsplit. */
-import { Kernel } from '../../../core/kernel/kernel.ts';
+import type { Kernel } from '../../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import type { State } from '../../../protocols/brokers/zeromq/state.ts';
 import { registry } from '../../../protocols/registry.ts';
-import { actions, linkOf, nodeOf, scenarioOf, setupOf, type Action } from '../../testing/small.ts';
+import { actions, linkOf, nodeOf, scenarioOf, type Action } from '../../testing/small.ts';
+import { bareKernel } from '../run.ts';
 import type { Simulated } from '../suite.ts';
 import { BUFFER_BYTES, LARGE, PAUSE_MS, type Case, type Program, type Seen, type Step } from './cases.ts';
 
@@ -91,7 +92,7 @@ function newsIn({ effects }: TapeEvent): string[] {
 
 export function simulate(given: Case): Simulated<Seen> {
   const scenario = scenarioFor(given);
-  const kernel = new Kernel(setupOf(scenario, registry));
+  const kernel = bareKernel(scenario);
   const seen: string[] = [];
   for (let event = kernel.step(scenario.horizon); event; event = kernel.step(scenario.horizon)) {
     const { node, time } = event;

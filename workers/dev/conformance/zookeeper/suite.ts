@@ -5,9 +5,10 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import { zookeeperScenario } from '../../../protocols/coordination/scenarios/zookeeper-build.ts';
 import { registry } from '../../../protocols/registry.ts';
-import { at, run } from '../../../protocols/routing/testing/run.ts';
+import { at } from '../../../protocols/routing/testing/run.ts';
 import { listIn, notesIn } from '../../../protocols/shared/folds/notes.ts';
 import { numbered } from '../../../protocols/shared/scenarios/topology.ts';
+import { runBare } from '../run.ts';
 import { installDebianPackage } from '../programs.ts';
 import type { Simulated, Suite } from '../suite.ts';
 import { generate, type Case, type Logs, type Step } from './cases.ts';
@@ -80,7 +81,7 @@ function simulate(given: Case): Simulated<Logs> {
   for (const step of given.steps) starts.push(starts.at(-1)! + durationOf(given, step));
   const scenario = scenarioFor(given, starts);
   const logs = starts.map(() => Array.from({ length: given.clients }, (): string[] => []));
-  for (const event of run(scenario, starts.at(-1)! - 1).events) {
+  for (const event of runBare(scenario, starts.at(-1)! - 1).events) {
     if (!event.node?.startsWith('C')) continue;
     logs[starts.findIndex((start) => start > event.time)]![Number(event.node.slice(1)) - 1]!.push(...linesOf(event));
   }

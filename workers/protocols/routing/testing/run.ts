@@ -22,7 +22,7 @@ export function run(
   scenario: Scenario,
   until: Nanoseconds,
   interventions: readonly AddressedIntervention[] = [],
-  limit = 2_000_000,
+  limit?: number,
 ): Run {
   const kernel = new Kernel({
     scenario,
@@ -30,6 +30,10 @@ export function run(
     registry,
     interventions: [...scenario.interventions, ...interventions],
   });
+  return continueRun(kernel, until, limit);
+}
+
+export function continueRun(kernel: Kernel, until: Nanoseconds, limit = 2_000_000): Run {
   const events: TapeEvent[] = [];
   while (events.length < limit) {
     const event = kernel.step(until);
