@@ -32,7 +32,7 @@ const steps = isFull
       { name: 'types', command: ['tsc', '-b'] },
       { name: 'lint', command: ['oxlint', '--type-aware', '--deny-warnings'] },
       { name: 'unit tests', command: [...vitest, '--exclude=**/*.slow.test.*'] },
-      { name: 'journeys in a browser', command: [...playwright, '--grep=@journey', '--pass-with-no-tests'] },
+      { name: 'journeys in a browser', command: [...playwright, '--grep=@journey'] },
     ];
 
 /**
