@@ -3,11 +3,9 @@ import type { AddressedIntervention, Intervention } from '../../../core/model/in
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { tableGet } from '../../../core/util/table.ts';
-import { rabbitmqDefinition } from '../../../protocols/brokers/rabbitmq/definition.ts';
 import { qualified } from '../../../protocols/brokers/rabbitmq/definitions/names.ts';
 import { headersOf } from '../../../protocols/brokers/rabbitmq/headers.ts';
 import type { BrokerState, Message, Request } from '../../../protocols/brokers/rabbitmq/state.ts';
-import { tcpDefinition } from '../../../protocols/messaging/tcp/definition.ts';
 import { eventsOf, linkOf, nodeOf, scenarioOf } from '../../testing/small.ts';
 import { bareKernel } from '../run.ts';
 import type { Simulated } from '../suite.ts';
@@ -15,7 +13,6 @@ import { BODY_BYTES, type Action, type Case, type Transcript } from './cases.ts'
 import { deliveryText, Inbox, stepText } from './transcript.ts';
 
 const BROKER = 'broker';
-const registry = [tcpDefinition, rabbitmqDefinition];
 
 function scenarioFor({ definitions, programs }: Case): Scenario {
   const names = programs.map(([name]) => name);

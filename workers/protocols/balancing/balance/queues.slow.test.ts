@@ -13,10 +13,10 @@ test.each([mm1(0.5), md1(0.5), mm2(0.5), randomSplit(0.5), supermarket(0.7, 2), 
     const runs = SEEDS.map((seed) => measure(queue, REQUESTS, seed));
     const pooled = (figure: keyof (typeof runs)[number]): number => estimate(runs.map((run) => run[figure])).mean;
     // A service takes 1 s on average.
-    const { wait = Number.NaN, mean = wait + 1, p99 } = queue.theory;
+    const { wait = Number.NaN, mean = wait + 1, p99 = null } = queue.theory;
     expect(Math.abs(pooled('mean') / mean - 1)).toBeLessThan(0.05);
-    // A percentile rests on one request in a hundred.
-    if (p99) expect(Math.abs(pooled('p99') / p99 - 1)).toBeLessThan(0.1);
+    // A percentile rests on one request in a hundred, and theory gives it for M/M/1 only.
+    expect(p99 === null || Math.abs(pooled('p99') / p99 - 1) < 0.1, `p99 is ${pooled('p99')}`).toBe(true);
     // Little's law: L = λW, but for the requests that were under way where the window begins and ends.
     expect(Math.abs(pooled('little') - 1)).toBeLessThan(0.02);
   },
