@@ -20,6 +20,7 @@ import {
   stepUntil,
   switchTo,
   visit,
+  WORK,
 } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
@@ -33,7 +34,7 @@ test('without an address the page opens Abilene, running', { tag: '@journey' }, 
   await expect(button(page, 'Pause')).toBeVisible();
   await expect(network(page).getByRole('button', { name: /^DNVR, router, Denver/ })).toBeVisible();
   const { event } = await now(page);
-  await expect.poll(async () => (await now(page)).event).toBeGreaterThan(event);
+  await expect.poll(async () => (await now(page)).event, WORK).toBeGreaterThan(event);
 });
 
 test('dragging a router moves it on the sheet and leaves the run as it is', async ({ page }) => {

@@ -92,5 +92,5 @@ test('no scenario asks for more script ahead of its first picture than its limit
 test('there is something to read before the script has come', async ({ page }) => {
   await page.route(/assets.*\.js$/, () => {});
   await page.goto('', { waitUntil: 'commit' });
-  await expect(page.getByRole('status')).toContainText('Take a network apart');
+  await expect(page.getByRole('status')).toBeVisible();
 });

@@ -2,7 +2,7 @@
 // side.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { button, drawer, drawerView, goTo, openScenario, settle } from './support/person.ts';
+import { button, drawer, drawerView, goTo, openScenario, settle, WORK } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -92,7 +92,7 @@ test('while it plays, axes stand still or grow', async ({ page }) => {
   let last = { time: 0, waiting: 0 };
   for (let looks = 0; looks < 20; looks++) {
     const seen = await page.locator('.clock').first().innerText();
-    await expect(page.locator('.clock').first()).not.toHaveText(seen);
+    await expect(page.locator('.clock').first()).not.toHaveText(seen, WORK);
     const now = await axes(page);
     expect(now.time).toBeGreaterThanOrEqual(last.time);
     expect(now.waiting).toBeGreaterThanOrEqual(last.waiting);

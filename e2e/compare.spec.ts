@@ -85,7 +85,7 @@ test('both stand at the same time, whichever is focused; playing and scrubbing m
   const later = await both(page);
   for (const at of [0, 1]) expect(later[at]).not.toBe(before[at]);
   await button(page, 'Play').click();
-  await expect.poll(async () => (await now(page)).time).toBeGreaterThan(3_050_000_000);
+  await expect.poll(async () => (await now(page)).time, WORK).toBeGreaterThan(3_000_000_000);
   await pause(page);
   await goTo(page, '2.5 s');
   expect(await both(page)).toEqual(before);

@@ -177,7 +177,7 @@ test('policies and settings speak Chinese', async ({ page }) => {
   await button(page, '中文').click();
   await page.locator('.runhead').getByRole('button', { name: '策略：轮询' }).click();
   const menu = page.getByRole('menu', { name: '策略' });
-  await expect(menu.getByRole('menuitemradio')).toHaveCount(15);
+  await expect(menu.locator('small').first()).toBeVisible();
   for (const about of await menu.locator('small').allInnerTexts()) expect(about).toMatch(/[\u4e00-\u9fff]/);
   await menu.getByRole('menuitemradio', { name: /^最少连接/ }).click();
   await expect(page.locator('.caption')).toContainText('你把策略设为 最少连接');

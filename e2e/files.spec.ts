@@ -67,7 +67,7 @@ test('a GraphML file is chosen in the gallery, and Link-State runs on it by the 
   await expect(link(page, 'Ash–Birch')).toHaveAccessibleName(/cost 4/);
   await expect(network(page).getByRole('button', { name: /^Link / })).toHaveCount(4);
   const { event } = await now(page);
-  await expect.poll(async () => (await now(page)).event).toBeGreaterThan(event);
+  await expect.poll(async () => (await now(page)).event, WORK).toBeGreaterThan(event);
 });
 
 test(

@@ -1,6 +1,6 @@
 // Runaway code is stopped and can be mended, and a capture says what it holds before it is shared.
 import type { Locator, Page } from 'playwright/test';
-import { button } from './support/person.ts';
+import { button, openGallery, untilOpened, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const ENDLESS = "const text = 'a'.repeat(2e7); for (let i = 0; i < 9e5; i++) text.indexOf('b');";
@@ -24,22 +24,23 @@ async function write(page: Page, code: string): Promise<void> {
 }
 
 async function openEditor(page: Page): Promise<void> {
-  await page.goto('#/');
+  await openGallery(page);
   await page.getByRole('link', { name: 'Write an algorithm' }).click();
+  await untilOpened(page);
 }
 
 async function mend(page: Page): Promise<void> {
-  await expect(status(page)).toContainText(STOPPED);
+  await expect(status(page)).toContainText(STOPPED, WORK);
   await expect(editor(page)).toContainText('indexOf');
   await write(page, algorithm('mended'));
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('mended');
-  await expect(status(page)).toContainText('No errors');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('mended', WORK);
+  await expect(status(page)).toContainText('No errors', WORK);
   await expect(page.getByRole('alert').filter({ hasText: /stopped/ })).toHaveCount(0);
 }
 
 test('Stop ends a step that never ends, and mended code runs', async ({ page }) => {
   await openEditor(page);
-  await expect(status(page)).toContainText('No errors');
+  await expect(status(page)).toContainText('No errors', WORK);
   // With a clock that jumps back and forth the watchdog counts no time, so only Stop can end the step.
   for (const worker of page.workers()) {
     await worker.evaluate(() => {
@@ -71,7 +72,7 @@ test('sharing a HAR file says what the link holds', async ({ page }) => {
     request: { method: 'GET', url: 'https://shop.example/cart?token=CANARY' },
     response: { status: 200, bodySize: 10 },
   };
-  await page.goto('#/');
+  await openGallery(page);
   const choosing = page.waitForEvent('filechooser');
   await button(page, /^Open a file/).click();
   await (
@@ -83,5 +84,5 @@ test('sharing a HAR file says what the link holds', async ({ page }) => {
   });
   await button(page, 'Open').click();
   await button(page, 'Share').click();
-  await expect(page.getByRole('dialog')).toContainText('hold its addresses, names and paths');
+  await expect(page.getByRole('dialog')).toContainText('hold its addresses, names and paths', WORK);
 });

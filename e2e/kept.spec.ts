@@ -12,7 +12,7 @@ import {
   link,
   node,
   now,
-  openStoppedAt,
+  openScenario,
   pause,
   placeOfNode,
   settle,
@@ -22,7 +22,7 @@ import {
 import { expect, test } from './support/test.ts';
 
 test('after a reload the cut, the moved router and the step are there, and can be gone on with', async ({ page }) => {
-  await openStoppedAt(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-ring', '12 s');
   await cutByScissors(page, 'R2–R3', 0.5);
   const from = await placeOfNode(node(page, 'R5'));
   await drag(page, from, { x: from.x + 40, y: from.y - 50 });
@@ -40,7 +40,7 @@ test('after a reload the cut, the moved router and the step are there, and can b
 });
 
 test('a run that was left is gone on with from the gallery, and can be started afresh', async ({ page }) => {
-  await openStoppedAt(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-ring', '12 s');
   await cutByScissors(page, 'R2–R3', 0.5);
   const before = await now(page);
   await page.getByRole('link', { name: /^Netsplit/ }).click();
@@ -70,7 +70,7 @@ test('where the browser refuses to keep anything, that is said again with each c
       },
     }),
   );
-  await openStoppedAt(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-ring', '12 s');
   await cutByScissors(page, 'R4–R5', 0.5);
   const trouble = page.getByRole('alert').filter({ hasText: 'cannot store runs' });
   const download = page.waitForEvent('download');
@@ -177,7 +177,7 @@ async function fillStorage(page: Page): Promise<() => Promise<void>> {
 }
 
 test('what could not be stored is said, and no older state passes for it', async ({ page }) => {
-  await openStoppedAt(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-ring', '12 s');
   await cutByScissors(page, 'R2–R3', 0.5);
   await page.goto('#/');
   await keptRuns(page).click();
@@ -442,6 +442,7 @@ test('code with errors stays when its run starts afresh, and goes when it is men
   await page.keyboard.insertText('/');
   await page.keyboard.press('ControlOrMeta+s');
   await expect(status).toContainText('No errors', WORK);
+  await settle(page);
   await page.goto('#/');
   await expect(keptRuns(page)).toHaveCount(1, WORK);
   await expect(keptRuns(page)).not.toContainText('draft');
@@ -465,7 +466,7 @@ test('a task that was solved at a story’s address in a tab closed at once is s
 
 test('the results of an experiment outlast a reload, and say when they cannot be stored', async ({ page }) => {
   const dialog = page.getByRole('dialog', { name: /^Experiment/ });
-  await openStoppedAt(page, 'routing-ring', '0');
+  await openScenario(page, 'routing-ring', '0');
   await choose(page, 'Experiment…');
   await dialog.getByLabel('Seeds').fill('1');
   await dialog.getByLabel('Length of a run').fill('100ms');

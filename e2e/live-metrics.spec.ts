@@ -1,5 +1,5 @@
 import { expect, test } from 'playwright/test';
-import { drawer, goTo, openStoppedAt } from './support/person.ts';
+import { drawer, goTo, openScenario } from './support/person.ts';
 
 for (const [width, height] of [
   [1280, 720],
@@ -9,7 +9,7 @@ for (const [width, height] of [
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    await page.goto('#/routing-abilene');
+    await openScenario(page, 'routing-abilene');
     const strip = page.getByRole('region', { name: 'Live metrics' });
     await expect(strip).toBeInViewport({ ratio: 1 });
     await expect(strip.getByRole('button', { name: /^Delay/ })).toContainText('29.2');
@@ -22,7 +22,7 @@ for (const [width, height] of [
 }
 
 test('the figures follow the playhead, also backwards', async ({ page }) => {
-  await openStoppedAt(page, 'routing-two-cuts', '50 s');
+  await openScenario(page, 'routing-two-cuts', '50 s');
   const reliability = page.getByRole('region', { name: 'Live metrics' }).getByRole('button', { name: /^Reliability/ });
   await expect(reliability).toContainText(/ \d\d(\.\d)?%/);
   await goTo(page, '3 s');
@@ -30,7 +30,7 @@ test('the figures follow the playhead, also backwards', async ({ page }) => {
 });
 
 test('the drawer has five tabs, and keeps the height that it is given', async ({ page }) => {
-  await openStoppedAt(page, 'raft-wrong-side', '2 s');
+  await openScenario(page, 'raft-wrong-side', '2 s');
   await drawer(page, 'Events');
   await expect(page.getByRole('tab')).toHaveText(['Metrics', 'Timeline', 'Events', 'Packets', 'Checks']);
   const box = page.getByRole('region', { name: 'Drawer' });

@@ -91,6 +91,14 @@ test('a link to a late step shows progress before its first picture, stops where
   expect(await stop(page)).toBeGreaterThan(first);
 });
 
+test('End goes to the end of a run that is still being computed, not to what is known of it', async ({ page }) => {
+  await open(page, { ...late, playhead: 5, events: 6 });
+  await untilIdle(page);
+  await expect(page.locator('main')).toHaveAttribute('data-computing', 'true');
+  await page.keyboard.press('End');
+  expect(await stop(page)).toBeGreaterThan(5);
+});
+
 test('a branch that begins late is there after Stop', async ({ page }) => {
   await open(page, lateBranch);
   await stop(page);

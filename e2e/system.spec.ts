@@ -1,6 +1,18 @@
 // Systems as a new user builds them: by mouse on the sheet of parts, and as text.
 import type { Locator, Page } from 'playwright/test';
-import { button, drawer, goTo, node, openGallery, reload, settle, untilOpened, visit, WORK } from './support/person.ts';
+import {
+  button,
+  drawer,
+  goTo,
+  node,
+  openGallery,
+  reload,
+  settle,
+  untilIdle,
+  untilOpened,
+  visit,
+  WORK,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const sheet = (page: Page): Locator => page.getByRole('region', { name: 'System', exact: true });
@@ -16,10 +28,10 @@ async function begin(page: Page): Promise<void> {
   await expect(button(page, 'Add: Clients')).toBeVisible();
 }
 
-/** Adds a part, which is then selected. */
+/** Adds a part, which is then selected. Its run need not be computed to the end: the next edit replaces it. */
 async function add(page: Page, kind: string, name: string): Promise<void> {
   await button(page, `Add: ${kind}`).click();
-  await settle(page);
+  await untilIdle(page);
   await expect(page.getByRole('textbox', { name: 'Name', exact: true })).toHaveValue(name);
 }
 
@@ -33,7 +45,7 @@ async function set(page: Page, name: string, value: string): Promise<void> {
   const field = page.getByRole('textbox', { name, exact: true });
   await field.fill(value);
   await field.press('Enter');
-  await settle(page);
+  await untilIdle(page);
 }
 
 test(
@@ -65,7 +77,7 @@ test(
     await button(page, 'Share').click();
     const field = page.getByRole('dialog').getByRole('textbox').first();
     await expect(field).toHaveValue(/\?r=/, WORK);
-    const other = await browser.newPage();
+    const other = await browser.newPage({ serviceWorkers: 'block' });
     await visit(other, await field.inputValue());
     await expect(part(other, 'clients ×2')).toBeVisible();
     await button(other, 'Nodes').click();

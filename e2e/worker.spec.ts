@@ -62,6 +62,19 @@ test('a worker that ends without a word is noticed, and the run goes on from its
   await standsAt(page, event + 1);
 });
 
+test('a question that a dying worker has left open is answered after the restart', async ({ page }) => {
+  await openScenario(page, 'raft-election', '20');
+  await page.workers()[0]!.evaluate(() => {
+    addEventListener('message', ({ data }: MessageEvent<{ path?: string[] }>) => {
+      if (data.path?.[0] === 'why') self.close();
+    });
+  });
+  await button(page, 'Why?').click();
+  await button(page, 'Restart from there').click();
+  await expect(page.locator('.inspectorbody.why').getByRole('listitem').first()).toBeVisible(WORK);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
 test.describe('a worker that does not load', () => {
   test.use({ expectedComplaint: /Failed to load resource/ });
 

@@ -115,11 +115,6 @@ export async function goTo(page: Page, where: string): Promise<void> {
   await settle(page);
 }
 
-/** Opens a scenario at a step or a time. */
-export async function openStoppedAt(page: Page, scenario: string, where: string): Promise<void> {
-  await openScenario(page, scenario, where);
-}
-
 /** Where a node is drawn. */
 export async function placeOfNode(mark: Locator): Promise<Place> {
   return mark.evaluate((element: SVGGElement) => {

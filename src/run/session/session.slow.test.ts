@@ -67,6 +67,13 @@ afterEach(() => {
 const cut = (link: string) => ({ kind: 'cut', link }) as const;
 const current = (session: Session) => session.player.frame()?.current;
 
+test('the index knows all that the playhead has passed, also beyond the horizon', async () => {
+  const { session } = await sessionAt(2);
+  session.player.seekTime(2 * scenario.horizon);
+  await idle(session);
+  expect(session.store.getState().index?.events).toBeGreaterThan(session.player.playhead.event);
+});
+
 test('a chunk is read for whoever draws more than the playhead needs, and the playhead stays', async () => {
   const { session } = await sessionAt(2);
   const { chunkLength } = session;
