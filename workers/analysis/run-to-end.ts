@@ -2,8 +2,9 @@
 import type { Kernel } from '../core/kernel/kernel.ts';
 import type { TapeEvent } from '../core/model/event.ts';
 import type { Scenario } from '../core/model/scenario.ts';
-import { SECOND } from '../core/model/time.ts';
+import { SECOND, type Nanoseconds } from '../core/model/time.ts';
 import { InputError } from '../io/text/input-error.ts';
+import { judgeRun, publishedSummary } from './figures.ts';
 
 /** How far a run goes. */
 export type End = {
@@ -15,6 +16,28 @@ export type End = {
   /** Ends the run early; asked before each event. */
   readonly isReached?: () => boolean;
 };
+
+/** A run ends at its horizon or at rest. An `until` that the scenario's author has written is the end in any case. */
+export function usualEnd({ horizon, source }: Scenario): End {
+  return { until: horizon, events: Infinity, atQuiescence: source?.document['until'] === undefined };
+}
+
+/** The latest time of the next event. At rest, a run ends just before the event that makes the settling time full. */
+export function nextEventBy({ world, setup, settling }: Kernel, { until, atQuiescence }: End): Nanoseconds {
+  const isIdle = atQuiescence && world.foreground === 0 && world.intervention === setup.interventions.length;
+  return isIdle ? Math.min(until, world.lastForeground + settling - 1) : until;
+}
+
+/**
+ * The time at which a run that has ended is measured. While work is open, the clock runs on after the last event: work
+ * that hangs makes no events.
+ */
+export function measuredAt(kernel: Kernel, end: End): Nanoseconds {
+  const { world, folds, nextTime, halt, setup } = kernel;
+  const by = nextTime === null ? end.until : nextEventBy(kernel, end);
+  if (halt || (nextTime !== null && nextTime <= by) || !folds.isWaiting(world)) return world.time;
+  return Math.max(world.time, Number.isFinite(by) ? by : setup.scenario.horizon);
+}
 
 export type Visit = (event: TapeEvent) => void;
 
@@ -32,12 +55,9 @@ function progressText({ world }: Kernel, { events, until, atQuiescence }: End): 
  * @throws InputError when the run stopped itself
  */
 export function* slices(kernel: Kernel, end: End, visit?: Visit): Generator<string> {
-  const { world, setup } = kernel;
+  const { world } = kernel;
   while (world.event < end.events && !end.isReached?.()) {
-    // Nothing is left to do but background work: it ends just before the event that makes the settling time full.
-    const idle = end.atQuiescence && world.foreground === 0 && world.intervention === setup.interventions.length;
-    const until = idle ? Math.min(end.until, world.lastForeground + kernel.settling - 1) : end.until;
-    const event = kernel.step(world.event < (end.eventsMin ?? 0) ? Infinity : until);
+    const event = kernel.step(world.event < (end.eventsMin ?? 0) ? Infinity : nextEventBy(kernel, end));
     if (!event) break;
     visit?.(event);
     if (world.event % SLICE === 0) yield progressText(kernel, end);
@@ -45,10 +65,12 @@ export function* slices(kernel: Kernel, end: End, visit?: Visit): Generator<stri
   if (kernel.halt) throw new InputError(kernel.halt.key, kernel.halt.args);
 }
 
-export function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | null) {
+export function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | null, end: End) {
   const { world, folds } = kernel;
-  const { delayMeanMs, delayP50Ms, delayP99Ms, throughputPerS, reliability } = folds.headline(world)!;
-  const parts = folds.parts(world);
+  const time = measuredAt(kernel, end);
+  const report = folds.report(world, time)!;
+  const { headline, groups, outages } = report;
+  const system = folds.system(world, 'whole', report);
   return {
     scenario: scenario.id,
     seed: scenario.seed,
@@ -57,9 +79,13 @@ export function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | n
     digest,
     violations: world.violations,
     losses: world.losses,
-    headline: { delayMeanMs, delayP50Ms, delayP99Ms, throughputPerS, reliability },
-    metrics: folds.metricValues(world),
+    headline: publishedSummary(headline),
+    outages: outages.map(({ cause, ...outage }) => ({ ...outage, after: cause?.id ?? null })),
+    groups: Object.fromEntries(groups.map((group) => [group.name, publishedSummary(group)])),
+    metrics: folds.metricValues(world, time),
     drops: world.drops,
-    ...(parts[0] && { parts, bottleneck: parts[0].name }),
+    ...(system && { parts: system.parts }),
+    bottleneck: system?.bottleneck?.name ?? null,
+    expectations: judgeRun(kernel, time),
   };
 }

@@ -120,6 +120,8 @@ function withCaptureFlags(command: Command): Command {
     .option('--no-mask', 'of a HAR file: keep queries, headers, bodies and messages, with the secrets in them');
 }
 
+const EXPECT = "what must hold at the end, such as 'reliability>=99%' or 'buy.delayP99Ms<300'; may repeat";
+
 function addRunning({ command, terminal, catalog, finished }: Adding): void {
   command('list', 'lists the built-in scenarios; with --json also their protocols and bug switches')
     .option('--search <words>', 'only the scenarios that these words find, the best first; in English or Chinese')
@@ -152,6 +154,8 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
       repeated,
     )
     .option('--bug <name>', 'turn a bug switch on; may repeat', repeated)
+    .option('--expect <condition>', EXPECT, repeated)
+    .option('--timeseries <file>', 'write the figures of each window as CSV')
     .option('--tape <file>', 'write every event as a line of JSON')
     .option('--states', 'each event on the tape carries the state after it')
     .option('--pcapng <file>', 'write every packet into a capture that Wireshark opens')
@@ -195,6 +199,7 @@ function addSweep({ command, terminal, catalog, workerPool, finished }: Adding):
     .option('--seeds <range>', 'the seeds of each point', '1..5')
     .option('--set <name=value>', 'a setting that stays the same; may repeat', repeated)
     .option('--bug <name>', 'turn a bug switch on; may repeat', repeated)
+    .option('--expect <condition>', EXPECT, repeated)
     .option('--until <time>', 'the virtual time of each run, such as 60s')
     .option('--warm-up <part>', 'what the headline leaves out: a share of the requests, or a time', '10%')
     .option('--shard <i/n>', 'make only the i-th of n equal shares of the runs')
@@ -218,6 +223,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
       repeated,
     )
     .option('--bug <name>', 'turn a bug switch on; may repeat', repeated)
+    .option('--expect <condition>', EXPECT, repeated)
     .option('--shrink', 'make the first failure small: few interventions, a short tape')
     .option('--shard <i/n>', 'try only the i-th of n equal shares of the seeds')
     .option('--merge <files...>', 'no hunt: put the results (--json) of shards together')

@@ -6,13 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { ProtocolEntry } from '../core/model/protocol.ts';
 import { families, registry } from '../protocols/registry.ts';
 import { bannedUses } from './testing/bans.ts';
-import {
-  brokenLayers,
-  rules,
-  crossingsOf,
-  importsInCycles,
-  upwardImports,
-} from './testing/layering.ts';
+import { brokenLayers, rules, crossingsOf, importsInCycles, upwardImports } from './testing/layering.ts';
 import { filesUnder, generated, isTest, lineAt, root } from './testing/sources.ts';
 import type { SourceFile } from './testing/sources.ts';
 

@@ -1,5 +1,6 @@
 /** What the library takes and gives. Results have the fields that the commands print with `--json`. */
-import type { HeadlineFigures } from '../core/model/headline.ts';
+import type { JudgedExpectation } from '../core/model/expectation.ts';
+import type { WorkSummary } from '../core/model/headline.ts';
 import type { Violation } from '../core/model/invariant.ts';
 import type { ProtocolDefinition } from '../protocols/algorithms/own/interface.ts';
 
@@ -33,7 +34,17 @@ export type RunResult<State> = {
   readonly digest: string;
   readonly violations: readonly Violation[];
   readonly losses: readonly Violation[];
-  readonly headline: HeadlineFigures;
+  readonly headline: WorkSummary;
+  /** `to` is null if the outage lasts. `after`: the id of the intervention before it. */
+  readonly outages: readonly {
+    readonly from: number;
+    readonly to: number | null;
+    readonly failed: number;
+    readonly late: number;
+    readonly after: string | null;
+  }[];
+  readonly expectations: readonly JudgedExpectation[];
+  readonly groups: { readonly [name: string]: WorkSummary };
   readonly metrics: { readonly [name: string]: number | null };
   readonly drops: { readonly [reason: string]: number };
   readonly warnings: readonly Warning[];

@@ -81,7 +81,7 @@ test.each(Object.entries(pairs))('%s: delay and throughput are those of its own 
   const { events, headline } = runOf(id);
   const delays = delaysIn(events, pair);
   expect(delays.length).toBeGreaterThan(5);
-  expect(headline.delivered).toBe(delays.length);
+  expect(headline.done).toBe(delays.length);
   expect(headline.delayMeanMs).toBeCloseTo(delays.reduce((sum, delay) => sum + delay) / delays.length, 1);
   for (const [found, part] of [
     [headline.delayP50Ms!, 0.5],
@@ -128,7 +128,7 @@ test.each<[string, string, (sent: Sent, node: string) => boolean, (sent: Sent, n
     for (const request of sent.filter((message) => asks(message, node!))) asked.set(nameOf(request), time);
   }
   expect(delays.length).toBeGreaterThan(5);
-  expect(headline.delivered).toBe(delays.length);
+  expect(headline.done).toBe(delays.length);
   expect(headline.delayMeanMs).toBeCloseTo(delays.reduce((sum, delay) => sum + delay) / delays.length, 1);
 });
 
@@ -141,8 +141,8 @@ test.each([
   const { begins, of } = pairs[id]!;
   const notes = events.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'note'));
   const begun = new Set(notes.filter(({ key }) => key === begins).map(({ args }) => of(args, begins)));
-  expect(headline.underWay).toBeGreaterThan(0);
-  expect(headline.delivered + headline.lost + headline.underWay!).toBe(begun.size);
+  expect(headline.pending + headline.overdue).toBeGreaterThan(0);
+  expect(headline.done + headline.failed + headline.overdue + headline.pending).toBe(begun.size);
 });
 
 test('reliability is delivered ÷ (delivered + lost): here, of the packets that arrive and that are dropped', () => {

@@ -109,6 +109,7 @@ export interface Simulator {
   /**
    * The metrics and charts up to an event.
    * @param parts the large parts that are wanted; the others come empty. Default: all
+   * @param playhead the time at which the work is read, where that is after the event
    * @returns null if a newer request for the same run and `where` cancelled this one, the tape ends earlier, or the run
    *   is closed
    */
@@ -118,6 +119,7 @@ export interface Simulator {
     event: number,
     where?: MeasuredAt,
     parts?: readonly LargePart[],
+    playhead?: Nanoseconds,
   ): Promise<Measures | null>;
   /**
    * Where traffic would move if a link were cut at this event, found by a separate run.

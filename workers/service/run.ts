@@ -8,7 +8,8 @@ import { warningsOf } from '../io/scenarios/warnings.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../core/tape/keyframes.ts';
 import { edited, Tape, type Steps } from '../core/tape/tape.ts';
 import type { Setup } from '../core/kernel/world.ts';
-import { behavioursOf, headlineOf, isOfRealProcesses, protocolsOf } from '../core/kernel/folds.ts';
+import { behavioursOf, isOfRealProcesses, protocolsOf } from '../core/kernel/folds.ts';
+import { headlineSubject } from '../core/kernel/accounts.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../core/model/intervention.ts';
 import type { ProtocolEntry, Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
@@ -96,7 +97,7 @@ export class Run {
       ...(fixed && { fixed }),
       ...(isCapture && { isCapture }),
       bugs,
-      subject: headlineOf(scenario, protocolsOf(scenario, registry)).subject,
+      subject: headlineSubject(scenario, protocolsOf(scenario, registry)),
       charts,
       chartTabs,
       figures,

@@ -1,4 +1,5 @@
 /** The simulator as a service: runs and their branches, for the page's worker and for Node alike. */
+import { judgeRun } from '../analysis/figures.ts';
 import {
   type Why,
   CONTRACT_VERSION,
@@ -347,6 +348,7 @@ class Service implements Simulator {
     event: number,
     where: MeasuredAt = 'playhead',
     parts = LARGE_PARTS,
+    playhead?: Nanoseconds,
   ): Promise<Measures | null> {
     // The page may still poll a run that is being closed.
     const tape = this.#runs.tape(run, branch);
@@ -355,14 +357,22 @@ class Service implements Simulator {
     if (!kernel) return null;
     const { world, folds, worldView } = kernel;
     tape.leave(world);
+    const readAt = kernel.readingTime(playhead);
+    const work = folds.report(world, readAt)!;
+    const system = folds.system(world, 'recent', work);
+    const charts = folds.chartReading(world, worldView);
     return {
       branch,
       event,
       time: world.time,
-      metrics: folds.metricValues(world),
+      metrics: folds.metricValues(world, readAt),
       drops: world.drops,
-      headline: folds.headline(world),
-      ...folds.chartReading(world, worldView),
+      work,
+      system,
+      expectations: judgeRun(kernel, readAt),
+      windows: folds.countsByWindow(world, readAt),
+      ...charts,
+      warnings: system?.warning ? [system.warning, ...charts.warnings] : charts.warnings,
       ...Object.fromEntries(LARGE_PARTS.filter((part) => !parts.includes(part)).map((part) => [part, []])),
     };
   }

@@ -32,6 +32,7 @@ const drawings = {
   heal: <path d="M2 8h3.5M10.5 8H14M6 5.5 7.5 8 6 10.5M10 5.5 8.5 8l1.5 2.5" />,
   check: <path d="m3.5 8.5 3 3 6-7" />,
   warning: <path d="M8 2.8 14 13H2zM8 6.6v3M8 11.2v.3" />,
+  stop: <path d="M5.7 2.5h4.6l3.2 3.2v4.6l-3.2 3.2H5.7l-3.2-3.2V5.7zM5.5 8h5" />,
   select: <path d="M4.6 2.6v10l2.6-2.5 1.7 3.5 1.8-.9L9 9.3l3.5-.2z" />,
   minus: <path d="M3 8h10" />,
   plus: <path d="M8 3v10M3 8h10" />,

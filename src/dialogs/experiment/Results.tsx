@@ -62,7 +62,7 @@ export function Results({ experiment, open }: Props): ReactNode {
   const points = pointsOf(axes, runs);
   const metrics = [...new Set([...headlineMetrics, ...runs.flatMap((run) => Object.keys(run.metrics))])];
   const titles = { x: settingName(scenario, axes[0]!.name), y: metricName(metric), key: text('experiment.key') };
-  const chart = { axes, points, metric, titles, log };
+  const chart = { axes, points, metric, expect: scenario.expect, titles, log };
   const save = (content: string, type: string, ending: string): void =>
     download(new Blob([content], { type }), `${scenario.id}-experiment.${ending}`);
   const saveSvg = (): void =>

@@ -16,17 +16,29 @@ export function topOf(series: readonly Series[], runs: readonly RunHeadline[]): 
 
 type Props = Pick<Headlines, 'runs' | 'end'> & { readonly series: readonly Series[] };
 
-/** Figures over the whole run, from 0 up: pale after the playhead, and with a dot at it. */
+/** Figures over the whole run, from 0 up: pale after the playhead, with a dot at it, and a red line under outages. */
 export function Curves({ series, runs, end }: Props): ReactNode {
   const top = topOf(series, runs);
+  const xOf = (time: number): string => (SIZE * Math.min(1, time / end)).toFixed(1);
   const pathOf = (readings: readonly HeadlineReading[], { value }: Series): string =>
     readings
-      .filter((reading) => value(reading) !== null)
-      .map((reading) => [(SIZE * reading.time) / end, SIZE - (SIZE * value(reading)!) / top])
-      .map(([x, y], at) => `${at === 0 ? 'M' : 'L'}${x!.toFixed(1)} ${y!.toFixed(1)}`)
+      .map((reading, at) => {
+        const y = value(reading);
+        if (y === null) return '';
+        // A window without a value is a gap, and no straight line.
+        const command = at > 0 && value(readings[at - 1]!) !== null ? 'L' : 'M';
+        return `${command}${xOf(reading.time)} ${(SIZE - (SIZE * y) / top).toFixed(1)}`;
+      })
       .join('');
   return (
     <svg className="curves" viewBox={`0 0 ${SIZE} ${SIZE}`} preserveAspectRatio="none" aria-hidden="true">
+      {runs.map(({ letter, outages }) => (
+        <path
+          key={letter ?? ''}
+          className="outage"
+          d={outages.map(({ from, to }) => `M${xOf(from)} ${SIZE}H${xOf(to ?? end)}`).join('')}
+        />
+      ))}
       {runs.flatMap(({ letter, history, now }) =>
         series.map((line) => {
           const past = now ? [...history.filter(({ time }) => time < now.time), now] : [];

@@ -4,23 +4,37 @@ import type { Session } from '../../run/state/types.ts';
 import { formatTick } from '../charts/amounts.ts';
 import { Curves, topOf } from './Curves.tsx';
 import type { Figure } from './figures.ts';
+import { Groups } from './Groups.tsx';
 import { useHeadlines, type Headlines } from './useHeadlines.ts';
 import { Values } from './Values.tsx';
+import { WhatHappened } from './WhatHappened.tsx';
+import { WorkChart } from './WorkChart.tsx';
 import './headline.css';
 
-/** The figures of the strip, each with its chart and its formula. */
+/** What became of the work and what happened, then the figures of the strip, each with its chart and its formula. */
 export function HeadlineCharts({ session }: { readonly session: Session }): ReactNode {
-  const { figures, runs, end } = useHeadlines(session);
+  const { subject, figures, runs, end } = useHeadlines(session);
   const asked = useStore(session.store, (state) => state.figure);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (asked) box.current?.querySelector('[data-asked=true]')?.scrollIntoView({ block: 'nearest' });
   }, [asked]);
   return (
-    <div ref={box} className="headlinecharts">
-      {figures.map((figure) => (
-        <FigureChart key={figure.id} figure={figure} runs={runs} end={end} isAsked={figure.id === asked?.id} />
-      ))}
+    <div ref={box} className="overview">
+      {subject && subject.unit !== 'packets'
+        ? runs.map((run) => (
+            <div key={run.letter ?? ''} className="workstory" data-asked={asked?.id === 'state'}>
+              <WorkChart run={run} window={subject.window} end={end} />
+              <WhatHappened run={run} />
+              <Groups run={run} />
+            </div>
+          ))
+        : null}
+      <div className="headlinecharts">
+        {figures.map((figure) => (
+          <FigureChart key={figure.id} figure={figure} runs={runs} end={end} isAsked={figure.id === asked?.id} />
+        ))}
+      </div>
     </div>
   );
 }
@@ -32,7 +46,7 @@ function FigureChart({ figure, runs, end, isAsked }: ChartProps): ReactNode {
   return (
     <figure data-asked={isAsked}>
       <figcaption className="figurename">
-        {figure.name} <small>{figure.about}</small>
+        {figure.name} <small>{figure.period}</small>
       </figcaption>
       {runs.map((run) => (
         <Values key={run.letter} figure={figure} run={run} />
@@ -45,7 +59,7 @@ function FigureChart({ figure, runs, end, isAsked }: ChartProps): ReactNode {
         <span className="until">{formatTick(end, end)}</span>
       </div>
       {runs.map(({ letter, now }) =>
-        now && figure.shown(now).length > 0 ? (
+        now && (figure.soFar(now) !== '' || figure.shown(now).length > 0) ? (
           <p key={letter} className="formula" data-run={letter}>
             {figure.formula(now)}
           </p>

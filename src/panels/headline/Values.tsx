@@ -9,9 +9,9 @@ export function Values({ figure, run }: { readonly figure: Figure; readonly run:
   const text = useText();
   const shown = run.now ? figure.shown(run.now) : [];
   return (
-    <span className="figurevalues" data-run={run.letter}>
+    <span className="figurevalues" data-run={run.letter} data-alarm={run.now !== null && figure.isAlarming(run.now)}>
       <RunLabel session={run.session} />
-      {shown.length === 0 ? <small className="none">{text('headline.none')}</small> : null}
+      {shown.length === 0 ? <small className="none">{run.now?.offered ? '–' : text('headline.none')}</small> : null}
       {shown.map(({ label, number, unit }, at) => (
         <span key={label ?? ''}>
           {label ? <small className="before">{label} </small> : null}

@@ -1,128 +1,161 @@
-/** The figures of the strip: delay, throughput, reliability, and the protocol's key metric. */
+/** The figures of the strip: delay, throughput and reliability of the trailing window, and the protocol's own metrics. */
 import type { HeadlineReading, HeadlineSubject } from '../../../workers/core/model/headline.ts';
 import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
-import { formatCount, formatNumber } from '../../base/i18n/format.ts';
+import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { translateOr, type Translate } from '../../base/i18n/text.ts';
 import { formatAmount, latency, type Amount } from '../charts/amounts.ts';
-
-export type FigureId = 'delay' | 'throughput' | 'reliability' | 'key';
 
 /** A number with what stands before it, such as `p99`. */
 export type Shown = Amount & { readonly label?: string };
 
 export type Figure = {
-  readonly id: FigureId;
+  /** `delay`, `throughput`, `reliability`, `key`, or the name of a metric. */
+  readonly id: string;
   readonly name: string;
-  /** What is measured, in a few words. */
-  readonly about: string;
+  /** The period that is measured. */
+  readonly period: string;
   /** The lines of its chart. The last one is the sparkline. */
   readonly series: readonly { readonly name: string; readonly value: (reading: HeadlineReading) => number | null }[];
   readonly format: (value: number) => string;
   /** Empty while there is nothing to measure. */
   readonly shown: (reading: HeadlineReading) => readonly Shown[];
+  /** The same figure of the whole run so far. */
+  readonly soFar: (reading: HeadlineReading) => string;
+  readonly isAlarming: (reading: HeadlineReading) => boolean;
   /** The calculation, with the reading's numbers. */
   readonly formula: (reading: HeadlineReading) => string;
 };
 
 const inMilliseconds = (value: number): string => formatAmount(value * MILLISECOND, 'time');
 
-function delay({ unit }: HeadlineSubject, text: Translate): Figure {
+/** A stall of the headline's own work, and not only of a group below it. */
+const isSilent = ({ state, recent }: HeadlineReading): boolean => state === 'stalled' && recent.done === 0;
+
+function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   return {
     id: 'delay',
     name: text('headline.delay'),
-    about: text(`headline.${unit}.delay`),
+    period,
     series: [
-      { name: 'p50', value: ({ delayP50Ms }) => delayP50Ms },
-      { name: 'p99', value: ({ delayP99Ms }) => delayP99Ms },
+      { name: 'p50', value: ({ recent }) => recent.delayP50Ms },
+      { name: 'p99', value: ({ recent }) => recent.delayP99Ms },
     ],
     format: inMilliseconds,
-    shown: ({ delayP50Ms, delayP99Ms }) =>
+    shown(reading) {
+      const { delayP50Ms, delayP99Ms } = reading.recent;
+      if (isSilent(reading) && reading.offered > 0) {
+        const silence = formatAmount(reading.time - (reading.lastDoneAt ?? reading.since ?? 0), 'time');
+        return [
+          { number: text(unit === 'requests' ? 'headline.no-answer' : 'headline.no-delivery', { silence }), unit: '' },
+        ];
+      }
+      if (delayP50Ms === null || delayP99Ms === null) return [];
+      return [
+        { label: 'p50', ...latency(delayP50Ms * MILLISECOND) },
+        { label: 'p99', ...latency(delayP99Ms * MILLISECOND) },
+      ];
+    },
+    soFar: ({ delayP50Ms, delayP99Ms }) =>
       delayP50Ms === null || delayP99Ms === null
-        ? []
-        : [
-            { label: 'p50', ...latency(delayP50Ms * MILLISECOND) },
-            { label: 'p99', ...latency(delayP99Ms * MILLISECOND) },
-          ],
-    formula: ({ delayMeanMs, delivered }) =>
-      text('headline.delay.formula', {
-        sum: inMilliseconds((delayMeanMs ?? 0) * delivered),
-        delivered: formatCount(delivered),
+        ? ''
+        : text('headline.delay.so-far', { p50: inMilliseconds(delayP50Ms), p99: inMilliseconds(delayP99Ms) }),
+    isAlarming: isSilent,
+    formula: ({ delayMeanMs, overdueAfter }) =>
+      text(unit === 'packets' || overdueAfter === null ? 'headline.delay.plain' : 'headline.delay.formula', {
+        span: text(`headline.${unit}.delay`),
         mean: inMilliseconds(delayMeanMs ?? 0),
+        limit: formatAmount(overdueAfter ?? 0, 'time'),
       }),
   };
 }
 
-function throughput({ unit }: HeadlineSubject, text: Translate): Figure {
+function throughput({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   const perSecond = text(`headline.${unit}.rate`);
+  const rate = (value: number): string => formatNumber(value, 3);
   return {
     id: 'throughput',
     name: text('headline.throughput'),
-    about: text('headline.throughput.about'),
-    series: [{ name: '', value: ({ throughputPerS }) => throughputPerS }],
+    period,
+    series: [{ name: '', value: ({ recent, offered }) => recent.throughputPerS ?? (offered > 0 ? 0 : null) }],
     format: (value) => formatAmount(value, 'rate'),
-    shown: ({ throughputPerS }) =>
-      throughputPerS === null ? [] : [{ number: formatNumber(throughputPerS, 3), unit: perSecond }],
-    formula: ({ delivered, time, throughputPerS }) =>
+    shown({ recent, offered, state }) {
+      if (offered === 0) return [];
+      const isShort = state !== 'healthy' && state !== 'idle' && recent.offered > recent.done;
+      const after = isShort ? text('headline.of-offered', { rate: rate(recent.offeredPerS) }) : perSecond;
+      return [{ number: rate(recent.throughputPerS ?? 0), unit: after }];
+    },
+    soFar: ({ throughputPerS }) =>
+      throughputPerS === null ? '' : text('headline.throughput.so-far', { rate: rate(throughputPerS) }),
+    isAlarming: (reading) => isSilent(reading) && reading.offered > 0,
+    formula: ({ done, time, throughputPerS }) =>
       text('headline.throughput.formula', {
-        delivered: formatCount(delivered),
-        seconds: formatNumber(time / SECOND, 4),
-        rate: `${formatNumber(throughputPerS ?? 0, 3)} ${perSecond}`,
+        done: formatCount(done),
+        seconds: formatNumber(throughputPerS ? done / throughputPerS : time / SECOND, 4),
+        rate: `${rate(throughputPerS ?? 0)} ${perSecond}`,
       }),
   };
 }
 
 /** To a tenth of a per cent, rounded down: 100% says that nothing is lost. */
-function percentOf(part: number): string {
+export function percentOf(part: number): string {
   return formatNumber(Math.floor(part * 1000 + 1e-9) / 10);
 }
 
-function reliability({ unit }: HeadlineSubject, text: Translate): Figure {
+function reliability({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
+  const slots = ({ reliability: part, done, failed, overdue }: HeadlineReading) => ({
+    percent: percentOf(part ?? 0),
+    done: formatCount(done),
+    failed: formatCount(failed),
+    overdue: formatCount(overdue),
+  });
   return {
     id: 'reliability',
-    name: text('headline.reliability'),
-    about: text(unit === 'requests' ? 'headline.answered' : 'headline.delivered'),
-    series: [{ name: '', value: (reading) => reading.reliability }],
+    name: text(unit === 'packets' ? 'headline.packets-delivered' : 'headline.reliability'),
+    period,
+    series: [{ name: '', value: ({ recent }) => recent.reliability }],
     format: (value) => `${percentOf(value)}%`,
-    shown: ({ reliability: part, delivered, lost, underWay }) => {
-      // A system that has stalled loses nothing, so its reliability alone would look fine.
-      const counts =
-        underWay === null
-          ? text('headline.of', { delivered: formatCount(delivered), all: formatCount(delivered + lost) })
-          : text('headline.open-and-lost', { open: formatCount(underWay), lost: formatCount(lost) });
-      if (part === null) return underWay ? [{ number: '–', unit: counts }] : [];
-      return [{ number: `${percentOf(part)}%`, unit: counts }];
+    shown: ({ recent }) =>
+      recent.reliability === null ? [] : [{ number: `${percentOf(recent.reliability)}%`, unit: '' }],
+    soFar(reading) {
+      if (reading.reliability === null) return '';
+      const form = reading.overdue > 0 ? 'overdue' : reading.failed > 0 ? 'failed' : 'done';
+      return text(`headline.reliability.so-far.${form}`, slots(reading));
     },
-    formula: ({ delivered, lost, reliability: part }) =>
-      part === null
-        ? text('headline.none')
-        : text(unit === 'requests' ? 'headline.reliability.answers' : 'headline.reliability.formula', {
-            delivered: formatCount(delivered),
-            lost: formatCount(lost),
-            percent: percentOf(part),
-          }),
+    isAlarming: ({ state, recent }) => state !== 'healthy' && state !== 'idle' && (recent.reliability ?? 1) < 1,
+    formula: (reading) =>
+      reading.reliability === null ? text('headline.none') : text('headline.reliability.formula', slots(reading)),
   };
 }
 
 /** The name of a metric ends in its unit: `Convergence time (ms)`. */
 const UNIT_AT_END = /^(.*?)\s*[(（]([^()（）]{1,8})[)）]$/u;
 
-function keyFigure(metric: string, text: Translate): Figure {
+function metricFigure(id: string, metric: string, text: Translate): Figure {
   const whole = translateOr(`metric.${metric}`, metric);
   const [, name = whole, unit = ''] = UNIT_AT_END.exec(whole) ?? [];
   const amountOf = (value: number): Amount =>
     metric.endsWith('Ms') && value > 0 ? latency(value * MILLISECOND) : { number: formatNumber(value, 3), unit };
+  const valueIn = ({ metrics }: HeadlineReading): number | null => metrics[metric] ?? null;
   return {
-    id: 'key',
+    id,
     name,
-    about: '',
-    series: [{ name: '', value: ({ key }) => key }],
+    period: '',
+    series: [{ name: '', value: valueIn }],
     format: (value) => Object.values(amountOf(value)).join(' ').trim(),
-    shown: ({ key }) => (key === null ? [] : [amountOf(key)]),
+    shown: (reading) => (valueIn(reading) === null ? [] : [amountOf(valueIn(reading)!)]),
+    soFar: () => '',
+    isAlarming: () => false,
     formula: () => text('headline.key.formula', { metric }),
   };
 }
 
-export function figuresOf(subject: HeadlineSubject, text: Translate): readonly Figure[] {
-  const key = subject.keyMetric === null ? [] : [keyFigure(subject.keyMetric, text)];
-  return [delay(subject, text), throughput(subject, text), reliability(subject, text), ...key];
+/** @param hasWork whether any work has been offered up to the playhead */
+export function figuresOf(subject: HeadlineSubject, hasWork: boolean, text: Translate): readonly Figure[] {
+  const { keyMetric, idleMetrics, window } = subject;
+  const period = text('headline.last', { window: formatDuration(window) });
+  const main =
+    hasWork || idleMetrics.length === 0
+      ? [delay, throughput, reliability].map((figure) => figure(subject, period, text))
+      : idleMetrics.map((metric) => metricFigure(metric, metric, text));
+  return keyMetric === null ? main : [...main, metricFigure('key', keyMetric, text)];
 }

@@ -1,31 +1,44 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import type { HeadlineReading } from '../../../workers/core/model/headline.ts';
+import type {
+  HeadlineReading,
+  HeadlineSubject,
+  RunOutage,
+  WorkCounts,
+  WorkReport,
+} from '../../../workers/core/model/headline.ts';
+import type { JudgedExpectation } from '../../../workers/core/model/expectation.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { TapeIndex } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { useMeasuresOf } from '../../run/state/measures.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { figuresOf, type Figure } from './figures.ts';
 
-/** A run's reading at the playhead, and its readings over all that is computed of it. */
+/** A run's report at the playhead, and its readings and outages over all that is computed of it. */
 export type RunHeadline = RunOnPage & {
+  /** The event at which the run was measured. */
+  readonly event: number;
+  readonly report: WorkReport | null;
   readonly now: HeadlineReading | null;
+  readonly windows: readonly WorkCounts[];
+  readonly expectations: readonly JudgedExpectation[];
   readonly history: readonly HeadlineReading[];
+  readonly outages: readonly RunOutage[];
 };
 
 export type Headlines = {
+  readonly subject: HeadlineSubject | undefined;
   readonly figures: readonly Figure[];
   readonly runs: readonly RunHeadline[];
   /** The end of the time axis. */
   readonly end: Nanoseconds;
 };
 
-const none: readonly HeadlineReading[] = [];
-
-function useHistory(session: Session | undefined): readonly HeadlineReading[] {
+function useIndex(session: Session | undefined): TapeIndex | null {
   const subscribe = useCallback((changed: () => void) => session?.store.subscribe(changed) ?? (() => {}), [session]);
-  return useSyncExternalStore(subscribe, () => session?.store.getState().index?.headlines ?? none);
+  return useSyncExternalStore(subscribe, () => session?.store.getState().index ?? null);
 }
 
 export function useHeadlines(session: Session): Headlines {
@@ -33,8 +46,13 @@ export function useHeadlines(session: Session): Headlines {
   const subject = useStore(session.store, ({ info }) => info.subject);
   const onPage = useRuns(session);
   const measures = useMeasuresOf(onPage.map((run) => run.session));
-  const histories = [useHistory(onPage[0]?.session), useHistory(onPage[1]?.session)];
-  const runs = onPage.map((run, at) => ({ ...run, now: measures[at]?.headline ?? null, history: histories[at]! }));
+  const indexes = [useIndex(onPage[0]?.session), useIndex(onPage[1]?.session)];
+  const runs = onPage.map((run, at): RunHeadline => {
+    const { event = -1, work: report = null, windows = [], expectations = [] } = measures[at] ?? {};
+    const { headlines: history = [], outages = [] } = indexes[at] ?? {};
+    return { ...run, event, report, now: report?.headline ?? null, windows, expectations, history, outages };
+  });
+  const hasWork = runs.some(({ now }) => now && now.offered > 0);
   const end = Math.max(1, ...runs.flatMap(({ now, history }) => [now?.time ?? 0, history.at(-1)?.time ?? 0]));
-  return { figures: subject ? figuresOf(subject, text) : [], runs, end };
+  return { subject, figures: subject ? figuresOf(subject, hasWork, text) : [], runs, end };
 }

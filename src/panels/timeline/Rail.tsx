@@ -14,6 +14,7 @@ import {
   moved,
   silhouette,
   toX,
+  valueAtTime,
   valueOf,
   zoomed,
   MARGIN,
@@ -96,6 +97,7 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
       >
         <rect className="reach" width={width} height={HEIGHT} />
         {index ? <Rates kind={kind} index={index} start={span.start} end={span.end} width={width} y={y - 1} /> : null}
+        {index ? <OutageBands kind={kind} index={index} span={span} width={width} y={y} /> : null}
         {known < width - MARGIN ? <path className="rail unknown" d={`M${known} ${y}H${width - MARGIN}`} /> : null}
         <path className="rail" d={`M${MARGIN} ${y}H${known}`} />
         <Now
@@ -150,6 +152,30 @@ type RatesProps = {
 const Rates = memo(function Rates({ kind, index, start, end, width, y }: RatesProps): ReactNode {
   return <path className="act" d={silhouette(kind, index, { start, end }, width, y, SILHOUETTE)} />;
 });
+
+type BandsProps = Pick<RatesProps, 'kind' | 'index' | 'width' | 'y'> & { readonly span: Span };
+
+/** An outage is at least this wide (px), so that a short one in a long run is seen. */
+const BAND_MIN = 3;
+
+function OutageBands({ kind, index, span, width, y }: BandsProps): ReactNode {
+  const x = (time: number): number => toX(span, width, valueAtTime(kind, index, time));
+  return index.outages?.map(({ from, to }) => {
+    const [left, right] = [Math.max(MARGIN, x(from)), Math.min(width - MARGIN, x(to ?? Math.max(from, index.time)))];
+    if (right < left) return null;
+    return (
+      <rect
+        key={from}
+        className="m-outage"
+        x={left}
+        y={y - 6}
+        width={Math.max(BAND_MIN, right - left)}
+        height="12"
+        rx="2"
+      />
+    );
+  });
+}
 
 /** Most pictures move the playhead by less than can be seen: nothing is painted for them. */
 function write(element: SVGElement | null, name: string, value: string): void {

@@ -33,7 +33,8 @@ const STORY_ROOM = 1.4;
 export function endOfStory(index: TapeIndex | null, opening: Nanoseconds): Nanoseconds {
   if (!index || index.computing) return Infinity;
   const marks = index.marks.filter(({ kind }) => kind !== 'settled');
-  const last = [...marks, ...(index.losses ?? [])].reduce(
+  const recoveries = (index.outages ?? []).map(({ from, to }) => ({ time: to ?? from }));
+  const last = [...marks, ...recoveries, ...(index.losses ?? [])].reduce(
     (most, { time }) => Math.max(most, time),
     index.storyEnd ?? 0,
   );
@@ -128,6 +129,15 @@ export function silhouette(
     return `L${x.toFixed(1)} ${(y - Math.sqrt(rate / most) * height).toFixed(1)}`;
   });
   return `M${MARGIN} ${y}${points.join('')}L${width - MARGIN} ${y}z`;
+}
+
+/** Where a time lies on the axis. On the axis of events that is known only to within a bucket. */
+export function valueAtTime(kind: AxisKind, index: TapeIndex, time: Nanoseconds): number {
+  if (kind === 'time') return time;
+  const bucket = Math.floor(time / index.bucket);
+  if (bucket >= index.eventsBefore.length) return index.events;
+  const [from, to] = bucketSpan(kind, index, bucket);
+  return from + (to - from) * (time / index.bucket - bucket);
 }
 
 function bucketSpan(kind: AxisKind, index: TapeIndex, bucket: number): readonly [number, number] {

@@ -4,7 +4,7 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { Destination } from './destination.ts';
 import { timeOfPlace, type MergedPosition } from './merge.ts';
-import { nearestMarks, placeWith, currentStop, type Stop } from './shared-clock.ts';
+import { nearestMarks, nearestOutageEdge, placeWith, currentStop, type Stop } from './shared-clock.ts';
 import { stepDuration, tweenAt } from './motion.ts';
 import { advance, type Played } from './playing.ts';
 import type { Screen } from './screen.ts';
@@ -134,7 +134,10 @@ export class Playback {
   seekMark(direction: 1 | -1): void {
     const [first] = this.runs;
     const nearest = nearestMarks(this.runs, direction, (run) => this.target?.eventOf(run) ?? run.playhead.event);
-    if (nearest.length > 0) {
+    const edge = first ? nearestOutageEdge(this.runs, direction, first.playhead.time) : null;
+    if (first && edge !== null && direction * (edge - (nearest[0]?.mark.time ?? direction * Infinity)) < 0) {
+      this.goTo(new Map([[first, { branch: first.store.getState().branch, event: null, time: edge }]]));
+    } else if (nearest.length > 0) {
       this.goTo(
         new Map(
           nearest.map(({ run, mark }) => [run, { branch: run.store.getState().branch, event: mark.event, time: null }]),

@@ -68,3 +68,12 @@ export function nearestMarks(
   const nearest = direction === 1 ? Math.min(...times) : Math.max(...times);
   return marks.filter(({ mark }) => mark.time === nearest);
 }
+
+/** The next or previous beginning or end of an outage in any run, seen from a time; null if there is none. */
+export function nearestOutageEdge(runs: readonly Screen[], direction: 1 | -1, time: Nanoseconds): Nanoseconds | null {
+  const edges = runs
+    .flatMap((run) => run.store.getState().index?.outages ?? [])
+    .flatMap(({ from, to }) => (to === null ? [from] : [from, to]))
+    .filter((edge) => direction * (edge - time) > 0);
+  return edges.toSorted((a, b) => direction * (a - b))[0] ?? null;
+}

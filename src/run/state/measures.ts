@@ -53,6 +53,8 @@ type Place = {
   readonly run: RunId;
   readonly branch: BranchId;
   readonly event: number;
+  /** Work that hangs makes no events, so the playhead's time matters too. */
+  readonly time: number | undefined;
   readonly parts: readonly LargePart[];
 };
 
@@ -104,7 +106,8 @@ class RunMeasures implements MeasuresStore {
       return null;
     }
     const parts = [...this.listeners.values()].filter((part) => part !== undefined);
-    return { run: chunk.run, branch: chunk.branch, event: this.eventNow(), parts };
+    const time = this.where === 'playhead' ? this.session.player.playhead.time : undefined;
+    return { run: chunk.run, branch: chunk.branch, event: this.eventNow(), time, parts };
   }
 
   private update(): void {
@@ -129,7 +132,7 @@ class RunMeasures implements MeasuresStore {
     this.answers++;
     // That the worker died is told elsewhere.
     const answer = await this.session.simulator
-      .measure(place.run, place.branch, place.event, this.where, place.parts)
+      .measure(place.run, place.branch, place.event, this.where, place.parts, place.time)
       .catch(() => null);
     this.answers--;
     if (answer && this.asked === place) {
@@ -141,8 +144,8 @@ class RunMeasures implements MeasuresStore {
   }
 }
 
-function covers(asked: Place, { run, branch, event, parts }: Place): boolean {
-  const isSame = asked.run === run && asked.branch === branch && asked.event === event;
+function covers(asked: Place, { run, branch, event, time, parts }: Place): boolean {
+  const isSame = asked.run === run && asked.branch === branch && asked.event === event && asked.time === time;
   return isSame && parts.every((part) => asked.parts.includes(part));
 }
 

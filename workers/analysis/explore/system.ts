@@ -141,7 +141,6 @@ export class System {
       event: 0,
       disk: () => undefined,
       messages: () => [],
-      dropped: () => 0,
       state: (node, name) => stateOf(processOf(node, name)),
       config: (node, name) => members[processOf(node, name)]?.config,
       routes: () => emptyTable(),

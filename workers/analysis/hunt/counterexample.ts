@@ -57,6 +57,7 @@ export function recorded(
     behaviours,
     events: event + 1,
     digest: digest.value(),
-    violations: firstViolations([violation]),
+    // A missed expectation is no event of the tape: `run` judges the recording's expectations again.
+    violations: scenario.expect?.includes(violation.invariant) ? [] : firstViolations([violation]),
   };
 }

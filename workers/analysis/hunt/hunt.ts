@@ -9,10 +9,12 @@ import type { World } from '../../core/kernel/world.ts';
 import type { FaultKind } from '../../core/model/fault.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { compareAddresses, type AddressedIntervention } from '../../core/model/intervention.ts';
-import type { Violation } from '../../core/model/invariant.ts';
+import type { ViolationPlace } from '../../core/model/invariant.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
+import { judgeRun } from '../figures.ts';
+import { measuredAt } from '../run-to-end.ts';
 import { calmAfter, drawFaults, horizonWithCalm, type FaultAction, type Step } from './faults.ts';
 
 /** What is hunted in: the scenario with its settings and bug switches, and the kinds of fault that may be on. */
@@ -49,7 +51,13 @@ class Course {
 
   constructor({ scenario, registry, faults }: Hunt, seed: number) {
     this.#interventions = scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
-    this.kernel = new Kernel({ scenario, seed, registry, interventions: this.#interventions, folds: 'invariants' });
+    this.kernel = new Kernel({
+      scenario,
+      seed,
+      registry,
+      interventions: this.#interventions,
+      folds: foldsToHunt(scenario),
+    });
     const scope = protocolsOf(scenario, registry)
       .find((entry) => entry.faultScope)
       ?.faultScope?.(scenario);
@@ -159,20 +167,29 @@ export function runOn(kernel: Kernel, horizon: Nanoseconds, over: (world: World)
   }
 }
 
+export function foldsToHunt({ expect = [] }: Scenario): 'metrics' | 'invariants' {
+  return expect.length > 0 ? 'metrics' : 'invariants';
+}
+
+/** The first violation of a run that has ended, or else its first missed expectation, under the expectation's text. */
+export function firstFailure(kernel: Kernel): ViolationPlace | undefined {
+  const { world, setup, halt } = kernel;
+  if (world.violations[0] || halt || !setup.scenario.expect) return world.violations[0];
+  const time = measuredAt(kernel, { until: setup.scenario.horizon, events: Infinity, atQuiescence: true });
+  const missed = judgeRun(kernel, time).find(({ met }) => !met);
+  return missed && { invariant: missed.text, event: world.event - 1, time: world.time };
+}
+
 function outcomeOf(kernel: Kernel, seed: number): HuntOutcome {
   const { world, halt } = kernel;
   const said = { seed, events: world.event };
-  const violation = world.violations[0];
+  const violation = firstFailure(kernel);
   if (violation) return { ...said, result: 'violation', ...placeOf(violation) };
   if (halt) return { ...said, result: 'halted', problem: halt };
   const undecided = kernel.folds.invariants.find((invariant, index) => invariant.unknown?.(world.folds[index]!));
   return undecided ? { ...said, result: 'unknown', invariant: undecided.name } : { ...said, result: 'fine' };
 }
 
-function placeOf({ invariant, event, time }: Violation): {
-  readonly invariant: string;
-  readonly event: number;
-  readonly time: Nanoseconds;
-} {
+function placeOf({ invariant, event, time }: ViolationPlace): ViolationPlace {
   return { invariant, event, time };
 }

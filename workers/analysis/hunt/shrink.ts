@@ -7,7 +7,7 @@ import { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
-import { runOn, type Hunt, type Trial } from './hunt.ts';
+import { firstFailure, foldsToHunt, runOn, type Hunt, type Trial } from './hunt.ts';
 
 /** A failure that was made small. `event` is that of the violation: the tape may end there. */
 export type Small = {
@@ -74,10 +74,11 @@ function violationIn(
     seed,
     registry,
     interventions: together(scenario.interventions, added),
-    folds: 'invariants',
+    folds: foldsToHunt(scenario),
   });
   runOn(kernel, scenario.horizon, (world) => world.violations.length > 0);
-  return kernel.world.violations.find((violation) => violation.invariant === invariant) ?? null;
+  const failures = [...kernel.world.violations, firstFailure(kernel)];
+  return failures.find((failure) => failure?.invariant === invariant) ?? null;
 }
 
 function together(
@@ -93,10 +94,10 @@ export function shrink(hunt: Hunt, { outcome, faults }: Trial, runsMax: number =
   const { seed, invariant, event, time } = outcome;
   const judge = new Judge(hunt, seed, invariant, { event, time }, runsMax);
   const fewer = fewest(faults, (kept) => judge.fails(kept.flat()));
-  // Any liveness property fails if a fault is never repaired, so for those a fault and its repair stay together.
-  const sense = hunt.registry
-    .flatMap((entry) => entry.invariants)
-    .find((candidate) => candidate.name === invariant)?.sense;
+  // Any liveness property or expectation fails if a fault is never repaired, so for those a fault and its repair stay together.
+  const sense =
+    hunt.registry.flatMap((entry) => entry.invariants).find((candidate) => candidate.name === invariant)?.sense ??
+    'eventually';
   const single =
     sense === 'eventually'
       ? fewer.flat()

@@ -11,6 +11,7 @@ import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { isSame } from '../../core/util/canonical.ts';
 import { InputError } from '../../io/text/input-error.ts';
+import { readFigures } from '../figures.ts';
 
 /** The arguments of each note of an event that matches. */
 export function notesOf({ effects }: TapeEvent, { note, slots = {} }: NotePattern): NoteArgs[] {
@@ -116,8 +117,8 @@ export class FactWatch {
   }
 
   #metric(name: string): number | null | undefined {
-    const { world, folds } = this.#kernel;
-    return lookUp({ ...folds.metricValues(world), ...folds.headline(world) }, name);
+    const value = lookUp(readFigures(this.#kernel), name);
+    return typeof value === 'string' ? null : value;
   }
 
   /** A loss that the protocol allows counts only where its check is named. */

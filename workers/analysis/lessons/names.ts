@@ -3,12 +3,14 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Fact, LessonStep } from '../../core/model/presentation/lesson.ts';
 import { namesOf } from '../../io/scenarios/scenario.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
+import { readFigures } from '../figures.ts';
 
 /** The names in a fact that the run does not know. */
-function unknownIn(fact: Fact, { setup, world, folds }: Kernel): string[] {
+function unknownIn(fact: Fact, kernel: Kernel): string[] {
+  const { setup, world, folds } = kernel;
   const { nodes, links } = namesOf(setup.scenario, setup.interventions, setup.registry);
   const views = world.processes.map(({ entry }) => entry.view);
-  const metrics = { ...folds.metricValues(world), ...folds.headline(world) };
+  const metrics = readFigures(kernel);
   const checked: readonly (readonly [name: string | undefined, isKnown: (name: string) => boolean])[] = [
     ['node' in fact ? fact.node : undefined, (name) => nodes.has(name)],
     ['link' in fact ? fact.link : undefined, (name) => links.has(name)],

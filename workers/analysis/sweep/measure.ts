@@ -1,37 +1,37 @@
 /** One run of a sweep: its figures without the warm-up, and whether it had settled. */
 import type { Measurement, SweepMethod, WarmUp } from '../../core/contract/sweep.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
-import { figuresOf, noDelays, type Outcomes } from '../../core/model/headline.ts';
+import { parseExpectation } from '../../core/model/expectation.ts';
 import { compareAddresses } from '../../core/model/intervention.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { mergedCounts } from '../../core/util/counts.ts';
+import { computeFigures, totalsBetween } from '../../core/model/work/reading.ts';
+import { noTotals, type Totals } from '../../core/model/work/tally.ts';
+import { judgeRun } from '../figures.ts';
+import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
 import { isSteady } from './steady-state.ts';
 
-/** The outcomes from the start of the run up to a time. */
-type Snapshot = Outcomes & { readonly time: Nanoseconds };
+/** The totals from the start of the run up to a time. */
+type Snapshot = Totals & { readonly time: Nanoseconds };
 
-const start: Snapshot = { time: 0, delays: noDelays, lost: 0 };
+const start: Snapshot = { ...noTotals, time: 0 };
 
 /** Nobody knows beforehand how long a run is, so each snapshot comes this factor of events after the one before. */
 const SNAPSHOT_GROWTH = 1.06;
 const SNAPSHOT_GAP_MIN = 32;
 
-const countOf = ({ delays, lost }: Outcomes): number => delays.histogram.count + lost;
+const countOf = ({ done, failed }: Totals): number => done + failed;
 
 /** Runs to the end, which is that of `netsplit run`. A warm-up of a given time gets a snapshot of its own. */
-function runWithSnapshots(kernel: Kernel, { until, warmUp }: SweepMethod): readonly Snapshot[] {
-  const { world, setup, folds } = kernel;
+function runWithSnapshots(kernel: Kernel, end: End, warmUp: WarmUp): readonly Snapshot[] {
+  const { world, folds } = kernel;
   const snapshots = [start];
-  const take = (time = world.time): void => void snapshots.push({ ...folds.outcomes(world)!, time });
-  const end = (): Nanoseconds => {
-    const isIdle = world.foreground === 0 && world.intervention === setup.interventions.length;
-    return until ?? Math.min(setup.scenario.horizon, isIdle ? world.lastForeground + kernel.settling - 1 : Infinity);
-  };
+  const take = (time = world.time): void =>
+    void snapshots.push({ ...totalsBetween(noTotals, folds.outcomes(world)), time });
   let next = SNAPSHOT_GAP_MIN;
   const runTo = (time: Nanoseconds): void => {
-    while (kernel.step(Math.min(time, end()))) {
+    while (kernel.step(Math.min(time, nextEventBy(kernel, end)))) {
       if (world.event < next) continue;
       take();
       next = Math.max(next + SNAPSHOT_GAP_MIN, next * SNAPSHOT_GROWTH);
@@ -42,7 +42,7 @@ function runWithSnapshots(kernel: Kernel, { until, warmUp }: SweepMethod): reado
     take(warmUp.time);
   }
   runTo(Infinity);
-  take();
+  take(folds.outcomes(world).offered > countOf(folds.outcomes(world)) ? measuredAt(kernel, end) : world.time);
   return snapshots;
 }
 
@@ -54,28 +54,26 @@ function endOfWarmUp(snapshots: readonly Snapshot[], warmUp: WarmUp): number {
   return snapshots.findIndex((snapshot) => countOf(snapshot) === left);
 }
 
-function outcomesBetween(first: Outcomes, last: Outcomes): Outcomes {
-  const [before, after] = [first.delays.histogram, last.delays.histogram];
-  const histogram = {
-    count: after.count - before.count,
-    classes: mergedCounts(after.classes, before.classes, (all, early) => all - early),
-  };
-  const delays = { histogram, sum: last.delays.sum - first.delays.sum, max: last.delays.max };
-  // What seemed lost may turn up again.
-  return { delays, lost: Math.max(0, last.lost - first.lost) };
-}
-
 export function measure(scenario: Scenario, registry: Registry, method: SweepMethod): Measurement {
   const interventions = scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
   const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions, folds: 'metrics' });
-  const snapshots = runWithSnapshots(kernel, method);
+  const end =
+    method.until === null ? usualEnd(scenario) : { until: method.until, events: Infinity, atQuiescence: false };
+  const snapshots = runWithSnapshots(kernel, end, method.warmUp);
   const violation = kernel.world.violations[0]?.invariant ?? null;
   if (kernel.halt) return { metrics: {}, steady: null, violation, halted: kernel.halt.key };
   const measured = snapshots.slice(endOfWarmUp(snapshots, method.warmUp));
   const [first, last] = [measured[0]!, measured.at(-1)!];
-  const headline = figuresOf(outcomesBetween(first, last), last.time - first.time);
+  // What is overdue at the end counts, whenever it was offered.
+  const { waits } = kernel.folds.outcomes(kernel.world, last.time);
+  const headline = computeFigures({ ...totalsBetween(first, last), waits }, last.time - first.time);
+  const judged = judgeRun(kernel, measuredAt(kernel, end), headline);
+  const expected = judged.flatMap(({ text, value }) =>
+    typeof value === 'string' ? [] : [[parseExpectation(text)!.name, value] as const],
+  );
   return {
-    metrics: { ...kernel.folds.metricValues(kernel.world), ...headline },
+    metrics: { ...Object.fromEntries(expected), ...kernel.folds.metricValues(kernel.world, last.time), ...headline },
+    ...(judged.length > 0 && { missed: judged.filter(({ met }) => !met).map(({ text }) => text) }),
     steady: isSteady(measured.map(({ delays }) => ({ count: delays.histogram.count, sum: delays.sum }))),
     violation,
     halted: null,

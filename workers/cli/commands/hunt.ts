@@ -37,6 +37,7 @@ export type HuntOptions = {
   readonly faults?: string;
   readonly set?: readonly string[];
   readonly bug?: readonly string[];
+  readonly expect?: readonly string[];
   readonly shrink?: true;
   readonly shard?: string;
   readonly merge?: readonly string[];

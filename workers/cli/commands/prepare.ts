@@ -1,6 +1,7 @@
 import { decodeText } from '../../io/text/decode.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { applySettings, checkParameterNames, isFromFile, readSetting } from '../../io/scenarios/settings.ts';
+import { withExpectations } from '../../io/scenarios/expectations.ts';
 import { readTrace } from '../../io/scenarios/trace.ts';
 import type { Json } from '../../core/util/json.ts';
 import { readFile, wholeNumber } from '../system/input.ts';
@@ -36,10 +37,16 @@ export function settingsOf(
  */
 export function prepared(
   loaded: LoadedScenario,
-  options: { readonly seed?: string; readonly set?: readonly string[]; readonly bug?: readonly string[] },
+  options: {
+    readonly seed?: string;
+    readonly set?: readonly string[];
+    readonly bug?: readonly string[];
+    readonly expect?: readonly string[];
+  },
 ): LoadedScenario {
   const { scenario, registry } = loaded;
   const set = settingsOf(loaded, options.set ?? []);
   const seed = options.seed === undefined ? scenario.seed : wholeNumber('--seed', options.seed);
-  return { scenario: applySettings(scenario, { seed, set, bugs: options.bug ?? [] }, registry), registry };
+  const changed = applySettings(scenario, { seed, set, bugs: options.bug ?? [] }, registry);
+  return { scenario: withExpectations(changed, options.expect ?? [], registry), registry };
 }

@@ -11,7 +11,7 @@ import { texts as english } from '../../io/text/text.en.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { digestOf, interventionsOf, kernelOf, run } from './execution.ts';
 import { findRecording } from '../system/input.ts';
-import { violationsText } from './run.ts';
+import { violationsText } from './run-summary.ts';
 import { jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import type { Catalog } from '../../protocols/catalog.ts';

@@ -5,20 +5,19 @@ import { parseJson } from '../../io/text/json-text.ts';
 import { readInterventions } from '../../io/recordings/recording.ts';
 import { recordingWarnings } from '../../io/recordings/replay-report.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
-import { firstViolations, type Violation } from '../../core/model/invariant.ts';
-import type { PartLoad } from '../../core/model/presentation/chart.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { SECOND } from '../../core/model/time.ts';
 import { interventionsOf, kernelOf, nativeDigest, runUntilInterrupted } from './execution.ts';
-import { summaryOf, type End } from '../../analysis/run-to-end.ts';
+import { measuredAt, nextEventBy, summaryOf, usualEnd, type End } from '../../analysis/run-to-end.ts';
 import { duration, findRun, inputsOf, readFile, wholeNumber } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
-import { checkOutputs } from '../system/output.ts';
+import { checkOutputs, writeFile } from '../system/output.ts';
 import { prepared } from './prepare.ts';
-import { CommandError, jsonText, table } from '../system/terminal.ts';
+import { CommandError, jsonText } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { captureOptionsOf, type CaptureFlags } from './capture-options.ts';
 import { checkHeap, warn } from './warnings.ts';
+import { summaryText, type RunStory } from './run-summary.ts';
+import { Timeseries } from './timeseries.ts';
 import { outputsOf, RunFiles } from './run-files.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -32,6 +31,8 @@ export type RunOptions = CaptureFlags & {
   readonly with?: string;
   readonly set?: readonly string[];
   readonly bug?: readonly string[];
+  readonly expect?: readonly string[];
+  readonly timeseries?: string;
   readonly tape?: string;
   readonly states?: true;
   readonly pcapng?: string;
@@ -41,49 +42,6 @@ export type RunOptions = CaptureFlags & {
   readonly digest: boolean;
   readonly json?: true;
 };
-
-function seconds(time: number): string {
-  return `${time / SECOND} s`;
-}
-
-/** For reading; `--json` has every digit. */
-function rounded(value: number | null): string {
-  return value === null ? '–' : String(Math.round(value * 1000) / 1000);
-}
-
-export function violationsText(violations: readonly Violation[]): string {
-  return (
-    firstViolations(violations)
-      .map(({ invariant, event, time }) => `${invariant} at event ${event} (${seconds(time)})`)
-      .join(', ') || 'none'
-  );
-}
-
-function entriesText(entries: readonly (readonly [string, number | null])[]): string {
-  return entries.length === 0 ? 'none' : entries.map(([name, value]) => `${name} ${rounded(value)}`).join(', ');
-}
-
-function partText({ instances, utilisation, utilisationMax, waiting, done, failed }: PartLoad): string {
-  const busiest = instances > 1 ? ` (busiest of ${instances}: ${Math.round(100 * utilisationMax)}%)` : '';
-  return `${Math.round(100 * utilisation)}% busy${busiest}, ${waiting} waiting, ${done} done, ${failed} failed`;
-}
-
-function summaryTable(summary: ReturnType<typeof summaryOf>): string {
-  const rows: readonly (readonly [string, string])[] = [
-    ['seed', String(summary.seed)],
-    ['events', String(summary.events)],
-    ['time', seconds(summary.time)],
-    ...(summary.digest === null ? [] : [['digest', summary.digest] as const]),
-    ['violations', violationsText(summary.violations)],
-    ...(summary.losses.length === 0 ? [] : [['losses', violationsText(summary.losses)] as const]),
-    ['drops', entriesText(Object.entries(summary.drops))],
-    ['headline', entriesText(Object.entries(summary.headline))],
-    ...(summary.bottleneck === undefined ? [] : [['bottleneck', summary.bottleneck] as const]),
-    ...(summary.parts ?? []).map((part) => [`part ${part.name}`, partText(part)] as const),
-    ...Object.entries(summary.metrics).map(([name, value]) => [name, rounded(value)] as const),
-  ];
-  return table(['scenario', summary.scenario], rows);
-}
 
 const LEFT_OUT = "netsplit: an algorithm's messages have no wire format, so the capture lacks them; --tape has them";
 
@@ -99,20 +57,27 @@ async function runIntoFiles(
 ): Promise<Outcome> {
   const digest = options.digest ? nativeDigest() : null;
   const files = new RunFiles();
+  const series = options.timeseries === undefined ? null : new Timeseries(kernel);
+  const commit = (): void => {
+    series?.readUpTo(kernel.halt || end.atQuiescence || end.events < Infinity ? measuredAt(kernel, end) : end.until);
+    if (series) writeFile(options.timeseries!, new TextEncoder().encode(series.csv));
+    files.commit();
+  };
   try {
     files.open(options, kernel.setup);
     kernel.detail = { views: options.tape !== undefined, states: !files.isEmpty };
     const ended = await runUntilInterrupted(kernel, end, terminal, signal, (event) => {
       digest?.add(event);
       files.take(event);
+      series?.readUpTo(Math.min(kernel.nextTime ?? 0, nextEventBy(kernel, end)));
     });
-    if (ended) files.commit();
+    if (ended) commit();
     if (ended && files.hasLeftOut) terminal.fail(LEFT_OUT);
     return { digest: digest?.value() ?? null, interrupted: !ended, stopped: null };
   } catch (error) {
     // What came before the stop is still worth telling: the violation that explains it, most of all.
     if (!(error instanceof InputError && kernel.halt)) throw error;
-    files.commit();
+    commit();
     return { digest: digest?.value() ?? null, interrupted: false, stopped: error };
   } finally {
     files.close();
@@ -126,11 +91,11 @@ function interruptedText(events: number, options: RunOptions): string {
 }
 
 /** Without `--until` and `--events` a run ends at its horizon or at rest, but not before a recording's playhead. */
-function endOf(options: RunOptions, { horizon }: Scenario, recording: Recording | undefined): End {
+function endOf(options: RunOptions, scenario: Scenario, recording: Recording | undefined): End {
   const until = options.until === undefined ? Infinity : duration('--until', options.until);
   const events = options.events === undefined ? Infinity : wholeNumber('--events', options.events);
   if (until < Infinity || events < Infinity) return { until, events, atQuiescence: false };
-  return { until: horizon, events, atQuiescence: true, eventsMin: (recording?.playhead ?? -1) + 1 };
+  return { ...usualEnd(scenario), eventsMin: (recording?.playhead ?? -1) + 1 };
 }
 
 /** The interventions of `--with`. */
@@ -139,12 +104,19 @@ function addedInterventions(file: string | undefined, scenario: Scenario, regist
   return readFile(file, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
 }
 
-/** Runs a scenario. @returns 1 when an invariant was violated */
+function storyOf(kernel: Kernel, end: End): RunStory {
+  const { folds, world, setup } = kernel;
+  const report = folds.report(world, measuredAt(kernel, end))!;
+  const bottleneck = folds.system(world, 'whole', report)?.bottleneck ?? null;
+  return { report, unit: folds.subject.unit, bottleneck, interventions: setup.interventions };
+}
+
+/** Runs a scenario. @returns 1 when an invariant was violated, or an expectation missed */
 export async function run(name: string, options: RunOptions, terminal: Terminal, catalog: Catalog): Promise<number> {
   if (options.states && options.tape === undefined) {
     throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
   }
-  checkOutputs(outputsOf(options), await inputsOf(name, options, catalog));
+  checkOutputs({ ...outputsOf(options), '--timeseries': options.timeseries }, await inputsOf(name, options, catalog));
   const { recording, ...found } = await findRun(name, catalog, {
     capture: captureOptionsOf(options),
     mask: options.mask,
@@ -160,10 +132,10 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   const kernel = kernelOf(scenario, interventions, registry);
   const signal = terminal.catchInterrupt?.();
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal);
-  const summary = { ...summaryOf(scenario, kernel, digest), warnings, ...(interrupted && { interrupted }) };
-  await terminal.write(options.json ? jsonText(summary) : summaryTable(summary));
+  const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...(interrupted && { interrupted }) };
+  await terminal.write(options.json ? jsonText(summary) : summaryText(summary, storyOf(kernel, end)));
   if (stopped) throw stopped;
   if (interrupted) terminal.fail(interruptedText(summary.events, options));
-  if (summary.violations.length > 0) return 1;
+  if (summary.violations.length > 0 || (!interrupted && summary.expectations.some(({ met }) => !met))) return 1;
   return interrupted ? interruptedStatus(signal) : 0;
 }

@@ -8,10 +8,13 @@ import {
   spreadOf,
   summaryOfPoint,
   unsteadyRuns,
+  valuesMeeting,
   type Point,
 } from '../../analysis/sweep/report/points.ts';
-import type { SweepAxis } from '../../core/contract/sweep.ts';
+import type { SweepAxis, SweepRun } from '../../core/contract/sweep.ts';
+import { EXPECTATIONS_MAX } from '../../core/model/expectation.ts';
 import { writeDuration } from '../../core/model/time.ts';
+import { expectationSchema } from '../../io/scenarios/scenario-schema.ts';
 import { tidy } from '../../io/scenarios/setting-units.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
 import { parseJson } from '../../io/text/json-text.ts';
@@ -30,6 +33,7 @@ const run = object({
   seed: whole,
   metrics: v.record(name, v.nullable(v.number())),
   steady: v.nullable(v.boolean()),
+  missed: v.exactOptional(list(expectationSchema, EXPECTATIONS_MAX)),
   violation: v.nullable(name),
   halted: v.nullable(name),
 });
@@ -42,6 +46,7 @@ const schema = object({
   of: name,
   axes: v.pipe(list(axis, 2), v.nonEmpty()),
   metrics: v.pipe(list(name, 1000), v.nonEmpty()),
+  expect: v.exactOptional(list(expectationSchema, EXPECTATIONS_MAX)),
   seeds: object({ first: whole, last: whole }),
   until: v.nullable(time),
   warmUp: v.union([object({ share: probability }), object({ time })]),
@@ -54,13 +59,18 @@ const schema = object({
   runs: list(run, RUNS_MAX),
   /** Follows from `runs`. */
   points: v.exactOptional(json),
+  expectations: v.exactOptional(json),
 });
 
 type Immutable<Value> = {
   readonly [Key in keyof Value]: Value[Key] extends (infer Item)[] ? readonly Item[] : Value[Key];
 };
 type Document = Immutable<v.InferOutput<typeof schema>>;
-export type SweepResult = Omit<Document, 'points' | 'axes'> & { readonly axes: readonly SweepAxis[] };
+export type SweepResult = Omit<Document, 'points' | 'expectations' | 'axes' | 'runs' | 'expect'> & {
+  readonly axes: readonly SweepAxis[];
+  readonly runs: readonly SweepRun[];
+  readonly expect?: readonly string[];
+};
 
 /** @throws CommandError where a file is no result, or the results are not shares of one sweep */
 export function mergedFiles(files: readonly string[]): SweepResult {
@@ -71,6 +81,7 @@ export function mergedFiles(files: readonly string[]): SweepResult {
     ['of', 'the scenario with its settings'],
     ['axes', 'what is varied'],
     ['metrics', 'the list of metrics'],
+    ['expect', 'the list of expectations'],
     ['seeds', 'the range of seeds'],
     ['until', 'the length of a run'],
     ['warmUp', 'the warm-up'],
@@ -85,12 +96,36 @@ export function mergedFiles(files: readonly string[]): SweepResult {
   };
 }
 
+/** For each expectation and curve, the values at which all seeds meet it, and the last of them. */
+function expectationsOf({ axes, runs, expect = [] }: SweepResult) {
+  return expect.flatMap((text) =>
+    valuesMeeting(axes, pointsOf(axes, runs), text).map((metAt, curve) => ({
+      text,
+      ...(axes[1] && { curve: axes[1].values[curve]!.label }),
+      met: metAt.length === axes[0]!.values.length,
+      metAt,
+      lastMet: metAt.at(-1) ?? null,
+    })),
+  );
+}
+
+function expectationLines(result: SweepResult): readonly string[] {
+  const [{ name, values }, across] = [result.axes[0]!, result.axes[1]];
+  return expectationsOf(result).map(({ text, curve, met, metAt, lastMet }) => {
+    const isBeginning = metAt.every((label, at) => label === values[at]!.label);
+    const some = isBeginning ? `met up to ${name}=${lastMet}` : `met at ${name}=${metAt.join(', ')}`;
+    const where = met ? 'met at every value' : lastMet === null ? 'missed at every value' : some;
+    return `${text}${across ? ` with ${across.name}=${curve}` : ''}: ${where}`;
+  });
+}
+
 /** What `--json` prints. */
 export function documentOf(result: SweepResult): object {
   const points = pointsOf(result.axes, result.runs);
   return {
     ...result,
     points: points.map((point) => summaryOfPoint(point, result.metrics)),
+    ...(result.expect && { expectations: expectationsOf(result) }),
     runs: points.flatMap(({ runs }) => runs),
   };
 }
@@ -100,12 +135,14 @@ function remarksOn(point: Point): string {
   const counts: readonly (readonly [string, number])[] = [
     ['no steady state', unsteadyRuns(point)],
     ['violation', runs.filter(({ violation }) => violation !== null).length],
+    ['expectation missed', runs.filter(({ missed = [] }) => missed.length > 0).length],
     ['halted', runs.filter(({ halted }) => halted !== null).length],
   ];
   return counts.flatMap(([what, count]) => (count > 0 ? [`${what} in ${count} of ${runs.length}`] : [])).join('; ');
 }
 
-export function resultTable({ scenario, axes, runs, metrics, seeds, warmUp }: SweepResult): string {
+export function resultTable(result: SweepResult): string {
+  const { scenario, axes, runs, metrics, seeds, warmUp } = result;
   const cell = (point: Point, metric: string): string => {
     const spread = spreadOf(point, metric);
     if (!spread) return '–';
@@ -122,11 +159,17 @@ export function resultTable({ scenario, axes, runs, metrics, seeds, warmUp }: Sw
   const range =
     seeds.first === seeds.last ? `seed ${seeds.first}` : `median (min–max) of seeds ${seeds.first}..${seeds.last}`;
   const caption = table([`${scenario}: ${range}, warm-up ${leftOut}`], []);
-  return caption + table([...axes.map((varied) => varied.name), ...metrics, 'runs', ''], rows);
+  return (
+    caption +
+    table([...axes.map((varied) => varied.name), ...metrics, 'runs', ''], rows) +
+    expectationLines(result)
+      .map((line) => table([line], []))
+      .join('')
+  );
 }
 
 /** The curves of the first metric. */
-export function resultChart({ axes, runs, metrics }: SweepResult): string {
+export function resultChart({ axes, runs, metrics, expect }: SweepResult): string {
   const metric = metrics[0]!;
   const titles = {
     x: axes[0]!.name,
@@ -134,5 +177,6 @@ export function resultChart({ axes, runs, metrics }: SweepResult): string {
     key: 'median of the seeds, in a band from min to max; hollow: no steady state',
   };
   const points = pointsOf(axes, runs);
-  return sweepChart({ axes, points, metric, titles, width: 880, height: 500, log: null, palette: printPalette }).svg;
+  return sweepChart({ axes, points, metric, expect, titles, width: 880, height: 500, log: null, palette: printPalette })
+    .svg;
 }

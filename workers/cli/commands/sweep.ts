@@ -10,6 +10,8 @@ import {
 } from '../../analysis/sweep/report/points.ts';
 import type { SweepRun, Varied } from '../../core/contract/sweep.ts';
 import { protocolsOf } from '../../core/kernel/folds.ts';
+import { parseExpectation } from '../../core/model/expectation.ts';
+import { withExpectations } from '../../io/scenarios/expectations.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { warningsOf, type WrittenWarning } from '../../io/scenarios/warnings.ts';
 import { shown } from '../../io/text/input-error.ts';
@@ -31,6 +33,7 @@ export type SweepOptions = {
   readonly seeds: string;
   readonly set?: readonly string[];
   readonly bug?: readonly string[];
+  readonly expect?: readonly string[];
   readonly until?: string;
   readonly warmUp: string;
   readonly shard?: string;
@@ -50,10 +53,12 @@ function variedOf(texts: readonly string[] = []): readonly Varied[] {
 }
 
 function metricsOf(asked: readonly string[] | undefined, loaded: readonly LoadedScenario[]): readonly string[] {
-  if (!asked) return headlineMetrics;
+  const expectations = (loaded[0]!.scenario.expect ?? []).map((text) => parseExpectation(text)!);
+  const expected = expectations.filter(({ bound }) => typeof bound === 'number').map(({ name }) => name);
+  if (!asked) return [...new Set([...expected, ...headlineMetrics])];
   const entries = new Set(loaded.flatMap(({ scenario, registry }) => protocolsOf(scenario, registry)));
   const own = [...entries].flatMap(({ metrics }) => metrics.map(({ name }) => name));
-  const known = [...new Set([...headlineMetrics, ...own])];
+  const known = [...new Set([...headlineMetrics, ...expected, ...own])];
   const unknown = asked.find((name) => !known.includes(name));
   if (unknown === undefined) return [...new Set(asked)];
   const meant = nearest(unknown, known);
@@ -75,7 +80,11 @@ async function planned(name: string, options: SweepOptions, catalog: Catalog, te
   if (both) throw new CommandError('{name} is given to both --set and --vary', { name: both.name });
   const until = options.until === undefined ? null : readUntil(options.until);
   const points = pointsOf(axes).map(({ settings }) => ({
-    scenario: applySettings(scenario, { set: { ...set, ...settings }, bugs }, registry),
+    scenario: withExpectations(
+      applySettings(scenario, { set: { ...set, ...settings }, bugs }, registry),
+      options.expect ?? [],
+      registry,
+    ),
     registry,
   }));
   for (const point of points) checkHeap(point.scenario, registry, until ?? point.scenario.horizon);
@@ -114,6 +123,7 @@ async function swept(name: string, options: SweepOptions, catalog: Catalog, cont
     of,
     axes,
     metrics,
+    ...(points[0]!.scenario.expect && { expect: points[0]!.scenario.expect }),
     seeds,
     ...method,
     shardCount: shard.count,
@@ -176,6 +186,9 @@ export async function sweep(
   }
   for (const { text } of cautions) terminal.fail(`netsplit: ${text}`);
   if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.runs.length} runs: the result is partial`);
-  if (result.runs.some(({ violation, halted }) => violation !== null || halted !== null)) return 1;
+  if (
+    result.runs.some(({ violation, halted, missed = [] }) => violation !== null || halted !== null || missed.length > 0)
+  )
+    return 1;
   return result.interrupted ? interruptedStatus(signal) : 0;
 }

@@ -37,6 +37,8 @@ export type Measurement = {
   readonly metrics: { readonly [name: string]: number | null };
   /** Whether the delay had settled after the warm-up; null where there were too few messages or requests to tell. */
   readonly steady: boolean | null;
+  /** Of a scenario with expectations: those that the run has missed. */
+  readonly missed?: readonly string[];
   /** The first invariant that was violated. */
   readonly violation: string | null;
   /** Why the run stopped itself. Such a run has no metrics. */

@@ -1,5 +1,7 @@
 /** Event chunks, the index of a tape, and measurements of a tape. */
-import type { HeadlineReading } from '../model/headline.ts';
+import type { JudgedExpectation } from '../model/expectation.ts';
+import type { SystemLoad } from '../model/presentation/system.ts';
+import type { HeadlineReading, RunOutage, WorkCounts, WorkReport } from '../model/headline.ts';
 import type { ChartReading } from '../model/presentation/chart.ts';
 import type { Clock } from '../model/clock.ts';
 import type { LinkState, NoteArgs, TapeEvent } from '../model/event.ts';
@@ -138,6 +140,7 @@ export type TapeIndex = {
   readonly eventsBefore: readonly number[];
   /** The headline's readings over the computed part of the run. */
   readonly headlines?: readonly HeadlineReading[];
+  readonly outages?: readonly RunOutage[];
   readonly marks: readonly Mark[];
   /** The last 200 events with a note of at least `MOMENT_WEIGHT`. */
   readonly moments: readonly Moment[];
@@ -187,5 +190,10 @@ export type Measures = ChartReading & {
   readonly time: Nanoseconds;
   readonly metrics: { readonly [name: string]: number | null };
   readonly drops: { readonly [reason: string]: number };
-  readonly headline?: HeadlineReading | null;
+  readonly work?: WorkReport | null;
+  /** Over the trailing window. */
+  readonly system?: SystemLoad | null;
+  readonly expectations?: readonly JudgedExpectation[];
+  /** What has become of the units of work that were offered in each window, from time 0 on. */
+  readonly windows?: readonly WorkCounts[];
 };

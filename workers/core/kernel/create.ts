@@ -191,7 +191,7 @@ export function createWorld(setup: Setup, folds: readonly Json[]): World {
     steps: {},
     storyEnd: 0,
     drops: {},
-    dropsByProtocol: {},
+    lastDropped: null,
     folds: folds.slice(),
     violations: [],
     losses: [],

@@ -1,14 +1,10 @@
 /** Invariants and metrics: folds over events, whose values are part of the world and so of every keyframe. */
-import type { PartLoad, ChartFold, ChartReading } from '../model/presentation/chart.ts';
+import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
+import type { SystemFold, SystemLoad, SystemQuery } from '../model/presentation/system.ts';
 import type { NoteArgs, TapeEvent } from '../model/event.ts';
-import {
-  figuresOf,
-  packetHeadline,
-  type Headline,
-  type HeadlineReading,
-  type HeadlineSubject,
-  type Outcomes,
-} from '../model/headline.ts';
+import type { HeadlineReading, HeadlineSubject, WorkCounts, WorkReport } from '../model/headline.ts';
+import { outageOfAgreement } from '../model/work/account.ts';
+import { countByWindow, sumOutcomes, type AccountReading, type Outcomes } from '../model/work/reading.ts';
 import {
   LOSSES_MAX,
   VIOLATIONS_MAX,
@@ -23,9 +19,10 @@ import { isObject, type Json } from '../util/json.ts';
 import type { ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
 import { EVERY_LAYER } from '../model/presentation/layers.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { emptyTable } from '../util/table.ts';
+import { emptyTable, tableValues } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, LinkSpec, NodeId } from '../model/topology.ts';
+import { createAccounts, headlineSubject, reportWork, type AccountFold } from './accounts.ts';
 import { findEntry } from './create.ts';
 import { isDirectionUsable, isUp, trafficOf } from './network.ts';
 import { trafficChart } from './traffic.ts';
@@ -104,10 +101,6 @@ export class KernelWorldView implements WorldView {
     return found === undefined ? undefined : this.#world.processes[found];
   }
 
-  dropped(process: string): number {
-    return this.#world.dropsByProtocol[process] ?? 0;
-  }
-
   routes(node: NodeId): Routes {
     const index = findNode(this.#world, node);
     return (index < 0 ? null : this.#world.nodes[index]!.routes) ?? emptyTable();
@@ -127,18 +120,6 @@ export function isOfRealProcesses(scenario: Scenario, registry: Registry): boole
   return protocolsOf(scenario, registry).some(({ isRecorded }) => isRecorded?.(scenario));
 }
 
-/** The headline of a scenario's highest layer, and the key metric of the highest layer that has one. */
-export function headlineOf(
-  scenario: Scenario,
-  entries: readonly ProtocolEntry[],
-): { fold: Headline; subject: HeadlineSubject } {
-  const top = entries.findLast(({ headline }) => !headline?.defers || headline.concerns?.(scenario));
-  const isOwn = top?.headline && (top.headline.concerns?.(scenario) ?? true);
-  const fold = isOwn ? top.headline : packetHeadline(top?.protocol.name ?? '');
-  const keyMetric = entries.findLast((entry) => entry.keyMetric)?.keyMetric ?? null;
-  return { fold, subject: { unit: fold.unit, keyMetric } };
-}
-
 /** The `behaviour` of each protocol that a scenario runs, by its name. */
 export function behavioursOf(scenario: Scenario, registry: Registry): { readonly [protocol: string]: number } {
   return Object.fromEntries(protocolsOf(scenario, registry).map(({ protocol }) => [protocol.name, protocol.behaviour]));
@@ -151,8 +132,10 @@ export class Folds {
   readonly charts: readonly ChartFold[];
   readonly subject: HeadlineSubject;
   readonly #layerOf: (chart: ChartFold) => string;
-  readonly #headline: Headline | null;
-  readonly #parts: ProtocolEntry['parts'];
+  readonly #accounts: readonly AccountFold[];
+  /** The protocol of each metric. */
+  readonly #metricOwners: readonly string[];
+  readonly #system: SystemFold | undefined;
   /** Invariants that have a deadline, the soonest first. */
   readonly #deadlines: readonly {
     readonly invariant: Invariant;
@@ -164,7 +147,7 @@ export class Folds {
    * one value.
    */
   readonly #records: readonly Fold<Json>[];
-  /** For each metric, each chart and the headline, the index of its fold in `#records`. */
+  /** For each metric, each chart and each account, the index of its fold in `#records`. */
   readonly #recordOf: readonly number[];
   readonly #interested = new Map<string, number[]>();
   /** For each fold, the value of `#steps` at the fold's last run, so that a fold runs once for each event. */
@@ -172,15 +155,16 @@ export class Folds {
   #steps = 0;
   /** For each invariant, the callback that records a violation at the current event. */
   readonly #broken: readonly Broken[];
-  #now: { readonly world: World; readonly event: TapeEvent } | null = null;
+  #now: { readonly world: World; readonly event: TapeEvent; readonly worldView: WorldView } | null = null;
 
   constructor({ scenario, registry, folds: wanted = 'all' }: Setup) {
     const entries = protocolsOf(scenario, registry);
-    const { fold: headline, subject } = headlineOf(scenario, entries);
     const measures = wanted === 'all' || wanted === 'metrics';
-    this.#headline = measures ? headline : null;
-    this.subject = subject;
-    this.#parts = entries.find((entry) => entry.parts)?.parts;
+    this.#accounts = measures ? createAccounts(scenario, entries, () => this.#now!) : [];
+    this.subject = headlineSubject(scenario, entries);
+    this.#metricOwners = entries.flatMap(({ metrics, protocol }) => metrics.map(() => protocol.name));
+    const system = measures ? entries.find((entry) => entry.system)?.system : undefined;
+    this.#system = system;
     this.invariants = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
     this.metrics = measures ? entries.flatMap((entry) => entry.metrics) : [];
     // Charts are listed from the highest layer down, and those of connections last.
@@ -195,7 +179,16 @@ export class Folds {
         owned.invariant.deadline === undefined ? [] : [{ ...owned, deadline: owned.invariant.deadline }],
       )
       .sort((a, b) => a.deadline - b.deadline);
-    const readers = [...this.metrics, ...this.charts, ...(this.#headline ? [headline] : [])];
+    const counting: Fold<Json> | undefined = system && {
+      ...system,
+      step: (value, event) => system.step(value, event, this.#now!.worldView, this.subject.window),
+    };
+    const readers = [
+      ...this.metrics,
+      ...this.charts,
+      ...this.#accounts,
+      ...(counting ? [counting] : []),
+    ] as Fold<Json>[];
     const leads = readers.map((reader) =>
       readers.findIndex(
         (other) => other.step === reader.step && other.initial === reader.initial && other.on === reader.on,
@@ -223,7 +216,7 @@ export class Folds {
   step(world: World, event: TapeEvent, worldView: WorldView): void {
     if (this.#interested.size === 0) return;
     this.#steps++;
-    this.#now = { world, event };
+    this.#now = { world, event, worldView };
     this.#show(world, event.input.kind === 'exit' ? 'intervention' : event.input.kind, event, worldView);
     for (const effect of event.effects) {
       if (effect.kind === 'note') this.#show(world, effect.key, event, worldView);
@@ -289,42 +282,88 @@ export class Folds {
     return true;
   }
 
-  metricValues(world: World): { readonly [name: string]: number | null } {
+  /** @param time the end of the run, where that is later than its last event */
+  metricValues(world: World, time = world.time): { readonly [name: string]: number | null } {
+    const read = this.#metricReader(world, time);
+    return Object.fromEntries(this.metrics.map(({ name }, index) => [name, read(index)]));
+  }
+
+  /** Reads metrics by their index. They share one view of the world, and one reading of each account. */
+  #metricReader(world: World, time: Nanoseconds): (index: number) => number | null {
     const worldView = new KernelWorldView(world);
-    return Object.fromEntries(
-      this.metrics.map((metric, index) => [metric.name, metric.read(this.#recorded(world, index), worldView)]),
-    );
-  }
-
-  #metric(world: World, name: string | null): number | null {
-    const index = this.metrics.findIndex((candidate) => candidate.name === name);
-    return this.metrics[index]?.read(this.#recorded(world, index), new KernelWorldView(world)) ?? null;
-  }
-
-  /** The delays and losses so far, of which the headline is made; null if the run computes no metrics. */
-  outcomes(world: World): Outcomes | null {
-    if (!this.#headline) return null;
-    const value = this.#recorded(world, this.metrics.length + this.charts.length);
-    return this.#headline.read(value, (name) => this.#metric(world, name), new KernelWorldView(world));
-  }
-
-  /** The parts of a system, the bottleneck first; none in other scenarios. */
-  parts(world: World): readonly PartLoad[] {
-    return this.#parts?.(new KernelWorldView(world)) ?? [];
-  }
-
-  /** Reads the headline at the world's current time; null if the run computes no metrics. */
-  headline(world: World): HeadlineReading | null {
-    const outcomes = this.outcomes(world);
-    if (!outcomes) return null;
-    return {
-      ...figuresOf(outcomes, world.time),
-      time: world.time,
-      delivered: outcomes.delays.histogram.count,
-      lost: outcomes.lost,
-      key: this.#metric(world, this.subject.keyMetric),
-      underWay: outcomes.underWay ?? null,
+    const readings: AccountReading[] = [];
+    return (index) => {
+      const account = this.#accounts.findIndex(({ protocol }) => protocol === this.#metricOwners[index]);
+      const work = (): AccountReading => (readings[account] ??= this.#readAccount(world, account, time));
+      return this.metrics[index]?.read(this.#recorded(world, index), worldView, work) ?? null;
     };
+  }
+
+  #kept(world: World, account: number): AccountFold['initial'] {
+    return this.#recorded(world, this.metrics.length + this.charts.length + account) as AccountFold['initial'];
+  }
+
+  #readAccount(world: World, index: number, time: Nanoseconds): AccountReading {
+    return this.#accounts[index]!.read(this.#kept(world, index), time);
+  }
+
+  /** Whether time alone may change the report: work is open, an outage is not closed, or a cluster has no leader. */
+  isWaiting(world: World): boolean {
+    return this.#accounts.some((_account, index) => {
+      const { open, agreement, groups } = this.#kept(world, index).account;
+      return open.size > 0 || agreement?.value === null || tableValues(groups).some(({ trouble }) => trouble !== null);
+    });
+  }
+
+  /** The totals so far, of which the headline's figures are made. Only for a run that computes metrics. */
+  outcomes(world: World, time = world.time): Outcomes {
+    return sumOutcomes(this.#readAccount(world, 0, time).groups.map(({ whole }) => whole));
+  }
+
+  /** What has become of the units that were offered in each window. Only for a run that computes metrics. */
+  countsByWindow(world: World, time = world.time): readonly WorkCounts[] {
+    return countByWindow(this.#readAccount(world, 0, time).groups, this.subject.window, time);
+  }
+
+  /** The load of a system's parts over a period; null in other scenarios. */
+  system(world: World, period: SystemQuery['period'], report: WorkReport): SystemLoad | null {
+    if (!this.#system) return null;
+    const { time } = report.headline;
+    const leaderless = this.#accounts
+      .filter((_account, index) => outageOfAgreement(this.#kept(world, index).account, time) !== null)
+      .map(({ protocol }) => protocol);
+    const query = {
+      period,
+      time,
+      window: this.subject.window,
+      worldView: new KernelWorldView(world),
+      report,
+      leaderless,
+    };
+    return this.#system.read(this.#recorded(world, this.#recordOf.length - 1), query);
+  }
+
+  /**
+   * Headline, groups and outages; null if the run computes no metrics.
+   * @param time not before the last event, and not after the next
+   */
+  report(world: World, time = world.time): WorkReport | null {
+    if (this.#accounts.length === 0) return null;
+    const below = this.#accounts.flatMap(({ headline }, index) =>
+      index > 0 && headline.countsBelow ? [this.#readAccount(world, index, time)] : [],
+    );
+    const { keyMetric, idleMetrics, window } = this.subject;
+    const read = this.#metricReader(world, time);
+    const metrics = Object.fromEntries(
+      this.metrics.flatMap(({ name }, index) =>
+        name === keyMetric || idleMetrics.includes(name) ? [[name, read(index)]] : [],
+      ),
+    );
+    return reportWork(this.#readAccount(world, 0, time), below, { time, lastEventAt: world.time, window, metrics });
+  }
+
+  headline(world: World, time = world.time): HeadlineReading | null {
+    return this.report(world, time)?.headline ?? null;
   }
 
   /** Reads all charts at the world's current time. */
@@ -343,7 +382,6 @@ export class Folds {
       tracks: readings.flatMap(({ tracks = [] }) => tracks),
       loads: readings.flatMap(({ loads = [] }) => loads),
       streams: readings.flatMap(({ streams = [] }) => streams),
-      parts: readings.flatMap(({ parts = [] }) => parts),
       waterfalls: readings.flatMap(({ waterfalls = [] }) => waterfalls),
       ...readings.flatMap(({ delays }) => (delays ? [{ delays }] : []))[0],
     };
@@ -351,7 +389,7 @@ export class Folds {
 
   /**
    * The current value of the fold behind a metric or chart.
-   * @param reader an index into the metrics, followed by the charts and the headline
+   * @param reader an index into the metrics, followed by the charts and the accounts
    */
   #recorded(world: World, reader: number): Json {
     return world.folds[this.invariants.length + this.#recordOf[reader]!]!;

@@ -84,6 +84,17 @@ export class Kernel {
     return Math.min(entry?.time ?? Infinity, intervention ? Math.max(intervention.at.time, this.world.time) : Infinity);
   }
 
+  /**
+   * The time at which the work is read for a playhead: between this event and the next. Work that is open when nothing
+   * more will happen is read at the horizon, because it hangs.
+   */
+  readingTime(playhead = this.world.time): Nanoseconds {
+    const { world, nextTime, folds, setup, halt } = this;
+    if (halt) return world.time;
+    const last = folds.isWaiting(world) ? setup.scenario.horizon : 0;
+    return Math.max(world.time, nextTime === null ? last : Math.min(playhead, nextTime));
+  }
+
   /** Whether the run is quiescent: only background work has been left for the settling time, or nothing at all. */
   get settled(): boolean {
     return this.world.settledAt !== null;

@@ -175,10 +175,9 @@ export function silence(world: World, node: number, by: string): void {
   });
 }
 
-/** Counts a dropped packet, in total, by reason and by protocol. A duplicate is no packet of its protocol. */
-export function countDrop(world: World, { process, copy }: Packet, reason: DropReason): void {
-  const { dropsByProtocol: before } = world;
-  if (copy === 0) world.dropsByProtocol = { ...before, [process]: (before[process] ?? 0) + 1 };
+/** Counts a dropped packet, in total and by reason. */
+export function countDrop(world: World, packet: Packet, reason: DropReason): void {
+  world.lastDropped = { event: world.event, packet };
   world.dropped++;
   world.drops = { ...world.drops, [reason]: (world.drops[reason] ?? 0) + 1 };
 }

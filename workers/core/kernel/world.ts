@@ -281,7 +281,8 @@ export type World = {
   /** Steps so far, by layer. */
   readonly steps: { [layer: string]: number };
   drops: { readonly [reason: string]: number };
-  dropsByProtocol: { readonly [protocol: string]: number };
+  /** The packet that was dropped last, and the number of that event: the event itself names only the packet's id. */
+  lastDropped: { readonly event: number; readonly packet: Packet } | null;
   /** Values of the folds, invariants first, in the registry's order. */
   folds: Json[];
   violations: readonly Violation[];

@@ -1,87 +1,116 @@
-/** Delay, throughput and reliability of a scenario's own messages or requests, from end to end. */
-import { emptyHistogram, percentile, withSample, type Histogram } from './histogram.ts';
+/** A protocol's useful work, of which delay, throughput, reliability and state are measured. */
 import type { Json } from '../util/json.ts';
-import type { Fold, WorldView } from './invariant.ts';
+import type { TapeEvent } from './event.ts';
+import type { WorldView } from './invariant.ts';
 import type { Scenario } from './scenario.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from './time.ts';
+import type { Nanoseconds } from './time.ts';
+import type { AccountDraft, Agreement, DroppedPacket } from './work/account.ts';
+import type { HeadlineFigures, RunOutage, WorkCounts, WorkSummary } from './work/reading.ts';
 
-/** What a headline counts. Each has the texts `headline.UNIT.*`. */
-export type HeadlineUnit = 'packets' | 'messages' | 'requests' | 'entries' | 'pieces' | 'batches';
+export type { HeadlineFigures, RunOutage, WorkCounts, WorkSummary };
+export type { WorkState } from './work/tally.ts';
 
-/** The delays of all deliveries so far. */
-export type DelaySamples = { readonly histogram: Histogram; readonly sum: Nanoseconds; readonly max: Nanoseconds };
+/** The fields of `headline` in `run --json`, and of each of its `groups`. */
+export const summaryFields = [
+  'delayMeanMs',
+  'delayP50Ms',
+  'delayP99Ms',
+  'throughputPerS',
+  'reliability',
+  'offered',
+  'done',
+  'failed',
+  'overdue',
+  'pending',
+  'state',
+] as const;
 
-export const noDelays: DelaySamples = { histogram: emptyHistogram, sum: 0, max: 0 };
+/** What a headline counts. Each has the texts `headline.UNIT.*`. `packets` are a protocol's own, and no useful work. */
+export type HeadlineUnit =
+  | 'packets'
+  | 'probes'
+  | 'messages'
+  | 'requests'
+  | 'entries'
+  | 'proposals'
+  | 'transactions'
+  | 'pieces'
+  | 'batches';
 
-export function withDelay({ histogram, sum, max }: DelaySamples, delay: Nanoseconds): DelaySamples {
-  return { histogram: withSample(histogram, delay), sum: sum + delay, max: Math.max(max, delay) };
-}
+/** An event, with the world after it and the packet that it has dropped. */
+export type Observed = {
+  readonly event: TapeEvent;
+  readonly worldView: WorldView;
+  readonly dropped: DroppedPacket | null;
+};
 
-/** What is still under way counts neither as delivered nor as lost. Bare packets have no count of it. */
-export type Outcomes = { readonly delays: DelaySamples; readonly lost: number; readonly underWay?: number };
-
-/** Reads a metric of the run by its name. */
-export type MetricReader = (name: string) => number | null;
-
-/** How a protocol's headline is measured. A protocol without one is measured by the packets that it sends. */
-export interface Headline<Value extends Json = Json> extends Fold<Value> {
+/** Where a protocol's units of work begin and end. A protocol without a headline is measured by its packets. */
+export interface Headline<Memory extends Json = Json> {
   readonly unit: HeadlineUnit;
-  /** Whether the scenario has such messages or requests. Default: always. */
+  /** Whether the scenario has such work. Where it has none, the layer below is measured. Default: always. */
   readonly concerns?: (scenario: Scenario) => boolean;
-  /** Where this headline does not concern a scenario, the layer below is measured, not this protocol's packets. */
-  readonly defers?: true;
-  read(value: Value, metric: MetricReader, worldView: WorldView): Outcomes;
+  /** Users depend on this work also where another layer is above, so its groups and outages count there too. */
+  readonly countsBelow?: true;
+  /** The time of work that a group's unit needs if it waits nowhere. Default, and at least: a link's round trip. */
+  readonly needs?: (scenario: Scenario, group: string) => Nanoseconds;
+  /** The time for elections, connections and subscriptions at the start is allowed for, unless this says that there is none. */
+  readonly startsAtOnce?: (scenario: Scenario) => boolean;
+  /** Whether nobody is meant to take a group's units, so that they are never overdue. */
+  readonly isUnread?: (scenario: Scenario, group: string) => boolean;
+  /** The name under which a group is shown. */
+  readonly groupName?: (scenario: Scenario, group: string) => string;
+  /** The input kinds and note keys of the events that `observe` is given, besides interventions. */
+  readonly on: readonly string[];
+  readonly initial: Memory;
+  /** Enters an event into the account. @returns what the headline remembers besides */
+  observe(work: AccountDraft, observed: Observed, memory: Memory): Memory;
 }
 
-/** `headline` of `run --json`. */
-export type HeadlineFigures = {
-  readonly delayMeanMs: number | null;
-  readonly delayP50Ms: number | null;
-  readonly delayP99Ms: number | null;
-  /** Deliveries ÷ the time since the start. */
-  readonly throughputPerS: number | null;
-  /** Delivered ÷ (delivered + lost). */
-  readonly reliability: number | null;
+/** What a run's headline is about. `window`: the length of the trailing window. */
+export type HeadlineSubject = {
+  readonly unit: HeadlineUnit;
+  readonly keyMetric: string | null;
+  /** The metrics that are shown in place of delay, throughput and reliability while no work has been offered. */
+  readonly idleMetrics: readonly string[];
+  readonly window: Nanoseconds;
 };
 
-export type HeadlineReading = HeadlineFigures & {
+/** The trailing window. `overdue`: the units that have become overdue in it. */
+export type RecentFigures = HeadlineFigures & Omit<WorkCounts, 'pending'> & { readonly offeredPerS: number };
+
+/** The whole run up to a time, and its trailing window. */
+export type HeadlineReading = WorkSummary & {
   readonly time: Nanoseconds;
-  readonly delivered: number;
-  readonly lost: number;
-  /** Begun, and neither delivered nor lost; null where that is not counted. */
-  readonly underWay: number | null;
-  /** The value of the protocol's `keyMetric`. */
-  readonly key: number | null;
+  readonly recent: RecentFigures;
+  /** When the run stalled, or began to fail or to fall behind; if it is well, when it recovered. */
+  readonly since: Nanoseconds | null;
+  readonly lastDoneAt: Nanoseconds | null;
+  /** The time after which a unit is overdue now, in the most patient group; null before any unit. */
+  readonly overdueAfter: Nanoseconds | null;
+  readonly agreement: Omit<Agreement, 'grace'> | null;
+  /** The values of the subject's metrics. */
+  readonly metrics: { readonly [name: string]: number | null };
 };
 
-/** What a run's headline is about. */
-export type HeadlineSubject = { readonly unit: HeadlineUnit; readonly keyMetric: string | null };
-
-export function figuresOf({ delays: { histogram, sum, max }, lost }: Outcomes, time: Nanoseconds): HeadlineFigures {
-  const { count } = histogram;
-  // A percentile is the upper end of its class, which may lie above every sample.
-  const delayAt = (percent: number): number | null =>
-    count === 0 ? null : Math.min(max, percentile(histogram, percent)!) / MILLISECOND;
-  const isEmpty = count + lost === 0;
-  return {
-    delayMeanMs: count === 0 ? null : sum / count / MILLISECOND,
-    delayP50Ms: delayAt(50),
-    delayP99Ms: delayAt(99),
-    throughputPerS: isEmpty || time === 0 ? null : (count * SECOND) / time,
-    reliability: isEmpty ? null : count / (count + lost),
-  };
-}
+/** The headline, with the figures of each named group and the outages so far. */
+export type WorkReport = {
+  readonly headline: HeadlineReading;
+  readonly groups: readonly (WorkSummary & { readonly name: string; readonly recent: RecentFigures })[];
+  readonly outages: readonly RunOutage[];
+};
 
 /** A protocol's own packets, from the sender's process to the receiver's. */
-export function packetHeadline(protocol: string): Headline<DelaySamples> {
+export function packetHeadline(protocol: string): Headline<null> {
   return {
     unit: 'packets',
-    on: ['receive'],
-    initial: noDelays,
-    step(delays, { input, process, node }) {
-      if (input.kind !== 'receive' || process !== protocol || input.from === node) return delays;
-      return withDelay(delays, input.queueing + input.transmission + input.propagation);
+    on: ['receive', 'drop'],
+    initial: null,
+    observe(work, { event: { input, process, node }, dropped }) {
+      if (dropped?.process === protocol && dropped.copy === 0) work.countPacket(null);
+      else if (input.kind === 'receive' && process === protocol && input.from !== node) {
+        work.countPacket(input.queueing + input.transmission + input.propagation);
+      }
+      return null;
     },
-    read: (delays, _metric, worldView) => ({ delays, lost: worldView.dropped(protocol) }),
   };
 }

@@ -34,9 +34,20 @@ function highestOf(index: number): Nanoseconds {
   return (above - 1) * UNIT;
 }
 
-export function withSample({ count, classes }: Histogram, latency: Nanoseconds): Histogram {
+export function withSample({ count, classes }: Histogram, latency: Nanoseconds, times = 1): Histogram {
   const index = classOf(latency);
-  return { count: count + 1, classes: withCount(classes, index, countAt(classes, index) + 1) };
+  return { count: count + times, classes: withCount(classes, index, countAt(classes, index) + times) };
+}
+
+export function histogramOfSamples(latencies: readonly Nanoseconds[]): Histogram {
+  const classes: number[][] = [];
+  for (const latency of latencies) {
+    const index = classOf(latency);
+    const place = Math.floor(index / COUNTS_CHUNK);
+    while (classes.length <= place) classes.push(Array.from({ length: COUNTS_CHUNK }, () => 0));
+    classes[place]![index % COUNTS_CHUNK]!++;
+  }
+  return { count: latencies.length, classes };
 }
 
 /** All samples of both. */

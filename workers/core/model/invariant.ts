@@ -3,6 +3,7 @@ import type { Json } from '../util/json.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, LinkSpec, NodeId } from './topology.ts';
 import type { Routes } from './protocol.ts';
+import type { AccountReading } from './work/reading.ts';
 
 /**
  * Counters of one link direction: packets and bytes sent so far, and the sums of the parts of their delays (ns), as
@@ -45,8 +46,6 @@ export interface WorldView {
    */
   config(node: NodeId, process: string): Json | undefined;
   routes(node: NodeId): Routes;
-  /** How many packets of a protocol have been dropped so far. */
-  dropped(process: string): number;
 }
 
 /** `node` never received the data that event number `from` produced. "Why?" starts its search there. */
@@ -150,7 +149,8 @@ export interface Fold<Value extends Json> {
 /** A number derived from a run. The unit is part of the name (`delayMeanMs`), as in `--json`. */
 export interface Metric<Value extends Json = Json> extends Fold<Value> {
   readonly name: string;
-  read(value: Value, worldView: WorldView): number | null;
+  /** @param work reads the account of the metric's protocol */
+  read(value: Value, worldView: WorldView, work: () => AccountReading): number | null;
 }
 
 /**

@@ -1,10 +1,11 @@
 import type { AnyMessageBytes, ProtocolBytes } from './bytes.ts';
-import type { ChartFold, PartLoad } from './presentation/chart.ts';
+import type { ChartFold } from './presentation/chart.ts';
+import type { SystemFold } from './presentation/system.ts';
 import type { NoteArgs } from './event.ts';
 import type { Family } from './presentation/family.ts';
 import type { Headline } from './headline.ts';
 import type { Json, JsonObject } from '../util/json.ts';
-import type { Invariant, Metric, WorldView } from './invariant.ts';
+import type { Invariant, Metric } from './invariant.ts';
 import type { CarriedMessage } from './packet.ts';
 import type { Placement } from './placement.ts';
 import type { ConfigOf, RequestOf, Requests, Settings } from './setting.ts';
@@ -226,10 +227,12 @@ export interface ProtocolEntry {
   readonly headline?: Headline;
   /** The metric that stands beside delay, throughput and reliability. */
   readonly keyMetric?: string;
+  /** The metrics that stand in their place while no work has been offered. */
+  readonly idleMetrics?: readonly string[];
   /** For `--set load`: the settings with which requests arrive at this share of the capacity; null if there are none. */
   atLoad?(config: JsonObject, load: number): JsonObject | null;
-  /** The parts of a system, the bottleneck first. */
-  readonly parts?: (worldView: WorldView) => readonly PartLoad[];
+  /** The load of a system's parts, and its bottleneck. */
+  readonly system?: SystemFold;
   readonly charts?: readonly ChartFold[];
   readonly bugs: readonly BugSwitch[];
   /** The settings say what is tested and how, so "What would have helped?" tries no other values. */

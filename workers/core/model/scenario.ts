@@ -102,6 +102,10 @@ export type Scenario = {
   readonly ttl: number;
   /** The virtual time at which a run ends by default. */
   readonly horizon: Nanoseconds;
+  /** The wait after which a unit of work is overdue. Default: it follows from the delays of the run. */
+  readonly overdueAfter?: Nanoseconds;
+  /** What must hold of the figures at the end (`expectation.ts`). */
+  readonly expect?: readonly string[];
   /** The faults that `explore` may inject. Default: none. */
   readonly allows?: Partial<Allowance>;
   /**

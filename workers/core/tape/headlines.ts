@@ -3,29 +3,37 @@ import type { HeadlineReading } from '../model/headline.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
 
 /**
- * A run has at least so many readings up to its horizon. Early ones are closer, a tenth of the time so far apart, since
- * a run may end long before.
+ * A run has at least this many readings up to its horizon. Early ones are closer, a tenth of the time so far apart,
+ * since a run may end long before.
  */
 const PARTS = 96;
 
+/** `event`: the first event after the reading. */
 type Sample = { readonly event: number; readonly reading: HeadlineReading };
 
-/** Which readings are taken depends only on earlier events, so a branch has those that it would have by itself. */
+/** The times of the readings depend on the horizon alone, so a branch has those that it would have by itself. */
 export class HeadlineHistory {
   readonly #horizon: Nanoseconds;
   readonly #samples: Sample[];
+  /** The time of the next reading. */
+  #due: Nanoseconds;
 
   constructor(horizon: Nanoseconds, samples: Sample[] = []) {
     this.#horizon = horizon;
     this.#samples = samples;
+    this.#due = this.#after(samples.at(-1)?.reading.time ?? 0);
   }
 
-  /** Takes a reading after an event, unless the last one is recent. */
-  add(event: number, time: Nanoseconds, read: () => HeadlineReading | null): void {
-    const last = this.#samples.at(-1)?.reading.time ?? 0;
-    const gap = Math.min(Math.max(MILLISECOND, last / 10), Math.max(this.#horizon, last) / PARTS);
-    const reading = time > last + gap ? read() : null;
-    if (reading) this.#samples.push({ event, reading });
+  #after(last: Nanoseconds): Nanoseconds {
+    return last + Math.ceil(Math.min(Math.max(MILLISECOND, last / 10), Math.max(this.#horizon, last, PARTS) / PARTS));
+  }
+
+  /** Takes the readings that are due before an event. An outage makes few events or none, and must be read too. */
+  addBefore(event: number, time: Nanoseconds, read: (time: Nanoseconds) => HeadlineReading | null): void {
+    for (; this.#due < time; this.#due = this.#after(this.#due)) {
+      const reading = read(this.#due);
+      if (reading) this.#samples.push({ event, reading });
+    }
   }
 
   /** A copy for a branch that continues with this event. */

@@ -144,7 +144,10 @@ export class Tape {
    * @returns the event, or null if no event is due by `until`
    */
   advance(until: Nanoseconds = Infinity): TapeEvent | null {
-    const { world, rest } = this.#head;
+    const { world, rest, folds } = this.#head;
+    const next = this.nextTime;
+    if (next !== null && next <= until)
+      this.#headlines.addBefore(world.event, next, (time) => folds.headline(world, time));
     const event = this.#head.step(until);
     if (this.#head.rest && this.#head.rest !== rest) {
       this.#marks.push({ kind: 'settled', ...this.#head.rest, id: 'settled' });
@@ -163,7 +166,6 @@ export class Tape {
     }
     this.#moments.add(event);
     this.#rates.add(event.time, world);
-    this.#headlines.add(event.event, event.time, () => this.#head.folds.headline(world));
     this.#store.keep(this.#strip, world);
     return event;
   }
@@ -269,6 +271,7 @@ export class Tape {
       ended: this.nextTime === null,
       ...this.#rates.read(),
       headlines: this.#headlines.read(),
+      outages: folds.report(world, this.#head.readingTime())?.outages ?? [],
       marks: [...this.#marks, ...violations].sort((a, b) => a.event - b.event),
       moments: this.#moments.all,
       violations: world.violations,

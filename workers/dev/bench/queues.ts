@@ -1,5 +1,13 @@
 /** Queues against their theory, over seeds 1 to 10: none is picked. */
-import { estimate, md1, measure, mm1, mm2, randomSplit, supermarket } from '../../protocols/balancing/balance/testing/queues.ts';
+import {
+  estimate,
+  md1,
+  measure,
+  mm1,
+  mm2,
+  randomSplit,
+  supermarket,
+} from '../../protocols/balancing/balance/testing/queues.ts';
 import type { Queue } from '../../protocols/balancing/balance/testing/queues.ts';
 import { goal, table } from './support/table.ts';
 import type { Cell } from './support/table.ts';

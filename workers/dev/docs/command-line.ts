@@ -18,7 +18,7 @@ SCENARIO is the id of a [built-in scenario](scenarios.md) or a file. [File forma
 | exit status | means |
 | --- | --- |
 | 0 | fine |
-| 1 | an invariant was violated, a check failed, or a run stopped itself |
+| 1 | an invariant was violated, a check failed, an expectation was missed, or a run stopped itself |
 | 2 | bad input: one line on standard error names the place and what was expected |
 | 130 | interrupted before anything was violated (143 after \`kill\`) |
 
@@ -26,7 +26,7 @@ A reader that stops early, as \`| head -1\` does, changes no status: the command
 
 ## Files that a command writes
 
-An output (\`--tape\`, \`--pcapng\`, \`--har\`, \`--shiviz\`, \`--out\`, \`--csv\`, \`--svg\`) is checked before the work begins. It is refused with status 2 if it cannot be
+An output (\`--tape\`, \`--pcapng\`, \`--har\`, \`--shiviz\`, \`--timeseries\`, \`--out\`, \`--csv\`, \`--svg\`) is checked before the work begins. It is refused with status 2 if it cannot be
 written, or if it is an input or another output, under any name or link.
 
 A file is written under a temporary name in its folder and then renamed, so after a failure an earlier file is as it was. A symbolic link is
@@ -54,10 +54,10 @@ One JSON document and nothing else. Virtual times are whole numbers of nanosecon
 | command | fields |
 | --- | --- |
 | \`list\` | a list of \`id\`, \`family\`, \`title\`, \`protocols\`, \`bugs\` |
-| \`run\` | \`scenario\`, \`seed\`, \`events\`, \`time\`, \`digest\` (SHA-256 of all events, the same in every browser and in Node), \`violations\` (\`invariant\`, \`event\`, \`time\`), \`losses\` (the same, where the system as it is set does not promise what the invariant says), \`headline\` (\`delayMeanMs\`, \`delayP50Ms\`, \`delayP99Ms\`, \`throughputPerS\`, \`reliability\`: see [Live metrics](metrics.md)), \`metrics\`, \`drops\` (by reason), \`warnings\` (\`code\`, \`text\`: also said on standard error before the run; they change no exit status) |
+| \`run\` | \`scenario\`, \`seed\`, \`events\`, \`time\`, \`digest\` (SHA-256 of all events, the same in every browser and in Node), \`violations\` (\`invariant\`, \`event\`, \`time\`), \`losses\` (the same, where the system as it is set does not promise what the invariant says), \`headline\` (\`delayMeanMs\`, \`delayP50Ms\`, \`delayP99Ms\`, \`throughputPerS\`, \`reliability\`, \`offered\`, \`done\`, \`failed\`, \`overdue\`, \`pending\`, \`state\`: see [Live metrics](metrics.md)), \`groups\` (the same for each group), \`outages\` (\`from\`, \`to\`, \`failed\`, \`late\`, \`groups\`, \`after\`: an intervention's id), \`bottleneck\`, \`parts\` (of a system), \`expectations\` (\`text\`, \`value\`, \`met\`), \`metrics\`, \`drops\` (by reason), \`warnings\` (\`code\`, \`text\`: also said on standard error before the run; they change no exit status) |
 | \`routes\` | \`nodes\`, \`routes\` (\`from\`, \`to\`, \`cost\`, \`next\`: all next hops of equal cost, \`path\`), \`events\`, \`time\`, \`messages\`, \`warnings\` |
 | \`hunt\` | \`hunt\` (the version of this document), what was tried (\`scenario\`, \`of\`: its SHA-256 with all settings, \`bugs\`, \`faults\`, \`seeds\`, \`shards\` of \`shardCount\`), \`tried\`, \`fine\`, \`violations\` (\`seed\`, \`invariant\`, \`event\`, \`time\`), \`unknown\`, \`halted\`, \`seconds\`, \`seedsPerSecond\`, \`recording\` of the first failure |
-| \`sweep\` | \`points\` (\`settings\`; \`metrics\`, each with \`mean\`, \`median\`, \`min\` and \`max\` over the seeds, or null; the numbers of \`runs\` and of \`unsteady\` ones), \`runs\` (\`point\`: an index into \`points\`, \`seed\`, \`metrics\`, \`steady\`, \`violation\`, \`halted\`), \`warnings\`, and what was asked: \`axes\`, \`metrics\`, \`seeds\`, \`until\`, \`warmUp\`, \`shards\` of \`shardCount\`. See [Sweeps](sweeps.md) |
+| \`sweep\` | \`points\` (\`settings\`; \`metrics\`, each with \`mean\`, \`median\`, \`min\` and \`max\` over the seeds, or null; the numbers of \`runs\` and of \`unsteady\` ones), \`runs\` (\`point\`: an index into \`points\`, \`seed\`, \`metrics\`, \`steady\`, \`violation\`, \`halted\`, \`missed\`), \`expectations\` (\`text\`, \`met\`, \`metAt\`, \`lastMet\`), \`warnings\`, and what was asked: \`axes\`, \`metrics\`, \`seeds\`, \`until\`, \`warmUp\`, \`shards\` of \`shardCount\`. See [Sweeps](sweeps.md) |
 | \`explore\` | \`scenario\`, \`bugs\`, \`states\` (different ones), \`transitions\`, \`depth\` (steps to the farthest), \`complete\` (whether these are all), \`always\` and \`eventually\` (the invariants that are judged in every state, and at rest), \`checks\` (how many statements each state is judged by), \`ends\` (states in which nothing can happen any more), \`violations\` (\`invariant\`, \`depth\`, \`args\`, \`steps\`: the shortest way), \`first\` (after how many steps each kind of note can be written), \`seconds\` |
 | \`maelstrom\` | \`valid\`, \`strictlyValid\`, \`findings\`, \`messagesPerOperation\`, \`stableLatencyMs\`, \`digest\` and more: see [Maelstrom](maelstrom.md#the-result) |
 | \`replay\` | \`scenario\`, \`seed\`, \`events\`, \`same\`, \`digest\`, \`recorded\`, \`changed\` (protocols whose behaviour has changed since), \`scenarioChanged\` (whether the built-in scenario has; the recorded one is run), \`violations\` (as in \`run\`: the replay goes on until the recorded ones have happened again, or to the end of the run), \`recordedViolations\` (null before version 4) |

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { EXPECTATION_LENGTH_MAX, EXPECTATIONS_MAX } from '../../core/model/expectation.ts';
 import { FILTER_LENGTH_MAX } from '../../core/model/filter.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/limits.ts';
 import {
@@ -191,6 +192,8 @@ export const handWrittenInterventionsSchema = list(
 
 export const speedSchema = v.union([v.literal('even'), v.pipe(v.number(), v.finite(), v.gtValue(0))], 'value.speed');
 
+export const expectationSchema = v.pipe(v.string(), v.maxLength(EXPECTATION_LENGTH_MAX));
+
 export const scenarioSchema = object({
   /** Where an editor finds the published schema; it means nothing to a run. */
   $schema: v.exactOptional(v.string()),
@@ -210,6 +213,8 @@ export const scenarioSchema = object({
   bugs: list(name, 100),
   ttl: v.pipe(v.number(), v.integer('value.ttl'), v.minValue(1, 'value.ttl'), v.maxValue(255, 'value.ttl')),
   horizon: time,
+  overdueAfter: v.exactOptional(v.pipe(time, v.minValue(1))),
+  expect: v.exactOptional(list(expectationSchema, EXPECTATIONS_MAX)),
   allows: v.exactOptional(
     object({
       losses: v.exactOptional(faults),

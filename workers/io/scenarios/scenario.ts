@@ -14,6 +14,7 @@ import { nearest } from '../text/nearest.ts';
 import { checkParameterValue } from './parameter.ts';
 import { scenarioSchema } from './scenario-schema.ts';
 import { validated } from '../text/validate.ts';
+import { checkExpectation } from './expectations.ts';
 
 function unknownThing(path: string, found: string, known: Iterable<string>): InputError {
   const meant = nearest(found, known);
@@ -352,5 +353,6 @@ export function scenarioFrom(
   });
   const whole = { ...scenario, parameters };
   checkWhole(whole, registry, prefix);
+  whole.expect?.forEach((text, at) => checkExpectation(text, whole, registry, `${prefix}expect[${at}]`));
   return whole;
 }

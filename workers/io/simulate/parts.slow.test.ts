@@ -38,7 +38,7 @@ test('a broker whose consumer subscribed earlier gets its queue and its messages
     { is: 'service' },
     { is: 'rabbitmq', queues: [{ name: 'jobs' }] },
   ]);
-  expect(runOf(scenario).headline.delivered).toBe(5);
+  expect(runOf(scenario).headline.done).toBe(5);
 });
 
 test.each([

@@ -570,6 +570,10 @@ const plain = {
   'scenario.instance-of-part':
     '{found} belongs to a part of a system: crash it, lower the count of that part, or remove the part.',
   'scenario.duplicate': '{path} is {found}, which is already taken; each needs its own.',
+  'expect.syntax':
+    '{path} is {found}; a condition such as reliability >= 99.9%, delayP99Ms < 300 or state == healthy is expected.',
+  'expect.figure': '{path} names {found}; a metric of the run is expected, or one of these: {known}.',
+  'expect.share': '{path} is {found}, but reliability is at most 1: write a percentage with its sign, such as 99%.',
   'scenario.reference': '{path} is {found}, and the scenario has no such thing.',
   'scenario.reference-nearest': '{path} is {found}, and the scenario has no such thing (did you mean {nearest}?).',
   'scenario.protocol': '{path} is {found}; these protocols are built in: {known}.',

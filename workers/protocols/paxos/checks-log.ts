@@ -122,5 +122,15 @@ export function logMetric({
       return { messages, bytes, leaders, chosen, lastAt, silence };
     },
   };
-  return (name, read) => ({ name, ...counted, read });
+  return (name, read) => ({
+    name,
+    ...counted,
+    read(counts, _worldView, work) {
+      // A silence that lasts counts too, unless nobody wants anything.
+      const { time, groups, outages } = work();
+      const isWanted = groups.some(({ open }) => open.length > 0) || outages.at(-1)?.to === null;
+      const lasting = isWanted ? time - (counts.lastAt ?? 0) : 0;
+      return read({ ...counts, silence: Math.max(counts.silence, lasting) });
+    },
+  });
 }

@@ -187,7 +187,7 @@ describe.each(['kafka', 'rabbitmq', 'mqtt'] as const)('through %s', (is) => {
       bus: { is },
       reader: fixed(20, { consumes: ['bus'] }),
     });
-    expect(headline.delivered).toBe(40);
+    expect(headline.done).toBe(40);
     expect(headline.delayP50Ms).toBeGreaterThan(22);
   });
 });

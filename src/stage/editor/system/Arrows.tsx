@@ -1,4 +1,6 @@
 import type { ReactNode } from 'react';
+import type { PartFlow } from '../../../../workers/core/model/presentation/system.ts';
+import { formatNumber } from '../../../base/i18n/format.ts';
 import { translateOr, useText } from '../../../base/i18n/text.ts';
 import { partOfEnd, topicOfEnd, type Arrow } from './document.ts';
 import { curveBetween, type Flow, type Layout } from './layout.ts';
@@ -8,11 +10,16 @@ export function flowOf({ part, kind, end }: Arrow): Flow {
   return kind === 'consumes' ? { from: partOfEnd(end), to: part } : { from: part, to: partOfEnd(end) };
 }
 
-type Props = { readonly arrows: readonly Arrow[]; readonly layout: Layout; readonly downward: boolean };
+type Props = {
+  readonly arrows: readonly Arrow[];
+  readonly flows: readonly PartFlow[];
+  readonly layout: Layout;
+  readonly downward: boolean;
+};
 
-/** The arrows between the cards. Screen readers find them in the inspector. */
-export function Arrows({ arrows, layout, downward }: Props): ReactNode {
-  useText();
+/** The arrows between the cards, with the calls of the trailing window. Screen readers find them in the inspector. */
+export function Arrows({ arrows, flows, layout, downward }: Props): ReactNode {
+  const text = useText();
   const keyOf = ({ part, kind, end }: Arrow): string => JSON.stringify([part, kind, partOfEnd(end)]);
   const distinct = [...new Map(arrows.map((arrow) => [keyOf(arrow), arrow]))];
   return (
@@ -28,12 +35,18 @@ export function Arrows({ arrows, layout, downward }: Props): ReactNode {
         if (!start || !end) return null;
         const { path, middle } = curveBetween(start, end, downward);
         const topics = arrows.flatMap((each) => (keyOf(each) === key && topicOfEnd(each.end)) || []);
+        const flow = arrow.kind === 'calls' ? flows.find((each) => each.from === from && each.to === to) : undefined;
         return (
           <g key={key} className={arrow.kind}>
             <path d={path} />
             <text x={middle.x} y={middle.y - (downward ? 2 : 7)}>
-              {translateOr(`system.arrow.${arrow.kind}`, arrow.kind)}
+              {flow ? `${formatNumber(flow.rate, 3)}/s` : translateOr(`system.arrow.${arrow.kind}`, arrow.kind)}
             </text>
+            {flow && flow.retries > 0 ? (
+              <text className="retries" x={middle.x} y={middle.y + (downward ? 10 : 15)}>
+                {text('system.retries', { rate: formatNumber(flow.retries, 2) })}
+              </text>
+            ) : null}
             {topics.map((topic, at) => (
               <text key={topic} className="topic" x={middle.x} y={middle.y + (downward ? 10 : 15) + 12 * at}>
                 {topic}

@@ -1,6 +1,6 @@
 import type { ComponentProps, ReactNode } from 'react';
 import type { ShortForm } from '../../../../workers/service/contract.ts';
-import type { PartLoad } from '../../../../workers/core/model/presentation/chart.ts';
+import type { PartLoad } from '../../../../workers/core/model/presentation/system.ts';
 import { hasText, useText } from '../../../base/i18n/text.ts';
 import { classes } from '../../scene/classes.ts';
 import { kindOf, partsOf } from './document.ts';
@@ -53,7 +53,7 @@ export function PartCard({ card, form, load, isBottleneck, down, ...button }: Pr
       ) : (
         <span>{hasText(summary) ? text(summary, Object.fromEntries(values)) : null}</span>
       )}
-      {load ? (
+      {load && (load.instances > 0 || load.waiting > 0) ? (
         <span className="load">
           <span>{text('system.busy', { percent })}</span> <span>{text('system.waiting', { count: load.waiting })}</span>
           <i style={{ backgroundSize: `${percent}% 100%` }} />

@@ -80,7 +80,7 @@ function Drawing({ editing, form }: Props): ReactNode {
   const downward = useMedia(PHONE);
   const selected = useStore(editing.store, (state) => state.selected);
   const topology = useStore(session.store, (state) => state.info.scenario.topology);
-  const { parts: loads = [], warnings = [] } = useMeasures(session) ?? {};
+  const { parts: loads = [], flows = [], bottleneck = null } = useMeasures(session)?.system ?? {};
   const down = useFrame(session)?.nodes.flatMap(({ spec, up }) => (up ? [] : [spec.id])) ?? [];
   const arrows = arrowsOf(document, kinds);
   const layout = layoutOf(placesOf(form), regionsOf(document), arrows.map(flowOf), downward);
@@ -135,7 +135,7 @@ function Drawing({ editing, form }: Props): ReactNode {
               </div>
             ),
           )}
-          <Arrows arrows={arrows} layout={layout} downward={downward} />
+          <Arrows arrows={arrows} flows={flows} layout={layout} downward={downward} />
           <RoundTrips bands={layout.bands} form={form} topology={topology} downward={downward} />
           {layout.cards.map((card) => (
             <PartCard
@@ -143,7 +143,7 @@ function Drawing({ editing, form }: Props): ReactNode {
               card={card}
               form={form}
               load={loads.find(({ name }) => name === card.part)}
-              isBottleneck={loads[0]?.name === card.part && warnings.some(({ args }) => args?.['part'] === card.part)}
+              isBottleneck={bottleneck?.kind === 'part' && bottleneck.name === card.part}
               down={down}
               onDrop={dropOn(editing, card.part)}
               {...selectable(card.part)}

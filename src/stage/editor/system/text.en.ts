@@ -32,6 +32,7 @@ export const texts = {
   'system.busy': '{percent}% busy',
   'system.bottleneck': 'bottleneck',
   'system.waiting': 'queue {count}',
+  'system.retries': '{rate} retries',
   'system.down': '{count} crashed',
   'system.region': 'Region {name}',
   'system.round-trip': '{time} round trip',

@@ -30,6 +30,7 @@ export const texts = {
   'system.busy': '利用率 {percent}%',
   'system.bottleneck': '瓶颈',
   'system.waiting': '排队 {count}',
+  'system.retries': '重试 {rate}',
   'system.down': '{count} 个已崩溃',
   'system.region': '地域 {name}',
   'system.round-trip': '往返 {time}',

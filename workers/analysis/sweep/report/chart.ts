@@ -1,5 +1,6 @@
 /** The curves of a sweep as SVG: a line through the medians of the seeds, in a band from their minimum to their maximum. */
 import type { SweepAxis } from '../../../core/contract/sweep.ts';
+import { parseExpectation } from '../../../core/model/expectation.ts';
 import { spreadOf, unsteadyRuns, type Point, type Spread } from './points.ts';
 import { scaleOf } from './scale.ts';
 
@@ -23,6 +24,8 @@ export type ChartRequest = {
   readonly axes: readonly SweepAxis[];
   readonly points: readonly Point[];
   readonly metric: string;
+  /** The scenario's expectations: those of this metric are drawn as lines. */
+  readonly expect?: readonly string[] | undefined;
   readonly titles: { readonly x: string; readonly y: string; readonly key: string };
   readonly width: number;
   readonly height: number;
@@ -134,7 +137,11 @@ export function sweepChart(request: ChartRequest): Chart {
   const { names, isNarrow, top, left, right, bottom } = frameOf(request);
   const spreads = points.map((point) => spreadOf(point, metric));
   const extremes = spreads.flatMap((spread) => (spread ? [spread.min, spread.max] : []));
-  const { ticks, at, isLog, allowsLog } = scaleOf(extremes, request.log);
+  const limits = (request.expect ?? []).flatMap((text) => {
+    const { name, bound } = parseExpectation(text)!;
+    return name === metric && typeof bound === 'number' ? [{ text, bound }] : [];
+  });
+  const { ticks, at, isLog, allowsLog } = scaleOf([...extremes, ...limits.map(({ bound }) => bound)], request.log);
   const { places, isNumeric } = placesOf(along);
   const xs = places.map((place) => left + 12 + place * (right - left - 24));
   const yOf = (value: number): number => bottom - at(value) * (bottom - top);
@@ -162,6 +169,11 @@ export function sweepChart(request: ChartRequest): Chart {
     ...ticks.map((tick) => label(String(tick), left - 6, yOf(tick) + 4, palette.ink, 'end')),
     ...labelsAlong(along, xs, bottom + 18, palette.ink),
     label(titles.x, (left + right) / 2, bottom + 37, palette.ink, 'middle'),
+    ...limits.map(
+      ({ text, bound }) =>
+        `<path d="M${pair(left, yOf(bound))}H${right}" stroke="${palette.ink}" stroke-dasharray="6 4"/>` +
+        label(text, left + 6, yOf(bound) - 5, palette.ink),
+    ),
     ...curves.map((marks, series) => curve(marks, series, isNumeric, palette)),
     ...names.map((name, series) => {
       const [colour, y] = [palette.series[series % palette.series.length]!, heights[series]!];

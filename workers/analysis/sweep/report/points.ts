@@ -70,6 +70,19 @@ export function isDeterministic(points: readonly Point[], metrics: readonly stri
   return agree && points.every(({ runs }) => runs.length > 1);
 }
 
+/** The labels of the first setting at which every run meets an expectation, for each curve. */
+export function valuesMeeting(axes: readonly SweepAxis[], points: readonly Point[], text: string): string[][] {
+  const { length } = axes[0]!.values;
+  const meets = ({ runs }: Point): boolean =>
+    runs.length > 0 && runs.every(({ missed }) => missed?.includes(text) === false);
+  return Array.from({ length: points.length / length }, (_, curve) =>
+    points
+      .slice(curve * length, (curve + 1) * length)
+      .filter(meets)
+      .map(({ labels }) => labels[0]!),
+  );
+}
+
 /** Four significant digits, and all of a whole part. */
 export function rounded(value: number): number {
   return Math.abs(value) >= 1000 ? Math.round(value) : Number(value.toPrecision(4));

@@ -238,18 +238,6 @@ export type LinkLoad = { readonly link: LinkId; readonly part: number };
 /** A stream of data between two nodes. `part` is the stream's fraction of all data. */
 export type DataStream = { readonly from: NodeId; readonly to: NodeId; readonly part: number };
 
-/** How busy a part of a system is. Utilisation is of the last 60 s: the mean of the instances, and the busiest one. */
-export type PartLoad = {
-  readonly name: string;
-  readonly instances: number;
-  readonly workers: number;
-  readonly utilisation: number;
-  readonly utilisationMax: number;
-  readonly waiting: number;
-  readonly done: number;
-  readonly failed: number;
-};
-
 /** A period in the life of a request. `name` is a node or a topic; `until` is null while the period lasts. */
 export type WaterfallSpan = {
   readonly kind: 'request' | 'call' | 'queue' | 'work' | 'message';
@@ -295,8 +283,6 @@ export type ChartReading = {
   readonly panels?: readonly NodePanel[];
   readonly tracks?: readonly Track[];
   readonly delays?: Delays;
-  /** The parts of a system, the bottleneck first. */
-  readonly parts?: readonly PartLoad[];
   readonly waterfalls?: readonly Waterfall[];
   /** Link loads, which are drawn as the width of each link. */
   readonly loads?: readonly LinkLoad[];

@@ -23,10 +23,13 @@ import { PartChanges, partParameters, readPartRegions, readParts, type System } 
 import type { ShortForm } from '../../../core/contract/types.ts';
 import { PARAMETERS_MAX, scenarioSchema, speedSchema } from '../scenario-schema.ts';
 import type { Topology } from '../../../core/model/topology.ts';
+import { checkExpectation } from '../expectations.ts';
 
 /** The keys that hold one value. */
 export const plainKeys = {
   until: { type: 'duration', default: 10 * SECOND },
+  /** Default: by the delays of the run. */
+  overdueAfter: { type: 'duration', default: null, minimum: 1 },
   seed: { type: 'integer', default: 1, minimum: 0 },
   ttl: { type: 'integer', default: 64, minimum: 1, maximum: 255 },
   id: { type: 'text', default: '' },
@@ -50,7 +53,7 @@ export const openingKeys = {
 
 export const TEXT_KEYS = ['title', 'watch', 'try'] as const;
 const NETWORK_KEYS = ['parts', 'nodes', 'regions', 'links', 'run', 'code'];
-const OTHER_KEYS = [...TEXT_KEYS, ...NETWORK_KEYS, 'events', 'workload', 'bugs', 'opening', 'allows'];
+const OTHER_KEYS = [...TEXT_KEYS, ...NETWORK_KEYS, 'events', 'workload', 'bugs', 'expect', 'opening', 'allows'];
 export const SHORT_KEYS = [...OTHER_KEYS, ...Object.keys(plainKeys)];
 
 /** The number of nodes of a scenario that names none. */
@@ -230,6 +233,14 @@ export function withDefaultsOfCode(reader: Reader, document: JsonObject, registr
   };
 }
 
+function readExpectations(reader: Reader, given: Json | undefined, draft: Scenario, registry: Registry): string[] {
+  return itemsOf(given, ['expect']).map(([item, path]) => {
+    const text = typeof item === 'string' ? item : JSON.stringify(item);
+    reader.attempt(path, (name) => checkExpectation(text, draft, registry, name));
+    return text;
+  });
+}
+
 function readDocument(reader: Reader, document: JsonObject, registry: Registry): Expanded {
   const plain = readSettings(reader, plainKeys, document, [], null, OTHER_KEYS);
   const text = textOf(reader, document);
@@ -266,20 +277,21 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
     ttl: plainKeys.ttl.default,
     horizon: typeof plain['until'] === 'number' ? plain['until'] : usualHorizon,
     opening: { time: 0, speed: running.speed ?? 'even', ...opening },
-    ...picked(plain, ['id', 'family', 'seed', 'ttl']),
+    ...picked(plain, ['id', 'family', 'seed', 'ttl', 'overdueAfter']),
     ...picked(document, ['allows']),
   };
   const switches = bugsOf(draft, registry);
   const bugs = itemsOf(names.isIncomplete ? [] : document['bugs'], ['bugs']).flatMap(
     ([bug, path]) => reader.choice(bug, path, switches) ?? [],
   );
+  const expect = readExpectations(reader, names.isIncomplete ? [] : document['expect'], draft, registry);
   const known = namesOf(draft, draft.interventions, registry);
   for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
   const { parts, instances, warnings } = aboutParts(system, names);
   const isTest = runsMaelstrom(document);
   const all = [...(isTest ? [] : running.warnings), ...warnings, ...warningsOf(document, names, draft)];
   const scenario = isTest ? completedTest(draft) : draft;
-  return { scenario: { ...scenario, bugs }, parts, instances, warnings: all };
+  return { scenario: { ...scenario, bugs, ...(expect.length > 0 && { expect }) }, parts, instances, warnings: all };
 }
 
 /** Deeper than any key of the short form; an alias of YAML can make a document endless. */

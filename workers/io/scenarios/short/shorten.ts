@@ -155,7 +155,8 @@ function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
       { seed: scenario.seed, ttl: scenario.ttl, bugs },
       { seed: plainKeys.seed.default, ttl: plainKeys.ttl.default, bugs: [] },
     ),
-    ...picked(scenario, ['allows']),
+    ...(scenario.overdueAfter !== undefined && { overdueAfter: duration(scenario.overdueAfter) }),
+    ...picked(scenario, ['expect', 'allows']),
   };
 }
 

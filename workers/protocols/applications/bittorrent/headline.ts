@@ -4,8 +4,8 @@ import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 export const bittorrentHeadline = timedByNotes({
   unit: 'pieces',
   notes: {
-    'bittorrent.ask': (watch, { node, piece }) => watch.request(keyOf(node, piece)),
-    'bittorrent.piece': (watch, { node, piece }) => watch.deliver(keyOf(node, piece)),
-    'bittorrent.damaged': (watch, { node, piece }) => watch.fail(keyOf(node, piece)),
+    'bittorrent.ask': (work, { node, piece }) => work.request(keyOf(node, piece)),
+    'bittorrent.piece': (work, { node, piece }) => work.deliver(keyOf(node, piece)),
+    'bittorrent.damaged': (work, { node, piece }) => work.fail(keyOf(node, piece)),
   },
 });

@@ -4,7 +4,7 @@ import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 export const fleetHeadline = timedByNotes({
   unit: 'batches',
   notes: {
-    'fleet.send': (watch, { node, number }) => watch.send(keyOf(node, number)),
-    'fleet.store': (watch, { from, number }) => watch.deliver(keyOf(from, number)),
+    'fleet.send': (work, { node, number }) => work.send(keyOf(node, number)),
+    'fleet.store': (work, { from, number }) => work.deliver(keyOf(from, number)),
   },
 });

@@ -4,8 +4,8 @@ import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 export const multiPrimaryHeadline = timedByNotes({
   unit: 'requests',
   notes: {
-    'multi-primary.ask': (watch, { node, number }) => watch.request(keyOf(node, number)),
-    'multi-primary.done': (watch, { node, number }) => watch.deliver(keyOf(node, number)),
-    'multi-primary.give-up': (watch, { node, number }) => watch.fail(keyOf(node, number)),
+    'multi-primary.ask': (work, { node, number }) => work.request(keyOf(node, number)),
+    'multi-primary.done': (work, { node, number }) => work.deliver(keyOf(node, number)),
+    'multi-primary.give-up': (work, { node, number }) => work.timeOut(keyOf(node, number)),
   },
 });

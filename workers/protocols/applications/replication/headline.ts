@@ -4,8 +4,8 @@ import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 export const replicationHeadline = timedByNotes({
   unit: 'requests',
   notes: {
-    'replication.ask': (watch, { node, number }) => watch.request(keyOf(node, number)),
-    'replication.done': (watch, { node, number }) => watch.deliver(keyOf(node, number)),
-    'replication.give-up': (watch, { node, number }) => watch.fail(keyOf(node, number)),
+    'replication.ask': (work, { node, number }) => work.request(keyOf(node, number)),
+    'replication.done': (work, { node, number }) => work.deliver(keyOf(node, number)),
+    'replication.give-up': (work, { node, number }) => work.timeOut(keyOf(node, number)),
   },
 });

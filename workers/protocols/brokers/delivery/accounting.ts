@@ -1,12 +1,13 @@
-/** The metrics, the check and the chart that a broker gets for its `Holdings` (`accounts.ts`). */
-import type { TapeEvent } from '../../../core/model/event.ts';
+/** The metrics, the check, the chart and the headline that a broker gets for its `Holdings` (`accounts.ts`). */
+import type { Headline } from '../../../core/model/headline.ts';
 import type { Invariant, Metric, WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
-import { accountsOf, type Accounts, type Holdings } from './accounts.ts';
+import { accountsOf, mayRemove, type Accounts, type Holdings } from './accounts.ts';
 import { deliveries } from './deliveries.ts';
 import { fold } from './delivery.ts';
+import { deliveryHeadline } from './headline.ts';
 import type { CopyName } from './in-flight.ts';
 import { copyKey, noLedger, record, recorded, type Ledger } from './ledger.ts';
 
@@ -14,6 +15,7 @@ export type Accounting = {
   readonly metrics: readonly Metric[];
   readonly invariant: Invariant;
   readonly deliveries: ChartFold;
+  readonly headline: Headline;
 };
 
 export function accounting(holdings: Holdings): Accounting {
@@ -41,7 +43,7 @@ export function accounting(holdings: Holdings): Accounting {
     metric('messagesStored', ({ stored }) => stored),
     metric('messagesOffline', ({ offline }) => offline),
   ];
-  return { metrics, invariant: accounted(holdings), deliveries: chart };
+  return { metrics, invariant: accounted(holdings), deliveries: chart, headline: deliveryHeadline(holdings) };
 }
 
 /** All metrics of one reading share a view of the world, and so one search. */
@@ -77,11 +79,6 @@ const STEPS_PER_EVENT = 2;
 
 function accounted(holdings: Holdings): Invariant<Audit> {
   const removals = holdings.removals ?? [];
-  const removes = ({ input, effects }: TapeEvent): boolean =>
-    (input.kind === 'drop' && input.reason === 'connection' && removals.includes('drop')) ||
-    effects.some((effect) =>
-      effect.kind === 'note' ? removals.includes(effect.key) : effect.kind === 'node' || effect.kind === 'removed-node',
-    );
   const unexplained = (vanished: readonly CopyName[], { explained }: Audit): readonly CopyName[] =>
     vanished.filter((copy) => !tableGet(explained, copyKey(copy)));
   return {
@@ -92,7 +89,7 @@ function accounted(holdings: Holdings): Invariant<Audit> {
     initial: { ledger: noLedger, explained: emptyTable(), wait: 0 },
     step(audit, event, worldView, broken) {
       const ledger = record(audit.ledger, event);
-      const isRemoval = removes(event);
+      const isRemoval = mayRemove(holdings, event);
       if (audit.wait > 0 && !isRemoval) return { ledger, explained: audit.explained, wait: audit.wait - 1 };
       const { vanished, size } = accountsOf(ledger, holdings, worldView);
       const fresh = unexplained(vanished, audit);

@@ -10,6 +10,7 @@
  * `accounting(holdings)`. Where a log keeps one record for all groups, `broker.publish` names them in `groups`.
  * Where the broker makes the copies, it says in `readers` how many groups a message that never gets there was for.
  */
+import type { TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json } from '../../../core/util/json.ts';
@@ -46,6 +47,14 @@ export interface Holdings<State = Json, Disk = Json, Message = Json> {
   readonly removals?: readonly string[];
 }
 
+/** Whether an event may remove messages without naming them. */
+export function mayRemove({ removals = [] }: Holdings, { input, effects }: TapeEvent): boolean {
+  if (input.kind === 'drop' && input.reason === 'connection' && removals.includes('drop')) return true;
+  return effects.some((effect) =>
+    effect.kind === 'note' ? removals.includes(effect.key) : effect.kind === 'node' || effect.kind === 'removed-node',
+  );
+}
+
 /** Numbers of copies. `offline` are those of `stored` that only nodes have which are down. */
 export type Accounts = {
   readonly refused: number;
@@ -55,6 +64,8 @@ export type Accounts = {
   readonly lost: number;
   /** The lost copies of which no note has spoken. */
   readonly vanished: readonly CopyName[];
+  /** The lost copies that a log still holds, behind their group. */
+  readonly skipped: readonly CopyName[];
 };
 
 /** A copy that is in several places counts in the first of these. */
@@ -97,14 +108,16 @@ function placeOf({ group }: Awaited, found: readonly Found[]): Found['place'] | 
 export function accountsOf(ledger: Ledger, holdings: Holdings, worldView: WorldView): Accounts & { size: number } {
   const counts = { refused: 0, underWay: 0, stored: 0, offline: 0, lost: 0 };
   const vanished: CopyName[] = [];
-  if (ledger.unhandled.size === 0) return { ...counts, vanished, size: 0 };
+  const skipped: CopyName[] = [];
+  if (ledger.unhandled.size === 0) return { ...counts, vanished, skipped, size: 0 };
   const { found, size } = search(holdings, worldView);
   tableForEach(ledger.unhandled, ({ origin, number, readers, copies }, key) => {
     for (const copy of copies) {
       const place = placeOf(copy, found.get(key) ?? []);
       counts[place ?? copy.end ?? 'lost'] += copy.group === '' ? readers : 1;
       if (place === undefined && copy.end === null) vanished.push({ origin, number, group: copy.group });
+      if (place === 'lost') skipped.push({ origin, number, group: copy.group });
     }
   });
-  return { ...counts, stored: counts.stored + counts.offline, vanished, size: size + ledger.unhandled.size };
+  return { ...counts, stored: counts.stored + counts.offline, vanished, skipped, size: size + ledger.unhandled.size };
 }

@@ -16,7 +16,6 @@ export function ledgerWith(ledger: Ledger, change: Partial<Ledger>): Ledger {
     done: ledger.done,
     flying: ledger.flying,
     unhandled: ledger.unhandled,
-    delays: ledger.delays,
     hasLostDisk: ledger.hasLostDisk,
   };
   return Object.assign(copy, change);

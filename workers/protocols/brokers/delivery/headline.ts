@@ -1,14 +1,109 @@
-import type { Headline } from '../../../core/model/headline.ts';
-import { fold } from './delivery.ts';
-import type { Ledger } from './ledger.ts';
+/**
+ * A broker's useful work: each group's copy of a message, from the producer's program to the end of the consumer's work.
+ * Until a broker has routed a message, the message belongs to no group.
+ */
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Headline, Observed } from '../../../core/model/headline.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import type { AccountDraft } from '../../../core/model/work/account.ts';
+import { emptyTable, tableDifferences, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
+import { keyOf, longestSetting } from '../../shared/folds/headline.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
+import { HANDLING_FAILED, SERVICE } from '../../shared/layers/application.ts';
+import { workloadSettings } from '../workload.ts';
+import { accountsOf, mayRemove, type Holdings } from './accounts.ts';
+import { copyKey, isHandled, nameIn, noLedger, record, recorded, type Ledger } from './ledger.ts';
+import { messageKey, publishedAtOf, type UnhandledMessage } from './unhandled.ts';
 
-/** From the producer's program to the end of the consumer's work. A refused message is not delivered either. */
-export const deliveryHeadline: Headline<Ledger> = {
-  unit: 'messages',
-  ...fold,
-  read: ({ delays }, metric) => ({
-    delays,
-    lost: (metric('messagesLost') ?? 0) + (metric('messagesRefused') ?? 0),
-    underWay: (metric('messagesUnderWay') ?? 0) + (metric('messagesStored') ?? 0),
-  }),
+type Memory = {
+  readonly ledger: Ledger;
+  /** The messages that were dead-lettered. They have failed, and their further copies are no new work. */
+  readonly dead: Table<true>;
+  /** By consumer and message: the handling has failed, although the consumer will acknowledge it. */
+  readonly failing: Table<true>;
 };
+
+/** Enters the copies that a message has gained, and those that have ended without being handled. */
+function enterCopies(work: AccountDraft, dead: Memory['dead'], was?: UnhandledMessage, is?: UnhandledMessage): void {
+  const { origin, number, readers, publishedAt } = (is ?? was)!;
+  const isUnrouted = (message?: UnhandledMessage): boolean =>
+    message?.copies.some(({ group }) => group === '') ?? false;
+  if (isUnrouted(was) && !isUnrouted(is)) work.passOn(copyKey({ origin, number, group: '' }));
+  for (const { group, end } of is?.copies ?? []) {
+    const key = copyKey({ origin, number, group });
+    const isNew = !was?.copies.some((copy) => copy.group === group) && !tableGet(dead, messageKey({ origin, number }));
+    if (isNew) work.send(key, group === '' ? readers : 1, group, publishedAt ?? undefined);
+    if (end !== null) work.lose(key);
+  }
+}
+
+function failDeadLetters(work: AccountDraft, { event }: Observed, before: Memory['dead']): Memory['dead'] {
+  let dead = before;
+  for (const args of notesOf(event, 'broker.settle')) {
+    if (args['dead'] !== true) continue;
+    work.lose(copyKey(nameIn(args)));
+    dead = tableSet(dead, messageKey(nameIn(args)), true);
+  }
+  return dead;
+}
+
+const handlingIn = ({ node, origin, number }: NoteArgs): string => keyOf(node, origin, number);
+
+function enterHandlings(
+  work: AccountDraft,
+  { event }: Observed,
+  { ledger, dead, failing: before }: Memory,
+): Memory['failing'] {
+  let failing = before;
+  for (const args of notesOf(event, HANDLING_FAILED)) failing = tableSet(failing, handlingIn(args), true);
+  for (const args of notesOf(event, 'broker.handle')) {
+    const name = nameIn(args);
+    const key = copyKey(name);
+    // A copy may be delivered and handled in one event.
+    if (!isHandled(ledger, name) && !tableGet(dead, messageKey(name))) {
+      work.send(key, 1, name.group, publishedAtOf(ledger.unhandled, name) ?? undefined);
+    }
+    if (failing.size > 0 && tableGet(failing, handlingIn(args))) {
+      work.lose(key);
+      failing = tableRemove(failing, handlingIn(args));
+    } else work.deliver(key);
+  }
+  return failing;
+}
+
+/** In a system, a queue or a subscription that one part reads has the name of that part. */
+function nameAfterPart(protocol: string, { processes }: Scenario, group: string): string {
+  const readers = processes
+    .filter((process) => process.protocol === protocol)
+    .filter(({ nodes, config: { consume } }) => (Array.isArray(consume) ? consume : [...nodes]).includes(group));
+  const node = readers.length === 1 ? readers[0]!.nodes[0] : undefined;
+  const part = processes.find((process) => process.protocol === SERVICE && node && process.nodes.includes(node))
+    ?.config['part'];
+  return typeof part === 'string' && part !== '' ? part : group;
+}
+
+export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
+  return {
+    unit: 'messages',
+    countsBelow: true,
+    needs: longestSetting(holdings.protocol, workloadSettings, 'handling'),
+    groupName: (scenario, group) => nameAfterPart(holdings.protocol, scenario, group),
+    on: [...recorded, ...(holdings.removals ?? []), HANDLING_FAILED],
+    initial: { ledger: noLedger, dead: emptyTable(), failing: emptyTable() },
+    observe(work, observed, memory) {
+      const ledger = record(memory.ledger, observed.event);
+      const dead = failDeadLetters(work, observed, memory.dead);
+      const failing = enterHandlings(work, observed, memory);
+      if (ledger.unhandled !== memory.ledger.unhandled) {
+        tableDifferences(memory.ledger.unhandled, ledger.unhandled, (_key, was, is) =>
+          enterCopies(work, dead, was, is),
+        );
+      }
+      if (mayRemove(holdings, observed.event) || notesOf(observed.event, 'broker.skip').length > 0) {
+        const { vanished, skipped } = accountsOf(ledger, holdings, observed.worldView);
+        for (const copy of [...vanished, ...skipped]) work.lose(copyKey(copy));
+      }
+      return { ledger, dead, failing };
+    },
+  };
+}

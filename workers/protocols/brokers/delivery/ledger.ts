@@ -1,6 +1,5 @@
 /** What has become of each message, as a fold over the notes that all brokers write (`notes.ts`). */
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import { noDelays, withDelay, type DelaySamples } from '../../../core/model/headline.ts';
 import { extended } from '../../../core/util/json.ts';
 import { appended } from '../../../core/util/list.ts';
 import { escapedName } from '../../../core/util/names.ts';
@@ -25,7 +24,6 @@ import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flyi
 import { deliveryNotes } from './notes.ts';
 import {
   isAwaited,
-  publishedAtOf,
   withAllEnded,
   withCopy,
   withDeadLetter,
@@ -82,8 +80,6 @@ export type Ledger = {
   readonly done: Table<Copy>;
   readonly flying: Flying;
   readonly unhandled: Unhandled;
-  /** From publishing to the end of the first handling, of each copy. */
-  readonly delays: DelaySamples;
   /** Whether a node has lost its disk, and with it whatever it had promised to keep. */
   readonly hasLostDisk: boolean;
 };
@@ -102,7 +98,6 @@ export const noLedger: Ledger = {
   done: emptyTable(),
   flying: emptyTable(),
   unhandled: emptyTable(),
-  delays: noDelays,
   hasLostDisk: false,
 };
 
@@ -148,7 +143,7 @@ function withoutGroup({ origin, number }: CopyName): CopyName {
   return { origin, number, group: '' };
 }
 
-function nameIn(args: NoteArgs): CopyName {
+export function nameIn(args: NoteArgs): CopyName {
   return { origin: String(args['origin']), number: Number(args['number']), group: String(args['group']) };
 }
 
@@ -164,7 +159,7 @@ function deadLettered(ledger: Ledger, { effects }: TapeEvent): Ledger {
 }
 
 /** `had` forgets gaps that are very old, and `unhandled` does not. */
-function isHandled({ had, unhandled }: Ledger, name: CopyName): boolean {
+export function isHandled({ had, unhandled }: Ledger, name: CopyName): boolean {
   return hasSeen(had, { origin: name.origin, topic: name.group, number: name.number }) && !isAwaited(unhandled, name);
 }
 
@@ -225,7 +220,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
     case 'broker.work':
       return kept(ledger, withAttempt(tried(copy, node, time), node, { workedFrom: time }));
     case 'broker.handle':
-      return handled(ledger, withAttempt(tried(copy, node, time), node, { until: time, end: 'handled' }), time);
+      return handled(ledger, withAttempt(tried(copy, node, time), node, { until: time, end: 'handled' }));
     case 'broker.reject':
     case 'broker.forget':
       return kept(ledger, withAttempt(copy, node, { until: time, end: 'returned' }));
@@ -329,7 +324,7 @@ function kept(ledger: Ledger, copy: Copy): Ledger {
   });
 }
 
-function handled(ledger: Ledger, copy: Copy, time: Nanoseconds): Ledger {
+function handled(ledger: Ledger, copy: Copy): Ledger {
   const name = { origin: copy.origin, topic: copy.group, number: copy.number };
   const again = isHandled(ledger, copy);
   // A broker may have lost a message while its consumer was still at work.
@@ -340,8 +335,7 @@ function handled(ledger: Ledger, copy: Copy, time: Nanoseconds): Ledger {
     return ledgerWith(after, { again: after.again + 1, repeaters: [...new Set([...after.repeaters, copy.group])] });
   }
   const had = hasSeen(after.had, name) ? after.had : withSeen(after.had, name);
-  const delays = withDelay(after.delays, time - (publishedAtOf(after.unhandled, copy) ?? copy.storedAt));
-  return ledgerWith(after, { handled: after.handled + 1, had, delays, unhandled: withoutCopy(after.unhandled, copy) });
+  return ledgerWith(after, { handled: after.handled + 1, had, unhandled: withoutCopy(after.unhandled, copy) });
 }
 
 function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason: string): Ledger {

@@ -1,6 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
 import { accounting } from '../delivery/accounting.ts';
-import { deliveryHeadline } from '../delivery/headline.ts';
 import { handledRate } from '../delivery/throughput.ts';
 import { kafkaUnsimulated } from '../unsimulated.ts';
 import { kafkaBytes } from './bytes.ts';
@@ -28,7 +27,7 @@ export const kafkaDefinition = defineProtocol({
   invariants: [...kafkaInvariants, accounts.invariant],
   metrics: [...accounts.metrics, consumerLag, ...surpriseMetrics],
   charts: [leaderless, kafkaLag, handledRate, accounts.deliveries, ...surpriseWarnings, underReplicated],
-  headline: deliveryHeadline,
+  headline: accounts.headline,
   keyMetric: 'consumerLag',
   bugs: kafkaBugs,
   // By Kafka's defaults a new group waits 3 s, and then skips what was published in the meantime.

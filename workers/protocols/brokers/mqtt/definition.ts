@@ -1,5 +1,4 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
-import { deliveryHeadline } from '../delivery/headline.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { mqttUnsimulated } from '../unsimulated.ts';
 import { mqttBytes } from './bytes.ts';
@@ -21,7 +20,7 @@ export const mqttDefinition = defineProtocol({
   invariants: mqttInvariants,
   metrics: mqttAccounting.metrics,
   charts: [mqttDeliveries, publishedRate, handledRate],
-  headline: deliveryHeadline,
+  headline: mqttAccounting.headline,
   keyMetric: 'messagesStored',
   bugs: mqttBugs,
   warnings: mqttWarnings,

@@ -1,18 +1,18 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
 import { accounting } from '../delivery/accounting.ts';
-import { deliveryHeadline } from '../delivery/headline.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { rabbitmqUnsimulated } from '../unsimulated.ts';
 import { rabbitmqBytes } from './bytes.ts';
 import { rabbitmqBugs, rabbitmqInvariants } from './checks.ts';
 import { rabbitmqHoldings } from './holdings.ts';
 import { rabbitmqView } from './panels.ts';
+import { hasNoConsumer } from './unread.ts';
 import { rabbitmq } from './protocol.ts';
 import { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
 import { rabbitmqWarnings } from './warnings/warnings.ts';
 import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
 
-const { metrics, invariant, deliveries } = accounting(rabbitmqHoldings);
+const { metrics, invariant, deliveries, headline } = accounting(rabbitmqHoldings);
 
 export const rabbitmqDefinition = defineProtocol({
   protocol: rabbitmq,
@@ -24,7 +24,7 @@ export const rabbitmqDefinition = defineProtocol({
   invariants: [...rabbitmqInvariants, invariant],
   metrics,
   charts: [deliveries, publishedRate, handledRate],
-  headline: deliveryHeadline,
+  headline: { ...headline, isUnread: hasNoConsumer },
   keyMetric: 'messagesStored',
   bugs: rabbitmqBugs,
   warnings: rabbitmqWarnings,

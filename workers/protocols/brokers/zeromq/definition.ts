@@ -1,5 +1,4 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
-import { deliveryHeadline } from '../delivery/headline.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { zeromqUnsimulated } from '../unsimulated.ts';
 import { zeromqBytes } from './bytes.ts';
@@ -20,7 +19,7 @@ export const zeromqDefinition = defineProtocol({
   invariants: zeromqInvariants,
   metrics: zeromqMetrics,
   charts: [zeromqAccounting.deliveries, publishedRate, handledRate],
-  headline: deliveryHeadline,
+  headline: zeromqAccounting.headline,
   keyMetric: 'messagesStored',
   bugs: zeromqBugs,
   warnings: zeromqWarnings,

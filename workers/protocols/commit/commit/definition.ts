@@ -4,6 +4,7 @@ import { commitBugs } from './bugs.ts';
 import { commitCharts } from './charts.ts';
 import { commitInvariants, commitMetrics } from './checks.ts';
 import { commitView } from './panels.ts';
+import { commitHeadline } from './headline.ts';
 import { commit } from './protocol.ts';
 import { commitPlacement } from './placement.ts';
 import { commitRequests, commitSettings } from './settings.ts';
@@ -17,6 +18,7 @@ export const commitDefinition = defineProtocol({
   metrics: commitMetrics,
   charts: commitCharts,
   bytes: commitBytes,
+  headline: commitHeadline,
   keyMetric: 'decisionMs',
   bugs: commitBugs,
   placements: [commitPlacement],

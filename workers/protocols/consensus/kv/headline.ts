@@ -4,10 +4,10 @@ import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 export const kvHeadline = timedByNotes({
   unit: 'requests',
   notes: {
-    'client.invoke': (watch, { client, request }) => watch.request(keyOf(client, request)),
-    'client.ok': (watch, { client, request }) => watch.deliver(keyOf(client, request)),
-    'client.fail': (watch, { client, request, op, form }) =>
-      op === 'cas' && form === undefined ? watch.deliver(keyOf(client, request)) : watch.fail(keyOf(client, request)),
-    'client.info': (watch, { client, request }) => watch.fail(keyOf(client, request)),
+    'client.invoke': (work, { client, request }) => work.request(keyOf(client, request)),
+    'client.ok': (work, { client, request }) => work.deliver(keyOf(client, request)),
+    'client.fail': (work, { client, request, op, form }) =>
+      op === 'cas' && form === undefined ? work.deliver(keyOf(client, request)) : work.fail(keyOf(client, request)),
+    'client.info': (work, { client, request }) => work.timeOut(keyOf(client, request)),
   },
 });

@@ -18,7 +18,6 @@ const nowhere: WorldView = {
   event: 0,
   disk: () => undefined,
   messages: () => [],
-  dropped: () => 0,
   isLinkUsable: () => false,
   state: () => undefined,
   config: () => undefined,
@@ -141,7 +140,9 @@ describe('the live check', () => {
     expect([
       broken,
       live.keys[0]?.closed,
-      kvMetrics.find(({ name }) => name === 'linearizabilityUnknown')?.read(value, nowhere),
+      kvMetrics
+        .find(({ name }) => name === 'linearizabilityUnknown')
+        ?.read(value, nowhere, () => ({ time: 0, groups: [], agreement: null, outages: [] })),
       kvInvariants[0]?.unknown?.(value),
     ]).toEqual([[], 'unknown', 1, true]);
   });

@@ -1,7 +1,7 @@
 /** All logs of a cluster side by side, with what each server had to delete; its leaders and commits over time. */
 import type { ChartFold, LogCell, LogRow } from '../../../core/model/presentation/chart.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { leadershipCharts } from '../../shared/charts/leadership.ts';
+import { leadershipCharts, type Election } from '../../shared/charts/leadership.ts';
 import { stateOf } from '../../shared/folds/access.ts';
 import { listIn } from '../../shared/folds/notes.ts';
 import { nobody, ofServer, withServer, type ByServer } from './checks/seen.ts';
@@ -86,17 +86,16 @@ function rowOf(
   };
 }
 
-export const raftCharts: readonly ChartFold[] = [
-  logs,
-  leadershipCharts({
-    name: 'raft.leadership',
-    stands: ['raft.pre-election', 'raft.election'],
-    leads: 'raft.leader',
-    term: 'term',
-    leaves: ['raft.step-down', 'raft.quorum-lost'],
-    proposes: 'raft.propose',
-    applies: 'raft.apply',
-    index: 'index',
-    tells: 'term',
-  }),
-];
+export const raftElection: Election = {
+  name: 'raft.leadership',
+  stands: ['raft.pre-election', 'raft.election'],
+  leads: 'raft.leader',
+  term: 'term',
+  leaves: ['raft.step-down', 'raft.quorum-lost'],
+  proposes: 'raft.propose',
+  applies: 'raft.apply',
+  index: 'index',
+  tells: 'term',
+};
+
+export const raftCharts: readonly ChartFold[] = [logs, leadershipCharts(raftElection)];

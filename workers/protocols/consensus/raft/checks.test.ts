@@ -62,7 +62,6 @@ function judge(name: string, happenings: readonly Happening[]): NoteArgs[] {
       event: 0,
       disk: () => undefined,
       messages: () => [],
-      dropped: () => 0,
       isLinkUsable: () => true,
       state: (id) => states.get(id),
       config: () => undefined,

@@ -1,7 +1,8 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
-import { logHeadline } from '../../shared/folds/headline.ts';
+import { stateOf } from '../../shared/folds/access.ts';
+import { logHeadline } from '../../shared/folds/log-headline.ts';
 import { raftBytes } from './bytes.ts';
-import { raftCharts } from './charts.ts';
+import { raftCharts, raftElection } from './charts.ts';
 import { raftBugs, raftInvariants, raftMetrics } from './checks.ts';
 import { raftView } from './panels.ts';
 import { raft } from './protocol.ts';
@@ -17,8 +18,18 @@ export const raftDefinition = defineProtocol({
   metrics: raftMetrics,
   charts: raftCharts,
   bytes: raftBytes,
-  headline: logHeadline('raft', 'propose', ['index', 'term']),
+  headline: logHeadline({
+    protocol: 'raft',
+    words: raftElection,
+    refuses: ['raft.propose-refused', 'raft.propose-refused-transfer'],
+    hasRisingTerms: true,
+    voters(worldView, leader) {
+      const { voters, votersOld } = stateOf(raft, worldView, leader)!.configuration;
+      return votersOld.length === 0 ? [voters] : [voters, votersOld];
+    },
+  }),
   keyMetric: 'leaderElections',
+  idleMetrics: ['electionTimeMeanMs', 'entriesCommitted'],
   bugs: raftBugs,
   placements: [raftPlacement],
   limit: { nodes: 100 },

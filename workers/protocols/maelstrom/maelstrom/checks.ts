@@ -115,13 +115,14 @@ export const metrics: readonly Metric[] = [
 export const headline = timedByNotes({
   unit: 'requests',
   notes: {
-    'maelstrom.invoke'(watch, { client, phase }) {
-      if (phase !== 'setup') watch.request(String(client));
+    'maelstrom.invoke'(work, { client, phase }) {
+      if (phase !== 'setup') work.request(String(client));
     },
-    'maelstrom.complete'(watch, { client, form, outcome }) {
+    'maelstrom.complete'(work, { client, form, outcome }) {
       // A definite error, such as a failed cas, is an answer too.
-      if (form === 'answer' && outcome !== 'info') watch.deliver(String(client));
-      else watch.fail(String(client));
+      if (form === 'answer' && outcome !== 'info') work.deliver(String(client));
+      else if (form === 'answer') work.fail(String(client));
+      else work.timeOut(String(client));
     },
   },
 });

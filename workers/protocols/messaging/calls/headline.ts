@@ -1,11 +1,16 @@
-import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
+import { keyOf, longestSetting, timedByNotes } from '../../shared/folds/headline.ts';
+import { callsSettings } from './settings.ts';
 
 /** The client's calls, from their start to their status. */
 export const callsHeadline = timedByNotes({
   unit: 'requests',
+  needs: longestSetting('calls', callsSettings, 'handling'),
   notes: {
-    'calls.call': (watch, { node, call }) => watch.request(keyOf(node, call)),
-    'calls.end': (watch, { node, call, status }) =>
-      status === 'OK' ? watch.deliver(keyOf(node, call)) : watch.fail(keyOf(node, call)),
+    'calls.call': (work, { node, call }) => work.request(keyOf(node, call)),
+    'calls.end'(work, { node, call, status }) {
+      if (status === 'OK') work.deliver(keyOf(node, call));
+      else if (status === 'DEADLINE_EXCEEDED') work.timeOut(keyOf(node, call));
+      else work.fail(keyOf(node, call));
+    },
   },
 });

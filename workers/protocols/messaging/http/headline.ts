@@ -4,14 +4,14 @@ import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 export const httpHeadline = timedByNotes({
   unit: 'requests',
   notes: {
-    'http.look-up': (watch, { node, path }) => watch.request(keyOf(node, path)),
-    'http.get': (watch, { node, path }) => watch.request(keyOf(node, path)),
-    'http.done': (watch, { node, path }) => watch.deliver(keyOf(node, path)),
-    'http.unresolved': (watch, { node, path }) => watch.fail(keyOf(node, path)),
-    'http.broken': (watch, { node, path, form }) => {
+    'http.look-up': (work, { node, path }) => work.request(keyOf(node, path)),
+    'http.get': (work, { node, path }) => work.request(keyOf(node, path)),
+    'http.done': (work, { node, path }) => work.deliver(keyOf(node, path)),
+    'http.unresolved': (work, { node, path }) => work.fail(keyOf(node, path)),
+    'http.broken': (work, { node, path, form }) => {
       if (form === undefined) return;
-      watch.request(keyOf(node, path));
-      watch.fail(keyOf(node, path));
+      work.request(keyOf(node, path));
+      work.fail(keyOf(node, path));
     },
   },
 });

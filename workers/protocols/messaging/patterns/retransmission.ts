@@ -77,6 +77,8 @@ function giveUp(self: Process, state: State, { data, to }: Copy): State {
     node: self.id,
     origin: data.origin,
     message: labelOf(data),
+    topic: data.topic,
+    number: data.number,
     to,
     attempt: data.attempt,
     waited: self.config.timeout / MILLISECOND,

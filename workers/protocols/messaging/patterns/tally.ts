@@ -14,12 +14,14 @@ import {
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isEventOf } from '../../shared/folds/access.ts';
+import { sharedStep } from '../../shared/folds/shared-step.ts';
 import { messageKey, type MessageId } from '../../shared/streams/message-id.ts';
 import { patterns } from './protocol.ts';
 import type { Data, Message } from './state.ts';
 
 /** A message that not everybody has, or of which copies are on their way. */
 type Open = {
+  readonly origin: NodeId;
   readonly sentAt: Nanoseconds;
   readonly bytes: number;
   readonly receivers: number;
@@ -74,7 +76,7 @@ const LOST_MAX = 1024;
 export const tallied: Fold<Tally> = {
   on: ['receive', 'drop', 'intervention', 'timer', 'request'],
   initial: noTally,
-  step: tally,
+  step: sharedStep(tally),
 };
 
 /** A copy that one event changes. Written out, because spreading is slow and this is done for every event. */
@@ -139,8 +141,8 @@ function land(draft: Draft, packet: string): string | undefined {
   return key;
 }
 
-function withPackets({ sentAt, bytes, receivers, got, ways }: Open, packets: number): Open {
-  return { sentAt, bytes, receivers, got, packets, ways };
+function withPackets({ origin, sentAt, bytes, receivers, got, ways }: Open, packets: number): Open {
+  return { origin, sentAt, bytes, receivers, got, packets, ways };
 }
 
 /** The name by which a message was sent first. */
@@ -166,12 +168,20 @@ function leave(draft: Draft, effect: Effect<Message>, event: TapeEvent): void {
   draft.open = tableSet(draft.open, key, withPackets(known, known.packets + 1));
 }
 
-function first({ time, effects }: TapeEvent, { bytes }: Data): Open {
+function first({ time, effects }: TapeEvent, { origin, bytes }: Data): Open {
   const note = effects.find(
     (effect) => effect.kind === 'note' && (effect.key === 'patterns.send' || effect.key === 'patterns.reply'),
   );
   const args: NoteArgs = note?.kind === 'note' ? note.args : {};
-  return { sentAt: time, bytes, receivers: Number(args['receivers'] ?? 0), got: [], packets: 0, ways: emptyTable() };
+  return {
+    origin,
+    sentAt: time,
+    bytes,
+    receivers: Number(args['receivers'] ?? 0),
+    got: [],
+    packets: 0,
+    ways: emptyTable(),
+  };
 }
 
 type Received = Extract<Input<Message>, { kind: 'receive' }>;
@@ -188,9 +198,10 @@ function arrive(draft: Draft, { node, time, effects }: TapeEvent, input: Receive
   const isDelivered = isTaken && open !== undefined && !open.got.includes(node);
   if (isTaken && !isDelivered) draft.again++;
   if (!open) return;
-  const { sentAt, bytes, receivers, got, packets, ways } = open;
+  const { origin, sentAt, bytes, receivers, got, packets, ways } = open;
   const way = tableGet(ways, node) ?? wayOf(ways, input);
   draft.open = tableSet(draft.open, key, {
+    origin,
     sentAt,
     bytes,
     receivers,

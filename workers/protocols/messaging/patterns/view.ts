@@ -31,7 +31,7 @@ export const patternsAppearance: ProtocolAppearance<Message> = {
     'patterns.answered': { weight: 70, slots: [...own, 'took', 'spent', 'way', 'underway'], about: own },
     'patterns.acknowledged': { weight: 30, slots: [...own, 'took', 'spent', 'way', 'underway'], about: own },
     'patterns.again': { weight: 74, slots: [...message, 'to', 'attempt', 'tries', 'waited'], about },
-    'patterns.lost': { weight: 82, slots: [...message, 'to', 'attempt', 'waited'], about },
+    'patterns.lost': { weight: 82, slots: [...message, 'topic', 'number', 'to', 'attempt', 'waited'], about },
     'patterns.handle': { weight: 58, slots: [...message, 'waited', 'takes', 'waiting'], about },
     'patterns.next': { weight: 40, slots: [...message, 'waited', 'takes', 'waiting'], about },
     'patterns.handled': { weight: 50, slots: [...message, 'topic', 'number', 'place', 'took', 'waiting'], about },

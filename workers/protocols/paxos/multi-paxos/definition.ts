@@ -1,8 +1,8 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
-import { logHeadline } from '../../shared/folds/headline.ts';
+import { logHeadline } from '../../shared/folds/log-headline.ts';
 import { multiPaxosBytes } from './bytes.ts';
 import { multiPaxosBugs } from './bugs.ts';
-import { multiPaxosCharts } from './charts.ts';
+import { multiPaxosCharts, multiPaxosElection } from './charts.ts';
 import { multiPaxosInvariants, multiPaxosMetrics } from './checks.ts';
 import { multiPaxosView } from './panels.ts';
 import { multiPaxos } from './protocol.ts';
@@ -18,7 +18,11 @@ export const multiPaxosDefinition = defineProtocol({
   metrics: multiPaxosMetrics,
   charts: multiPaxosCharts,
   bytes: multiPaxosBytes,
-  headline: logHeadline('multi-paxos', 'propose', ['slot', 'command']),
+  headline: logHeadline({
+    protocol: 'multi-paxos',
+    words: multiPaxosElection,
+    refuses: ['multi-paxos.propose-refused'],
+  }),
   keyMetric: 'longestSilenceMs',
   bugs: multiPaxosBugs,
   placements: [multiPaxosPlacement],

@@ -4,6 +4,7 @@ import { paxosBugs } from './bugs.ts';
 import { paxosCharts } from './charts.ts';
 import { paxosInvariants, paxosMetrics } from './checks.ts';
 import { paxosView } from './panels.ts';
+import { paxosHeadline } from './headline.ts';
 import { paxos } from './protocol.ts';
 import { paxosPlacement } from './placement.ts';
 import { paxosRequests, paxosSettings } from './settings.ts';
@@ -17,6 +18,7 @@ export const paxosDefinition = defineProtocol({
   metrics: paxosMetrics,
   charts: paxosCharts,
   bytes: paxosBytes,
+  headline: paxosHeadline,
   keyMetric: 'ballots',
   bugs: paxosBugs,
   placements: [paxosPlacement],

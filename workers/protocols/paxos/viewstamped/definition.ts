@@ -1,8 +1,8 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
-import { logHeadline } from '../../shared/folds/headline.ts';
+import { logHeadline } from '../../shared/folds/log-headline.ts';
 import { viewstampedBugs } from './bugs.ts';
 import { viewstampedBytes } from './bytes.ts';
-import { viewstampedCharts } from './charts.ts';
+import { viewstampedCharts, viewstampedElection } from './charts.ts';
 import { viewstampedInvariants, viewstampedMetrics } from './checks.ts';
 import { viewstampedView } from './panels.ts';
 import { viewstamped } from './protocol.ts';
@@ -18,7 +18,7 @@ export const viewstampedDefinition = defineProtocol({
   metrics: viewstampedMetrics,
   charts: viewstampedCharts,
   bytes: viewstampedBytes,
-  headline: logHeadline('viewstamped', 'prepare', ['op', 'view']),
+  headline: logHeadline({ protocol: 'viewstamped', words: viewstampedElection, refuses: ['viewstamped.refused'] }),
   keyMetric: 'longestSilenceMs',
   bugs: viewstampedBugs,
   placements: [viewstampedPlacement],

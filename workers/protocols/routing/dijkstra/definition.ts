@@ -1,5 +1,6 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
 import { dijkstraBugs, dijkstraInvariants } from './checks.ts';
+import { dijkstraMetrics } from './metrics.ts';
 import { dijkstraView } from './panels.ts';
 import { dijkstra } from './protocol.ts';
 import { dijkstraPlacement } from './placement.ts';
@@ -10,7 +11,8 @@ export const dijkstraDefinition = defineProtocol({
   view: dijkstraView,
   settings: dijkstraSettings,
   invariants: dijkstraInvariants,
-  metrics: [],
+  metrics: dijkstraMetrics,
+  idleMetrics: dijkstraMetrics.map(({ name }) => name),
   bugs: dijkstraBugs,
   placements: [dijkstraPlacement],
   limit: { nodes: 1_000 },

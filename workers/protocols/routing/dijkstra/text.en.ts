@@ -66,4 +66,7 @@ export const texts = {
   'dijkstra.column.predecessors': 'from',
   'dijkstra.column.settled': 'settled',
   'rule.keep-latest-path': 'A path replaces the known one only if it is shorter',
+  'metric.nodesSettled': 'Nodes settled',
+  'metric.edgesExamined': 'Edges examined',
+  'metric.distancesImproved': 'Shorter paths found',
 } as const;

@@ -7,6 +7,9 @@ import type { NodeId } from '../../../core/model/topology.ts';
 /** The name of the protocol above. */
 export const SERVICE = 'service';
 
+/** The note by which a service says that its work on a message has failed; it has `node`, `origin` and `number`. */
+export const HANDLING_FAILED = 'service.skip';
+
 /** `to` is a topic or a routing key. `trace` and `parent` serve only the waterfall. */
 export type Publish = {
   readonly kind: 'publish';

@@ -78,7 +78,7 @@ export function runOf(scenario: Scenario, keys: readonly string[] = [], folds: '
     kernel,
     metrics: kernel.folds.metricValues(world),
     headline: kernel.folds.headline(world)!,
-    parts: kernel.folds.parts(world),
+    parts: kernel.folds.system(world, 'whole', kernel.folds.report(world)!)!.parts,
     violations: [...new Set(world.violations.map(({ invariant }) => invariant))],
     notes: (key: string): readonly Noted[] => kept.get(key)!,
   };

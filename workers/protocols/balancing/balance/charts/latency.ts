@@ -1,7 +1,6 @@
 /** Charts of how long requests took: their percentiles in all and lately, and how they went over time. */
 import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
-import { noDelays, withDelay, type DelaySamples } from '../../../../core/model/headline.ts';
 import type { Metric, Fold } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import {
@@ -13,7 +12,7 @@ import {
 } from '../../../../core/model/histogram.ts';
 import { latest, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
 
-export type Latencies = { readonly all: DelaySamples; readonly slices: Slices<Histogram> };
+type Latencies = Slices<Histogram>;
 
 const SLICES = 64;
 /** How far "lately" reaches back: enough for a meaningful 99th percentile, yet a changed setting soon shows. */
@@ -23,23 +22,22 @@ export const FAILED_LATELY = 'failedLatelyPercent';
 /** Answers that a point over time is made of, at least. */
 const GROUP_MIN = 30;
 const percents = [50, 55, 60, 65, 70, 75, 80, 85, 90, 92.5, 95, 97.5, 99, 99.5, 99.9];
-const nothing: Latencies = { all: noDelays, slices: slicesOf(emptyHistogram) };
+const nothing: Latencies = slicesOf(emptyHistogram);
 const slicing: Slicing<Histogram> = { fresh: () => emptyHistogram, merged: mergedHistograms };
 
 function see(value: Latencies, event: TapeEvent): Latencies {
-  let { all, slices } = value;
+  let slices = value;
   for (const effect of event.effects) {
     if (effect.kind !== 'note' || effect.key !== 'balance.done') continue;
     const took = Math.round(Number(effect.args['took']) * MILLISECOND);
     const { step, past, current } = slicesAt(slices, event.time, SLICES, slicing);
-    all = withDelay(all, took);
     slices = { step, past, current: withSample(current, took) };
   }
-  return { all, slices };
+  return slices;
 }
 
-/** The one fold behind the latency metrics, their charts and the headline. */
-export const latencyRecord: Fold<Latencies> = {
+/** The answered requests over time: the fold behind the latency charts, and the metrics of the last seconds. */
+const latencyRecord: Fold<Latencies> = {
   on: ['balance.done'],
   initial: nothing,
   step: see,
@@ -99,7 +97,7 @@ export const latencyChart: ChartFold<Latencies> = {
   tab: { chart: 'latency', name: 'balance.tab.latency', place: 1 },
   ...latencyRecord,
   read: (value) => ({
-    charts: [percentilesOf('latency', { key: 'balance.chart.latency' }, value.all.histogram)],
+    charts: [percentilesOf('latency', { key: 'balance.chart.latency' }, merged([...value.past, value.current]))],
     warnings: [],
   }),
 };
@@ -113,7 +111,7 @@ export const recentLatencyChart: ChartFold<Latencies> = {
     const chart = percentilesOf(
       'latency-lately',
       { key: 'balance.chart.latency-lately', args: { seconds } },
-      merged(latest(value.slices, time, LATELY).slices),
+      merged(latest(value, time, LATELY).slices),
     );
     return { charts: [{ ...chart, seconds, failed: FAILED_LATELY }], warnings: [] };
   },
@@ -122,7 +120,7 @@ export const recentLatencyChart: ChartFold<Latencies> = {
 export const latencyOverTimeChart: ChartFold<Latencies> = {
   name: 'balance.latency-over-time',
   ...latencyRecord,
-  read: (value) => ({ charts: [overTime(value.slices)], warnings: [] }),
+  read: (value) => ({ charts: [overTime(value)], warnings: [] }),
 };
 
 function merged(histograms: readonly Histogram[]): Histogram {
@@ -134,16 +132,11 @@ function inMilliseconds(histogram: Histogram, percent: number): number | null {
   return latency === null ? null : latency / MILLISECOND;
 }
 
-/** @returns the metric of this percentile (ms) of all requests that were answered */
-export function latencyMetric(name: string, percent: number): Metric<Latencies> {
-  return { name, ...latencyRecord, read: (value) => inMilliseconds(value.all.histogram, percent) };
-}
-
 /** @returns the metric of this percentile (ms) of the requests that were answered lately */
 export function recentLatencyMetric(name: string, percent: number): Metric<Latencies> {
   return {
     name,
     ...latencyRecord,
-    read: (value, { time }) => inMilliseconds(merged(latest(value.slices, time, LATELY).slices), percent),
+    read: (value, { time }) => inMilliseconds(merged(latest(value, time, LATELY).slices), percent),
   };
 }

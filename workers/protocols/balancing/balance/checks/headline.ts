@@ -1,13 +1,62 @@
-import type { Headline } from '../../../../core/model/headline.ts';
-import { latencyRecord, type Latencies } from '../charts/latency.ts';
-import { lostForGood } from './metrics.ts';
-
 /** From a request's arrival at its client to the answer, with all queues and retries. */
-export const balanceHeadline: Headline<Latencies> = {
+import type { Observed } from '../../../../core/model/headline.ts';
+import type { Scenario } from '../../../../core/model/scenario.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import type { AccountDraft } from '../../../../core/model/work/account.ts';
+import { hasNoLowerLayer, keyOf, timedByNotes } from '../../../shared/folds/headline.ts';
+import { configsOf } from '../../../shared/scenarios/configs.ts';
+import { balanceSettings } from '../settings.ts';
+import type { Message } from '../state.ts';
+import { commonConfig, stateAt } from '../world-view.ts';
+import { forEachLostWithServer, waitsForEver } from './metrics.ts';
+
+/** The mean work at the slowest server, or the longest work of a trace. */
+function longestWork(scenario: Scenario): Nanoseconds {
+  const [config] = configsOf(scenario, 'balance', balanceSettings).values();
+  if (!config) return 0;
+  const traced = config.trace.map((entry) => (typeof entry === 'object' ? (entry.work ?? 0) : 0));
+  const speeds = config.speeds.filter((speed) => speed > 0);
+  return traced.reduce((most, work) => Math.max(most, work), config.serviceMean) / Math.min(1, ...speeds);
+}
+
+/** Nothing is sent again here, so a dropped request or answer is the end unless a timeout comes. */
+function loseDropped(work: AccountDraft, { worldView, dropped }: Observed): void {
+  if (dropped?.process !== 'balance') return;
+  const message = dropped.message as Message;
+  if (message.kind !== 'Request' && message.kind !== 'Response') return;
+  const isBehindBalancer = message.leg === 2 || message.leg === 3;
+  const isLost = isBehindBalancer ? waitsForEver(worldView) : commonConfig(worldView)?.timeout === 0;
+  if (isLost) work.lose(keyOf(message.client, message.request));
+}
+
+/** A crashed balancer forgets the requests of its clients, and a crashed server those that it had. */
+function loseWithNode(work: AccountDraft, { worldView }: Observed, node: NodeId): void {
+  const config = commonConfig(worldView);
+  if (waitsForEver(worldView)) forEachLostWithServer(worldView, (client, request) => work.lose(keyOf(client, request)));
+  if (config?.timeout !== 0) return;
+  for (const client of worldView.nodes) {
+    const state = stateAt(worldView, client);
+    if (state?.role !== 'client' || config.balancers[state.place % config.balancers.length] !== node) continue;
+    for (const key of work.openKeys(client)) work.lose(key);
+  }
+}
+
+export const balanceHeadline = timedByNotes({
   unit: 'requests',
-  ...latencyRecord,
-  read({ all: delays }, metric, worldView) {
-    const stranded = lostForGood(worldView, 0);
-    return { delays, lost: metric('requestsDropped')! + stranded, underWay: metric('requestsInSystem')! - stranded };
+  needs: longestWork,
+  startsAtOnce: hasNoLowerLayer,
+  notes: {
+    'balance.arrive': (work, { client, request }) => work.request(keyOf(client, request)),
+    'balance.done': (work, { client, request }) => work.deliver(keyOf(client, request)),
+    'balance.fail': (work, { client, request, reason }) =>
+      reason === 'timeout' ? work.timeOut(keyOf(client, request)) : work.fail(keyOf(client, request)),
   },
-};
+  on: ['drop'],
+  observe(work, observed) {
+    loseDropped(work, observed);
+    for (const effect of observed.event.effects) {
+      if (effect.kind === 'node' && !effect.up) loseWithNode(work, observed, effect.node);
+    }
+  },
+});

@@ -4,8 +4,9 @@ import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.t
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { delayPercentileMetric, meanDelayMetric } from '../../../shared/folds/headline.ts';
 import { failedLatelyMetric } from '../charts/flow.ts';
-import { FAILED_LATELY, latencyMetric, recentLatencyMetric } from '../charts/latency.ts';
+import { FAILED_LATELY, recentLatencyMetric } from '../charts/latency.ts';
 import { lineMetrics } from '../charts/servers.ts';
 import { keyOf } from '../client.ts';
 import { countAt, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
@@ -26,7 +27,6 @@ type Requests = {
   readonly done: number;
   readonly drops: Drops;
   readonly retries: number;
-  readonly latencySum: Nanoseconds;
   /** Requests in the system × time. */
   readonly area: number;
   readonly firstAt: Nanoseconds | null;
@@ -38,7 +38,6 @@ const noRequests: Requests = {
   done: 0,
   drops: { timeouts: 0, errors: 0, overloads: 0, limited: 0, forgotten: 0 },
   retries: 0,
-  latencySum: 0,
   area: 0,
   firstAt: null,
   lastAt: 0,
@@ -55,7 +54,7 @@ function inSystem(requests: Requests): number {
 export const timeOf = (args: NoteArgs, slot: string): Nanoseconds => Math.round(Number(args[slot]) * MILLISECOND);
 
 function followed(before: Requests, event: TapeEvent): Requests {
-  let { arrived, done, drops, retries, latencySum } = before;
+  let { arrived, done, drops, retries } = before;
   for (const effect of event.effects) {
     if (effect.kind !== 'note') continue;
     switch (effect.key) {
@@ -64,7 +63,6 @@ function followed(before: Requests, event: TapeEvent): Requests {
         break;
       case 'balance.done':
         done += 1;
-        latencySum += timeOf(effect.args, 'took');
         break;
       case 'balance.fail':
         drops = failed(drops, effect.args['reason']);
@@ -78,7 +76,7 @@ function followed(before: Requests, event: TapeEvent): Requests {
     }
   }
   const area = before.area + inSystem(before) * (event.time - (before.firstAt === null ? event.time : before.lastAt));
-  return { arrived, done, drops, retries, latencySum, area, firstAt: before.firstAt ?? event.time, lastAt: event.time };
+  return { arrived, done, drops, retries, area, firstAt: before.firstAt ?? event.time, lastAt: event.time };
 }
 
 function failed(drops: Drops, reason: NoteArgs[string] | undefined): Drops {
@@ -162,8 +160,11 @@ function utilisation({ busySum, firstAt, lastAt }: Work, worldView: WorldView): 
  * way to it, when it was down. Read off the states as they are.
  * @param since only those that were sent there then or later
  */
-function lostWithServer(worldView: WorldView, since: Nanoseconds = 0): number {
-  let lost = 0;
+export function forEachLostWithServer(
+  worldView: WorldView,
+  visit: (client: NodeId, request: number) => void,
+  since: Nanoseconds = 0,
+): void {
   for (const balancer of commonConfig(worldView)?.balancers ?? []) {
     const state = stateAt(worldView, balancer);
     if (state?.role !== 'balancer') continue;
@@ -171,18 +172,25 @@ function lostWithServer(worldView: WorldView, since: Nanoseconds = 0): number {
     tableForEach(state.underway, ({ client, server, at, asked }) => {
       if (at < since || at >= boots[server]!) return;
       const waits = stateAt(worldView, client);
-      if (waits?.role === 'client' && tableGet(waits.pending, keyOf(asked)) !== undefined) lost += 1;
+      if (waits?.role === 'client' && tableGet(waits.pending, keyOf(asked)) !== undefined) visit(client, asked);
     });
   }
+}
+
+function lostWithServer(worldView: WorldView, since: Nanoseconds = 0): number {
+  let lost = 0;
+  forEachLostWithServer(worldView, () => lost++, since);
   return lost;
 }
 
-/** The requests lost with a server that will never end: no timeout applies, and no connection is closed. */
-export function lostForGood(worldView: WorldView, since: Nanoseconds): number {
+/** Whether nothing ends a request that a server has lost: no timeout applies, and no connection is closed. */
+export function waitsForEver(worldView: WorldView): boolean {
   const { timeout = 0, attemptTimeout = 0, closeOnDown = false, healthInterval = 0 } = commonConfig(worldView) ?? {};
-  return timeout > 0 || attemptTimeout > 0 || (closeOnDown && healthInterval > 0)
-    ? 0
-    : lostWithServer(worldView, since);
+  return timeout === 0 && attemptTimeout === 0 && !(closeOnDown && healthInterval > 0);
+}
+
+function lostForGood(worldView: WorldView, since: Nanoseconds): number {
+  return waitsForEver(worldView) ? lostWithServer(worldView, since) : 0;
 }
 
 /** When a server started; Infinity while the server is down. */
@@ -233,10 +241,10 @@ export const balanceMetrics: readonly Metric[] = [
   ofRequests('requestRetries', ({ retries }) => retries),
   ofRequests('throughputPerS', (requests) => over(requests.done * SECOND, elapsed(requests))),
   ofRequests('requestsInSystemMean', (requests) => over(requests.area, elapsed(requests))),
-  ofRequests('latencyMeanMs', ({ latencySum, done }) => over(latencySum / MILLISECOND, done)),
-  latencyMetric('latencyP50Ms', 50),
-  latencyMetric('latencyP90Ms', 90),
-  latencyMetric('latencyP99Ms', 99),
+  meanDelayMetric('latencyMeanMs'),
+  delayPercentileMetric('latencyP50Ms', 50),
+  delayPercentileMetric('latencyP90Ms', 90),
+  delayPercentileMetric('latencyP99Ms', 99),
   recentLatencyMetric('latencyLatelyP50Ms', 50),
   recentLatencyMetric('latencyLatelyP99Ms', 99),
   failedLatelyMetric(FAILED_LATELY, lostForGood),

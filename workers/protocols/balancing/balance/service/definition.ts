@@ -1,9 +1,10 @@
 import { defineProtocol } from '../../../../core/model/protocol.ts';
 import { serviceBytes } from './bytes.ts';
-import { serviceBugs, serviceHeadline, serviceInvariants, serviceMetrics } from './checks.ts';
-import { loadCharts } from './load-charts.ts';
+import { serviceBugs, serviceInvariants, serviceMetrics } from './checks.ts';
+import { serviceHeadline } from './headline.ts';
+import { loadCharts } from './load/charts.ts';
 import { serviceView } from './panels.ts';
-import { partLoads } from './parts.ts';
+import { systemLoad } from './load/bottleneck.ts';
 import { service } from './protocol.ts';
 import { rateCharts } from './rate-charts.ts';
 import { serviceRequests, serviceSettings } from './settings.ts';
@@ -20,7 +21,7 @@ export const serviceDefinition = defineProtocol({
   bytes: serviceBytes,
   headline: serviceHeadline,
   keyMetric: 'bottleneckPercent',
-  parts: partLoads,
+  system: systemLoad,
   bugs: serviceBugs,
   limit: { nodes: 500 },
 });

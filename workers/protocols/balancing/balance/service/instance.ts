@@ -11,7 +11,7 @@ import { retry, settle } from './calls.ts';
 import { makeRequest, planRequest } from './clients.ts';
 import { nextId } from './ids.ts';
 import { admit, callEnded, fillWorkers, finishWork, outcomeOf, releaseWorker } from './jobs.ts';
-import { accrued, sample, startLoad } from './load.ts';
+import { accrued, sample, startLoad } from './load/utilisation.ts';
 import type {
   Config,
   Disk,

@@ -204,8 +204,9 @@ function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, p
     return;
   }
   if (source.kind === 'message') {
-    if (!isOk) self.note('service.skip', { node: self.id, trace: scope.trace, took });
-    self.tell(self.config.broker, { kind: 'handled', origin: source.origin, number: source.number } satisfies Handled);
+    const { origin, number } = source;
+    if (!isOk) self.note('service.skip', { node: self.id, trace: scope.trace, took, origin, number });
+    self.tell(self.config.broker, { kind: 'handled', origin, number } satisfies Handled);
     return;
   }
   self.note(isOk ? 'service.answer' : 'service.refuse', about);

@@ -3,7 +3,7 @@ import type { ProtocolView } from '../../../../core/model/presentation/appearanc
 import type { Field, Panel } from '../../../../core/model/presentation/panel.ts';
 import type { Queue, View } from '../../../../core/model/presentation/view.ts';
 import { balancerPanels, balancerView } from '../panels.ts';
-import { utilisationOf } from './load.ts';
+import { utilisationOf } from './load/utilisation.ts';
 import type { Cache, InstanceState, Message, State } from './state.ts';
 import { serviceAppearance } from './view.ts';
 

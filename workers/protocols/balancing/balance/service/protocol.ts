@@ -5,7 +5,7 @@
  * Reading order:
  * 1. `settings.ts`, `state.ts`.
  * 2. `instance.ts`: the handlers; `clients.ts`: where requests come from.
- * 3. `jobs.ts`: a request's way through an instance; `cache.ts`, `load.ts`.
+ * 3. `jobs.ts`: a request's way through an instance; `cache.ts`, `load/`.
  * 4. `calls.ts`, `routing.ts`, `breaker.ts`: its calls to other parts.
  */
 import type { Protocol } from '../../../../core/model/protocol.ts';

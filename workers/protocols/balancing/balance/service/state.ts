@@ -106,6 +106,8 @@ export type Load = {
   readonly since: Nanoseconds;
   readonly at: Nanoseconds;
   readonly area: number;
+  /** The same since the instance started. */
+  readonly total: number;
   readonly seconds: readonly number[];
 };
 

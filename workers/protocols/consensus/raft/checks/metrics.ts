@@ -3,6 +3,7 @@ import type { Metric, Fold } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { isEventOf } from '../../../shared/folds/access.ts';
+import { notesOf } from '../../../shared/folds/notes.ts';
 import { raft } from '../protocol.ts';
 import { nobody, ofServer, withServer, type ByServer } from './seen.ts';
 import type { Message } from '../state.ts';
@@ -94,35 +95,12 @@ function elect({ since, won, total }: Elections, server: NodeId, note: string, n
   }
 }
 
-/** How far the cluster's commit index has come, and when it first and last moved. */
-type Commits = {
-  readonly first: number;
-  readonly firstAt: Nanoseconds;
-  readonly last: number;
-  readonly lastAt: Nanoseconds;
-};
-
-const commits: Fold<Commits | null> = {
+/** How far the cluster's commit index has come. */
+const commits: Fold<number> = {
   on: ['raft.commit'],
-  initial: null,
-  step(before, event) {
-    let index = 0;
-    for (const effect of event.effects) {
-      if (effect.kind === 'note' && effect.key === 'raft.commit') {
-        index = Math.max(index, Number(effect.args['index']));
-      }
-    }
-    if (before === null) return { first: index, firstAt: event.time, last: index, lastAt: event.time };
-    return index > before.last
-      ? { first: before.first, firstAt: before.firstAt, last: index, lastAt: event.time }
-      : before;
-  },
+  initial: 0,
+  step: (before, event) => Math.max(before, ...notesOf(event, 'raft.commit').map(({ index }) => Number(index))),
 };
-
-function commitRate(seen: Commits | null): number | null {
-  if (seen === null || seen.lastAt === seen.firstAt) return null;
-  return (seen.last - seen.first) / ((seen.lastAt - seen.firstAt) / SECOND);
-}
 
 const electionMetrics: readonly Metric<Elections>[] = [
   { name: 'leaderElections', ...elections, read: ({ won }) => won },
@@ -133,9 +111,13 @@ const electionMetrics: readonly Metric<Elections>[] = [
   },
 ];
 
-const commitMetrics: readonly Metric<Commits | null>[] = [
-  { name: 'entriesCommitted', ...commits, read: (seen) => seen?.last ?? 0 },
-  { name: 'commitsPerSecond', ...commits, read: commitRate },
+const commitMetrics: readonly Metric<number>[] = [
+  { name: 'entriesCommitted', ...commits, read: (index) => index },
+  {
+    name: 'commitsPerSecond',
+    ...commits,
+    read: (index, _worldView, work) => (work().time === 0 ? null : (index * SECOND) / work().time),
+  },
 ];
 
 const messageMetrics: readonly Metric<Sent>[] = [

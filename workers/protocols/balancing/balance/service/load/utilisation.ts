@@ -1,26 +1,32 @@
 /** Utilisation: the share of an instance's workers that are busy, over time. */
-import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import type { Instance, InstanceState, Load, Process } from './state.ts';
+import { SECOND, type Nanoseconds } from '../../../../../core/model/time.ts';
+import type { Instance, InstanceState, Load, Process } from '../state.ts';
 
 /** Utilisation is the mean of at most so many seconds. */
 const WINDOW = 60;
 
 export function startLoad(self: Process): Load {
-  return { since: self.monotonic, at: self.monotonic, area: 0, seconds: [] };
+  return { since: self.monotonic, at: self.monotonic, area: 0, total: 0, seconds: [] };
 }
 
 /** Brings the load up to now. Called before each event, while the workers are still as they were. */
 export function accrued({ load, busy, workers }: InstanceState, now: Nanoseconds): Load {
   if (now <= load.at) return load;
-  const area = load.area + Math.min(1, busy.size / workers) * (now - load.at);
-  return { since: load.since, at: now, area, seconds: load.seconds };
+  const more = Math.min(1, busy.size / workers) * (now - load.at);
+  return { since: load.since, at: now, area: load.area + more, total: load.total + more, seconds: load.seconds };
 }
 
 /** Closes a second, and reports it as a metrics endpoint would. */
 export function sample(self: Process, instance: Instance): void {
   const { load, part, waiting } = instance;
   const busy = load.area / Math.max(1, load.at - load.since);
-  instance.load = { since: load.at, at: load.at, area: 0, seconds: [...load.seconds.slice(1 - WINDOW), busy] };
+  instance.load = {
+    since: load.at,
+    at: load.at,
+    area: 0,
+    total: load.total,
+    seconds: [...load.seconds.slice(1 - WINDOW), busy],
+  };
   self.note('service.load', { node: self.id, part, percent: Math.round(1000 * busy) / 10, waiting: waiting.size });
   self.setTimer('sample', SECOND, true);
 }

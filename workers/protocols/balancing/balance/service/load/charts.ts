@@ -1,12 +1,11 @@
-/** Utilisation and queue of each part over time, and which part is the bottleneck. */
-import type { TapeEvent } from '../../../../core/model/event.ts';
-import type { Chart, ChartFold, PartLoad } from '../../../../core/model/presentation/chart.ts';
-import type { TextRef } from '../../../../core/model/presentation/view.ts';
-import { SECOND } from '../../../../core/model/time.ts';
-import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
-import { withPoint, type Curve } from '../../../shared/charts/curves.ts';
-import { notesOf } from '../../../shared/folds/notes.ts';
-import { partLoads } from './parts.ts';
+/** Utilisation and queue of each part over time. */
+import type { TapeEvent } from '../../../../../core/model/event.ts';
+import type { Chart, ChartFold } from '../../../../../core/model/presentation/chart.ts';
+import { SECOND } from '../../../../../core/model/time.ts';
+import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../../core/util/table.ts';
+import { withPoint, type Curve } from '../../../../shared/charts/curves.ts';
+import { notesOf } from '../../../../shared/folds/notes.ts';
+import { busiestInstances } from './parts.ts';
 
 /** The reports of a part's instances in one second, and its curves before that second. */
 type Reports = {
@@ -42,23 +41,18 @@ function reported(parts: Table<Reports>, event: TapeEvent): Table<Reports> {
   });
 }
 
-/** From this utilisation on, queues grow fast. */
-const BUSY = 0.7;
-
-function said(key: string, { name, utilisationMax, waiting }: PartLoad): TextRef {
-  return { key, args: { part: name, percent: Math.round(100 * utilisationMax), waiting } };
-}
-
 export const loadCharts: ChartFold<Table<Reports>> = {
   name: 'service.loads',
   on: ['service.load'],
   initial: emptyTable(),
   step: reported,
   read(reports, _time, worldView) {
-    const parts = partLoads(worldView);
-    const [busiest, ...others] = parts;
+    const [busiest, ...others] = busiestInstances(worldView).map(({ part, utilisation, waiting }) => ({
+      part,
+      percent: Math.round(100 * utilisation),
+      waiting,
+    }));
     if (!busiest) return { charts: [], warnings: [] };
-    const isBusy = busiest.utilisationMax >= BUSY;
     const all = tableValues(reports).map((part) => ({ name: part.name, curves: curvesOf(part) }));
     const linesOf = (index: number) =>
       all.map(({ name, curves }) => ({
@@ -67,8 +61,8 @@ export const loadCharts: ChartFold<Table<Reports>> = {
         points: curves[index]!.points,
       }));
     const findings = [
-      said(isBusy ? 'service.finding.bottleneck' : 'service.finding.busiest', busiest),
-      ...others.slice(0, 4).map((part) => said('service.finding.part', part)),
+      { key: 'service.finding.busiest', args: busiest },
+      ...others.slice(0, 4).map((args) => ({ key: 'service.finding.part', args })),
     ];
     const charts: readonly Chart[] = [
       {
@@ -81,10 +75,6 @@ export const loadCharts: ChartFold<Table<Reports>> = {
       },
       { kind: 'lines', id: 'queues', title: { key: 'service.chart.queues' }, unit: 'count', lines: linesOf(1) },
     ];
-    return {
-      charts,
-      parts,
-      warnings: isBusy ? [said('service.warning.bottleneck', busiest)] : [],
-    };
+    return { charts, warnings: [] };
   },
 };

@@ -1,0 +1,85 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { RunOutage } from '../../../workers/core/model/headline.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { Mark } from '../../../workers/service/contract.ts';
+import { formatCount, formatNumber } from '../../base/i18n/format.ts';
+import { useText, type Translate } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { actionText } from '../../run/interventions/sentences.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { formatAmount } from '../charts/amounts.ts';
+import { RunLabel } from '../settings/RunLabel.tsx';
+import { shortInstant } from './state.ts';
+import type { RunHeadline } from './useHeadlines.ts';
+
+type Line = {
+  readonly time: Nanoseconds;
+  readonly kind: 'hand' | 'outage' | 'recovery';
+  readonly what: string;
+  readonly event?: number;
+};
+
+/** Older lines are left out: the rail and "Key moments" have them. */
+const LINES_MAX = 12;
+
+function outageLines({ from, to, failed, late, groups }: RunOutage, text: Translate): readonly Line[] {
+  const counts = text('headline.trouble', { failed: formatCount(failed), late: formatCount(late) });
+  const who = groups.length > 0 ? text('headline.in-groups', { groups, counts }) : counts;
+  const what = failed + late === 0 ? text('headline.story.leaderless') : text('headline.story.began', { who });
+  const began: Line = { time: from, kind: 'outage', what };
+  if (to === null) return [began];
+  return [
+    began,
+    { time: to, kind: 'recovery', what: text('headline.story.ended', { span: formatAmount(to - from, 'time') }) },
+  ];
+}
+
+const noMarks: readonly Mark[] = [];
+
+/** The interventions and outages up to the playhead. Each line moves the playhead there. */
+export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode {
+  const text = useText();
+  const { session, report, event: now } = run;
+  const marks = useStore(session.store, ({ index }) => index?.marks ?? noMarks);
+  const names = sessionNames(session);
+  const actions = marks.flatMap(({ event, time, do: action }): Line[] =>
+    action && event <= now ? [{ time, event, kind: 'hand', what: actionText(action, names) }] : [],
+  );
+  const lines = [...actions, ...(report?.outages ?? []).flatMap((outage) => outageLines(outage, text))];
+  const { player } = session;
+  return (
+    <section className="happened">
+      <h2>
+        <RunLabel session={session} /> {text('headline.story')}
+      </h2>
+      {report?.outages.length === 0 ? <p className="muted">{text('headline.story.none')}</p> : null}
+      <ol className="moments">
+        {lines
+          .toSorted((a, b) => a.time - b.time)
+          .slice(-LINES_MAX)
+          .map(({ time, kind, what, event }) => (
+            <li key={`${kind} ${event ?? time}`}>
+              <button
+                type="button"
+                onClick={() => (event === undefined ? player.seekTime(time) : player.seekEvent(event))}
+              >
+                <span className="time">{shortInstant(time)}</span>
+                <i className={kind} />
+                <span className="what">{what}</span>
+              </button>
+            </li>
+          ))}
+      </ol>
+      {run.expectations.map(({ text: condition, value, met }) => (
+        <p key={condition} className="expectation" data-missed={!met && value !== null}>
+          <Icon name={met ? 'check' : value === null ? 'minus' : 'close'} size={12} />{' '}
+          {text(met ? 'headline.met' : value === null ? 'headline.unknown' : 'headline.missed', {
+            condition,
+            value: typeof value === 'number' ? formatNumber(value) : (value ?? ''),
+          })}
+        </p>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,40 @@
+/** The figures of a run by their names, as lessons and expectations know them. */
+import type { Kernel } from '../core/kernel/kernel.ts';
+import { judgeExpectations, type JudgedExpectation } from '../core/model/expectation.ts';
+import { summaryFields, type WorkSummary } from '../core/model/headline.ts';
+import type { Nanoseconds } from '../core/model/time.ts';
+import { lookUp } from '../core/util/names.ts';
+
+export type Figures = { readonly [name: string]: number | string | null };
+
+/** A headline as `--json` has it. */
+export function publishedSummary(summary: WorkSummary): WorkSummary {
+  return Object.fromEntries(summaryFields.map((field) => [field, summary[field]])) as WorkSummary;
+}
+
+/** The metrics, the headline, the number of `outages`, and each `GROUP.FIGURE`. */
+export function readFigures({ world, folds }: Kernel, time: Nanoseconds = world.time): Figures {
+  const { headline, groups, outages } = folds.report(world, time)!;
+  const { done, failed, overdue, pending } = headline;
+  return {
+    ...folds.metricValues(world, time),
+    ...publishedSummary(headline),
+    outages: outages.length,
+    ...Object.fromEntries(
+      groups.flatMap((group) => summaryFields.map((field) => [`${group.name}.${field}`, group[field]])),
+    ),
+    // Lessons of 0.3.0 may use these names.
+    time,
+    delivered: done,
+    lost: failed,
+    underWay: overdue + pending,
+    key: headline.metrics[folds.subject.keyMetric ?? ''] ?? null,
+  };
+}
+
+/** @param replaced figures that stand in for those of the whole run */
+export function judgeRun(kernel: Kernel, time: Nanoseconds, replaced: Figures = {}): JudgedExpectation[] {
+  const { expect = [] } = kernel.setup.scenario;
+  const figures = expect.length === 0 ? {} : { ...readFigures(kernel, time), ...replaced };
+  return judgeExpectations(expect, (name) => lookUp(figures, name));
+}

@@ -1,0 +1,163 @@
+/** The text of `netsplit run`: the answer in a few lines, then the digest and the counters. */
+import type { summaryOf } from '../../analysis/run-to-end.ts';
+import type { JudgedExpectation } from '../../core/model/expectation.ts';
+import type { HeadlineUnit, RunOutage, WorkReport, WorkSummary } from '../../core/model/headline.ts';
+import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
+import { firstViolations, type Violation } from '../../core/model/invariant.ts';
+import type { Bottleneck, PartLoad } from '../../core/model/presentation/system.ts';
+import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { table } from '../system/terminal.ts';
+
+type Summary = ReturnType<typeof summaryOf>;
+
+/** What the text says besides the fields of `--json`. */
+export type RunStory = {
+  readonly report: WorkReport;
+  readonly unit: HeadlineUnit;
+  readonly bottleneck: Bottleneck | null;
+  readonly interventions: readonly AddressedIntervention[];
+};
+
+/** More outages are only counted. */
+const OUTAGES_MAX = 10;
+
+/** For reading; `--json` has every digit. */
+function rounded(value: number | string | null): string {
+  return typeof value === 'number' ? String(Math.round(value * 1000) / 1000) : (value ?? '–');
+}
+
+const seconds = (time: Nanoseconds): string => `${rounded(time / SECOND)} s`;
+
+export function violationsText(violations: readonly Violation[]): string {
+  return (
+    firstViolations(violations)
+      .map(({ invariant, event, time }) => `${invariant} at event ${event} (${time / SECOND} s)`)
+      .join(', ') || 'none'
+  );
+}
+
+const stateNames = {
+  healthy: 'Healthy',
+  'falling-behind': 'Falling behind',
+  failing: 'Failing',
+  stalled: 'Stalled',
+  idle: 'Idle',
+};
+
+function stateLine(
+  { headline: { state, since, agreement, offered }, outages }: WorkReport,
+  unit: HeadlineUnit,
+): string {
+  if (unit === 'packets') return "No user traffic is measured: the figures count the protocol's own packets.";
+  const isWell = state === 'healthy' || state === 'idle';
+  const past =
+    outages.length === 0 ? 'no outage' : `${outages.length} ${outages.length === 1 ? 'outage' : 'outages'} before`;
+  const said = isWell
+    ? `${stateNames[state]} at the end, ${past}.`
+    : `${stateNames[state]} since ${seconds(since ?? 0)}.`;
+  if (!agreement) return offered === 0 ? 'No work was offered.' : said;
+  const at = seconds(agreement.since);
+  if (agreement.on === 'decision') {
+    return `${said} ${agreement.value === null ? `Undecided since ${at}` : `Decided at ${at}: ${agreement.value}`}.`;
+  }
+  return `${said} ${agreement.value === null ? 'No leader with a majority' : `${agreement.value} leads`} since ${at}.`;
+}
+
+function workLine(summary: WorkSummary): string {
+  const { offered, done, failed, overdue, pending, reliability, delayP50Ms, delayP99Ms, throughputPerS } = summary;
+  // Rounded down: 100% says that nothing has failed.
+  const share = reliability === null ? '' : ` Reliability ${Math.floor(reliability * 10_000 + 1e-9) / 100}%.`;
+  const delay = delayP50Ms === null ? '' : ` Delay p50 ${rounded(delayP50Ms)} ms, p99 ${rounded(delayP99Ms)} ms.`;
+  const counts = `${offered} offered, ${done} done, ${failed} failed, ${overdue} overdue, ${pending} pending.`;
+  return `${counts}${share}${delay} ${rounded(throughputPerS)} done a second.`;
+}
+
+function actionText(action: Intervention): string {
+  const target = 'node' in action ? action.node : 'link' in action ? action.link : undefined;
+  return typeof target === 'string' ? `${action.kind} ${target}` : action.kind;
+}
+
+function outageLine({ from, to, failed, late, cause, groups }: RunOutage, { interventions }: RunStory): string {
+  const span =
+    to === null
+      ? `from ${seconds(from)} to the end`
+      : `from ${seconds(from)} to ${seconds(to)} (${seconds(to - from)})`;
+  const action = interventions.find(({ id }) => id === cause?.id)?.do;
+  const after = action && cause ? `, after ${actionText(action)} at ${seconds(cause.time)}` : '';
+  const harm = failed + late === 0 ? 'no leader' : `${failed} failed, ${late} overdue`;
+  return `Outage ${span}${after}: ${harm}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
+}
+
+function bottleneckLine({ name, kind, reason, count, utilisation }: Bottleneck): string {
+  const why = {
+    down: 'is down',
+    unreachable: kind === 'link' ? 'is cut' : 'cannot be reached',
+    leaderless: 'has no leader with a majority',
+    refusing: `refused ${count} requests`,
+    waiting: `is where work waits longest${count > 0 ? `, ${count} at the end` : ''}`,
+    busy: `is ${Math.round(100 * utilisation)}% busy`,
+  };
+  return `Bottleneck: ${kind === 'link' ? 'the link ' : ''}${name} ${why[reason]}.`;
+}
+
+function expectationLine({ text, value, met }: JudgedExpectation, groups: readonly string[]): string {
+  const missing = `no such value in this run${groups.length > 0 ? `; its groups are ${groups.join(', ')}` : ''}`;
+  return `${met ? 'Met' : 'Missed'}: ${text} (${value === null ? missing : rounded(value)}).`;
+}
+
+function answerLines({ violations, expectations }: Summary, story: RunStory): readonly string[] {
+  const { report, unit, bottleneck } = story;
+  const { headline, groups, outages } = report;
+  return [
+    ...(violations.length > 0 ? [`Violated: ${violationsText(violations)}.`] : []),
+    stateLine(report, unit),
+    ...(headline.offered > 0 ? [`${unit[0]!.toUpperCase()}${unit.slice(1)}: ${workLine(headline)}`] : []),
+    ...(groups.length > 1 ? groups.map((group) => `${group.name}: ${group.state}. ${workLine(group)}`) : []),
+    ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, story)),
+    ...(outages.length > OUTAGES_MAX ? [`${outages.length - OUTAGES_MAX} more outages are in --json.`] : []),
+    ...(bottleneck ? [bottleneckLine(bottleneck)] : []),
+    ...expectations.map((judged) =>
+      expectationLine(
+        judged,
+        groups.map(({ name }) => name),
+      ),
+    ),
+  ];
+}
+
+function entriesText(entries: readonly (readonly [string, number | string | null])[]): string {
+  return entries.length === 0 ? 'none' : entries.map(([name, value]) => `${name} ${rounded(value)}`).join(', ');
+}
+
+function partText({
+  instances,
+  utilisation,
+  utilisationMax,
+  utilisationPeak,
+  waiting,
+  done,
+  failed,
+}: PartLoad): string {
+  const percent = (share: number): string => `${Math.round(100 * share)}%`;
+  const busiest = instances > 1 ? ` (busiest of ${instances}: ${percent(utilisationMax)})` : '';
+  const busy = instances === 0 ? 'down' : `${percent(utilisation)} busy${busiest}`;
+  return `${busy}, peak ${percent(utilisationPeak)}, ${waiting} waiting, ${done} done, ${failed} failed`;
+}
+
+export function summaryText(summary: Summary, story: RunStory): string {
+  const rows: readonly (readonly [string, string])[] = [
+    ['seed', String(summary.seed)],
+    ['events', String(summary.events)],
+    ['time', `${summary.time / SECOND} s`],
+    ...(summary.digest === null ? [] : [['digest', summary.digest] as const]),
+    ['violations', violationsText(summary.violations)],
+    ...(summary.losses.length === 0 ? [] : [['losses', violationsText(summary.losses)] as const]),
+    ['drops', entriesText(Object.entries(summary.drops))],
+    ['headline', entriesText(Object.entries(summary.headline))],
+    ...(summary.parts ? [['bottleneck', summary.bottleneck ?? 'none'] as const] : []),
+    ...(summary.parts ?? []).map((part) => [`part ${part.name}`, partText(part)] as const),
+    ...Object.entries(summary.metrics).map(([name, value]) => [name, rounded(value)] as const),
+  ];
+  const answer = answerLines(summary, story).map((line) => table([line], []));
+  return `${answer.join('')}\n${table(['scenario', summary.scenario], rows)}`;
+}

@@ -1,0 +1,195 @@
+/** The accounts of a run: one fold for each protocol that declares useful work, and the report that they make. */
+import type { TapeEvent } from '../model/event.ts';
+import {
+  packetHeadline,
+  type Headline,
+  type HeadlineReading,
+  type HeadlineSubject,
+  type RecentFigures,
+  type WorkReport,
+} from '../model/headline.ts';
+import type { Fold, WorldView } from '../model/invariant.ts';
+import type { ProtocolEntry } from '../model/protocol.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { MILLISECOND, SECOND, TIME_MAX, type Nanoseconds } from '../model/time.ts';
+import { AccountDraft, emptyAccount, type Account, type AccountRules } from '../model/work/account.ts';
+import {
+  computeFigures,
+  mergeOutages,
+  overallState,
+  readAccount,
+  summariseWork,
+  sumOutcomes,
+  windowStart,
+  type AccountReading,
+  type GroupReading,
+} from '../model/work/reading.ts';
+import type { Json } from '../util/json.ts';
+import type { World } from './world.ts';
+
+/** The world after the event that is being folded. */
+type Present = () => { readonly world: World; readonly worldView: WorldView };
+
+type Kept = { readonly account: Account; readonly memory: Json };
+
+/** The time that the first units may wait for elections, connections and subscriptions. */
+const STARTUP = 5 * SECOND;
+/** No delay is judged more finely than this. */
+const NEEDS_MIN = MILLISECOND;
+
+/** The largest of 1, 2 and 5 times a power of ten that does not exceed a time. */
+function roundedDown(time: Nanoseconds): Nanoseconds {
+  let power = 1000;
+  while (10 * power <= time) power *= 10;
+  return power * (time >= 5 * power ? 5 : time >= 2 * power ? 2 : 1);
+}
+
+/** One second, unless the run would have fewer than 5 windows, or more than about 100. */
+function windowOfScenario({ horizon }: Scenario): Nanoseconds {
+  return horizon < 5 * SECOND ? roundedDown(horizon / 5) : Math.max(SECOND, roundedDown(horizon / 100));
+}
+
+/** The highest layer that has useful work in a scenario, or that declares none and is measured by its packets. */
+function topLayer(scenario: Scenario, entries: readonly ProtocolEntry[]): ProtocolEntry | undefined {
+  return entries.findLast(({ headline }) => headline?.concerns?.(scenario) ?? true);
+}
+
+export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEntry[]): HeadlineSubject {
+  return {
+    unit: topLayer(scenario, entries)?.headline?.unit ?? 'packets',
+    keyMetric: entries.findLast((entry) => entry.keyMetric)?.keyMetric ?? null,
+    idleMetrics: topLayer(scenario, entries)?.idleMetrics ?? [],
+    window: windowOfScenario(scenario),
+  };
+}
+
+function longestRoundTrip({ topology }: Scenario): Nanoseconds {
+  const roundTrip = ({ directions }: Scenario['topology']['links'][number]): Nanoseconds =>
+    directions.reduce((sum, { latency, jitter }) => sum + latency + jitter, 0);
+  return topology.links.reduce((longest, link) => Math.max(longest, roundTrip(link)), 0);
+}
+
+/** One protocol's account as a fold. */
+export class AccountFold implements Fold<Kept> {
+  readonly on: readonly string[];
+  readonly initial: Kept;
+  readonly protocol: string;
+  readonly headline: Headline;
+  readonly #scenario: Scenario;
+  readonly #rules: AccountRules;
+  readonly #present: Present;
+
+  constructor(
+    { protocol, headline }: { readonly protocol: string; readonly headline: Headline },
+    scenario: Scenario,
+    entries: readonly ProtocolEntry[],
+    present: Present,
+  ) {
+    this.on = [...new Set([...headline.on, 'intervention'])];
+    this.initial = { account: emptyAccount, memory: headline.initial };
+    this.protocol = protocol;
+    this.headline = headline;
+    this.#scenario = scenario;
+    this.#present = present;
+    // A layer above knows what it does with a unit, as a service does with a broker's message.
+    const needs = (group: string): Nanoseconds =>
+      Math.max(0, ...entries.map((entry) => entry.headline?.needs?.(scenario, this.#nameOf(group)) ?? 0));
+    this.#rules = {
+      window: windowOfScenario(scenario),
+      allowance: (group) => ({
+        needs: Math.max(NEEDS_MIN, needs(group), longestRoundTrip(scenario)),
+        startup: headline.startsAtOnce?.(scenario) ? 0 : STARTUP,
+        stated: headline.isUnread?.(scenario, group) ? TIME_MAX : (scenario.overdueAfter ?? null),
+      }),
+    };
+  }
+
+  step({ account, memory }: Kept, event: TapeEvent): Kept {
+    const work = new AccountDraft(account, this.#rules, event.time, event.node);
+    const { world, worldView } = this.#present();
+    work.noteIntervention(event);
+    const dropped = world.lastDropped?.event === event.event ? world.lastDropped.packet : null;
+    const after = this.headline.observe(work, { event, worldView, dropped }, memory);
+    for (const effect of event.effects) {
+      if ((effect.kind === 'node' && !effect.up) || effect.kind === 'removed-node') work.failAllOf(effect.node);
+    }
+    return { account: work.finish(), memory: after };
+  }
+
+  read({ account }: Kept, time: Nanoseconds): AccountReading {
+    const reading = readAccount(account, this.#rules, time);
+    return { ...reading, groups: reading.groups.map((group) => ({ ...group, name: this.#nameOf(group.name) })) };
+  }
+
+  #nameOf(group: string): string {
+    return group === '' ? group : (this.headline.groupName?.(this.#scenario, group) ?? group);
+  }
+}
+
+/** The accounts of a scenario, the headline's first. */
+export function createAccounts(
+  scenario: Scenario,
+  entries: readonly ProtocolEntry[],
+  present: Present,
+): readonly AccountFold[] {
+  const top = topLayer(scenario, entries);
+  const protocol = top?.protocol.name ?? '';
+  const others = entries.flatMap((entry) =>
+    entry !== top && entry.headline ? [{ protocol: entry.protocol.name, headline: entry.headline }] : [],
+  );
+  return [{ protocol, headline: top?.headline ?? packetHeadline(protocol) }, ...others].map(
+    (work) => new AccountFold(work, scenario, entries, present),
+  );
+}
+
+function recentFigures(groups: readonly GroupReading[], span: Nanoseconds): RecentFigures {
+  const outcomes = sumOutcomes(groups.map(({ recent }) => recent));
+  const overdue = groups.reduce((sum, { recent }) => sum + recent.overdue, 0);
+  const { offered, done, failed } = outcomes;
+  const offeredPerS = span === 0 ? 0 : (offered * SECOND) / span;
+  return { ...computeFigures(outcomes, span, overdue), offered, done, failed, overdue, offeredPerS };
+}
+
+type Circumstances = {
+  readonly time: Nanoseconds;
+  readonly lastEventAt: Nanoseconds;
+  readonly window: Nanoseconds;
+  readonly metrics: HeadlineReading['metrics'];
+};
+
+/**
+ * The figures are those of the headline's own account. State, groups and outages are also those of the accounts below.
+ */
+export function reportWork(
+  own: AccountReading,
+  below: readonly AccountReading[],
+  { time, lastEventAt, window, metrics }: Circumstances,
+): WorkReport {
+  const all = { ...own, groups: [own, ...below].flatMap(({ groups }) => groups) };
+  // Throughput counts the time after the last event only while work is waiting.
+  const elapsed = all.groups.some(({ open }) => open.length > 0) ? time : lastEventAt;
+  const span = time - windowStart(time, window);
+  const summarise = (
+    groups: readonly GroupReading[],
+    { state } = overallState({ groups, agreement: null, outages: [] }),
+  ) => ({
+    ...summariseWork(sumOutcomes(groups.map(({ whole }) => whole)), elapsed, state),
+    recent: recentFigures(groups, span),
+  });
+  const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
+  const overall = overallState(all);
+  const names = [...new Set(all.groups.map(({ name }) => name))].filter((name) => name !== '');
+  return {
+    headline: {
+      ...summarise(own.groups, overall),
+      time,
+      since: overall.since,
+      lastDoneAt: highest(own.groups.flatMap(({ tally }) => (tally.done > 0 ? (tally.servedAt ?? []) : []))),
+      overdueAfter: highest(own.groups.flatMap(({ limit }) => (limit < TIME_MAX ? limit : []))),
+      agreement: own.agreement && { on: own.agreement.on, value: own.agreement.value, since: own.agreement.since },
+      metrics,
+    },
+    groups: names.map((name) => ({ name, ...summarise(all.groups.filter((group) => group.name === name)) })),
+    outages: mergeOutages(all),
+  };
+}

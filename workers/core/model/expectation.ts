@@ -1,0 +1,70 @@
+/** What must hold of a run's figures at its end, such as `reliability >= 99.9%` or `buy.delayP99Ms < 300`. */
+import { MILLISECOND, parseDuration } from './time.ts';
+import { workStates } from './work/tally.ts';
+
+const comparisons = {
+  '<=': (value, bound) => value <= bound,
+  '>=': (value, bound) => value >= bound,
+  '==': (value, bound) => value === bound,
+  '!=': (value, bound) => value !== bound,
+  '<': (value, bound) => value < bound,
+  '>': (value, bound) => value > bound,
+  '=': (value, bound) => value === bound,
+} as const satisfies { readonly [sign: string]: (value: number | string, bound: number | string) => boolean };
+
+/** `name` is `FIGURE` or `GROUP.FIGURE`. */
+export type Expectation = {
+  readonly name: string;
+  readonly group: string | null;
+  readonly figure: string;
+  readonly sign: keyof typeof comparisons;
+  readonly bound: number | string;
+};
+
+/** A figure without a value misses every expectation. */
+export type JudgedExpectation = {
+  readonly text: string;
+  readonly value: number | string | null;
+  readonly met: boolean;
+};
+
+export const EXPECTATIONS_MAX = 100;
+export const EXPECTATION_LENGTH_MAX = 160;
+
+/** A number, a percentage, a duration for a figure in ms, a rate for one per second, or a state. */
+function parseBound(text: string, figure: string): number | string | null {
+  if (figure === 'state') return workStates.find((state) => state === text) ?? null;
+  const [, digits, unit] = /^(\d+(?:\.\d+)?|\.\d+) ?(.*)$/.exec(text) ?? [];
+  if (digits === undefined) return null;
+  if (unit === '' || (unit === '/s' && /PerS(econd)?$/.test(figure))) return Number(digits);
+  if (figure.endsWith('Ms')) {
+    const duration = parseDuration(`${digits}${unit}`);
+    return duration === null ? null : duration / MILLISECOND;
+  }
+  if (unit !== '%') return null;
+  return Number(figure.endsWith('Percent') ? digits : `${digits}e-2`);
+}
+
+/** @returns null if the text is no expectation */
+export function parseExpectation(text: string): Expectation | null {
+  const at = text.search(/[<>=]|!=/);
+  if (at <= 0 || text.length > EXPECTATION_LENGTH_MAX) return null;
+  const sign = (text[at + 1] === '=' ? text.slice(at, at + 2) : text[at]) as Expectation['sign'];
+  const name = text.slice(0, at).trim();
+  const dot = name.lastIndexOf('.');
+  const figure = name.slice(dot + 1);
+  const bound = parseBound(text.slice(at + sign.length).trim(), figure);
+  if (bound === null || (typeof bound === 'string' && /[<>]/.test(sign))) return null;
+  return { name, group: dot < 0 ? null : name.slice(0, dot), figure, sign, bound };
+}
+
+export function judgeExpectations(
+  texts: readonly string[],
+  read: (name: string) => number | string | null | undefined,
+): JudgedExpectation[] {
+  return texts.map((text) => {
+    const { name, sign, bound } = parseExpectation(text)!;
+    const value = read(name) ?? null;
+    return { text, value, met: value !== null && comparisons[sign](value, bound) };
+  });
+}

@@ -1,0 +1,63 @@
+/** The load of a system's parts, and where its requests wait. */
+import type { Json } from '../../util/json.ts';
+import type { TapeEvent } from '../event.ts';
+import type { WorkReport } from '../headline.ts';
+import type { WorldView } from '../invariant.ts';
+import type { Nanoseconds } from '../time.ts';
+import type { TextRef } from './view.ts';
+
+/**
+ * How busy a part is: the mean of the `instances` that are up, the busiest one, and any one's busiest second.
+ * `waiting` includes a consumer's messages in the broker.
+ */
+export type PartLoad = {
+  readonly name: string;
+  readonly instances: number;
+  readonly workers: number;
+  readonly utilisation: number;
+  readonly utilisationMax: number;
+  readonly utilisationPeak: number;
+  readonly waiting: number;
+  readonly done: number;
+  readonly failed: number;
+};
+
+/** `count`: the requests that were refused, or else those that wait now. */
+export type Bottleneck = {
+  readonly name: string;
+  readonly kind: 'part' | 'link';
+  readonly reason: 'down' | 'unreachable' | 'leaderless' | 'refusing' | 'waiting' | 'busy';
+  readonly count: number;
+  readonly utilisation: number;
+};
+
+/** The calls from one part to another, a second. `retries` are among `rate`. */
+export type PartFlow = { readonly from: string; readonly to: string; readonly rate: number; readonly retries: number };
+
+export type SystemLoad = {
+  /** The bottleneck first. */
+  readonly parts: readonly PartLoad[];
+  readonly bottleneck: Bottleneck | null;
+  readonly flows: readonly PartFlow[];
+  /** The bottleneck in words. */
+  readonly warning: TextRef | null;
+};
+
+/** What a system's load is read with. Over the `whole` run, utilisation is that of the last 60 s. */
+export type SystemQuery = {
+  readonly period: 'whole' | 'recent';
+  readonly time: Nanoseconds;
+  readonly window: Nanoseconds;
+  readonly worldView: WorldView;
+  readonly report: WorkReport;
+  /** The protocols whose clusters have had no leader for too long. */
+  readonly leaderless: readonly string[];
+};
+
+/** A fold that sees the world too. */
+export interface SystemFold<Value extends Json = Json> {
+  readonly on: readonly string[];
+  readonly initial: Value;
+  step(value: Value, event: TapeEvent, worldView: WorldView, window: Nanoseconds): Value;
+  read(value: Value, query: SystemQuery): SystemLoad;
+}

@@ -1,0 +1,31 @@
+/** The delays of units of work: their histogram, with the exact sum and maximum. */
+import { mergedCounts } from '../../util/counts.ts';
+import { emptyHistogram, histogramOfSamples, mergedHistograms, withSample, type Histogram } from '../histogram.ts';
+import type { Nanoseconds } from '../time.ts';
+
+export type DelaySamples = { readonly histogram: Histogram; readonly sum: Nanoseconds; readonly max: Nanoseconds };
+
+export const noDelays: DelaySamples = { histogram: emptyHistogram, sum: 0, max: 0 };
+
+export function withDelay({ histogram, sum, max }: DelaySamples, delay: Nanoseconds, times = 1): DelaySamples {
+  return { histogram: withSample(histogram, delay, times), sum: sum + delay * times, max: Math.max(max, delay) };
+}
+
+export function collectDelays(delays: readonly Nanoseconds[]): DelaySamples {
+  return {
+    histogram: histogramOfSamples(delays),
+    sum: delays.reduce((sum, delay) => sum + delay, 0),
+    max: delays.reduce((max, delay) => Math.max(max, delay), 0),
+  };
+}
+
+export function addDelays(a: DelaySamples, b: DelaySamples): DelaySamples {
+  return { histogram: mergedHistograms(a.histogram, b.histogram), sum: a.sum + b.sum, max: Math.max(a.max, b.max) };
+}
+
+/** The delays that `all` has gained since it was `early`. The maximum stays that of all. */
+export function subtractDelays(all: DelaySamples, early: DelaySamples): DelaySamples {
+  const classes = mergedCounts(all.histogram.classes, early.histogram.classes, (later, earlier) => later - earlier);
+  const histogram = { count: all.histogram.count - early.histogram.count, classes };
+  return { histogram, sum: all.sum - early.sum, max: all.max };
+}

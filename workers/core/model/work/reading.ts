@@ -1,0 +1,219 @@
+/** What accounts say at a time: the figures of the whole run and of the trailing window, the state, and the outages. */
+import { countAt } from '../../util/counts.ts';
+import { tableValues } from '../../util/table.ts';
+import { percentile } from '../histogram.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
+import { AccountDraft, outageOfAgreement, type Account, type AccountRules, type Agreement } from './account.ts';
+import { addDelays, collectDelays, subtractDelays, type DelaySamples } from './delays.ts';
+import {
+  noTotals,
+  SLOTS,
+  workStates,
+  type Tally,
+  type TallyDraft,
+  type Totals,
+  type Units,
+  type WorkState,
+} from './tally.ts';
+import type { Outage } from './trouble.ts';
+
+/** The five figures of `headline` in `run --json`. */
+export type HeadlineFigures = {
+  readonly delayMeanMs: number | null;
+  readonly delayP50Ms: number | null;
+  readonly delayP99Ms: number | null;
+  /** Done ÷ time. */
+  readonly throughputPerS: number | null;
+  /** Done ÷ (done + failed + overdue). */
+  readonly reliability: number | null;
+};
+
+/** `offered` is the sum of the others. */
+export type WorkCounts = { readonly [count in 'offered' | 'done' | 'failed' | 'overdue' | 'pending']: number };
+
+/** `headline` of `run --json`, and each of its `groups`. */
+export type WorkSummary = HeadlineFigures & WorkCounts & { readonly state: WorkState };
+
+/** The totals of a period, and the waits of the units that are overdue at its end. */
+export type Outcomes = Totals & { readonly waits: readonly Nanoseconds[] };
+
+/** A group at a time. In `recent`, `overdue` counts the units that have become overdue within the window. */
+export type GroupReading = {
+  readonly name: string;
+  readonly whole: Outcomes;
+  readonly recent: Outcomes & { readonly overdue: number };
+  readonly state: WorkState;
+  readonly since: Nanoseconds | null;
+  readonly limit: Nanoseconds;
+  readonly outages: readonly Outage[];
+  readonly tally: Tally;
+  readonly open: readonly Units[];
+};
+
+export type AccountReading = {
+  readonly time: Nanoseconds;
+  readonly groups: readonly GroupReading[];
+  readonly agreement: Agreement | null;
+  /** The times without a leader. */
+  readonly outages: readonly Outage[];
+};
+
+/** An outage of a run. `groups`: the named groups that suffered. */
+export type RunOutage = Outage & { readonly groups: readonly string[] };
+
+/** The beginning of the trailing window: at most one window ago, and at least nine tenths of one. */
+export function windowStart(time: Nanoseconds, window: Nanoseconds): Nanoseconds {
+  return (Math.max(0, Math.ceil((time * SLOTS) / window) - SLOTS) * window) / SLOTS;
+}
+
+export function readAccount(account: Account, rules: AccountRules, time: Nanoseconds): AccountReading {
+  const draft = new AccountDraft(account, rules, time);
+  const groups = draft.allGroups();
+  const open = new Map<string, Units[]>(groups.map(({ group }) => [group, []]));
+  for (const units of tableValues(draft.finish().open)) open.get(units.group)!.push(units);
+  const lasting = outageOfAgreement(account, time);
+  return {
+    time,
+    groups: groups.map(({ group, draft: tally }) => readGroup(group, tally, open.get(group)!, rules.window, time)),
+    agreement: account.agreement,
+    outages: lasting ? [...account.outages, lasting] : account.outages,
+  };
+}
+
+function readGroup(
+  name: string,
+  { tally, state, stateSince, limit, outages }: TallyDraft,
+  open: readonly Units[],
+  window: Nanoseconds,
+  time: Nanoseconds,
+): GroupReading {
+  const waitsFrom = (from: Nanoseconds): Nanoseconds[] => {
+    const waits: Nanoseconds[] = [];
+    for (const { since, count, badAt } of open) {
+      if (badAt !== null && badAt >= from) for (let unit = 0; unit < count; unit++) waits.push(time - since);
+    }
+    return waits;
+  };
+  const start = windowStart(time, window);
+  const before = tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally;
+  // What an outage has left behind for good must not darken the window after the recovery.
+  const lasting = outages.at(-1)?.to === null ? outages.at(-1)!.from : start;
+  const recent = { ...totalsBetween(before, tally), waits: waitsFrom(lasting), overdue: waitsFrom(start).length };
+  const whole = { ...totalsBetween(noTotals, tally), waits: waitsFrom(0) };
+  return { name, whole, recent, state, since: stateSince, limit, outages, tally, open };
+}
+
+export function totalsBetween(first: Totals, last: Totals): Totals {
+  // What seemed lost may turn up again, and a message may move to another group.
+  return {
+    offered: Math.max(0, last.offered - first.offered),
+    done: last.done - first.done,
+    failed: Math.max(0, last.failed - first.failed),
+    delays: subtractDelays(last.delays, first.delays),
+  };
+}
+
+export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
+  const totals = all.reduce<Totals>(
+    (sum, { offered, done, failed, delays }) => ({
+      offered: sum.offered + offered,
+      done: sum.done + done,
+      failed: sum.failed + failed,
+      delays: addDelays(sum.delays, delays),
+    }),
+    noTotals,
+  );
+  return { ...totals, waits: ([] as Nanoseconds[]).concat(...all.map(({ waits }) => waits)) };
+}
+
+/** An overdue unit counts with the time that it has waited. */
+export function allDelays({ delays, waits }: Outcomes): DelaySamples {
+  return addDelays(delays, collectDelays(waits));
+}
+
+/** @param span the length of the period */
+export function computeFigures(
+  outcomes: Outcomes,
+  span: Nanoseconds,
+  overdue = outcomes.waits.length,
+): HeadlineFigures {
+  const { offered, done, failed, waits } = outcomes;
+  const { histogram, sum, max } = allDelays(outcomes);
+  const { count } = histogram;
+  // A percentile is the upper end of its class, which may lie above every sample.
+  const delayAt = (percent: number): number | null =>
+    count === 0 ? null : Math.min(max, percentile(histogram, percent)!) / MILLISECOND;
+  const judged = done + failed + overdue;
+  return {
+    delayMeanMs: count === 0 ? null : sum / count / MILLISECOND,
+    delayP50Ms: delayAt(50),
+    delayP99Ms: delayAt(99),
+    throughputPerS: offered + judged + count === 0 || span === 0 ? null : (done * SECOND) / span,
+    reliability: judged > 0 ? done / judged : waits.length > 0 ? 0 : null,
+  };
+}
+
+export function summariseWork(outcomes: Outcomes, span: Nanoseconds, state: WorkState): WorkSummary {
+  const { offered, done, failed, waits } = outcomes;
+  const pending = offered - done - failed - waits.length;
+  return { ...computeFigures(outcomes, span), offered, done, failed, overdue: waits.length, pending, state };
+}
+
+/** The state of the worst group. The whole is stalled only if no other group has been served meanwhile. */
+export function overallState({
+  groups,
+  agreement,
+  outages,
+}: Omit<AccountReading, 'time'>): Pick<GroupReading, 'state' | 'since'> {
+  const leaderless = outages.find(({ to }) => to === null);
+  if (leaderless) return { state: 'stalled', since: leaderless.from };
+  const state = workStates.find((each) => groups.some((group) => group.state === each)) ?? 'idle';
+  const worst = groups.filter((group) => group.state === state);
+  if (state === 'healthy' || state === 'idle') {
+    const ends = [...worst.map(({ since }) => since), outages.at(-1)?.to ?? null].filter((end) => end !== null);
+    const hasAgreed = agreement !== null && agreement.value !== null;
+    return { state: hasAgreed ? 'healthy' : state, since: ends.length === 0 ? null : Math.max(...ends) };
+  }
+  const since = Math.min(...worst.map((group) => group.since!));
+  const isServed = ({ state: own, tally }: GroupReading): boolean =>
+    own !== 'stalled' && tally.done > 0 && tally.lastOfferedAt > since;
+  return { state: state === 'stalled' && groups.some(isServed) ? 'failing' : state, since };
+}
+
+/** The outages of all groups in the order of time. Those that overlap are one. */
+export function mergeOutages({ groups, outages }: AccountReading): readonly RunOutage[] {
+  const all = [{ name: '', outages }, ...groups]
+    .flatMap(({ name, outages: own }) => own.map((outage) => ({ ...outage, groups: name === '' ? [] : [name] })))
+    .sort((a, b) => a.from - b.from);
+  const merged: RunOutage[] = [];
+  for (const next of all) {
+    const last = merged.at(-1);
+    if (!last || next.from > (last.to ?? Infinity)) merged.push(next);
+    else {
+      merged[merged.length - 1] = {
+        from: last.from,
+        to: last.to === null || next.to === null ? null : Math.max(last.to, next.to),
+        failed: last.failed + next.failed,
+        late: last.late + next.late,
+        cause: last.cause,
+        groups: [...new Set([...last.groups, ...next.groups])],
+      };
+    }
+  }
+  return merged;
+}
+
+/** What has become of the units that were offered in each window, from time 0 on. */
+export function countByWindow(groups: readonly GroupReading[], window: Nanoseconds, time: Nanoseconds): WorkCounts[] {
+  const windows = Array.from({ length: Math.floor(time / window) + 1 }, (_window, index) => {
+    const offered = groups.reduce((sum, { tally }) => sum + countAt(tally.offeredIn, index), 0);
+    const failed = groups.reduce((sum, { tally }) => sum + countAt(tally.failedIn, index), 0);
+    return { offered, done: offered - failed, failed, overdue: 0, pending: 0 };
+  });
+  for (const { since, count, badAt } of groups.flatMap(({ open }) => open)) {
+    const counts = windows[Math.floor(since / window)]!;
+    counts.done -= count;
+    counts[badAt === null ? 'pending' : 'overdue'] += count;
+  }
+  return windows;
+}

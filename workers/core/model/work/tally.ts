@@ -1,0 +1,396 @@
+/** The account of one group of clients or consumers: its counts and delays, and what they say of its health. */
+import { countAt, noCounts, withCount, type Counts } from '../../util/counts.ts';
+import { emptyTable, tableFirst, tableRemove, tableSet, type Table } from '../../util/table.ts';
+import type { Nanoseconds } from '../time.ts';
+import { noDelays, withDelay, type DelaySamples } from './delays.ts';
+import {
+  beginTrouble,
+  causeOfTrouble,
+  countBad,
+  countDone,
+  GOOD_TO_FORGET,
+  goodToRecover,
+  isUnanswered,
+  outageOfTrouble,
+  type Fault,
+  type Outage,
+  type Trouble,
+  type TroubleDraft,
+} from './trouble.ts';
+import { overdueLimit, withUsualDelay, type Allowance, type UsualDelay } from './usual-delay.ts';
+
+/** The worst first. */
+export const workStates = ['stalled', 'failing', 'falling-behind', 'healthy', 'idle'] as const;
+export type WorkState = (typeof workStates)[number];
+
+/** `delays`: of the units that are done, and of those that failed after a timeout or when they were overdue. */
+export type Totals = {
+  readonly offered: number;
+  readonly done: number;
+  readonly failed: number;
+  readonly delays: DelaySamples;
+};
+
+export const noTotals: Totals = { offered: 0, done: 0, failed: 0, delays: noDelays };
+
+/** `count` units that were offered together. `badAt`: when they became overdue, or failed. */
+export type Units = {
+  readonly key: string;
+  readonly since: Nanoseconds;
+  readonly count: number;
+  readonly badAt: Nanoseconds | null;
+};
+
+/** The last moment at which the backlog did not grow. */
+type Calm = {
+  readonly time: Nanoseconds;
+  readonly backlog: number;
+  readonly variance: number;
+  readonly usual: UsualDelay | null;
+};
+
+export type Tally = Totals & {
+  readonly allowance: Allowance;
+  readonly usual: UsualDelay | null;
+  /** The open units that are not overdue, the oldest first. */
+  readonly pending: Table<Units>;
+  /** Their number, and the sum of the times at which they were offered. */
+  readonly backlog: number;
+  readonly sinceSum: number;
+  /** The variance that the backlog would have if arrivals and ends came at random; `burst` units came at one instant. */
+  readonly variance: number;
+  readonly burst: number;
+  readonly calm: Calm;
+  /** The units that were done, or passed on to another group, and the longest pause between two. */
+  readonly served: number;
+  readonly servedAt: Nanoseconds | null;
+  readonly pauseMax: Nanoseconds;
+  readonly firstOfferedAt: Nanoseconds;
+  readonly lastOfferedAt: Nanoseconds;
+  readonly trouble: Trouble | null;
+  readonly outages: readonly Outage[];
+  /** The totals at the beginning of each recent slot in which something happened. */
+  readonly slots: readonly (Totals & { readonly slot: number })[];
+  /** By the window in which the units were offered. */
+  readonly offeredIn: Counts;
+  readonly failedIn: Counts;
+};
+
+/** The trailing window moves in this many steps. */
+export const SLOTS = 10;
+/** Growth of the backlog, in standard deviations, that is no chance. */
+const GROWTH_DEVIATIONS = 5.5;
+/** At 85% load a backlog shrinks by this much with each arrival or end, so a long growth needs less evidence. */
+const SPARE_DRIFT = 0.08;
+const GROWTH_DEVIATIONS_MIN = 2;
+/** Units after which the usual delay is known well enough to do without the time for the start. */
+const STARTING_UNITS = 20;
+/** A group is idle after this many mean gaps between its arrivals. */
+const IDLE_GAPS = 10;
+
+export function emptyTally(allowance: Allowance, time: Nanoseconds): Tally {
+  return {
+    ...noTotals,
+    allowance,
+    usual: null,
+    pending: emptyTable(),
+    backlog: 0,
+    sinceSum: 0,
+    variance: 0,
+    burst: 0,
+    calm: { time, backlog: 0, variance: 0, usual: null },
+    served: 0,
+    servedAt: null,
+    pauseMax: 0,
+    firstOfferedAt: time,
+    lastOfferedAt: time,
+    trouble: null,
+    outages: [],
+    slots: [],
+    offeredIn: noCounts,
+    failedIn: noCounts,
+  };
+}
+
+export type Moment = { readonly now: Nanoseconds; readonly window: Nanoseconds; readonly faults: readonly Fault[] };
+
+/** Sorts by the time of the offer. */
+const placeInLine = ({ since, key }: Units): string => String(since).padStart(16, '0') + key;
+
+/** A tally while one event changes it, or while it is read. */
+export class TallyDraft {
+  readonly tally: { -readonly [Field in keyof Tally]: Tally[Field] } & { trouble: TroubleDraft | null };
+  readonly #moment: Moment;
+
+  /** Brings the tally up to the moment. @param markOverdue is told of the units that have become overdue meanwhile */
+  constructor(before: Tally, moment: Moment, markOverdue: (key: string, at: Nanoseconds) => void) {
+    this.tally = { ...before };
+    this.#moment = moment;
+    if (before.trouble) this.tally.trouble = { ...before.trouble };
+    this.#beginSlot();
+    this.#findOverdue(markOverdue);
+    if (this.tally.trouble) this.#judgeTrouble(this.tally.trouble);
+  }
+
+  /** The time after which an open unit is overdue. */
+  get limit(): Nanoseconds {
+    const { allowance, usual, served } = this.tally;
+    const hasFault = usual !== null && (this.#moment.faults.at(-1)?.time ?? 0) > usual.firstAt;
+    return overdueLimit(allowance, usual, served < STARTING_UNITS && !hasFault);
+  }
+
+  get state(): WorkState {
+    const { trouble, done } = this.tally;
+    if (!trouble?.isOutage || this.#isOver(trouble)) {
+      if (this.#isGrowing) return 'falling-behind';
+      return done === 0 || this.#isIdle ? 'idle' : 'healthy';
+    }
+    if (this.#isStalled(trouble)) return 'stalled';
+    const hasFailed = (trouble.doneSinceFailure ?? Infinity) < Math.max(GOOD_TO_FORGET, goodToRecover(trouble));
+    return hasFailed ? 'failing' : 'falling-behind';
+  }
+
+  /** When the group stalled, began to fail or to fall behind, or else recovered; null if it has always been well. */
+  get stateSince(): Nanoseconds | null {
+    const { trouble, servedAt, calm } = this.tally;
+    if (!trouble?.isOutage || this.#isOver(trouble))
+      return this.#isGrowing ? calm.time : (this.outages.at(-1)?.to ?? null);
+    return this.#isStalled(trouble) ? Math.max(trouble.unansweredSince, servedAt ?? 0) : trouble.from;
+  }
+
+  get outages(): readonly Outage[] {
+    const { trouble, outages } = this.tally;
+    return trouble?.isOutage ? [...outages, outageOfTrouble(trouble, this.#isOver(trouble))] : outages;
+  }
+
+  offer(units: Units): void {
+    const { tally } = this;
+    const { since, count } = units;
+    this.#countOffered(since, count);
+    tally.pending = tableSet(tally.pending, placeInLine(units), units);
+    this.#countPending(since, count);
+    const together = since === tally.lastOfferedAt ? tally.burst : 0;
+    tally.burst = together + count;
+    tally.variance += tally.burst * tally.burst - together * together;
+    tally.lastOfferedAt = Math.max(tally.lastOfferedAt, since);
+    this.#watchBacklog();
+  }
+
+  /** One of the open units is done. */
+  complete(units: Units): void {
+    this.#close(units, 1);
+    this.#countDone(units.since);
+    this.#serve(units);
+  }
+
+  /** The open units have reached the point where they are counted in other groups. */
+  passOn(units: Units): void {
+    this.#close(units, units.count);
+    this.#countOffered(units.since, -units.count);
+    this.#serve(units);
+  }
+
+  /** `count` of the open units have failed. */
+  fail(units: Units, count: number, hasTimedOut: boolean): void {
+    const { tally } = this;
+    const { since, badAt } = units;
+    const { now } = this.#moment;
+    this.#close(units, count);
+    this.#countFailed(since, count);
+    if (hasTimedOut || badAt !== null) tally.delays = withDelay(tally.delays, now - since, count);
+    if (badAt === null) this.#countBad(since, count);
+    this.#correctOutage(badAt ?? now, count, badAt === null ? 0 : -count);
+    if (tally.trouble && (badAt ?? now) >= tally.trouble.from) {
+      tally.trouble.doneSinceFailure = 0;
+      tally.trouble.badUntil = now;
+    }
+    this.#watchBacklog();
+  }
+
+  /** Units that seemed lost have turned up: `count` of them are done, or are counted in other groups from now on. */
+  revive({ since, badAt }: Units, count: number, isDone: boolean): void {
+    this.#countFailed(since, -count);
+    this.#correctOutage(badAt!, -count, count);
+    if (isDone) this.#countDone(since);
+    else this.#countOffered(since, -count);
+  }
+
+  /** Counts a packet that is no useful work, and so says nothing of health. @param delay null if it was dropped */
+  countPacket(delay: Nanoseconds | null): void {
+    const { tally } = this;
+    tally.offered++;
+    if (delay === null) tally.failed++;
+    else this.#countDone(this.#moment.now - delay);
+  }
+
+  /** After an intervention, a bad unit begins a new outage, and earlier odds of failure say nothing any more. */
+  expectChange(): void {
+    const { trouble } = this.tally;
+    if (!trouble) return;
+    if (trouble.isOutage ? this.#isOver(trouble) : trouble.waiting === 0) this.#endTrouble(trouble);
+    else trouble.good = 0;
+  }
+
+  #beginSlot(): void {
+    const { slots, offered, done, failed, delays } = this.tally;
+    const slot = Math.floor((this.#moment.now * SLOTS) / this.#moment.window);
+    if (slots.at(-1)?.slot === slot) return;
+    this.tally.slots = [...slots.filter((each) => each.slot >= slot - SLOTS), { slot, offered, done, failed, delays }];
+  }
+
+  #findOverdue(markOverdue: (key: string, at: Nanoseconds) => void): void {
+    const { tally, limit } = this;
+    for (let first = tableFirst(tally.pending); first; first = tableFirst(tally.pending)) {
+      const { key, since, count } = first.value;
+      if (since + limit >= this.#moment.now) return;
+      const trouble = this.#countBad(since, count);
+      tally.pending = tableRemove(tally.pending, first.key);
+      this.#countPending(since, -count);
+      trouble.late += count;
+      trouble.waiting += count;
+      markOverdue(key, Math.max(since + limit, trouble.from));
+    }
+  }
+
+  #judgeTrouble(trouble: TroubleDraft): void {
+    if (this.#isStalled(trouble) && trouble.waiting > 0) trouble.isOutage = true;
+    const isForgotten = trouble.goodInARow >= GOOD_TO_FORGET && this.#isOver(trouble);
+    // Where work stops coming, an outage is over only if its last unit was answered.
+    const hasRunOut = this.#isIdle && trouble.waiting === 0 && (!trouble.isOutage || trouble.unanswered === 0);
+    if (isForgotten || hasRunOut) this.#endTrouble(trouble);
+  }
+
+  #endTrouble(trouble: Trouble): void {
+    if (trouble.isOutage) this.tally.outages = [...this.tally.outages, outageOfTrouble(trouble, true)];
+    this.tally.trouble = null;
+  }
+
+  /** Enough units in a row were good, and none from before them can still turn out bad. */
+  #isOver({ provedSince }: Trouble): boolean {
+    return provedSince !== null && (tableFirst(this.tally.pending)?.value.since ?? Infinity) >= provedSince;
+  }
+
+  #isStalled(trouble: Trouble): boolean {
+    const { servedAt } = this.tally;
+    return isUnanswered(trouble) && (servedAt === null || this.#moment.now - servedAt > this.limit);
+  }
+
+  get #isIdle(): boolean {
+    const { pending, offered, firstOfferedAt, lastOfferedAt, servedAt } = this.tally;
+    const gap = (lastOfferedAt - firstOfferedAt) / Math.max(1, offered - 1);
+    const quiet = this.#moment.now - Math.max(lastOfferedAt, servedAt ?? 0);
+    return pending.size === 0 && quiet > Math.max(this.#moment.window, IDLE_GAPS * gap);
+  }
+
+  get #isGrowing(): boolean {
+    const { calm, variance, backlog } = this.tally;
+    const deviation = Math.sqrt(variance - calm.variance);
+    const deviations = Math.max(GROWTH_DEVIATIONS_MIN, GROWTH_DEVIATIONS - SPARE_DRIFT * deviation);
+    return backlog - calm.backlog > deviations * deviation;
+  }
+
+  /** While the backlog grows, delays are not usual: the limit must not follow them. */
+  #watchBacklog(): void {
+    const { tally } = this;
+    const { calm, usual, variance, allowance, sinceSum, backlog } = tally;
+    const { now } = this.#moment;
+    const isWaitShort = !usual || now - sinceSum / backlog <= 2 * Math.max(allowance.needs, usual.fastest);
+    if (backlog <= calm.backlog || isWaitShort) tally.calm = { time: now, backlog, variance, usual };
+    else if (this.#isGrowing) tally.usual = calm.usual ?? usual;
+  }
+
+  #countPending(since: Nanoseconds, count: number): void {
+    const { tally } = this;
+    tally.backlog += count;
+    // Sums of large times are rounded, and the error must not outlast the units.
+    tally.sinceSum = tally.backlog === 0 ? 0 : tally.sinceSum + since * count;
+  }
+
+  #countOffered(since: Nanoseconds, count: number): void {
+    this.tally.offered += count;
+    this.tally.offeredIn = this.#added(this.tally.offeredIn, since, count);
+  }
+
+  #countFailed(since: Nanoseconds, count: number): void {
+    this.tally.failed += count;
+    this.tally.failedIn = this.#added(this.tally.failedIn, since, count);
+  }
+
+  #countDone(since: Nanoseconds): void {
+    this.tally.done++;
+    this.tally.delays = withDelay(this.tally.delays, this.#moment.now - since);
+  }
+
+  #added(counts: Counts, since: Nanoseconds, count: number): Counts {
+    const index = Math.floor(since / this.#moment.window);
+    return withCount(counts, index, countAt(counts, index) + count);
+  }
+
+  /** `count` of the units are open no longer. */
+  #close(units: Units, count: number): void {
+    const { tally } = this;
+    const { key, since, badAt } = units;
+    const left = units.count - count;
+    tally.variance += count * count;
+    if (badAt === null) {
+      const place = placeInLine(units);
+      this.#countPending(since, -count);
+      tally.pending =
+        left === 0
+          ? tableRemove(tally.pending, place)
+          : tableSet(tally.pending, place, { key, since, count: left, badAt });
+    } else if (tally.trouble && badAt >= tally.trouble.from) tally.trouble.waiting -= count;
+  }
+
+  #serve({ since, badAt }: Units): void {
+    const { tally } = this;
+    const { trouble } = tally;
+    const { now } = this.#moment;
+    tally.served++;
+    tally.pauseMax = Math.max(tally.pauseMax, now - (tally.servedAt ?? now));
+    tally.servedAt = now;
+    if (trouble) countDone(trouble, since, now, badAt === null);
+    if (trouble && badAt !== null && badAt >= trouble.from) this.#serveLate(trouble);
+    const isLate = trouble !== null && trouble.isOutage && trouble.late > 0 && !this.#isOver(trouble);
+    if (!tally.usual || (badAt === null && !isLate)) tally.usual = withUsualDelay(tally.usual, since, now);
+    this.#watchBacklog();
+  }
+
+  /** A trouble without failures is over when its last unit is done and no other is open. */
+  #serveLate(trouble: TroubleDraft): void {
+    trouble.badUntil = this.#moment.now;
+    if (trouble.waiting > 0 || trouble.failed > 0 || this.tally.pending.size > 0) return;
+    trouble.recovery ??= { since: this.#moment.now, at: this.#moment.now };
+    trouble.provedSince ??= this.#moment.now;
+  }
+
+  #countBad(since: Nanoseconds, count: number): TroubleDraft {
+    const trouble = (this.tally.trouble ??= this.#beginTrouble(since));
+    countBad(trouble, since, count);
+    return trouble;
+  }
+
+  #beginTrouble(since: Nanoseconds): TroubleDraft {
+    const { calm, served, outages } = this.tally;
+    const { faults, window } = this.#moment;
+    const began = this.#isGrowing ? Math.min(since, calm.time) : since;
+    const cause = causeOfTrouble(faults, began);
+    const isExplained = cause !== null && !cause.isRepair && since - cause.time <= Math.max(this.limit, window);
+    const from = Math.max(began, cause?.time ?? 0, outages.at(-1)?.to ?? 0);
+    return beginTrouble(from, cause, isExplained || served === 0);
+  }
+
+  /** Changes the counts of the outage in which units turned bad. */
+  #correctOutage(badAt: Nanoseconds, failed: number, late: number): void {
+    const { trouble, outages } = this.tally;
+    if (trouble && badAt >= trouble.from) {
+      trouble.failed += failed;
+      trouble.late += late;
+      return;
+    }
+    const at = outages.findLastIndex(({ from }) => from <= badAt);
+    const outage = outages[at];
+    if (!outage || outage.late + late < 0 || outage.failed + failed < 0) return;
+    this.tally.outages = outages.with(at, { ...outage, failed: outage.failed + failed, late: outage.late + late });
+  }
+}

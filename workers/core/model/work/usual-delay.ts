@@ -1,0 +1,57 @@
+/** When a unit of work is overdue: the limit follows the delays that a group has while it is well. */
+import type { Nanoseconds } from '../time.ts';
+
+/** What a scenario says of a group's delay, before anything is measured. */
+export type Allowance = {
+  /** The time that a unit needs if it waits nowhere, by the scenario's times of work and latencies. */
+  readonly needs: Nanoseconds;
+  /** The further time that the first units may wait for elections, connections and subscriptions. */
+  readonly startup: Nanoseconds;
+  /** The scenario's own limit, which replaces the rule. */
+  readonly stated: Nanoseconds | null;
+};
+
+/** The extreme delays of the current block of units, and the longest of the block before it. */
+export type UsualDelay = {
+  readonly fastest: Nanoseconds;
+  readonly slowest: Nanoseconds;
+  readonly slowestBefore: Nanoseconds;
+  /** The size of the current block, and the number of units that it still takes. */
+  readonly block: number;
+  readonly left: number;
+  /** When the first unit was done. */
+  readonly firstAt: Nanoseconds;
+};
+
+/** An exponential delay exceeds four times the longest of 64 others once in a million times. */
+const TIMES_SLOWEST = 4;
+const TIMES_NEEDED = 10;
+/** At 85% load a single server keeps one request in three million for longer than this many times of work. */
+const TIMES_NEEDED_MAX = 100;
+/** Blocks begin small, so that a slow start is soon forgotten. */
+const BLOCK_MIN = 8;
+const BLOCK_MAX = 64;
+
+export function overdueLimit(allowance: Allowance, usual: UsualDelay | null, isStarting: boolean): Nanoseconds {
+  if (allowance.stated !== null) return allowance.stated;
+  const needed = TIMES_NEEDED * allowance.needs + (isStarting ? allowance.startup : 0);
+  if (!usual) return needed;
+  const learned = TIMES_SLOWEST * Math.max(usual.slowest, usual.slowestBefore);
+  return Math.max(needed, Math.min(learned, TIMES_NEEDED_MAX * Math.max(allowance.needs, usual.fastest)));
+}
+
+/** Learns the delay of a unit that was offered at `since`, and is done at `now`. */
+export function withUsualDelay(usual: UsualDelay | null, since: Nanoseconds, now: Nanoseconds): UsualDelay {
+  const delay = now - since;
+  if (!usual) {
+    return { fastest: delay, slowest: 0, slowestBefore: delay, block: BLOCK_MIN, left: BLOCK_MIN, firstAt: now };
+  }
+  const { slowestBefore, block, left, firstAt } = usual;
+  const fastest = Math.min(usual.fastest, delay);
+  // A unit that waited for the system to start belongs to the block that is forgotten first.
+  if (since < firstAt) return { ...usual, fastest, slowestBefore: Math.max(slowestBefore, delay) };
+  const slowest = Math.max(usual.slowest, delay);
+  if (left > 1) return { fastest, slowest, slowestBefore, block, left: left - 1, firstAt };
+  const next = Math.min(BLOCK_MAX, 2 * block);
+  return { fastest, slowest: 0, slowestBefore: slowest, block: next, left: next, firstAt };
+}

@@ -1,0 +1,31 @@
+import { protocolsOf } from '../../core/kernel/folds.ts';
+import { parseExpectation } from '../../core/model/expectation.ts';
+import { summaryFields } from '../../core/model/headline.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { nearest } from '../text/nearest.ts';
+
+/**
+ * Groups come into being during a run, so only a figure's own name can be checked beforehand.
+ * @throws InputError for a text that is no expectation, or names a figure that the scenario does not have
+ */
+export function checkExpectation(text: string, scenario: Scenario, registry: Registry, path: string): void {
+  const expectation = parseExpectation(text);
+  if (!expectation) throw new InputError('expect.syntax', { path, found: shown(text) });
+  const metrics = protocolsOf(scenario, registry).flatMap((entry) => entry.metrics.map(({ name }) => name));
+  const { group, figure, bound } = expectation;
+  const known: readonly string[] = group === null ? [...summaryFields, 'outages', ...metrics] : summaryFields;
+  if (!known.includes(figure)) {
+    const meant = nearest(figure, known);
+    if (meant === null) throw new InputError('expect.figure', { path, found: shown(figure), known: summaryFields });
+    throw new InputError('scenario.reference-nearest', { path, found: shown(figure), nearest: meant });
+  }
+  if (figure === 'reliability' && Number(bound) > 1) throw new InputError('expect.share', { path, found: shown(text) });
+}
+
+/** The scenario with further expectations, such as those of `--expect`. @throws InputError */
+export function withExpectations(scenario: Scenario, texts: readonly string[], registry: Registry): Scenario {
+  for (const text of texts) checkExpectation(text, scenario, registry, '--expect');
+  return texts.length === 0 ? scenario : { ...scenario, expect: [...new Set([...(scenario.expect ?? []), ...texts])] };
+}

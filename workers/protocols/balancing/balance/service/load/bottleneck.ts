@@ -1,0 +1,191 @@
+/** The bottleneck is where requests wait or are refused. Nothing is named where nothing waits and nothing is near its limit. */
+import type { Bottleneck, PartLoad, SystemFold } from '../../../../../core/model/presentation/system.ts';
+import type { NodeId } from '../../../../../core/model/topology.ts';
+import { tableGet } from '../../../../../core/util/table.ts';
+import { stateOf } from '../../../../shared/folds/access.ts';
+import { reachableNodes } from '../../../../shared/folds/reach.ts';
+import { service } from '../protocol.ts';
+import { countedNotes, countEvent, firstSnapshot, noCounters, takeSnapshot, type Counters } from './counters.ts';
+import {
+  callsInPeriod,
+  countInPeriod,
+  hasWorkers,
+  isBalancer,
+  listParts,
+  measureFlows,
+  measurePart,
+  partName,
+  waitOfQueued,
+  type Part,
+  type Period,
+} from './parts.ts';
+
+/** `harm`: the share of the requests that are refused there, or of the requests' time that is spent waiting there. */
+type Candidate = Bottleneck & { readonly harm: number };
+
+/** From this utilisation on, queues grow fast. */
+const BUSY = 0.7;
+const REFUSED_MIN = 0.01;
+const WAIT_SHARE_MIN = 0.1;
+
+const named = (name: string, reason: Bottleneck['reason'], kind: Bottleneck['kind'] = 'part'): Bottleneck => ({
+  name,
+  kind,
+  reason,
+  count: 0,
+  utilisation: 0,
+});
+
+type Callee = { readonly name: string; readonly nodes: readonly NodeId[]; readonly isStore: boolean };
+
+function calleesOf(part: Part, { query: { worldView } }: Period): readonly Callee[] {
+  const { calls, servers, broker } = part.config;
+  if (isBalancer(part)) return [{ name: partName(worldView, servers[0] ?? ''), nodes: servers, isStore: false }];
+  const { brokers = [], broker: only } = (worldView.config(part.nodes[0]!, broker) ?? {}) as {
+    readonly brokers?: readonly NodeId[];
+    readonly broker?: NodeId;
+  };
+  const nodes = only === undefined ? brokers : [only];
+  // The instances of a part are called NAME-1, NAME-2, and so on.
+  const name = nodes.length > 1 ? nodes[0]!.replace(/-\d+$/, '') : nodes[0];
+  const called = calls.map((call) => ({ name: call.part, nodes: call.nodes, isStore: call.route === 'kv' }));
+  return name === undefined ? called : [...called, { name, nodes, isStore: true }];
+}
+
+/** What a caller cannot use now. With `isWhole`, only what it cannot use at all. */
+function findUnavailable(parts: readonly Part[], period: Period, isWhole: boolean): Bottleneck | undefined {
+  const { worldView, leaderless } = period.query;
+  const reachable = reachableNodes(worldView);
+  const lacks = (nodes: readonly NodeId[], isMissing: (node: NodeId) => boolean): boolean =>
+    nodes.length > 0 && (isWhole ? nodes.every(isMissing) : nodes.some(isMissing));
+  const check = (caller: NodeId, { name, nodes, isStore }: Callee): Bottleneck | [] => {
+    const reached = reachable(caller);
+    if (!lacks(nodes, (node) => !reached.has(node)))
+      return isStore && leaderless.length > 0 ? named(name, 'leaderless') : [];
+    const cutOff = nodes.find((node) => worldView.isUp(node) && !reached.has(node));
+    if (cutOff === undefined) return named(name, 'down');
+    const link = worldView.links.find(({ ends }) => ends.includes(caller) && ends.includes(cutOff));
+    return link ? named(link.id, 'unreachable', 'link') : named(name, 'unreachable');
+  };
+  return parts.flatMap((part) => {
+    const callers = part.nodes.filter((node) => worldView.isUp(node));
+    if (callers.length === 0 && part.config.consumes) return [named(part.name, 'down')];
+    return calleesOf(part, period).flatMap((callee) => callers.flatMap((caller) => check(caller, callee)));
+  })[0];
+}
+
+/** The time that the clients' requests have taken in a period, those that are still open included. */
+function requestTime(parts: readonly Part[], period: Period): number {
+  const { report, period: which } = period.query;
+  const { delayMeanMs, overdue } = which === 'whole' ? report.headline : report.headline.recent;
+  const ended = parts.reduce((sum, { nodes }) => sum + countInPeriod(period, nodes, 'took'), 0);
+  return Math.max(1, ended + overdue * (delayMeanMs ?? 0) * 1e6);
+}
+
+function partCandidates(part: Part, load: PartLoad | undefined, period: Period, allTime: number): readonly Candidate[] {
+  const { name, nodes } = part;
+  const calls = callsInPeriod(period).filter(({ to }) => to === name);
+  const arrived = Math.max(
+    1,
+    calls.reduce((sum, flow) => sum + flow.calls, 0),
+  );
+  const refused =
+    countInPeriod(period, nodes, 'refused') + calls.reduce((sum, { unconnected }) => sum + unconnected, 0);
+  const refusing = { ...named(name, 'refusing'), count: refused, harm: refused / arrived };
+  const found = refusing.harm >= REFUSED_MIN ? [refusing] : [];
+  if (!load) {
+    // A balancer's queue is known by the share of the requests that had to wait in it.
+    const count = nodes.reduce(
+      (sum, node) => sum + (stateOf(service, period.query.worldView, node)?.waiting.size ?? 0),
+      0,
+    );
+    const harm = countInPeriod(period, nodes, 'queued') / arrived;
+    return harm > 0.5 ? [...found, { ...named(name, 'waiting'), count, harm: harm / 2 }] : found;
+  }
+  const waited = countInPeriod(period, nodes, 'waited') + waitOfQueued(part, period.query);
+  const isQueueing = waited > countInPeriod(period, nodes, 'worked') && waited >= WAIT_SHARE_MIN * allTime;
+  const hasBacklog = part.config.consumes && load.waiting > Math.max(10, 2 * load.workers);
+  const harm = Math.max(isQueueing ? waited / allTime : 0, hasBacklog ? load.waiting / (load.waiting + load.done) : 0);
+  return harm > 0
+    ? [...found, { ...named(name, 'waiting'), count: load.waiting, utilisation: load.utilisationMax, harm }]
+    : found;
+}
+
+/** Links are candidates when they are full; their harm is the time that packets have waited for the transmitter. */
+function linkCandidates({ first, last, query }: Period, allTime: number): readonly Candidate[] {
+  return query.worldView.links.flatMap(({ id }) =>
+    tableGet(last.traffic, id)!.flatMap((now, direction) => {
+      const before = tableGet(first.traffic, id)?.[direction];
+      const utilisation = (now.transmission - (before?.transmission ?? 0)) / Math.max(1, last.time - first.time);
+      const harm = Math.min(1, (now.queueing - (before?.queueing ?? 0)) / allTime);
+      const reason = harm >= WAIT_SHARE_MIN ? 'waiting' : 'busy';
+      return utilisation < BUSY ? [] : [{ ...named(id, reason, 'link'), utilisation: Math.min(1, utilisation), harm }];
+    }),
+  );
+}
+
+function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], period: Period): Bottleneck | null {
+  const { state } = period.query.report.headline;
+  const isSuffering = state !== 'healthy' && state !== 'idle';
+  const unavailable = isSuffering ? findUnavailable(parts, period, true) : undefined;
+  if (unavailable) return unavailable;
+  const allTime = requestTime(parts, period);
+  const [worst] = [
+    ...parts.flatMap((part) =>
+      partCandidates(
+        part,
+        loads.find(({ name }) => name === part.name),
+        period,
+        allTime,
+      ),
+    ),
+    ...linkCandidates(period, allTime),
+  ].sort((a, b) => b.harm - a.harm);
+  if (worst)
+    return {
+      name: worst.name,
+      kind: worst.kind,
+      reason: worst.reason,
+      count: worst.count,
+      utilisation: worst.utilisation,
+    };
+  const partly = isSuffering ? findUnavailable(parts, period, false) : undefined;
+  const [busiest] = loads;
+  const isBusy = busiest && busiest.utilisationMax >= BUSY;
+  return (
+    partly ??
+    (isBusy ? { ...named(busiest.name, 'busy'), count: busiest.waiting, utilisation: busiest.utilisationMax } : null)
+  );
+}
+
+export const systemLoad: SystemFold<Counters> = {
+  on: countedNotes,
+  initial: noCounters,
+  step: countEvent,
+  read(counters, query) {
+    const { worldView, time, window } = query;
+    const recent =
+      counters.snapshots.findLast((snapshot) => snapshot.time <= time - 0.75 * window) ?? counters.snapshots[0]!;
+    const period = {
+      first: query.period === 'whole' ? firstSnapshot : recent,
+      last: takeSnapshot(counters, worldView, time),
+      query,
+    };
+    const parts = listParts(worldView);
+    const loads = parts
+      .filter(hasWorkers)
+      .map((part) => measurePart(part, period))
+      .sort((a, b) => b.utilisationMax - a.utilisationMax);
+    const bottleneck = findBottleneck(parts, loads, period);
+    const isFirst = ({ name }: PartLoad): number => Number(name === bottleneck?.name);
+    return {
+      parts: loads.toSorted((a, b) => isFirst(b) - isFirst(a)),
+      bottleneck,
+      flows: measureFlows(period),
+      warning: bottleneck && {
+        key: `service.bottleneck.${bottleneck.kind}.${bottleneck.reason}`,
+        args: { part: bottleneck.name, count: bottleneck.count, percent: Math.round(100 * bottleneck.utilisation) },
+      },
+    };
+  },
+};

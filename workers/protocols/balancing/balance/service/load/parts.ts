@@ -1,0 +1,137 @@
+/** How busy each part is over a period, from the counters and the states of its instances. */
+import type { WorldView } from '../../../../../core/model/invariant.ts';
+import type { PartFlow, PartLoad, SystemQuery } from '../../../../../core/model/presentation/system.ts';
+import { SECOND, type Nanoseconds } from '../../../../../core/model/time.ts';
+import type { NodeId } from '../../../../../core/model/topology.ts';
+import { joinNames } from '../../../../../core/util/names.ts';
+import { tableForEach, tableGet, tableValues } from '../../../../../core/util/table.ts';
+import { configOf, stateOf } from '../../../../shared/folds/access.ts';
+import { service } from '../protocol.ts';
+import type { Config, InstanceState } from '../state.ts';
+import { noNodeCounts, type CallCounts, type NodeCounts, type Snapshot } from './counters.ts';
+import { utilisationOf } from './utilisation.ts';
+
+/** The time between two snapshots. */
+export type Period = { readonly first: Snapshot; readonly last: Snapshot; readonly query: SystemQuery };
+
+export type Part = { readonly name: string; readonly nodes: readonly NodeId[]; readonly config: Config };
+
+/** The services, caches and databases that are up. */
+export function workingInstances(worldView: WorldView, nodes = worldView.nodes): readonly InstanceState[] {
+  return nodes.flatMap((node) => {
+    const state = stateOf(service, worldView, node);
+    return state && state.role !== 'balancer' && state.role !== 'clients' ? [state] : [];
+  });
+}
+
+/** For each part that is up, the utilisation of its busiest instance in the last 60 s and its queue; the busiest first. */
+export function busiestInstances(
+  worldView: WorldView,
+): readonly { part: string; utilisation: number; waiting: number }[] {
+  const all = workingInstances(worldView);
+  return [...new Set(all.map(({ part }) => part))]
+    .map((part) => {
+      const own = all.filter((state) => state.part === part);
+      const utilisation = Math.max(...own.map(({ load }) => utilisationOf(load)));
+      return { part, utilisation, waiting: own.reduce((sum, { waiting }) => sum + waiting.size, 0) };
+    })
+    .sort((a, b) => b.utilisation - a.utilisation);
+}
+
+/** The name of a node's part; of anything else, its own name. */
+export function partName(worldView: WorldView, node: NodeId): string {
+  return configOf(service, worldView, node)?.part || node;
+}
+
+export function listParts(worldView: WorldView): readonly Part[] {
+  const nodes = worldView.nodes.filter((node) => configOf(service, worldView, node) !== undefined);
+  return [...new Set(nodes.map((node) => partName(worldView, node)))].map((name) => {
+    const own = nodes.filter((node) => partName(worldView, node) === name);
+    return { name, nodes: own, config: configOf(service, worldView, own[0]!)! };
+  });
+}
+
+export const isBalancer = ({ nodes, config }: Part): boolean => config.balancers.includes(nodes[0]!);
+export const hasWorkers = (part: Part): boolean => !isBalancer(part) && !part.config.clients.includes(part.nodes[0]!);
+
+export function countInPeriod({ first, last }: Period, nodes: readonly NodeId[], count: keyof NodeCounts): number {
+  const at = (snapshot: Snapshot, node: NodeId): number => (tableGet(snapshot.nodes, node) ?? noNodeCounts)[count];
+  return nodes.reduce((sum, node) => sum + at(last, node) - at(first, node), 0);
+}
+
+/** The calls of a period, by the names of the parts at both ends. */
+export function callsInPeriod({ first, last, query: { worldView } }: Period): readonly CallCounts[] {
+  const byParts = new Map<string, CallCounts>();
+  tableForEach(last.calls, (now, key) => {
+    const [from, to] = [partName(worldView, now.from), partName(worldView, now.to)];
+    const [before, known] = [tableGet(first.calls, key), byParts.get(joinNames([from, to]))];
+    const sum = (count: 'calls' | 'retries' | 'unconnected'): number =>
+      (known?.[count] ?? 0) + now[count] - (before?.[count] ?? 0);
+    byParts.set(joinNames([from, to]), {
+      from,
+      to,
+      calls: sum('calls'),
+      retries: sum('retries'),
+      unconnected: sum('unconnected'),
+    });
+  });
+  return [...byParts.values()];
+}
+
+export function measureFlows(period: Period): readonly PartFlow[] {
+  const seconds = Math.max(1, period.last.time - period.first.time) / SECOND;
+  return callsInPeriod(period).map(({ from, to, calls, retries }) => ({
+    from,
+    to,
+    rate: calls / seconds,
+    retries: retries / seconds,
+  }));
+}
+
+/** The messages that a consumer's group has yet to begin with, in the broker or in its own queue. */
+function backlogOf(
+  { name, config }: Part,
+  instances: readonly InstanceState[],
+  { report, worldView }: SystemQuery,
+  node: NodeId,
+): number {
+  const { 'group.id': kafkaGroup } = (worldView.config(node, config.broker) ?? {}) as { readonly 'group.id'?: string };
+  const group = config.consumes
+    ? report.groups.find((each) => each.name === name || each.name === kafkaGroup)
+    : undefined;
+  const begun = instances.reduce((sum, { busy, calling }) => sum + busy.size + (config.blocking ? 0 : calling.size), 0);
+  return group ? Math.max(0, group.overdue + group.pending - begun) : 0;
+}
+
+function utilisationInPeriod({ first, last, query }: Period, node: NodeId, state: InstanceState): number {
+  if (query.period === 'whole') return utilisationOf(state.load);
+  const [before, now] = [tableGet(first.busy, node) ?? 0, tableGet(last.busy, node)!];
+  // An instance that has restarted counts from 0 again.
+  return Math.min(1, (now >= before ? now - before : now) / Math.max(1, last.time - first.time));
+}
+
+export function measurePart(part: Part, period: Period): PartLoad {
+  const { name, nodes } = part;
+  const { worldView } = period.query;
+  const up = nodes.filter((node) => worldView.state(node, service.name) !== undefined);
+  const instances = workingInstances(worldView, up);
+  const busy = instances.map((state, at) => utilisationInPeriod(period, up[at]!, state));
+  const queued = instances.reduce((sum, { waiting }) => sum + waiting.size, 0);
+  return {
+    name,
+    instances: instances.length,
+    workers: instances.reduce((sum, { workers }) => sum + workers, 0),
+    utilisation: busy.reduce((sum, share) => sum + share, 0) / Math.max(1, busy.length),
+    utilisationMax: Math.max(0, ...busy),
+    utilisationPeak: Math.max(0, ...busy, ...nodes.map((node) => tableGet(period.last.nodes, node)?.peak ?? 0)),
+    waiting: Math.max(queued, backlogOf(part, instances, period.query, nodes[0]!)),
+    done: countInPeriod(period, nodes, 'done'),
+    failed: countInPeriod(period, nodes, 'failed'),
+  };
+}
+
+/** The time that the jobs in a part's queues have waited so far. */
+export function waitOfQueued({ nodes }: Part, { worldView, time }: SystemQuery): Nanoseconds {
+  const jobs = workingInstances(worldView, nodes).flatMap(({ waiting }) => tableValues(waiting));
+  return jobs.reduce((sum, { arrivedAt }) => sum + Math.max(0, time - arrivedAt), 0);
+}

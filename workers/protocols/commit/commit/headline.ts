@@ -1,0 +1,34 @@
+/** The transaction, from its beginning until every manager knows the outcome. */
+import type { Headline } from '../../../core/model/headline.ts';
+import { stateOf } from '../../shared/folds/access.ts';
+import { hasNoLowerLayer, longestSetting, processInputs } from '../../shared/folds/headline.ts';
+import { notesOf } from '../../shared/folds/notes.ts';
+import { commit } from './protocol.ts';
+import { commitSettings } from './settings.ts';
+
+const TRANSACTION = 'transaction';
+
+/** An abort is an answer if a manager has refused, and a failure otherwise. The memory says whether one has. */
+export const commitHeadline: Headline<boolean> = {
+  unit: 'transactions',
+  needs: longestSetting('commit', commitSettings, 'work'),
+  startsAtOnce: hasNoLowerLayer,
+  on: processInputs,
+  initial: false,
+  observe(work, { event, worldView }, hadRefusal) {
+    const hasRefusal = hadRefusal || notesOf(event, 'commit.refuse').length > 0;
+    const states = worldView.nodes.flatMap((node) => stateOf(commit, worldView, node) ?? []);
+    if (!work.agreement && states.some(({ role, phase }) => role === 'coordinator' && phase !== 'idle')) {
+      work.send(TRANSACTION);
+      work.agree('decision', null);
+    }
+    const phases = states.filter(({ role }) => role === 'manager').map(({ phase }) => phase);
+    const isOver = phases.length > 0 && phases.every((phase) => phase === 'committed' || phase === 'aborted');
+    if (!isOver || !work.isOpen(TRANSACTION)) return hasRefusal;
+    const isCommitted = phases.every((phase) => phase === 'committed');
+    if (isCommitted || hasRefusal) work.deliver(TRANSACTION);
+    else work.timeOut(TRANSACTION);
+    work.agree('decision', isCommitted ? 'commit' : 'abort');
+    return hasRefusal;
+  },
+};

@@ -1,0 +1,23 @@
+import type { Metric } from '../../../core/model/invariant.ts';
+import { notesIn } from '../../shared/folds/notes.ts';
+
+const BEGINS = 'dijkstra.initialise';
+
+/** Counts notes of the search that is shown step by step, from its last beginning on. Null where there is none. */
+function searchCounter(name: string, steps: readonly string[]): Metric<number | null> {
+  const keys = steps.map((step) => `dijkstra.${step}`);
+  return {
+    name,
+    on: [BEGINS, ...keys],
+    initial: null,
+    step: (before, event) =>
+      notesIn(event).reduce((count, { key }) => (key === BEGINS ? 0 : count + Number(keys.includes(key))), before ?? 0),
+    read: (count) => count,
+  };
+}
+
+export const dijkstraMetrics: readonly Metric[] = [
+  searchCounter('nodesSettled', ['settle']),
+  searchCounter('edgesExamined', ['find', 'improve', 'replace', 'equal', 'keep', 'already-settled']),
+  searchCounter('distancesImproved', ['improve']),
+];

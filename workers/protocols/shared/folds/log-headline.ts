@@ -1,0 +1,88 @@
+/** The headline of a cluster that keeps a log: whether it has a leader, and what becomes of proposals. */
+import type { NoteArgs } from '../../../core/model/event.ts';
+import type { Headline, Observed } from '../../../core/model/headline.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { AccountDraft } from '../../../core/model/work/account.ts';
+import type { Election } from '../charts/leadership.ts';
+import { numberKey } from '../streams/message-id.ts';
+import { reachableNodes } from './reach.ts';
+
+type Cluster = {
+  readonly protocol: string;
+  readonly words: Election;
+  /** The notes by which a server turns a proposal down. That is a failure only while the cluster has no leader. */
+  readonly refuses: readonly string[];
+  /** Where a log's terms never fall, an applied entry dooms the open entries of earlier terms behind it too. */
+  readonly hasRisingTerms?: true;
+  /** The sets of servers of each of which a leader needs a majority. Default: all that run the protocol. */
+  readonly voters?: (worldView: WorldView, leader: NodeId) => readonly (readonly NodeId[])[];
+};
+
+/** The server of the newest term, for as long as it believes that it leads. */
+type Leader = { readonly node: NodeId | null; readonly term: number };
+
+/** The first election may take this many election timeouts before the cluster counts as stalled. */
+const FIRST_ELECTION_TIMEOUTS = 10;
+
+function hasMajority({ protocol, voters }: Cluster, worldView: WorldView, leader: NodeId): boolean {
+  const all = worldView.nodes.filter((node) => worldView.config(node, protocol) !== undefined);
+  const reached = reachableNodes(worldView)(leader);
+  return (voters?.(worldView, leader) ?? [all]).every(
+    (servers) => 2 * servers.filter((server) => reached.has(server)).length > servers.length,
+  );
+}
+
+/** A leader that is cut off from its majority may not know it, but it serves nobody. */
+function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }: Observed, before: Leader): Leader {
+  const { protocol, words } = cluster;
+  let leader = before;
+  if (!work.agreement && event.process === protocol) {
+    const { electionTimeoutMax } = worldView.config(event.node!, protocol) as { readonly electionTimeoutMax: number };
+    work.agree('leader', null, FIRST_ELECTION_TIMEOUTS * electionTimeoutMax);
+  }
+  for (const effect of event.effects) {
+    if (effect.kind !== 'note') continue;
+    const term = Number(effect.args[words.term]);
+    if (effect.key === words.leads && (term >= leader.term || !leader.node)) leader = { node: event.node, term };
+    else if (words.leaves.includes(effect.key) && event.node === leader.node) leader = { ...leader, node: null };
+  }
+  if (leader.node !== null && worldView.state(leader.node, protocol) === undefined) leader = { ...leader, node: null };
+  if (leader !== before || event.process === null) {
+    work.agree('leader', leader.node !== null && hasMajority(cluster, worldView, leader.node) ? leader.node : null, 0);
+  }
+  return leader;
+}
+
+/** An entry has failed when another one is applied in its place. */
+function followEntries({ words, refuses, hasRisingTerms }: Cluster, work: AccountDraft, { event }: Observed): void {
+  const entryIn = (args: NoteArgs): string => `${numberKey(Number(args[words.index]))} ${String(args[words.tells])}`;
+  for (const effect of event.effects) {
+    if (effect.kind !== 'note') continue;
+    const { key, args } = effect;
+    if (key === words.proposes) work.send(entryIn(args));
+    else if (refuses.includes(key) && event.input.kind === 'request' && work.agreement?.value === null) {
+      work.send('refused');
+      work.fail('refused');
+    } else if (key === words.applies) {
+      work.deliver(entryIn(args));
+      const next = numberKey(Number(args[words.index]) + 1);
+      const isOfEarlierTerm = (entry: string): boolean => Number(entry.slice(next.length)) < Number(args[words.tells]);
+      work.failOldest((entry) => entry < next || (hasRisingTerms === true && isOfEarlierTerm(entry)));
+    }
+  }
+}
+
+/** Entries count from their proposal to their first application. */
+export function logHeadline(cluster: Cluster): Headline<Leader> {
+  const { words, refuses } = cluster;
+  return {
+    unit: 'entries',
+    on: ['start', words.leads, ...words.leaves, words.proposes, words.applies, ...refuses],
+    initial: { node: null, term: 0 },
+    observe(work, observed, leader) {
+      followEntries(cluster, work, observed);
+      return followLeader(cluster, work, observed, leader);
+    },
+  };
+}

@@ -1,0 +1,20 @@
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+
+/** @returns for a node, those with which it can exchange messages now: its neighbours, and what routers reach */
+export function reachableNodes(worldView: WorldView): (start: NodeId) => ReadonlySet<NodeId> {
+  const neighbours = new Map<NodeId, NodeId[]>(worldView.nodes.map((node) => [node, []]));
+  for (const { id, ends } of worldView.links) {
+    if (!ends.every((end) => worldView.isLinkUsable(id, end))) continue;
+    neighbours.get(ends[0])!.push(ends[1]);
+    neighbours.get(ends[1])!.push(ends[0]);
+  }
+  return (start) => {
+    const reached = new Set([start]);
+    for (const node of reached) {
+      if (node === start || worldView.routes(node).size > 0)
+        for (const next of neighbours.get(node)!) reached.add(next);
+    }
+    return reached;
+  };
+}
