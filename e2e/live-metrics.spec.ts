@@ -1,5 +1,5 @@
 import { expect, test } from 'playwright/test';
-import { drawer, goTo, openScenario } from './support/person.ts';
+import { button, drawer, goTo, now, openScenario, settle } from './support/person.ts';
 
 for (const [width, height] of [
   [1280, 720],
@@ -9,7 +9,7 @@ for (const [width, height] of [
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    await openScenario(page, 'routing-abilene');
+    await openScenario(page, 'routing-abilene', '10s');
     const strip = page.getByRole('region', { name: 'Live metrics' });
     await expect(strip).toBeInViewport({ ratio: 1 });
     await expect(strip.getByRole('button', { name: /^Delay/ })).toContainText('29.2');
@@ -21,13 +21,51 @@ for (const [width, height] of [
   });
 }
 
-test('the figures follow the playhead, also backwards', async ({ page }) => {
-  await openScenario(page, 'routing-two-cuts', '50 s');
-  const reliability = page.getByRole('region', { name: 'Live metrics' }).getByRole('button', { name: /^Reliability/ });
-  await expect(reliability).toContainText(/ \d\d(\.\d)?%/);
-  await goTo(page, '3 s');
-  await expect(reliability).toContainText('100%');
+test(
+  'the strip says when an outage began and that it is over, also backwards',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openScenario(page, 'routing-two-cuts', '20s');
+    const strip = page.getByRole('region', { name: 'Live metrics' });
+    const [state, reliability] = [/^State/, /^Reliability/].map((name) => strip.getByRole('button', { name }));
+    await expect(state!).toContainText('Stalled since 11 s');
+    await expect(reliability!).toContainText(/last 1 s\s*0%/);
+    await goTo(page, '50 s');
+    await expect(state!).toContainText(/Healthy\s*outage from 11 s to 35.2 s/);
+    await expect(reliability!).toContainText(/100%\s*so far 5\d(\.\d)?%/);
+    await goTo(page, '3 s');
+    await expect(state!).toContainText(/Healthy\s*no outage so far/);
+  },
+);
+
+test('the end of an outage is a mark, and a line of what happened', async ({ page }) => {
+  await openScenario(page, 'routing-two-cuts', '35s');
+  await button(page, 'Next mark').click();
+  await settle(page);
+  expect((await now(page)).time / 1e9).toBeCloseTo(35.2, 1);
+  await goTo(page, '40 s');
+  await page
+    .getByRole('region', { name: 'Live metrics' })
+    .getByRole('button', { name: /^State/ })
+    .click();
+  const metrics = page.getByRole('region', { name: 'Metrics', exact: true });
+  await expect(metrics).toContainText('Recovered after 24.2 s');
+  await metrics.getByRole('button', { name: /Outage began \(484 failed/ }).click();
+  await settle(page);
+  expect((await now(page)).time / 1e9).toBeCloseTo(11, 1);
 });
+
+for (const [scenario, at, says] of [
+  ['system-metastable', '12s', /no answer for.*of \d.*\/s offered.*Stalled since 3/s],
+  ['paxos-two-proposers', '5s', /Stalled since 1 s\s*undecided since/],
+  ['raft-election', '2s', /Healthy\s*S\d leads since/],
+  ['routing-textbook', '1s', /Nodes settled\s*\d/],
+] as const) {
+  test(`the strip of ${scenario} says what its users get`, async ({ page }) => {
+    await openScenario(page, scenario, at);
+    await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(says);
+  });
+}
 
 test('the drawer has five tabs, and keeps the height that it is given', async ({ page }) => {
   await openScenario(page, 'raft-wrong-side', '2 s');

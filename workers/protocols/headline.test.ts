@@ -1,6 +1,7 @@
 // Each headline against a count made from the tape, which shares no code with it.
 import { expect, test } from 'vitest';
 import type { NoteArgs, TapeEvent } from '../core/model/event.ts';
+import type { HeadlineFigures } from '../core/model/headline.ts';
 import { builtinScenarios } from './registry.ts';
 import { run } from './routing/testing/run.ts';
 
@@ -8,6 +9,8 @@ type Pair = {
   readonly begins: string;
   readonly ends: string;
   readonly fails?: string;
+  /** Whether a failure is a timeout. */
+  readonly timesOut?: (args: NoteArgs) => boolean;
   readonly of: (args: NoteArgs, key: string) => string;
 };
 
@@ -24,9 +27,28 @@ const brokers: Pair = {
 
 const pairs: { readonly [scenario: string]: Pair } = {
   'routing-two-cuts': { begins: 'probe.sent', ends: 'probe.received probe.gap', of: by('number') },
-  'balance-retry-storm': { begins: 'balance.arrive', ends: 'balance.done', of: by('client', 'request') },
+  'balance-retry-storm': {
+    begins: 'balance.arrive',
+    ends: 'balance.done',
+    fails: 'balance.fail',
+    timesOut: ({ reason }) => reason === 'timeout',
+    of: by('client', 'request'),
+  },
+  'system-metastable': {
+    begins: 'service.request',
+    ends: 'service.done',
+    fails: 'service.fail',
+    timesOut: ({ form }) => form === 'timeout',
+    of: by('trace'),
+  },
   'raft-wrong-side': { begins: 'raft.propose', ends: 'raft.apply', of: by('index', 'term') },
-  'paxos-failover': { begins: 'client.invoke', ends: 'client.ok', of: by('client', 'request') },
+  'paxos-failover': {
+    begins: 'client.invoke',
+    ends: 'client.ok',
+    fails: 'client.info',
+    timesOut: () => true,
+    of: by('client', 'request'),
+  },
   'message-slow-subscriber': { begins: 'patterns.send', ends: 'patterns.handled', of: ofOrigin },
   'message-page-load': { begins: 'http.get', ends: 'http.done', of: by('path') },
   'application-file-sharing': { begins: 'bittorrent.ask', ends: 'bittorrent.piece', of: by('node', 'piece') },
@@ -39,6 +61,7 @@ const pairs: { readonly [scenario: string]: Pair } = {
     begins: 'replication.ask',
     ends: 'replication.done',
     fails: 'replication.give-up',
+    timesOut: () => true,
     of: by('node', 'number'),
   },
   'application-sensor-fleet': {
@@ -53,35 +76,48 @@ const pairs: { readonly [scenario: string]: Pair } = {
   'broker-slow-subscriber': brokers,
 };
 
-/** Milliseconds from each beginning to its first end for each receiver or group. */
-function delaysIn(events: readonly TapeEvent[], { begins, ends, fails, of }: Pair): number[] {
+/**
+ * What has become of each unit by the last event, and the delays in milliseconds: from each beginning to its first end for
+ * each receiver or group, to its timeout, or to now if it has waited longer than the limit.
+ */
+function countIn(events: readonly TapeEvent[], { begins, ends, fails, timesOut, of }: Pair, limit = Infinity) {
   const begun = new Map<string, number>();
-  const delays = new Map<string, number>();
+  const open = new Set<string>();
+  const done = new Map<string, number>();
+  const waits: number[] = [];
+  let failed = 0;
   for (const { time, effects } of events) {
     for (const note of effects.filter((effect) => effect.kind === 'note')) {
       const name = of(note.args, note.key);
+      if (note.key === begins && !begun.has(name)) open.add(name);
       if (note.key === begins && !begun.has(name)) begun.set(name, time);
-      if (note.key === fails) begun.delete(name);
+      const waited = time - begun.get(name)!;
+      if (note.key === fails && open.delete(name)) {
+        failed++;
+        begun.delete(name);
+        if (timesOut?.(note.args) || waited > limit) waits.push(waited);
+      }
       const copy = [name, note.args[note.key === 'patterns.handled' ? 'node' : 'group']].join();
-      if (ends.split(' ').includes(note.key) && begun.has(name) && !delays.has(copy)) {
-        delays.set(copy, (time - begun.get(name)!) / 1e6);
+      if (ends.split(' ').includes(note.key) && begun.has(name) && !done.has(copy)) {
+        done.set(copy, waited);
+        open.delete(name);
       }
     }
   }
-  return [...delays.values()].sort((a, b) => a - b);
+  const overdue = [...open].map((name) => events.at(-1)!.time - begun.get(name)!).filter((waited) => waited > limit);
+  const delays = [...done.values(), ...waits, ...overdue].map((delay) => delay / 1e6).sort((a, b) => a - b);
+  return { done: done.size, failed, overdue: overdue.length, pending: open.size - overdue.length, delays };
 }
 
-function runOf(id: string, until?: number) {
+/** @param overdueAfter default: never */
+function runOf(id: string, until?: number, overdueAfter = 1e15) {
   const scenario = builtinScenarios.find((candidate) => candidate.id === id)!;
-  const { kernel, events } = run(scenario, until ?? scenario.horizon);
+  const { kernel, events } = run({ ...scenario, overdueAfter }, until ?? scenario.horizon);
   return { events, headline: kernel.folds.headline(kernel.world)! };
 }
 
-test.each(Object.entries(pairs))('%s: delay and throughput are those of its own messages', (id, pair) => {
-  const { events, headline } = runOf(id);
-  const delays = delaysIn(events, pair);
+function expectDelays(headline: HeadlineFigures, delays: readonly number[]): void {
   expect(delays.length).toBeGreaterThan(5);
-  expect(headline.done).toBe(delays.length);
   expect(headline.delayMeanMs).toBeCloseTo(delays.reduce((sum, delay) => sum + delay) / delays.length, 1);
   for (const [found, part] of [
     [headline.delayP50Ms!, 0.5],
@@ -89,7 +125,33 @@ test.each(Object.entries(pairs))('%s: delay and throughput are those of its own 
   ] as const) {
     expect(Math.abs(found / delays[Math.ceil(part * delays.length) - 1]! - 1)).toBeLessThan(0.01);
   }
-  expect(headline.throughputPerS).toBeCloseTo(delays.length / (events.at(-1)!.time / 1e9), 6);
+}
+
+test.each(Object.entries(pairs))('%s: delay and throughput are those of its own messages', (id, pair) => {
+  const { events, headline } = runOf(id, id === 'system-metastable' ? 6e9 : undefined);
+  const { done, delays } = countIn(events, pair);
+  expect(headline.done).toBe(done);
+  expectDelays(headline, delays);
+  expect(headline.throughputPerS).toBeCloseTo(done / (events.at(-1)!.time / 1e9), 6);
+});
+
+test.each([
+  ['balance-retry-storm', 3e9, 100e6],
+  ['system-metastable', 7e9, 500e6],
+  ['broker-work-queue', 4e9, 300e6],
+  ['broker-dead-consumer', 15e9, 1e9],
+  ['message-stream', 0.3e9, 50e6],
+])('%s: each unit is pending, overdue, done or failed, and reliability follows', (id, until, limit) => {
+  const { events, headline } = runOf(id, until, limit);
+  const { delays, ...counts } = countIn(events, pairs[id] ?? brokers, limit);
+  const { done, failed, overdue, pending } = counts;
+  expect(overdue).toBeGreaterThan(0);
+  expect(headline).toMatchObject({
+    ...counts,
+    offered: done + failed + overdue + pending,
+    reliability: done / (done + failed + overdue),
+  });
+  if (delays.length > 5) expectDelays(headline, delays);
 });
 
 type Sent = {
@@ -132,25 +194,12 @@ test.each<[string, string, (sent: Sent, node: string) => boolean, (sent: Sent, n
   expect(headline.delayMeanMs).toBeCloseTo(delays.reduce((sum, delay) => sum + delay) / delays.length, 1);
 });
 
-test.each([
-  ['broker-work-queue', 2e9],
-  ['balance-retry-storm', 4e9],
-  ['message-stream', 0.3e9],
-])('%s: what has begun is delivered, lost or under way', (id, until) => {
-  const { events, headline } = runOf(id, until);
-  const { begins, of } = pairs[id]!;
-  const notes = events.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'note'));
-  const begun = new Set(notes.filter(({ key }) => key === begins).map(({ args }) => of(args, begins)));
-  expect(headline.pending + headline.overdue).toBeGreaterThan(0);
-  expect(headline.done + headline.failed + headline.overdue + headline.pending).toBe(begun.size);
-});
-
-test('reliability is delivered ÷ (delivered + lost): here, of the packets that arrive and that are dropped', () => {
-  const { events, headline } = runOf('paxos-memory');
+test('a run without user traffic counts the packets that arrive and that are dropped, and is idle', () => {
+  const { events, headline } = runOf('routing-count-to-infinity');
   const arrived = events.filter(({ input, node }) => input.kind === 'receive' && input.from !== node).length;
   const dropped = events.filter(({ input }) => input.kind === 'drop').length;
-  expect(dropped).toBeGreaterThan(0);
-  expect(headline.reliability).toBe(arrived / (arrived + dropped));
+  expect(arrived).toBeGreaterThan(0);
+  expect(headline).toMatchObject({ reliability: arrived / (arrived + dropped), state: 'idle' });
 });
 
 test('a run without messages has no figures', () => {

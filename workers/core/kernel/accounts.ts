@@ -37,9 +37,9 @@ const STARTUP = 5 * SECOND;
 /** No delay is judged more finely than this. */
 const NEEDS_MIN = MILLISECOND;
 
-/** The largest of 1, 2 and 5 times a power of ten that does not exceed a time. */
+/** The largest of 1, 2 and 5 times a power of ten that does not exceed a time; at least 1 ms. */
 function roundedDown(time: Nanoseconds): Nanoseconds {
-  let power = 1000;
+  let power = MILLISECOND;
   while (10 * power <= time) power *= 10;
   return power * (time >= 5 * power ? 5 : time >= 2 * power ? 2 : 1);
 }

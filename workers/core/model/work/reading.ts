@@ -8,6 +8,7 @@ import { addDelays, collectDelays, subtractDelays, type DelaySamples } from './d
 import {
   noTotals,
   SLOTS,
+  windowIndex,
   workStates,
   type Tally,
   type TallyDraft,
@@ -205,13 +206,13 @@ export function mergeOutages({ groups, outages }: AccountReading): readonly RunO
 
 /** What has become of the units that were offered in each window, from time 0 on. */
 export function countByWindow(groups: readonly GroupReading[], window: Nanoseconds, time: Nanoseconds): WorkCounts[] {
-  const windows = Array.from({ length: Math.floor(time / window) + 1 }, (_window, index) => {
+  const windows = Array.from({ length: windowIndex(time, window) + 1 }, (_window, index) => {
     const offered = groups.reduce((sum, { tally }) => sum + countAt(tally.offeredIn, index), 0);
     const failed = groups.reduce((sum, { tally }) => sum + countAt(tally.failedIn, index), 0);
     return { offered, done: offered - failed, failed, overdue: 0, pending: 0 };
   });
   for (const { since, count, badAt } of groups.flatMap(({ open }) => open)) {
-    const counts = windows[Math.floor(since / window)]!;
+    const counts = windows[windowIndex(since, window)]!;
     counts.done -= count;
     counts[badAt === null ? 'pending' : 'overdue'] += count;
   }

@@ -114,6 +114,13 @@ export function emptyTally(allowance: Allowance, time: Nanoseconds): Tally {
 
 export type Moment = { readonly now: Nanoseconds; readonly window: Nanoseconds; readonly faults: readonly Fault[] };
 
+/** A run that goes on far beyond its horizon counts all the rest in the last of this many windows. */
+const WINDOWS_MAX = 4096;
+
+export function windowIndex(time: Nanoseconds, window: Nanoseconds): number {
+  return Math.min(WINDOWS_MAX - 1, Math.floor(time / window));
+}
+
 /** Sorts by the time of the offer. */
 const placeInLine = ({ since, key }: Units): string => String(since).padStart(16, '0') + key;
 
@@ -322,7 +329,7 @@ export class TallyDraft {
   }
 
   #added(counts: Counts, since: Nanoseconds, count: number): Counts {
-    const index = Math.floor(since / this.#moment.window);
+    const index = windowIndex(since, this.#moment.window);
     return withCount(counts, index, countAt(counts, index) + count);
   }
 

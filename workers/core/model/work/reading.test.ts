@@ -1,0 +1,58 @@
+// What an account says after a few steps, each small enough to count by hand.
+import { expect, test } from 'vitest';
+import { MILLISECOND, SECOND } from '../time.ts';
+import { AccountDraft, emptyAccount, type AccountRules } from './account.ts';
+import { computeFigures, readAccount, type GroupReading } from './reading.ts';
+
+const rules: AccountRules = { window: SECOND, allowance: () => ({ needs: 5 * MILLISECOND, startup: 0, stated: null }) };
+
+type Step = readonly [atMs: number, act: (work: AccountDraft) => void, node?: string];
+
+function readAfter(steps: readonly Step[], atMs: number): GroupReading {
+  const account = steps.reduce((before, [at, act, node = 'client']) => {
+    const work = new AccountDraft(before, rules, at * MILLISECOND, node);
+    act(work);
+    return work.finish();
+  }, emptyAccount);
+  return readAccount(account, rules, atMs * MILLISECOND).groups[0]!;
+}
+
+/** A request that ends after 5 ms. */
+const request = (atMs: number, ending: 'deliver' | 'fail' = 'deliver'): Step[] => [
+  [atMs, (work) => work.request(String(atMs))],
+  [atMs + 5, (work) => work[ending](String(atMs))],
+];
+
+test('a message is done once at each receiver, and is open until the last one has it', () => {
+  const sent: Step = [0, (work) => work.send('m', 2)];
+  const deliver = (atMs: number, node: string): Step => [atMs, (work) => work.deliver('m'), node];
+  const twiceAtOne = [sent, deliver(1, 'a'), deliver(2, 'a')];
+  expect(readAfter(twiceAtOne, 4)).toMatchObject({ whole: { offered: 2, done: 1 }, open: [{ count: 1 }] });
+  expect(readAfter([...twiceAtOne, deliver(3, 'b')], 4)).toMatchObject({ whole: { offered: 2, done: 2 }, open: [] });
+});
+
+test('there is no reliability while the only request is under way', () => {
+  const { whole } = readAfter(request(0).slice(0, 1), 1);
+  expect(computeFigures(whole, MILLISECOND).reliability).toBeNull();
+});
+
+test('the trailing window holds the last second, and the whole run holds everything', () => {
+  const steps = Array.from({ length: 30 }, (_, at) => request(100 * at + 50, at === 3 ? 'fail' : 'deliver')).flat();
+  expect(readAfter(steps, 3000)).toMatchObject({
+    whole: { offered: 30, done: 29, failed: 1 },
+    recent: { offered: 10, done: 10, failed: 0 },
+  });
+});
+
+test('three failures in a row are a stall, and two are not', () => {
+  const failing = (count: number): Step[] => [100, 200, 300].slice(0, count).flatMap((at) => request(at, 'fail'));
+  expect([2, 3].map((count) => readAfter([...request(0), ...failing(count)], 400).state)).toEqual([
+    'healthy',
+    'stalled',
+  ]);
+});
+
+test('after an answer in the middle of an outage, two more failures are no stall yet', () => {
+  const steps = Array.from({ length: 23 }, (_, at) => request(100 * at, at === 20 ? 'deliver' : 'fail')).flat();
+  expect(readAfter(steps, 2300).state).toBe('failing');
+});
