@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
-import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Clock } from './Clock.tsx';
 import { ForkButton } from './ForkButton.tsx';
@@ -12,11 +11,7 @@ import { SpeedList } from './SpeedList.tsx';
 import { StepBy } from './StepBy.tsx';
 import { useRepeat } from './useRepeat.ts';
 import './transport.css';
-
-const GoTo = lazyComponent(
-  () => import('./GoTo.tsx'),
-  (module) => module.GoTo,
-);
+import { GoTo } from './GoTo.tsx';
 
 /** What the transport has open: the field for a step or a time, or the menu of branches. */
 export type Asking = 'go-to' | 'fork' | null;
