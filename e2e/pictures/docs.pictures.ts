@@ -31,9 +31,9 @@ const preferences = {
 };
 
 test.use({
-  storageState: async ({ baseURL = '' }, use) => {
+  storageState: async ({ baseURL }, use) => {
     const localStorage = [{ name: 'netsplit.preferences', value: JSON.stringify(preferences) }];
-    await use({ cookies: [], origins: [{ origin: new URL(baseURL).origin, localStorage }] });
+    await use({ cookies: [], origins: [{ origin: new URL(baseURL!).origin, localStorage }] });
   },
 });
 
