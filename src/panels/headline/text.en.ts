@@ -31,7 +31,7 @@ export const texts = {
   'headline.state.stalled': 'Stalled',
   'headline.state.idle': 'Idle',
   'headline.state.since': '{state} since {time}',
-  'headline.trouble': '{failed} failed, {late} overdue',
+  'headline.trouble': '{failed} failed, {late} late',
   'headline.growing': 'the backlog grows: {count} pending',
   'headline.in-groups': '{groups}: {counts}',
   'headline.recovered': 'outage from {from} to {to}',

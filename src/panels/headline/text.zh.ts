@@ -29,7 +29,7 @@ export const texts = {
   'headline.state.stalled': '中断',
   'headline.state.idle': '空闲',
   'headline.state.since': '{time} 起{state}',
-  'headline.trouble': '失败 {failed}，逾期 {late}',
+  'headline.trouble': '失败 {failed}，延误 {late}',
   'headline.growing': '积压在增长：{count} 个待处理',
   'headline.in-groups': '{groups}：{counts}',
   'headline.recovered': '{from} 至 {to} 曾有故障',

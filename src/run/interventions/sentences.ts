@@ -90,7 +90,8 @@ function actionArgs(action: Action): NoteArgs {
       return {
         node: action.of?.node ?? action.node ?? null,
         process: protocolName(action.process),
-        set: settingsText(action.set),
+        target: action.node ?? protocolName(action.process),
+        set: settingsText(action.set, appearanceOf(action.process)?.times),
         ...settingArgs(action),
       };
   }
@@ -214,8 +215,13 @@ export function valueText(process: string, name: string, value: Json): string {
     : items.map((item) => valueText(process, name, item)).join(', ');
 }
 
-function settingsText(set: JsonObject): string {
+/** @param times the settings that are durations */
+function settingsText(set: JsonObject, times: readonly string[] = []): string {
+  const written = (name: string, value: Json): string => {
+    if (typeof value === 'number' && times.includes(name)) return formatDuration(value);
+    return typeof value === 'string' ? value : JSON.stringify(value);
+  };
   return Object.entries(set)
-    .map(([name, value]) => `${name} = ${typeof value === 'string' ? value : JSON.stringify(value)}`)
+    .map(([name, value]) => `${name} = ${written(name, value)}`)
     .join(', ');
 }

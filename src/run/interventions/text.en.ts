@@ -95,7 +95,7 @@ export const texts = {
   'action.request': 'Ask {node}: {request}',
   'action.set': 'Set the {setting} to {value}',
   'action.set-of': 'Set the {setting} of {node} to {value}',
-  'action.configure': '{set} for {process}',
+  'action.configure': '{set} for {target}',
 
   'stage.join': 'Link {node} to …',
   'stage.join.how': 'press the other node; or Tab to it, then Enter',

@@ -79,7 +79,7 @@ export const texts = {
   'action.request': '向 {node} 请求：{request}',
   'action.set': '把{setting}设为 {value}',
   'action.set-of': '把 {node} 的{setting}设为 {value}',
-  'action.configure': '{process} 设为 {set}',
+  'action.configure': '{target} 设为 {set}',
 
   'stage.join': '把 {node} 连接到……',
   'stage.join.how': '点另一个节点；或用 Tab 移到它，再按 Enter',

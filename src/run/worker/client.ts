@@ -293,8 +293,7 @@ export function connect(start: () => Worker, { tracked = false } = {}): Simulato
       computeTo: (run, branch, time) => askOf(run, (remote) => remote.computeTo(run, branch, time)),
       inspect: (run, branch, event, node, process) =>
         askOf(run, (remote) => remote.inspect(run, branch, event, node, process)),
-      measure: (run, branch, event, where, parts) =>
-        askOf(run, (remote) => remote.measure(run, branch, event, where, parts)),
+      measure: (run, ...place) => askOf(run, (remote) => remote.measure(run, ...place)),
       detours: (run, branch, event, link) => askOf(run, (remote) => remote.detours(run, branch, event, link)),
       why: (run, branch, event, missing) => askOf(run, (remote) => remote.why(run, branch, event, missing)),
       trials: (run, branch, loss, cause) => askOf(run, (remote) => remote.trials(run, branch, loss, cause)),

@@ -193,7 +193,7 @@ test('the text begins with the answer', async () => {
   expect((await say(['run', fixture('dead-part')])).out.split('\n').slice(0, 4)).toEqual([
     'Stalled since 5.025 s.',
     expect.stringContaining('Requests: 188 offered, 97 done, 91 failed'),
-    'Outage from 5.025 s to the end, after crash db at 5 s: 91 failed, 0 overdue (users).',
+    'Outage from 5.025 s to the end, after crash db at 5 s: 91 failed, 0 late (users).',
     'Bottleneck: db is down.',
   ]);
 });

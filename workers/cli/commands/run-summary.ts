@@ -84,7 +84,7 @@ function outageLine({ from, to, failed, late, cause, groups }: RunOutage, { inte
       : `from ${seconds(from)} to ${seconds(to)} (${seconds(to - from)})`;
   const action = interventions.find(({ id }) => id === cause?.id)?.do;
   const after = action && cause ? `, after ${actionText(action)} at ${seconds(cause.time)}` : '';
-  const harm = failed + late === 0 ? 'no leader' : `${failed} failed, ${late} overdue`;
+  const harm = failed + late === 0 ? 'no leader' : `${failed} failed, ${late} late`;
   return `Outage ${span}${after}: ${harm}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
 }
 

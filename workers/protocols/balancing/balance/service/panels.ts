@@ -15,7 +15,8 @@ function queueOf(state: InstanceState): Queue {
   const working = Math.min(CELLS_MAX, busy.size);
   const count = Math.min(CELLS_MAX, working + waiting.size);
   const args = {
-    percent: Math.round(100 * utilisationOf(state.load)),
+    // The stage shows the last whole second, and the inspector the last minute.
+    percent: Math.round(100 * (state.load.seconds.at(-1) ?? utilisationOf(state.load))),
     hits: hitPercent(state.cache),
     waiting: waiting.size,
   };

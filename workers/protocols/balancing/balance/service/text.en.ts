@@ -116,5 +116,5 @@ export const texts = {
   'metric.answersTooLate': 'Answers that came too late',
   'metric.messagesSkipped': 'Messages skipped after an error',
   'metric.cacheHitRatio': 'Cache hit ratio',
-  'metric.bottleneckPercent': 'Highest utilisation (%)',
+  'metric.bottleneckPercent': 'Busiest part, last 60 s (%)',
 };

@@ -109,5 +109,5 @@ export const texts = {
   'metric.answersTooLate': '来得太晚的响应',
   'metric.messagesSkipped': '出错后跳过的消息',
   'metric.cacheHitRatio': '缓存命中率',
-  'metric.bottleneckPercent': '最高利用率（%）',
+  'metric.bottleneckPercent': '60 秒内最高利用率（%）',
 };
