@@ -6,7 +6,7 @@ import type { Answer, RunInfo } from '../service/contract.ts';
 import { createSimulator } from '../service/simulator.ts';
 import { readLink } from './recordings/share.ts';
 import { readTrace } from './scenarios/trace.ts';
-import { maskBody, maskUrls } from './text/secrets.ts';
+import { maskBody, maskStatement, maskUrls } from './text/secrets.ts';
 
 const SECRET = 'CANARY';
 const url = `https://${SECRET}:${SECRET}@${SECRET}@shop.example/cart;session=${SECRET}?token=${SECRET}&${SECRET}&${SECRET}==#id=${SECRET}`;
@@ -158,4 +158,10 @@ test('masking keeps paths, names, structure, and the difference between keys', (
   expect(maskBody('{"pin": 1234, "to": ["ann"], "ok": true}')).toBe('{"pin": ****, "to": ["***"], "ok": true}');
   const keys = readTrace('time,key\n0,/a?id=1\n1,/a?id=2\n2,/a?id=1\n3,ann');
   expect(keys).toMatchObject([{ key: '/a?id=*** 1' }, { key: '/a?id=*** 2' }, { key: '/a?id=*** 1' }, { key: 'ann' }]);
+});
+
+test('a query is masked behind any path, and a literal also behind a URL or at the end', () => {
+  expect(maskUrls('https://files.example/YWJj==?token=SECRET')).not.toContain('SECRET');
+  expect(maskStatement("WHERE url='/a?b=c' AND password='SECRET'")).not.toContain('SECRET');
+  expect(maskStatement("WHERE password='SECRET")).not.toContain('SECRET');
 });

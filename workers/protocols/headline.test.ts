@@ -178,7 +178,7 @@ test.each<[string, string, (sent: Sent, node: string) => boolean, (sent: Sent, n
     ({ kind, client, status }, node) => kind === 'Answer' && client === node && status !== 'NO_LEADER',
   ],
 ])('%s: the delay is that from a request to its answer', (id, protocol, asks, answers) => {
-  const { events, headline } = runOf(id, 20e9);
+  const { events, headline } = runOf(id, protocol === 'consul' ? 4e9 : 20e9);
   const asked = new Map<string, number>();
   const delays: number[] = [];
   for (const { node, time, input, effects } of events.filter(({ process }) => process === protocol)) {

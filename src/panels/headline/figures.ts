@@ -1,6 +1,7 @@
 /** The figures of the strip: delay, throughput and reliability of the trailing window, and the protocol's own metrics. */
 import type { HeadlineReading, HeadlineSubject } from '../../../workers/core/model/headline.ts';
 import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
+import { isWell } from '../../../workers/core/model/work/state.ts';
 import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { translateOr, type Translate } from '../../base/i18n/text.ts';
 import { formatAmount, latency, type Amount } from '../charts/amounts.ts';
@@ -80,7 +81,7 @@ function throughput({ unit }: HeadlineSubject, period: string, text: Translate):
     format: (value) => formatAmount(value, 'rate'),
     shown({ recent, offered, state }) {
       if (offered === 0) return [];
-      const isShort = state !== 'healthy' && state !== 'idle' && recent.offered > recent.done;
+      const isShort = !isWell(state) && recent.offered > recent.done;
       const after = isShort ? text('headline.of-offered', { rate: rate(recent.offeredPerS) }) : perSecond;
       return [{ number: rate(recent.throughputPerS ?? 0), unit: after }];
     },
@@ -121,7 +122,7 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
       const form = reading.overdue > 0 ? 'overdue' : reading.failed > 0 ? 'failed' : 'done';
       return text(`headline.reliability.so-far.${form}`, slots(reading));
     },
-    isAlarming: ({ state, recent }) => state !== 'healthy' && state !== 'idle' && (recent.reliability ?? 1) < 1,
+    isAlarming: ({ state, recent }) => !isWell(state) && (recent.reliability ?? 1) < 1,
     formula: (reading) =>
       reading.reliability === null ? text('headline.none') : text('headline.reliability.formula', slots(reading)),
   };

@@ -1,6 +1,7 @@
 /** A run's state in words: whether users suffer, since when, and whether it is over. */
-import type { HeadlineSubject, WorkReport, WorkState } from '../../../workers/core/model/headline.ts';
+import type { HeadlineSubject, WorkReport } from '../../../workers/core/model/headline.ts';
 import { SECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
+import { isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
 import { formatCount, formatNumber } from '../../base/i18n/format.ts';
 import type { Translate } from '../../base/i18n/text.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
@@ -17,8 +18,6 @@ export const stateIcons: { readonly [state in WorkState]: IconName } = {
 export function shortInstant(time: Nanoseconds): string {
   return `${formatNumber(time / SECOND, time < 100 * SECOND ? 3 : 6)} s`;
 }
-
-const isWell = (state: WorkState): boolean => state === 'healthy' || state === 'idle';
 
 export function stateTitle({ headline: { state, since } }: WorkReport, text: Translate): string {
   if (isWell(state) || since === null) return text(`headline.state.${state}`);

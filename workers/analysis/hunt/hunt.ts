@@ -14,7 +14,7 @@ import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { judgeRun } from '../figures.ts';
-import { measuredAt } from '../run-to-end.ts';
+import { measuredAt, nextEventBy, usualEnd } from '../run-to-end.ts';
 import { calmAfter, drawFaults, horizonWithCalm, type FaultAction, type Step } from './faults.ts';
 
 /** What is hunted in: the scenario with its settings and bug switches, and the kinds of fault that may be on. */
@@ -175,7 +175,10 @@ export function foldsToHunt({ expect = [] }: Scenario): 'metrics' | 'invariants'
 export function firstFailure(kernel: Kernel): ViolationPlace | undefined {
   const { world, setup, halt } = kernel;
   if (world.violations[0] || halt || !setup.scenario.expect) return world.violations[0];
-  const time = measuredAt(kernel, { until: setup.scenario.horizon, events: Infinity, atQuiescence: true });
+  // Expectations are judged where `run` ends, which may be after the rest at which a hunt stops.
+  const end = usualEnd(setup.scenario);
+  while (kernel.step(nextEventBy(kernel, end)));
+  const time = measuredAt(kernel, end);
   const missed = judgeRun(kernel, time).find(({ met }) => !met);
   return missed && { invariant: missed.text, event: world.event - 1, time: world.time };
 }

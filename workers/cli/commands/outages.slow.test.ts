@@ -100,7 +100,7 @@ async function run(scenario: object, seed: number) {
     '--no-digest',
     '--json',
   ]);
-  expect(out, error).not.toBe('');
+  if (out === '') throw new Error(error);
   const result = JSON.parse(out);
   const { offered, done, failed, overdue, pending } = result.headline;
   expect([done + failed + overdue + pending, Math.min(done, failed, overdue, pending) >= 0]).toEqual([offered, true]);

@@ -37,6 +37,11 @@ describe('the headline', () => {
     expect((await run('raft-propose-event')).headline).toMatchObject({ offered: 1, done: 1, state: 'healthy' });
   });
 
+  test('gives a cluster time for its first election, whatever happens at 0 s', async () => {
+    const file = temporaryFile('cluster.yaml', '{ nodes: 5, run: raft, events: [{ at: 0s, crash: n5 }], until: 2s }');
+    expect((await json('run', file)).outages).toEqual([]);
+  });
+
   test('counts a probe once, whatever becomes of its copies', async () => {
     const { headline, metrics } = await run('probe-copies', '--until', '10s');
     expect([headline.offered, metrics.probesReceived, headline.done]).toEqual([451, 370, 370]);
@@ -187,6 +192,11 @@ describe('expectations', () => {
     expect([status, out.trim().split('\n').at(-1)]).toEqual([1, 'delayP99Ms<500: met up to users.rate=10/s']);
     expect(readFileSync(svg, 'utf8')).toMatch(/stroke-dasharray="6 4".*delayP99Ms&\S+500/);
   });
+});
+
+test('the short form of a scenario that comes to rest is the same run', async () => {
+  const file = temporaryFile('short.yaml', (await say(['show', 'raft-election', '--short'])).out);
+  expect((await json('run', file)).digest).toBe((await json('run', 'raft-election')).digest);
 });
 
 test('the text begins with the answer', async () => {

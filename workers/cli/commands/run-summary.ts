@@ -6,6 +6,7 @@ import type { AddressedIntervention, Intervention } from '../../core/model/inter
 import { firstViolations, type Violation } from '../../core/model/invariant.ts';
 import type { Bottleneck, PartLoad } from '../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { isWell } from '../../core/model/work/state.ts';
 import { table } from '../system/terminal.ts';
 
 type Summary = ReturnType<typeof summaryOf>;
@@ -49,10 +50,9 @@ function stateLine(
   unit: HeadlineUnit,
 ): string {
   if (unit === 'packets') return "No user traffic is measured: the figures count the protocol's own packets.";
-  const isWell = state === 'healthy' || state === 'idle';
   const past =
     outages.length === 0 ? 'no outage' : `${outages.length} ${outages.length === 1 ? 'outage' : 'outages'} before`;
-  const said = isWell
+  const said = isWell(state)
     ? `${stateNames[state]} at the end, ${past}.`
     : `${stateNames[state]} since ${seconds(since ?? 0)}.`;
   if (!agreement) return offered === 0 ? 'No work was offered.' : said;

@@ -110,10 +110,10 @@ function expectationsOf({ axes, runs, expect = [] }: SweepResult) {
 }
 
 function expectationLines(result: SweepResult): readonly string[] {
-  const [{ name, values }, across] = [result.axes[0]!, result.axes[1]];
+  const [{ name: along, values }, across] = [result.axes[0]!, result.axes[1]];
   return expectationsOf(result).map(({ text, curve, met, metAt, lastMet }) => {
     const isBeginning = metAt.every((label, at) => label === values[at]!.label);
-    const some = isBeginning ? `met up to ${name}=${lastMet}` : `met at ${name}=${metAt.join(', ')}`;
+    const some = isBeginning ? `met up to ${along}=${lastMet}` : `met at ${along}=${metAt.join(', ')}`;
     const where = met ? 'met at every value' : lastMet === null ? 'missed at every value' : some;
     return `${text}${across ? ` with ${across.name}=${curve}` : ''}: ${where}`;
   });

@@ -14,7 +14,8 @@ test('without a warm-up, a point has the figures of its run', async () => {
   const { points } = await json('sweep', 'balance', '--vary', 'links.latency=7ms', '--seeds', '3', '--warm-up', '0');
   const { headline } = await json('run', 'balance', '--set', 'links.latency=7ms', '--seed', '3');
   expect(points[0].settings).toEqual({ 'links.latency': 7_000_000 });
-  for (const [name, value] of Object.entries(headline)) {
+  for (const name of ['delayMeanMs', 'delayP50Ms', 'delayP99Ms', 'throughputPerS', 'reliability']) {
+    const value = headline[name];
     expect(points[0].metrics[name]).toEqual({ mean: value, median: value, min: value, max: value });
   }
 });

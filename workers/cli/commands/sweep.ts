@@ -188,7 +188,8 @@ export async function sweep(
   if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.runs.length} runs: the result is partial`);
   if (
     result.runs.some(({ violation, halted, missed = [] }) => violation !== null || halted !== null || missed.length > 0)
-  )
+  ) {
     return 1;
+  }
   return result.interrupted ? interruptedStatus(signal) : 0;
 }

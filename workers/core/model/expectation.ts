@@ -1,6 +1,6 @@
 /** What must hold of a run's figures at its end, such as `reliability >= 99.9%` or `buy.delayP99Ms < 300`. */
 import { MILLISECOND, parseDuration } from './time.ts';
-import { workStates } from './work/tally.ts';
+import { workStates } from './work/state.ts';
 
 const comparisons = {
   '<=': (value, bound) => value <= bound,

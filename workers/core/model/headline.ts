@@ -8,7 +8,6 @@ import type { AccountDraft, Agreement, DroppedPacket } from './work/account.ts';
 import type { HeadlineFigures, RunOutage, WorkCounts, WorkSummary } from './work/reading.ts';
 
 export type { HeadlineFigures, RunOutage, WorkCounts, WorkSummary };
-export type { WorkState } from './work/tally.ts';
 
 /** The fields of `headline` in `run --json`, and of each of its `groups`. */
 export const summaryFields = [

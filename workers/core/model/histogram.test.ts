@@ -6,7 +6,8 @@ import { MICROSECOND, SECOND } from './time.ts';
 import { emptyHistogram, mergedHistograms, percentile, withSample, type Histogram } from './histogram.ts';
 
 const percents = [0, 1, 25, 50, 75, 90, 92.5, 95, 99, 99.5, 99.9, 100];
-const histogramOf = (latencies: readonly number[]): Histogram => latencies.reduce(withSample, emptyHistogram);
+const histogramOf = (latencies: readonly number[]): Histogram =>
+  latencies.reduce((histogram, latency) => withSample(histogram, latency), emptyHistogram);
 
 /** Latencies of every order of magnitude, from 0 to an hour. */
 const latency = fc.oneof(

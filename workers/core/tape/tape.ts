@@ -146,8 +146,9 @@ export class Tape {
   advance(until: Nanoseconds = Infinity): TapeEvent | null {
     const { world, rest, folds } = this.#head;
     const next = this.nextTime;
-    if (next !== null && next <= until)
+    if (next !== null && next <= until) {
       this.#headlines.addBefore(world.event, next, (time) => folds.headline(world, time));
+    }
     const event = this.#head.step(until);
     if (this.#head.rest && this.#head.rest !== rest) {
       this.#marks.push({ kind: 'settled', ...this.#head.rest, id: 'settled' });

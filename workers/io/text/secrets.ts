@@ -15,13 +15,13 @@ export function maskUrls(text: string): string {
   return text
     .replace(/:\/\/[^\s/?#]*@/g, `://${MASK}@`)
     .replace(
-      /(?<=[^\s(,=])(\?(?=[^\s,)])|[;#](?=[\w.-]{1,40}=))(\S+)/g,
+      /(\?(?=[\w%])|(?<=[^\s(,=])\?(?=[^\s,)])|(?<=\S)[;#](?=[\w.-]{1,40}=))(\S+)/g,
       (_all, mark: string, rest: string) => mark + maskParameters(rest),
     );
 }
 
 /** The name of a span, which may be a URL or a statement with its literals. */
-export const maskStatement = (text: string): string => maskUrls(text).replace(/'[^']*'/g, `'${MASK}'`);
+export const maskStatement = (text: string): string => maskUrls(text.replace(/'[^']*('|$)/g, `'${MASK}'`));
 
 /** Headers that say how a message is carried and cached. Any other may hold a credential. */
 const OPEN_HEADER =

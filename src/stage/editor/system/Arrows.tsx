@@ -35,7 +35,7 @@ export function Arrows({ arrows, flows, layout, downward }: Props): ReactNode {
         if (!start || !end) return null;
         const { path, middle } = curveBetween(start, end, downward);
         const topics = arrows.flatMap((each) => (keyOf(each) === key && topicOfEnd(each.end)) || []);
-        const flow = arrow.kind === 'calls' ? flows.find((each) => each.from === from && each.to === to) : undefined;
+        const flow = flows.find((each) => each.from === from && each.to === to);
         return (
           <g key={key} className={arrow.kind}>
             <path d={path} />

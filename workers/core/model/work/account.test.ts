@@ -194,6 +194,18 @@ test.each([1.3, 3])('a queue at a load of %d falls behind, and its limit does no
   }
 });
 
+test('a request that times out counts in the outage in which it hung, not in a later one', () => {
+  const hangs = (at: number): boolean => isIn(at, 1, 1.03) || isIn(at, 2, 2.03);
+  const { outages } = read(
+    steady((at) => (hangs(at) ? { how: 'timeOut', end: at + 1.04 * SECOND } : null)),
+    10 * SECOND,
+  );
+  expect(outages).toMatchObject([
+    { failed: 3, late: 0 },
+    { failed: 3, late: 0 },
+  ]);
+});
+
 test('a timeout counts in the delay, and a quick refusal does not', () => {
   const ending = (how: 'fail' | 'timeOut', after: number) =>
     read(

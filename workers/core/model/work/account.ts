@@ -72,6 +72,8 @@ export type DroppedPacket = {
 };
 
 const FAULTS_MAX = 16;
+/** Of more lost units than this, some are forgotten, and stay failed even if they turn up. */
+const LOST_MAX = 10_000;
 const REPAIRS: readonly Intervention['kind'][] = ['restore', 'heal', 'restart', 'release'];
 const NO_FAULTS: readonly Intervention['kind'][] = ['request', 'set-breakpoint', 'clear-breakpoint'];
 const nobody: readonly NodeId[] = [];
@@ -121,12 +123,12 @@ export class AccountDraft {
 
   /** This node begins a request. A retry keeps the time of the first attempt. */
   request(key: string, group = ''): void {
-    this.#offer({ key, group, since: this.#now, count: 1, badAt: null, client: this.#node, had: nobody });
+    this.#offer({ key, group, since: this.#now, count: 1, bad: null, client: this.#node, had: nobody });
   }
 
   /** A message, which outlives its sender, and is one unit for each receiver. */
   send(key: string, receivers = 1, group = '', since = this.#now): void {
-    if (receivers > 0) this.#offer({ key, group, since, count: receivers, badAt: null, client: null, had: nobody });
+    if (receivers > 0) this.#offer({ key, group, since, count: receivers, bad: null, client: null, had: nobody });
   }
 
   /** The unit is done at this node, however late. A second delivery counts for nothing. */
@@ -161,8 +163,9 @@ export class AccountDraft {
     const known = tableGet(this.#account.lost, key)?.count ?? 0;
     const units = receivers > known && this.#fail(key, false, receivers - known);
     if (!units) return;
-    const lost = { ...units, count: known + units.count, badAt: units.badAt ?? this.#now };
-    this.#account.lost = tableSet(this.#account.lost, key, lost);
+    const { lost } = this.#account;
+    const kept = lost.size < LOST_MAX ? lost : tableRemove(lost, tableFirst(lost)!.key);
+    this.#account.lost = tableSet(kept, key, { ...units, count: known + units.count });
   }
 
   /** The unit leaves the account, because other keys stand for it from now on. */
@@ -219,7 +222,7 @@ export class AccountDraft {
   #offer(units: OpenUnits): void {
     const { key, group, since, count } = units;
     if (this.isOpen(key) || tableGet(this.#account.lost, key)) return;
-    this.#tally(group).offer({ key, since, count, badAt: null });
+    this.#tally(group).offer({ key, since, count, bad: null });
     this.#account.open = tableSet(this.#account.open, key, units);
   }
 
@@ -228,11 +231,11 @@ export class AccountDraft {
     const units = this.#find(key);
     if (!units) return units;
     const count = Math.min(most, units.count);
-    this.#tally(units.group).fail(units, count, hasTimedOut);
+    const bad = this.#tally(units.group).fail(units, count, hasTimedOut);
     const { open } = this.#account;
     this.#account.open =
       count === units.count ? tableRemove(open, key) : tableSet(open, key, { ...units, count: units.count - count });
-    return { ...units, count };
+    return { ...units, count, bad };
   }
 
   /** The open units of a key, after their group has found out whether they are overdue. */
@@ -248,8 +251,8 @@ export class AccountDraft {
     const account = this.#account;
     const before = tableGet(account.groups, group) ?? emptyTally(this.#rules.allowance(group), this.#now);
     const moment: Moment = { now: this.#now, window: this.#rules.window, faults: account.faults };
-    const draft = new TallyDraft(before, moment, (key, badAt) => {
-      account.open = tableSet(account.open, key, { ...tableGet(account.open, key)!, badAt });
+    const draft = new TallyDraft(before, moment, (key, bad) => {
+      account.open = tableSet(account.open, key, { ...tableGet(account.open, key)!, bad });
     });
     this.#drafts.push({ group, draft });
     return draft;

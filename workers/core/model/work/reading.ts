@@ -5,17 +5,8 @@ import { percentile } from '../histogram.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
 import { AccountDraft, outageOfAgreement, type Account, type AccountRules, type Agreement } from './account.ts';
 import { addDelays, collectDelays, subtractDelays, type DelaySamples } from './delays.ts';
-import {
-  noTotals,
-  SLOTS,
-  windowIndex,
-  workStates,
-  type Tally,
-  type TallyDraft,
-  type Totals,
-  type Units,
-  type WorkState,
-} from './tally.ts';
+import { noTotals, SLOTS, windowIndex, type Tally, type TallyDraft, type Totals, type Units } from './tally.ts';
+import { isWell, workStates, type WorkState } from './state.ts';
 import type { Outage } from './trouble.ts';
 
 /** The five figures of `headline` in `run --json`. */
@@ -90,8 +81,8 @@ function readGroup(
 ): GroupReading {
   const waitsFrom = (from: Nanoseconds): Nanoseconds[] => {
     const waits: Nanoseconds[] = [];
-    for (const { since, count, badAt } of open) {
-      if (badAt !== null && badAt >= from) for (let unit = 0; unit < count; unit++) waits.push(time - since);
+    for (const { since, count, bad } of open) {
+      if (bad && bad.at >= from) for (let unit = 0; unit < count; unit++) waits.push(time - since);
     }
     return waits;
   };
@@ -170,7 +161,7 @@ export function overallState({
   if (leaderless) return { state: 'stalled', since: leaderless.from };
   const state = workStates.find((each) => groups.some((group) => group.state === each)) ?? 'idle';
   const worst = groups.filter((group) => group.state === state);
-  if (state === 'healthy' || state === 'idle') {
+  if (isWell(state)) {
     const ends = [...worst.map(({ since }) => since), outages.at(-1)?.to ?? null].filter((end) => end !== null);
     const hasAgreed = agreement !== null && agreement.value !== null;
     return { state: hasAgreed ? 'healthy' : state, since: ends.length === 0 ? null : Math.max(...ends) };
@@ -211,10 +202,10 @@ export function countByWindow(groups: readonly GroupReading[], window: Nanosecon
     const failed = groups.reduce((sum, { tally }) => sum + countAt(tally.failedIn, index), 0);
     return { offered, done: offered - failed, failed, overdue: 0, pending: 0 };
   });
-  for (const { since, count, badAt } of groups.flatMap(({ open }) => open)) {
+  for (const { since, count, bad } of groups.flatMap(({ open }) => open)) {
     const counts = windows[windowIndex(since, window)]!;
     counts.done -= count;
-    counts[badAt === null ? 'pending' : 'overdue'] += count;
+    counts[bad ? 'overdue' : 'pending'] += count;
   }
   return windows;
 }

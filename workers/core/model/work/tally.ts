@@ -3,6 +3,7 @@ import { countAt, noCounts, withCount, type Counts } from '../../util/counts.ts'
 import { emptyTable, tableFirst, tableRemove, tableSet, type Table } from '../../util/table.ts';
 import type { Nanoseconds } from '../time.ts';
 import { noDelays, withDelay, type DelaySamples } from './delays.ts';
+import type { WorkState } from './state.ts';
 import {
   beginTrouble,
   causeOfTrouble,
@@ -19,10 +20,6 @@ import {
 } from './trouble.ts';
 import { overdueLimit, withUsualDelay, type Allowance, type UsualDelay } from './usual-delay.ts';
 
-/** The worst first. */
-export const workStates = ['stalled', 'failing', 'falling-behind', 'healthy', 'idle'] as const;
-export type WorkState = (typeof workStates)[number];
-
 /** `delays`: of the units that are done, and of those that failed after a timeout or when they were overdue. */
 export type Totals = {
   readonly offered: number;
@@ -33,12 +30,15 @@ export type Totals = {
 
 export const noTotals: Totals = { offered: 0, done: 0, failed: 0, delays: noDelays };
 
-/** `count` units that were offered together. `badAt`: when they became overdue, or failed. */
+/** When units became overdue or failed, and the number of the trouble that they belong to. */
+export type Verdict = { readonly at: Nanoseconds; readonly trouble: number };
+
+/** `count` units that were offered together. */
 export type Units = {
   readonly key: string;
   readonly since: Nanoseconds;
   readonly count: number;
-  readonly badAt: Nanoseconds | null;
+  readonly bad: Verdict | null;
 };
 
 /** The last moment at which the backlog did not grow. */
@@ -67,8 +67,10 @@ export type Tally = Totals & {
   readonly pauseMax: Nanoseconds;
   readonly firstOfferedAt: Nanoseconds;
   readonly lastOfferedAt: Nanoseconds;
+  /** The current trouble, whose number is that of all troubles so far, and the outages among the earlier ones. */
   readonly trouble: Trouble | null;
-  readonly outages: readonly Outage[];
+  readonly troubles: number;
+  readonly outages: readonly { readonly trouble: number; readonly outage: Outage }[];
   /** The totals at the beginning of each recent slot in which something happened. */
   readonly slots: readonly (Totals & { readonly slot: number })[];
   /** By the window in which the units were offered. */
@@ -105,6 +107,7 @@ export function emptyTally(allowance: Allowance, time: Nanoseconds): Tally {
     firstOfferedAt: time,
     lastOfferedAt: time,
     trouble: null,
+    troubles: 0,
     outages: [],
     slots: [],
     offeredIn: noCounts,
@@ -130,7 +133,7 @@ export class TallyDraft {
   readonly #moment: Moment;
 
   /** Brings the tally up to the moment. @param markOverdue is told of the units that have become overdue meanwhile */
-  constructor(before: Tally, moment: Moment, markOverdue: (key: string, at: Nanoseconds) => void) {
+  constructor(before: Tally, moment: Moment, markOverdue: (key: string, bad: Verdict) => void) {
     this.tally = { ...before };
     this.#moment = moment;
     if (before.trouble) this.tally.trouble = { ...before.trouble };
@@ -160,13 +163,15 @@ export class TallyDraft {
   /** When the group stalled, began to fail or to fall behind, or else recovered; null if it has always been well. */
   get stateSince(): Nanoseconds | null {
     const { trouble, servedAt, calm } = this.tally;
-    if (!trouble?.isOutage || this.#isOver(trouble))
+    if (!trouble?.isOutage || this.#isOver(trouble)) {
       return this.#isGrowing ? calm.time : (this.outages.at(-1)?.to ?? null);
+    }
     return this.#isStalled(trouble) ? Math.max(trouble.unansweredSince, servedAt ?? 0) : trouble.from;
   }
 
   get outages(): readonly Outage[] {
-    const { trouble, outages } = this.tally;
+    const { trouble } = this.tally;
+    const outages = this.tally.outages.map(({ outage }) => outage);
     return trouble?.isOutage ? [...outages, outageOfTrouble(trouble, this.#isOver(trouble))] : outages;
   }
 
@@ -198,26 +203,29 @@ export class TallyDraft {
   }
 
   /** `count` of the open units have failed. */
-  fail(units: Units, count: number, hasTimedOut: boolean): void {
+  fail(units: Units, count: number, hasTimedOut: boolean): Verdict {
     const { tally } = this;
-    const { since, badAt } = units;
+    const { since, bad } = units;
     const { now } = this.#moment;
     this.#close(units, count);
     this.#countFailed(since, count);
-    if (hasTimedOut || badAt !== null) tally.delays = withDelay(tally.delays, now - since, count);
-    if (badAt === null) this.#countBad(since, count);
-    this.#correctOutage(badAt ?? now, count, badAt === null ? 0 : -count);
-    if (tally.trouble && (badAt ?? now) >= tally.trouble.from) {
-      tally.trouble.doneSinceFailure = 0;
-      tally.trouble.badUntil = now;
+    if (hasTimedOut || bad) tally.delays = withDelay(tally.delays, now - since, count);
+    if (!bad) this.#countBad(since, count);
+    const verdict = bad ?? { at: now, trouble: tally.troubles };
+    this.#correctOutage(verdict, count, bad ? -count : 0);
+    const trouble = this.#lastingTrouble(verdict);
+    if (trouble) {
+      trouble.doneSinceFailure = 0;
+      trouble.badUntil = now;
     }
     this.#watchBacklog();
+    return verdict;
   }
 
   /** Units that seemed lost have turned up: `count` of them are done, or are counted in other groups from now on. */
-  revive({ since, badAt }: Units, count: number, isDone: boolean): void {
+  revive({ since, bad }: Units, count: number, isDone: boolean): void {
     this.#countFailed(since, -count);
-    this.#correctOutage(badAt!, -count, count);
+    this.#correctOutage(bad!, -count, count);
     if (isDone) this.#countDone(since);
     else this.#countOffered(since, -count);
   }
@@ -245,7 +253,7 @@ export class TallyDraft {
     this.tally.slots = [...slots.filter((each) => each.slot >= slot - SLOTS), { slot, offered, done, failed, delays }];
   }
 
-  #findOverdue(markOverdue: (key: string, at: Nanoseconds) => void): void {
+  #findOverdue(markOverdue: (key: string, bad: Verdict) => void): void {
     const { tally, limit } = this;
     for (let first = tableFirst(tally.pending); first; first = tableFirst(tally.pending)) {
       const { key, since, count } = first.value;
@@ -255,7 +263,7 @@ export class TallyDraft {
       this.#countPending(since, -count);
       trouble.late += count;
       trouble.waiting += count;
-      markOverdue(key, Math.max(since + limit, trouble.from));
+      markOverdue(key, { at: Math.max(since + limit, trouble.from), trouble: tally.troubles });
     }
   }
 
@@ -268,8 +276,11 @@ export class TallyDraft {
   }
 
   #endTrouble(trouble: Trouble): void {
-    if (trouble.isOutage) this.tally.outages = [...this.tally.outages, outageOfTrouble(trouble, true)];
-    this.tally.trouble = null;
+    const { tally } = this;
+    if (trouble.isOutage) {
+      tally.outages = [...tally.outages, { trouble: tally.troubles, outage: outageOfTrouble(trouble, true) }];
+    }
+    tally.trouble = null;
   }
 
   /** Enough units in a row were good, and none from before them can still turn out bad. */
@@ -333,33 +344,36 @@ export class TallyDraft {
     return withCount(counts, index, countAt(counts, index) + count);
   }
 
+  /** The trouble of bad units, unless it has ended. */
+  #lastingTrouble(bad: Verdict | null): TroubleDraft | null {
+    return bad?.trouble === this.tally.troubles ? this.tally.trouble : null;
+  }
+
   /** `count` of the units are open no longer. */
   #close(units: Units, count: number): void {
     const { tally } = this;
-    const { key, since, badAt } = units;
-    const left = units.count - count;
+    const { key, since, bad } = units;
+    const trouble = this.#lastingTrouble(bad);
     tally.variance += count * count;
-    if (badAt === null) {
-      const place = placeInLine(units);
-      this.#countPending(since, -count);
-      tally.pending =
-        left === 0
-          ? tableRemove(tally.pending, place)
-          : tableSet(tally.pending, place, { key, since, count: left, badAt });
-    } else if (tally.trouble && badAt >= tally.trouble.from) tally.trouble.waiting -= count;
+    if (trouble) trouble.waiting -= count;
+    if (bad) return;
+    const [place, left] = [placeInLine(units), units.count - count];
+    this.#countPending(since, -count);
+    tally.pending =
+      left === 0 ? tableRemove(tally.pending, place) : tableSet(tally.pending, place, { key, since, count: left, bad });
   }
 
-  #serve({ since, badAt }: Units): void {
+  #serve({ since, bad }: Units): void {
     const { tally } = this;
     const { trouble } = tally;
     const { now } = this.#moment;
     tally.served++;
     tally.pauseMax = Math.max(tally.pauseMax, now - (tally.servedAt ?? now));
     tally.servedAt = now;
-    if (trouble) countDone(trouble, since, now, badAt === null);
-    if (trouble && badAt !== null && badAt >= trouble.from) this.#serveLate(trouble);
+    if (trouble) countDone(trouble, since, now, bad === null);
+    if (trouble && trouble === this.#lastingTrouble(bad)) this.#serveLate(trouble);
     const isLate = trouble !== null && trouble.isOutage && trouble.late > 0 && !this.#isOver(trouble);
-    if (!tally.usual || (badAt === null && !isLate)) tally.usual = withUsualDelay(tally.usual, since, now);
+    if (!tally.usual || (!bad && !isLate)) tally.usual = withUsualDelay(tally.usual, since, now);
     this.#watchBacklog();
   }
 
@@ -383,21 +397,26 @@ export class TallyDraft {
     const began = this.#isGrowing ? Math.min(since, calm.time) : since;
     const cause = causeOfTrouble(faults, began);
     const isExplained = cause !== null && !cause.isRepair && since - cause.time <= Math.max(this.limit, window);
-    const from = Math.max(began, cause?.time ?? 0, outages.at(-1)?.to ?? 0);
+    const from = Math.max(began, cause?.time ?? 0, outages.at(-1)?.outage.to ?? 0);
+    this.tally.troubles++;
     return beginTrouble(from, cause, isExplained || served === 0);
   }
 
   /** Changes the counts of the outage in which units turned bad. */
-  #correctOutage(badAt: Nanoseconds, failed: number, late: number): void {
-    const { trouble, outages } = this.tally;
-    if (trouble && badAt >= trouble.from) {
+  #correctOutage(bad: Verdict, failed: number, late: number): void {
+    const trouble = this.#lastingTrouble(bad);
+    if (trouble) {
       trouble.failed += failed;
       trouble.late += late;
       return;
     }
-    const at = outages.findLastIndex(({ from }) => from <= badAt);
-    const outage = outages[at];
-    if (!outage || outage.late + late < 0 || outage.failed + failed < 0) return;
-    this.tally.outages = outages.with(at, { ...outage, failed: outage.failed + failed, late: outage.late + late });
+    const { outages } = this.tally;
+    const at = outages.findLastIndex((past) => past.trouble === bad.trouble);
+    if (at < 0) return;
+    const { outage } = outages[at]!;
+    this.tally.outages = outages.with(at, {
+      trouble: bad.trouble,
+      outage: { ...outage, failed: outage.failed + failed, late: outage.late + late },
+    });
   }
 }

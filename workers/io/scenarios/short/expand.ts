@@ -28,6 +28,8 @@ import { checkExpectation } from '../expectations.ts';
 /** The keys that hold one value. */
 export const plainKeys = {
   until: { type: 'duration', default: 10 * SECOND },
+  /** Like `until`, but the run ends earlier if it comes to rest. */
+  horizon: { type: 'duration', default: null },
   /** Default: by the delays of the run. */
   overdueAfter: { type: 'duration', default: null, minimum: 1 },
   seed: { type: 'integer', default: 1, minimum: 0 },
@@ -275,7 +277,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
     interventions: events.map(([intervention]) => intervention),
     bugs: [],
     ttl: plainKeys.ttl.default,
-    horizon: typeof plain['until'] === 'number' ? plain['until'] : usualHorizon,
+    horizon: [plain['until'], plain['horizon']].find((time) => typeof time === 'number') ?? usualHorizon,
     opening: { time: 0, speed: running.speed ?? 'even', ...opening },
     ...picked(plain, ['id', 'family', 'seed', 'ttl', 'overdueAfter']),
     ...picked(document, ['allows']),

@@ -127,6 +127,11 @@ function expandsTo(document: JsonObject, scenario: Scenario, key: keyof Scenario
   }
 }
 
+/** `until` would keep a run going that otherwise ends at rest. */
+function writtenEnd({ horizon, source }: Scenario): JsonObject {
+  return { [source?.document['until'] === undefined ? 'horizon' : 'until']: duration(horizon) };
+}
+
 function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
   const { topology, processes, interventions, workload, bugs, opening } = scenario;
   let document: JsonObject = { ...textsOf(scenario), nodes: topology.nodes.map(nodeOf), links: 'none', run: [] };
@@ -150,7 +155,7 @@ function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
   spell('opening', [undefined, shown], 'opening');
   return {
     ...document,
-    until: duration(scenario.horizon),
+    ...writtenEnd(scenario),
     ...changed(
       { seed: scenario.seed, ttl: scenario.ttl, bugs },
       { seed: plainKeys.seed.default, ttl: plainKeys.ttl.default, bugs: [] },
@@ -174,7 +179,7 @@ export function shortened(scenario: Scenario, registry: Registry): Source {
     ...(seed !== undefined && { seed }),
     ...(bugs && { bugs }),
     ...(interventions && { events: eventsOf(interventions, (action) => ({ do: action })) }),
-    ...((horizon !== undefined || interventions) && { until: duration(scenario.horizon) }),
+    ...((horizon !== undefined || interventions) && writtenEnd(scenario)),
   };
   return { ...expanded.source, document };
 }

@@ -75,7 +75,9 @@ function enterHandlings(
 function nameAfterPart(protocol: string, { processes }: Scenario, group: string): string {
   const readers = processes
     .filter((process) => process.protocol === protocol)
-    .filter(({ nodes, config: { consume } }) => (Array.isArray(consume) ? consume : [...nodes]).includes(group));
+    .filter(({ nodes, config: { consume } }) =>
+      Array.isArray(consume) ? consume.includes(group) : nodes !== 'all' && nodes.includes(group),
+    );
   const node = readers.length === 1 ? readers[0]!.nodes[0] : undefined;
   const part = processes.find((process) => process.protocol === SERVICE && node && process.nodes.includes(node))
     ?.config['part'];

@@ -48,7 +48,7 @@ function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }
     else if (words.leaves.includes(effect.key) && event.node === leader.node) leader = { ...leader, node: null };
   }
   if (leader.node !== null && worldView.state(leader.node, protocol) === undefined) leader = { ...leader, node: null };
-  if (leader !== before || event.process === null) {
+  if (leader !== before || (work.agreement && event.process === null)) {
     work.agree('leader', leader.node !== null && hasMajority(cluster, worldView, leader.node) ? leader.node : null, 0);
   }
   return leader;

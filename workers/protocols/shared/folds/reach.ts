@@ -12,8 +12,9 @@ export function reachableNodes(worldView: WorldView): (start: NodeId) => Readonl
   return (start) => {
     const reached = new Set([start]);
     for (const node of reached) {
-      if (node === start || worldView.routes(node).size > 0)
+      if (node === start || worldView.routes(node).size > 0) {
         for (const next of neighbours.get(node)!) reached.add(next);
+      }
     }
     return reached;
   };

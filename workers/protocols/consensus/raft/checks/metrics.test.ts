@@ -47,12 +47,8 @@ describe('elections', () => {
   });
 });
 
-test('entries committed: the highest index, and how many a second between the first and the last time', () => {
-  const commits = notes(done, 'raft.commit');
-  const [from, to] = [commits[0]!, commits.at(-1)!];
-  expect(metric(done, 'entriesCommitted')).toBe(to.args['index']);
-  expect(metric(done, 'commitsPerSecond')).toBeCloseTo(
-    ((to.args['index'] as number) - (from.args['index'] as number)) / ((to.time - from.time) / 1e9),
-    6,
-  );
+test('entries committed: the highest index, and how many a second over the whole run', () => {
+  const index = notes(done, 'raft.commit').at(-1)!.args['index'] as number;
+  expect(metric(done, 'entriesCommitted')).toBe(index);
+  expect(metric(done, 'commitsPerSecond')).toBeCloseTo(index / (done.kernel.world.time / 1e9), 6);
 });

@@ -1,5 +1,6 @@
 /** The bottleneck is where requests wait or are refused. Nothing is named where nothing waits and nothing is near its limit. */
 import type { Bottleneck, PartLoad, SystemFold } from '../../../../../core/model/presentation/system.ts';
+import { isWell } from '../../../../../core/model/work/state.ts';
 import type { NodeId } from '../../../../../core/model/topology.ts';
 import { tableGet } from '../../../../../core/util/table.ts';
 import { stateOf } from '../../../../shared/folds/access.ts';
@@ -36,11 +37,11 @@ const named = (name: string, reason: Bottleneck['reason'], kind: Bottleneck['kin
   utilisation: 0,
 });
 
-type Callee = { readonly name: string; readonly nodes: readonly NodeId[]; readonly isStore: boolean };
+type Callee = { readonly name: string; readonly nodes: readonly NodeId[] };
 
 function calleesOf(part: Part, { query: { worldView } }: Period): readonly Callee[] {
   const { calls, servers, broker } = part.config;
-  if (isBalancer(part)) return [{ name: partName(worldView, servers[0] ?? ''), nodes: servers, isStore: false }];
+  if (isBalancer(part)) return [{ name: partName(worldView, servers[0] ?? ''), nodes: servers }];
   const { brokers = [], broker: only } = (worldView.config(part.nodes[0]!, broker) ?? {}) as {
     readonly brokers?: readonly NodeId[];
     readonly broker?: NodeId;
@@ -48,8 +49,8 @@ function calleesOf(part: Part, { query: { worldView } }: Period): readonly Calle
   const nodes = only === undefined ? brokers : [only];
   // The instances of a part are called NAME-1, NAME-2, and so on.
   const name = nodes.length > 1 ? nodes[0]!.replace(/-\d+$/, '') : nodes[0];
-  const called = calls.map((call) => ({ name: call.part, nodes: call.nodes, isStore: call.route === 'kv' }));
-  return name === undefined ? called : [...called, { name, nodes, isStore: true }];
+  const called = calls.map((call) => ({ name: call.part, nodes: call.nodes }));
+  return name === undefined ? called : [...called, { name, nodes }];
 }
 
 /** What a caller cannot use now. With `isWhole`, only what it cannot use at all. */
@@ -58,10 +59,11 @@ function findUnavailable(parts: readonly Part[], period: Period, isWhole: boolea
   const reachable = reachableNodes(worldView);
   const lacks = (nodes: readonly NodeId[], isMissing: (node: NodeId) => boolean): boolean =>
     nodes.length > 0 && (isWhole ? nodes.every(isMissing) : nodes.some(isMissing));
-  const check = (caller: NodeId, { name, nodes, isStore }: Callee): Bottleneck | [] => {
+  const check = (caller: NodeId, { name, nodes }: Callee): Bottleneck | [] => {
     const reached = reachable(caller);
-    if (!lacks(nodes, (node) => !reached.has(node)))
-      return isStore && leaderless.length > 0 ? named(name, 'leaderless') : [];
+    if (!lacks(nodes, (node) => !reached.has(node))) {
+      return leaderless.some((protocol) => worldView.config(nodes[0]!, protocol)) ? named(name, 'leaderless') : [];
+    }
     const cutOff = nodes.find((node) => worldView.isUp(node) && !reached.has(node));
     if (cutOff === undefined) return named(name, 'down');
     const link = worldView.links.find(({ ends }) => ends.includes(caller) && ends.includes(cutOff));
@@ -125,8 +127,7 @@ function linkCandidates({ first, last, query }: Period, allTime: number): readon
 }
 
 function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], period: Period): Bottleneck | null {
-  const { state } = period.query.report.headline;
-  const isSuffering = state !== 'healthy' && state !== 'idle';
+  const isSuffering = !isWell(period.query.report.headline.state);
   const unavailable = isSuffering ? findUnavailable(parts, period, true) : undefined;
   if (unavailable) return unavailable;
   const allTime = requestTime(parts, period);
@@ -141,7 +142,7 @@ function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], peri
     ),
     ...linkCandidates(period, allTime),
   ].sort((a, b) => b.harm - a.harm);
-  if (worst)
+  if (worst) {
     return {
       name: worst.name,
       kind: worst.kind,
@@ -149,6 +150,7 @@ function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], peri
       count: worst.count,
       utilisation: worst.utilisation,
     };
+  }
   const partly = isSuffering ? findUnavailable(parts, period, false) : undefined;
   const [busiest] = loads;
   const isBusy = busiest && busiest.utilisationMax >= BUSY;
