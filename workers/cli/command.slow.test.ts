@@ -136,8 +136,12 @@ describe('run', () => {
       'violations',
       'losses',
       'headline',
+      'outages',
+      'groups',
       'metrics',
       'drops',
+      'bottleneck',
+      'expectations',
       'warnings',
     ]);
     expect(said).toMatchObject({
@@ -157,7 +161,7 @@ describe('run', () => {
   test('is a table for people', async () => {
     const { out } = await say(['run', squareFile()]);
     expect(out).toMatch(
-      /^scenario +square\nseed +5\nevents +\d+\ntime +[\d.]+ s\ndigest +[0-9a-f]{64}\nviolations +none\ndrops +none\n/,
+      /\n\nscenario +square\nseed +5\nevents +\d+\ntime +[\d.]+ s\ndigest +[0-9a-f]{64}\nviolations +none\ndrops +none\n/,
     );
   });
 

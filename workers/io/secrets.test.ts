@@ -160,8 +160,14 @@ test('masking keeps paths, names, structure, and the difference between keys', (
   expect(keys).toMatchObject([{ key: '/a?id=*** 1' }, { key: '/a?id=*** 2' }, { key: '/a?id=*** 1' }, { key: 'ann' }]);
 });
 
-test('a query is masked behind any path, and a literal also behind a URL or at the end', () => {
-  expect(maskUrls('https://files.example/YWJj==?token=SECRET')).not.toContain('SECRET');
-  expect(maskStatement("WHERE url='/a?b=c' AND password='SECRET'")).not.toContain('SECRET');
-  expect(maskStatement("WHERE password='SECRET")).not.toContain('SECRET');
+test.each([
+  'https://files.example/YWJj==?token=SECRET',
+  'GET /search?q=two words&token=SECRET',
+  'GET //ann:SECRET@shop.example/cart',
+  'ann:SECRET@db2',
+  "WHERE url='/a?b=c' AND password='SECRET'",
+  "SET name='O\\'Brien', password='SECRET'",
+  "WHERE password='SECRET",
+])('%s is masked', (name) => {
+  expect(maskStatement(name)).not.toContain('SECRET');
 });

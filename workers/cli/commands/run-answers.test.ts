@@ -20,6 +20,12 @@ describe('the headline', () => {
     expect(outages).toMatchObject([{ from: 1e9, to: null }]);
   });
 
+  test('says Stalled within a few delays of a cut, also where work takes long', async () => {
+    const slow = { users: { ...users, rate: '2/s', timeout: '60s' }, api: { is: 'service', work: '1s', workers: 8 } };
+    const file = system(slow, { events: [{ at: '20s', cut: ['users', 'api'] }], until: '27s' });
+    expect((await json('run', file)).headline.state).toBe('stalled');
+  });
+
   test('counts a timeout with its time, so a slower backend does not look faster', async () => {
     const [slow, stuck] = [await run('timeouts-hidden', '--set', 'stuck.work=500ms'), await run('timeouts-hidden')];
     expect(stuck.headline).toMatchObject({ delayP99Ms: 1000, state: 'failing' });
@@ -76,6 +82,17 @@ describe('groups', () => {
     expect([groups.worker.state, bottleneck, parts[0].waiting]).toEqual(['falling-behind', 'worker', 356]);
   });
 
+  test('of consumers suffer when their broker is down', async () => {
+    const parts = {
+      users,
+      api: { is: 'service', publishes: 'bus' },
+      bus: { is: 'mqtt' },
+      worker: { is: 'service', consumes: 'bus' },
+    };
+    const { groups } = await json('run', system(parts, { events: [{ at: '2s', crash: 'bus' }] }));
+    expect([groups.users.state, groups.worker.reliability < 0.6]).toEqual(['healthy', true]);
+  });
+
   test('count a message whose handling has failed as failed', async () => {
     const parts = {
       users: { is: 'clients', rate: '20/s', publishes: 'bus' },
@@ -110,6 +127,15 @@ describe('the bottleneck', () => {
     const parts = { users, api: { is: 'service', calls: 'store' }, store: { is: 'raft' } };
     const { bottleneck } = await json('run', system(parts, { events: [{ at: '2s', crash: ['store-1', 'store-2'] }] }));
     expect(bottleneck).toBe('store');
+  });
+
+  test('is the part that was down, and not its caller that passed the errors on', async () => {
+    const parts = { users, api: { is: 'service', calls: 'db' }, db: { is: 'database' } };
+    const events = [
+      { at: '1s', crash: 'db' },
+      { at: '2s', restart: 'db' },
+    ];
+    expect((await json('run', system(parts, { events }))).bottleneck).toBe('db');
   });
 
   test('is null where nothing waits', async () => {

@@ -98,6 +98,7 @@ export class AccountFold implements Fold<Kept> {
       window: windowOfScenario(scenario),
       allowance: (group) => ({
         needs: Math.max(NEEDS_MIN, needs(group), longestRoundTrip(scenario)),
+        isKnown: needs(group) > 0,
         startup: headline.startsAtOnce?.(scenario) ? 0 : STARTUP,
         stated: headline.isUnread?.(scenario, group) ? TIME_MAX : (scenario.overdueAfter ?? null),
       }),
@@ -178,6 +179,13 @@ export function reportWork(
   });
   const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
   const overall = overallState(all);
+  // A message that no broker has routed yet may be for any group.
+  const partsOfGroup = (name: string): readonly GroupReading[] =>
+    [own, ...below].flatMap(({ groups }) =>
+      groups.some((group) => group.name === name)
+        ? groups.filter((group) => group.name === name || group.name === '')
+        : [],
+    );
   const names = [...new Set(all.groups.map(({ name }) => name))].filter((name) => name !== '');
   return {
     headline: {
@@ -189,7 +197,7 @@ export function reportWork(
       agreement: own.agreement && { on: own.agreement.on, value: own.agreement.value, since: own.agreement.since },
       metrics,
     },
-    groups: names.map((name) => ({ name, ...summarise(all.groups.filter((group) => group.name === name)) })),
+    groups: names.map((name) => ({ name, ...summarise(partsOfGroup(name)) })),
     outages: mergeOutages(all),
   };
 }

@@ -19,7 +19,7 @@ type Definitions = { readonly [list in keyof typeof keptFields]: readonly JsonOb
 const CONSUMERS_MAX = 12;
 const KEYS_MAX = 24;
 
-const SECRET_NAME = /pass(word|wd|phrase)|secret|token|credential|authorization|api.?key|^(description|tags)$/i;
+const SECRET_NAME = /pass(word|wd|phrase)|pwd|secret|token|credential|authorization|api.?key|^(description|tags)$/i;
 
 /** Arguments are free-form: those that look like a secret, or hold an address, are dropped at any depth. */
 function withoutSecrets(value: Json, leftOut: string[]): Json {

@@ -13,15 +13,16 @@ function maskParameters(parameters: string): string {
 /** A text without the credentials, the parameters' values and the fragments of the URLs and paths in it. */
 export function maskUrls(text: string): string {
   return text
-    .replace(/:\/\/[^\s/?#]*@/g, `://${MASK}@`)
+    .replace(/\/\/[^\s/?#]*@/g, `//${MASK}@`)
+    .replace(/(?<![^\s])[^\s/?#:@]{1,100}:[^\s/?#@]{1,200}@/g, `${MASK}@`)
     .replace(
-      /(\?(?=[\w%])|(?<=[^\s(,=])\?(?=[^\s,)])|(?<=\S)[;#](?=[\w.-]{1,40}=))(\S+)/g,
+      /(\?(?=[\w%])|(?<=[^\s(,=])\?(?=[^\s,)])|(?<=\S)[;#&](?=[\w.-]{1,40}=))(\S+)/g,
       (_all, mark: string, rest: string) => mark + maskParameters(rest),
     );
 }
 
-/** The name of a span, which may be a URL or a statement with its literals. */
-export const maskStatement = (text: string): string => maskUrls(text.replace(/'[^']*('|$)/g, `'${MASK}'`));
+/** The name of a span, which may be a URL or a statement. Escapes differ by dialect, so all from the first quote on goes. */
+export const maskStatement = (text: string): string => maskUrls(text.replace(/'.*/s, `'${MASK}'`));
 
 /** Headers that say how a message is carried and cached. Any other may hold a credential. */
 const OPEN_HEADER =

@@ -93,6 +93,11 @@ describe('no false alarm', () => {
     },
   );
 
+  test('two hundred separate queues that fill up at 85% load have no outage', () => {
+    const requests = Array.from({ length: 200 }, (_, seed) => queue(0.85, 1, SECOND, 80, 1000 * (seed + 1))).flat();
+    expect(read(requests, 60 * SECOND, { needs: SECOND })).toMatchObject({ state: 'healthy', outages: [] });
+  });
+
   test('one failure in a thousand is counted, and is no outage', () => {
     const result = read(
       steady((_at, number) => (number === 500 ? { how: 'fail' } : null)),
@@ -224,6 +229,6 @@ test('each request stands once in the window in which it was offered', () => {
     { offered: 100, done: 100, failed: 0, overdue: 0, pending: 0 },
     { offered: 100, done: 0, failed: 100, overdue: 0, pending: 0 },
     { offered: 100, done: 100, failed: 0, overdue: 0, pending: 0 },
-    { offered: 51, done: 0, failed: 0, overdue: 45, pending: 6 },
+    { offered: 51, done: 0, failed: 0, overdue: 48, pending: 3 },
   ]);
 });

@@ -19,7 +19,7 @@ import type { PacketId } from '../packet.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
 import { emptyTally, TallyDraft, type Moment, type Tally, type Units } from './tally.ts';
-import { causeOfTrouble, type Fault, type Outage } from './trouble.ts';
+import type { Fault, Outage } from './trouble.ts';
 import type { Allowance } from './usual-delay.ts';
 
 /** `client`: who waits for the answer, and gives up by crashing. `had`: the receivers that have a message already. */
@@ -81,8 +81,8 @@ const nobody: readonly NodeId[] = [];
 /** The outage of a cluster that has had no leader for longer than its grace; null if there is none at this time. */
 export function outageOfAgreement({ agreement, faults }: Account, now: Nanoseconds): Outage | null {
   if (agreement?.value !== null || agreement.grace === null || now - agreement.since <= agreement.grace) return null;
-  const before = faults.filter(({ time }) => time <= agreement.since);
-  return { from: agreement.since, to: null, failed: 0, late: 0, cause: causeOfTrouble(before, Infinity) };
+  const cause = faults.findLast(({ time }) => time <= agreement.since) ?? null;
+  return { from: agreement.since, to: null, failed: 0, late: 0, cause };
 }
 
 /** An account while one event changes it, or while it is read at a time. Units are known by their keys. */

@@ -18,7 +18,7 @@ import {
   type Trouble,
   type TroubleDraft,
 } from './trouble.ts';
-import { overdueLimit, withUsualDelay, type Allowance, type UsualDelay } from './usual-delay.ts';
+import { overdueLimit, slowestUsual, withUsualDelay, type Allowance, type UsualDelay } from './usual-delay.ts';
 
 /** `delays`: of the units that are done, and of those that failed after a timeout or when they were overdue. */
 export type Totals = {
@@ -65,6 +65,8 @@ export type Tally = Totals & {
   readonly served: number;
   readonly servedAt: Nanoseconds | null;
   readonly pauseMax: Nanoseconds;
+  /** The instants at which units were offered since the last one was served. */
+  readonly offersUnserved: number;
   readonly firstOfferedAt: Nanoseconds;
   readonly lastOfferedAt: Nanoseconds;
   /** The current trouble, whose number is that of all troubles so far, and the outages among the earlier ones. */
@@ -81,12 +83,23 @@ export type Tally = Totals & {
 /** The trailing window moves in this many steps. */
 export const SLOTS = 10;
 /** Growth of the backlog, in standard deviations, that is no chance. */
-const GROWTH_DEVIATIONS = 5.5;
+const GROWTH_DEVIATIONS = 4.7;
 /** At 85% load a backlog shrinks by this much with each arrival or end, so a long growth needs less evidence. */
 const SPARE_DRIFT = 0.08;
 const GROWTH_DEVIATIONS_MIN = 2;
-/** Units after which the usual delay is known well enough to do without the time for the start. */
+/** Where a scenario states no time of work, the time for the start is allowed until this many units are served. */
 const STARTING_UNITS = 20;
+/** At 85% load, a server sees this many arrivals during one unit's work a few times in a million. */
+const SILENT_OFFERS = 16;
+const SILENT_OFFERS_AFTER_FAULT = 5;
+const SILENT_TIMES_NEEDED = 4;
+/** A group that serves its units late is stalled only after this many of its longest pauses. */
+const STALLED_PAUSES = 4;
+/** Where nothing queues, the open units are on average no older than the time of work, however many there are. */
+const AGE_WITHOUT_QUEUE = 1.1;
+/** Many separate queues fill slowly at 85% load, but stay below this age. Only a steeper growth is an overload before that. */
+const AGE_AT_HIGH_LOAD = 16;
+const STEEP_GROWTH = 0.25;
 /** A group is idle after this many mean gaps between its arrivals. */
 const IDLE_GAPS = 10;
 
@@ -104,6 +117,7 @@ export function emptyTally(allowance: Allowance, time: Nanoseconds): Tally {
     served: 0,
     servedAt: null,
     pauseMax: 0,
+    offersUnserved: 0,
     firstOfferedAt: time,
     lastOfferedAt: time,
     trouble: null,
@@ -145,8 +159,25 @@ export class TallyDraft {
   /** The time after which an open unit is overdue. */
   get limit(): Nanoseconds {
     const { allowance, usual, served } = this.tally;
-    const hasFault = usual !== null && (this.#moment.faults.at(-1)?.time ?? 0) > usual.firstAt;
-    return overdueLimit(allowance, usual, served < STARTING_UNITS && !hasFault);
+    const hasFault = usual !== null && this.#lastFaultAt > usual.firstAt;
+    const isStarting = served < (allowance.isKnown ? 1 : STARTING_UNITS) && !hasFault;
+    const limit = overdueLimit(allowance, usual, isStarting);
+    return allowance.stated === null && !isStarting ? Math.min(limit, this.#silenceLimit) : limit;
+  }
+
+  get #lastFaultAt(): Nanoseconds {
+    return this.#moment.faults.at(-1)?.time ?? 0;
+  }
+
+  /** Where units keep coming and nothing at all is served, less patience is needed, and still less after a fault. */
+  get #silenceLimit(): Nanoseconds {
+    const { allowance, usual, servedAt, offersUnserved } = this.tally;
+    if (servedAt === null || offersUnserved < SILENT_OFFERS_AFTER_FAULT) return Infinity;
+    const slowest = slowestUsual(allowance, usual);
+    const isAfterFault = this.#lastFaultAt > 0 && this.#lastFaultAt + slowest >= servedAt;
+    if (!isAfterFault && offersUnserved < SILENT_OFFERS) return Infinity;
+    const limit = Math.max(SILENT_TIMES_NEEDED * allowance.needs, isAfterFault ? slowest : 2 * slowest);
+    return this.#moment.now - servedAt > limit ? limit : Infinity;
   }
 
   get state(): WorkState {
@@ -182,6 +213,7 @@ export class TallyDraft {
     tally.pending = tableSet(tally.pending, placeInLine(units), units);
     this.#countPending(since, count);
     const together = since === tally.lastOfferedAt ? tally.burst : 0;
+    if (together === 0) tally.offersUnserved++;
     tally.burst = together + count;
     tally.variance += tally.burst * tally.burst - together * together;
     tally.lastOfferedAt = Math.max(tally.lastOfferedAt, since);
@@ -290,7 +322,11 @@ export class TallyDraft {
 
   #isStalled(trouble: Trouble): boolean {
     const { servedAt } = this.tally;
-    return isUnanswered(trouble) && (servedAt === null || this.#moment.now - servedAt > this.limit);
+    return (
+      isUnanswered(trouble) &&
+      (servedAt === null ||
+        this.#moment.now - servedAt > Math.max(this.limit, STALLED_PAUSES * (trouble.latePause ?? 0)))
+    );
   }
 
   get #isIdle(): boolean {
@@ -300,21 +336,30 @@ export class TallyDraft {
     return pending.size === 0 && quiet > Math.max(this.#moment.window, IDLE_GAPS * gap);
   }
 
+  /** The mean age of the pending units, in times of what a unit needs. */
+  get #age(): number {
+    const { allowance, usual, sinceSum, backlog } = this.tally;
+    return usual && backlog > 0
+      ? (this.#moment.now - sinceSum / backlog) / Math.max(allowance.needs, usual.fastest)
+      : 0;
+  }
+
   get #isGrowing(): boolean {
     const { calm, variance, backlog } = this.tally;
-    const deviation = Math.sqrt(variance - calm.variance);
-    const deviations = Math.max(GROWTH_DEVIATIONS_MIN, GROWTH_DEVIATIONS - SPARE_DRIFT * deviation);
-    return backlog - calm.backlog > deviations * deviation;
+    const [growth, steps] = [backlog - calm.backlog, variance - calm.variance];
+    const deviation = Math.sqrt(steps);
+    if (growth <= deviation * Math.max(GROWTH_DEVIATIONS_MIN, GROWTH_DEVIATIONS - SPARE_DRIFT * deviation))
+      return false;
+    return growth >= STEEP_GROWTH * steps || this.#age > AGE_AT_HIGH_LOAD;
   }
 
   /** While the backlog grows, delays are not usual: the limit must not follow them. */
   #watchBacklog(): void {
     const { tally } = this;
-    const { calm, usual, variance, allowance, sinceSum, backlog } = tally;
-    const { now } = this.#moment;
-    const isWaitShort = !usual || now - sinceSum / backlog <= 2 * Math.max(allowance.needs, usual.fastest);
-    if (backlog <= calm.backlog || isWaitShort) tally.calm = { time: now, backlog, variance, usual };
-    else if (this.#isGrowing) tally.usual = calm.usual ?? usual;
+    const { calm, usual, variance, backlog } = tally;
+    if (backlog <= calm.backlog || this.#age <= AGE_WITHOUT_QUEUE) {
+      tally.calm = { time: this.#moment.now, backlog, variance, usual };
+    } else if (this.#isGrowing) tally.usual = calm.usual ?? usual;
   }
 
   #countPending(since: Nanoseconds, count: number): void {
@@ -368,7 +413,10 @@ export class TallyDraft {
     const { trouble } = tally;
     const { now } = this.#moment;
     tally.served++;
-    tally.pauseMax = Math.max(tally.pauseMax, now - (tally.servedAt ?? now));
+    const pause = now - (tally.servedAt ?? now);
+    tally.pauseMax = Math.max(tally.pauseMax, pause);
+    tally.offersUnserved = 0;
+    if (trouble && bad) trouble.latePause = trouble.latePause === null ? 0 : Math.max(trouble.latePause, pause);
     tally.servedAt = now;
     if (trouble) countDone(trouble, since, now, bad === null);
     if (trouble && trouble === this.#lastingTrouble(bad)) this.#serveLate(trouble);
@@ -392,10 +440,10 @@ export class TallyDraft {
   }
 
   #beginTrouble(since: Nanoseconds): TroubleDraft {
-    const { calm, served, outages } = this.tally;
+    const { calm, served, outages, allowance, usual } = this.tally;
     const { faults, window } = this.#moment;
     const began = this.#isGrowing ? Math.min(since, calm.time) : since;
-    const cause = causeOfTrouble(faults, began);
+    const cause = causeOfTrouble(faults, began, began + slowestUsual(allowance, usual));
     const isExplained = cause !== null && !cause.isRepair && since - cause.time <= Math.max(this.limit, window);
     const from = Math.max(began, cause?.time ?? 0, outages.at(-1)?.outage.to ?? 0);
     this.tally.troubles++;

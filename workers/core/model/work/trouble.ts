@@ -30,6 +30,8 @@ export type Trouble = Omit<Outage, 'to'> & {
   /** The bad units since anything was done, and when the first of them was offered. */
   readonly unanswered: number;
   readonly unansweredSince: Nanoseconds;
+  /** The longest pause between two units that were done late; null before the first. */
+  readonly latePause: Nanoseconds | null;
   /** The units of this trouble that are overdue now. */
   readonly waiting: number;
   /** When the newest bad unit was offered, and when the last one ended. */
@@ -50,10 +52,10 @@ export const GOOD_TO_FORGET = 50;
 /** A run of ten times the usual length comes by chance once in 22,000 times. */
 const TIMES_USUAL_RUN = 10;
 
-/** The first fault while a unit was open, or else the last intervention before the unit was offered. */
-export function causeOfTrouble(faults: readonly Fault[], since: Nanoseconds): Fault | null {
+/** The first fault while a unit was at work, from `since` to `until`, or else the last intervention before that. */
+export function causeOfTrouble(faults: readonly Fault[], since: Nanoseconds, until: Nanoseconds): Fault | null {
   const earlier = faults.findLast(({ time }) => time < since);
-  return faults.find(({ time, isRepair }) => time >= since && !isRepair) ?? earlier ?? null;
+  return faults.find(({ time, isRepair }) => time >= since && time <= until && !isRepair) ?? earlier ?? null;
 }
 
 export function beginTrouble(from: Nanoseconds, cause: Fault | null, isOutage: boolean): TroubleDraft {
@@ -69,6 +71,7 @@ export function beginTrouble(from: Nanoseconds, cause: Fault | null, isOutage: b
     doneSinceFailure: null,
     unanswered: 0,
     unansweredSince: from,
+    latePause: null,
     waiting: 0,
     badSince: 0,
     badUntil: from,

@@ -5,6 +5,8 @@ import type { Nanoseconds } from '../time.ts';
 export type Allowance = {
   /** The time that a unit needs if it waits nowhere, by the scenario's times of work and latencies. */
   readonly needs: Nanoseconds;
+  /** Whether the scenario states a time of work. Otherwise `needs` is only a round trip. */
+  readonly isKnown?: boolean;
   /** The further time that the first units may wait for elections, connections and subscriptions. */
   readonly startup: Nanoseconds;
   /** The scenario's own limit, which replaces the rule. */
@@ -38,6 +40,11 @@ export function overdueLimit(allowance: Allowance, usual: UsualDelay | null, isS
   if (!usual) return needed;
   const learned = TIMES_SLOWEST * Math.max(usual.slowest, usual.slowestBefore);
   return Math.max(needed, Math.min(learned, TIMES_NEEDED_MAX * Math.max(allowance.needs, usual.fastest)));
+}
+
+/** The longest that a unit takes while its group is well. */
+export function slowestUsual({ needs }: Allowance, usual: UsualDelay | null): Nanoseconds {
+  return Math.max(needs, usual?.slowest ?? 0, usual?.slowestBefore ?? 0);
 }
 
 /** Learns the delay of a unit that was offered at `since`, and is done at `now`. */

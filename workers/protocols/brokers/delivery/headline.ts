@@ -89,6 +89,11 @@ export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
     unit: 'messages',
     countsBelow: true,
     needs: longestSetting(holdings.protocol, workloadSettings, 'handling'),
+    isUnread: ({ processes }) =>
+      !processes.some(
+        ({ protocol, config: { consumers } }) =>
+          protocol === holdings.protocol && Array.isArray(consumers) && consumers.length > 0,
+      ),
     groupName: (scenario, group) => nameAfterPart(holdings.protocol, scenario, group),
     on: [...recorded, ...(holdings.removals ?? []), HANDLING_FAILED],
     initial: { ledger: noLedger, dead: emptyTable(), failing: emptyTable() },

@@ -116,7 +116,7 @@ export function countEvent(before: Counters, event: TapeEvent, worldView: WorldV
     if (change) nodes = tableSet(nodes, node, change(tableGet(nodes, node) ?? noNodeCounts, args));
     else if (key === 'service.call') calls = countCall(calls, node, String(args['to']), Number(args['attempt']));
     else if (key === 'balance.pick') calls = countCall(calls, node, String(args['target']), Number(args['attempt']));
-    else if (key === 'service.return' && args['form'] === 'connection') {
+    else if (key === 'service.return' && args['form'] === 'connection' && event.input.kind !== 'receive') {
       calls = countCall(calls, node, String(args['part']), null);
     }
   }
