@@ -96,7 +96,10 @@ describe.skipIf(process.platform === 'win32')('pipes and signals (needs a POSIX 
     ['a named pipe', 'fifo > summary & cat fifo; wait; cat summary'],
   ])('writes a tape into %s', (_, rest) => {
     const { stdout, stderr } = shell(`mkfifo fifo; netsplit run routing-ring --events 3 --tape ${rest}`);
-    expect([stdout, stderr]).toEqual([expect.stringMatching(/^\{"netsplit".*\n(\{.*\n){3}scenario +routing-ring/), '']);
+    expect([stdout, stderr]).toEqual([
+      expect.stringMatching(/^\{"netsplit".*\n(\{.*\n){3}(.+\n)+\nscenario +routing-ring/),
+      '',
+    ]);
   });
 
   test('keeps status 1 when the reader of the tape has gone', () => {

@@ -2,6 +2,16 @@
 import { countAt, noCounts, withCount, type Counts } from '../../util/counts.ts';
 import { emptyTable, tableFirst, tableRemove, tableSet, type Table } from '../../util/table.ts';
 import type { Nanoseconds } from '../time.ts';
+import {
+  countArrival,
+  emptyBacklog,
+  isCalm,
+  isGrowing,
+  relativeAge,
+  resizeBacklog,
+  type Backlog,
+  type BacklogDraft,
+} from './backlog.ts';
 import { noDelays, withDelay, type DelaySamples } from './delays.ts';
 import type { WorkState } from './state.ts';
 import {
@@ -41,31 +51,16 @@ export type Units = {
   readonly bad: Verdict | null;
 };
 
-/** The last moment at which the backlog did not grow. */
-type Calm = {
-  readonly time: Nanoseconds;
-  readonly backlog: number;
-  readonly variance: number;
-  readonly usual: UsualDelay | null;
-};
-
 export type Tally = Totals & {
   readonly allowance: Allowance;
   readonly usual: UsualDelay | null;
   /** The open units that are not overdue, the oldest first. */
   readonly pending: Table<Units>;
-  /** Their number, and the sum of the times at which they were offered. */
-  readonly backlog: number;
-  readonly sinceSum: number;
-  /** The variance that the backlog would have if arrivals and ends came at random; `burst` units came at one instant. */
-  readonly variance: number;
-  readonly burst: number;
-  readonly calm: Calm;
+  readonly backlog: Backlog;
   /** The units that were done, or passed on to another group, and the longest pause between two. */
   readonly served: number;
   readonly servedAt: Nanoseconds | null;
   readonly pauseMax: Nanoseconds;
-  /** The instants at which units were offered since the last one was served. */
   readonly offersUnserved: number;
   readonly firstOfferedAt: Nanoseconds;
   readonly lastOfferedAt: Nanoseconds;
@@ -82,24 +77,8 @@ export type Tally = Totals & {
 
 /** The trailing window moves in this many steps. */
 export const SLOTS = 10;
-/** Growth of the backlog, in standard deviations, that is no chance. */
-const GROWTH_DEVIATIONS = 4.7;
-/** At 85% load a backlog shrinks by this much with each arrival or end, so a long growth needs less evidence. */
-const SPARE_DRIFT = 0.08;
-const GROWTH_DEVIATIONS_MIN = 2;
-/** Where a scenario states no time of work, the time for the start is allowed until this many units are served. */
-const STARTING_UNITS = 20;
-/** At 85% load, a server sees this many arrivals during one unit's work a few times in a million. */
-const SILENT_OFFERS = 16;
-const SILENT_OFFERS_AFTER_FAULT = 5;
-const SILENT_TIMES_NEEDED = 4;
 /** A group that serves its units late is stalled only after this many of its longest pauses. */
 const STALLED_PAUSES = 4;
-/** Where nothing queues, the open units are on average no older than the time of work, however many there are. */
-const AGE_WITHOUT_QUEUE = 1.1;
-/** Many separate queues fill slowly at 85% load, but stay below this age. Only a steeper growth is an overload before that. */
-const AGE_AT_HIGH_LOAD = 16;
-const STEEP_GROWTH = 0.25;
 /** A group is idle after this many mean gaps between its arrivals. */
 const IDLE_GAPS = 10;
 
@@ -109,11 +88,7 @@ export function emptyTally(allowance: Allowance, time: Nanoseconds): Tally {
     allowance,
     usual: null,
     pending: emptyTable(),
-    backlog: 0,
-    sinceSum: 0,
-    variance: 0,
-    burst: 0,
-    calm: { time, backlog: 0, variance: 0, usual: null },
+    backlog: emptyBacklog(time),
     served: 0,
     servedAt: null,
     pauseMax: 0,
@@ -143,12 +118,16 @@ const placeInLine = ({ since, key }: Units): string => String(since).padStart(16
 
 /** A tally while one event changes it, or while it is read. */
 export class TallyDraft {
-  readonly tally: { -readonly [Field in keyof Tally]: Tally[Field] } & { trouble: TroubleDraft | null };
+  readonly tally: { -readonly [Field in keyof Tally]: Tally[Field] } & {
+    backlog: BacklogDraft;
+    trouble: TroubleDraft | null;
+  };
   readonly #moment: Moment;
 
   /** Brings the tally up to the moment. @param markOverdue is told of the units that have become overdue meanwhile */
   constructor(before: Tally, moment: Moment, markOverdue: (key: string, bad: Verdict) => void) {
     this.tally = { ...before };
+    this.tally.backlog = { ...before.backlog };
     this.#moment = moment;
     if (before.trouble) this.tally.trouble = { ...before.trouble };
     this.#beginSlot();
@@ -158,26 +137,7 @@ export class TallyDraft {
 
   /** The time after which an open unit is overdue. */
   get limit(): Nanoseconds {
-    const { allowance, usual, served } = this.tally;
-    const hasFault = usual !== null && this.#lastFaultAt > usual.firstAt;
-    const isStarting = served < (allowance.isKnown ? 1 : STARTING_UNITS) && !hasFault;
-    const limit = overdueLimit(allowance, usual, isStarting);
-    return allowance.stated === null && !isStarting ? Math.min(limit, this.#silenceLimit) : limit;
-  }
-
-  get #lastFaultAt(): Nanoseconds {
-    return this.#moment.faults.at(-1)?.time ?? 0;
-  }
-
-  /** Where units keep coming and nothing at all is served, less patience is needed, and still less after a fault. */
-  get #silenceLimit(): Nanoseconds {
-    const { allowance, usual, servedAt, offersUnserved } = this.tally;
-    if (servedAt === null || offersUnserved < SILENT_OFFERS_AFTER_FAULT) return Infinity;
-    const slowest = slowestUsual(allowance, usual);
-    const isAfterFault = this.#lastFaultAt > 0 && this.#lastFaultAt + slowest >= servedAt;
-    if (!isAfterFault && offersUnserved < SILENT_OFFERS) return Infinity;
-    const limit = Math.max(SILENT_TIMES_NEEDED * allowance.needs, isAfterFault ? slowest : 2 * slowest);
-    return this.#moment.now - servedAt > limit ? limit : Infinity;
+    return overdueLimit(this.tally, this.#moment.now, this.#moment.faults.at(-1)?.time ?? 0);
   }
 
   get state(): WorkState {
@@ -193,9 +153,9 @@ export class TallyDraft {
 
   /** When the group stalled, began to fail or to fall behind, or else recovered; null if it has always been well. */
   get stateSince(): Nanoseconds | null {
-    const { trouble, servedAt, calm } = this.tally;
+    const { trouble, servedAt, backlog } = this.tally;
     if (!trouble?.isOutage || this.#isOver(trouble)) {
-      return this.#isGrowing ? calm.time : (this.outages.at(-1)?.to ?? null);
+      return this.#isGrowing ? backlog.calm.time : (this.outages.at(-1)?.to ?? null);
     }
     return this.#isStalled(trouble) ? Math.max(trouble.unansweredSince, servedAt ?? 0) : trouble.from;
   }
@@ -211,11 +171,10 @@ export class TallyDraft {
     const { since, count } = units;
     this.#countOffered(since, count);
     tally.pending = tableSet(tally.pending, placeInLine(units), units);
-    this.#countPending(since, count);
-    const together = since === tally.lastOfferedAt ? tally.burst : 0;
-    if (together === 0) tally.offersUnserved++;
-    tally.burst = together + count;
-    tally.variance += tally.burst * tally.burst - together * together;
+    resizeBacklog(tally.backlog, since, count);
+    const isSameInstant = since === tally.lastOfferedAt && tally.backlog.burst > 0;
+    countArrival(tally.backlog, count, isSameInstant);
+    if (!isSameInstant) tally.offersUnserved++;
     tally.lastOfferedAt = Math.max(tally.lastOfferedAt, since);
     this.#watchBacklog();
   }
@@ -292,7 +251,7 @@ export class TallyDraft {
       if (since + limit >= this.#moment.now) return;
       const trouble = this.#countBad(since, count);
       tally.pending = tableRemove(tally.pending, first.key);
-      this.#countPending(since, -count);
+      resizeBacklog(tally.backlog, since, -count);
       trouble.late += count;
       trouble.waiting += count;
       markOverdue(key, { at: Math.max(since + limit, trouble.from), trouble: tally.troubles });
@@ -336,37 +295,22 @@ export class TallyDraft {
     return pending.size === 0 && quiet > Math.max(this.#moment.window, IDLE_GAPS * gap);
   }
 
-  /** The mean age of the pending units, in times of what a unit needs. */
   get #age(): number {
-    const { allowance, usual, sinceSum, backlog } = this.tally;
-    return usual && backlog > 0
-      ? (this.#moment.now - sinceSum / backlog) / Math.max(allowance.needs, usual.fastest)
-      : 0;
+    const { allowance, usual, backlog } = this.tally;
+    return usual ? relativeAge(backlog, this.#moment.now, Math.max(allowance.needs, usual.fastest)) : 0;
   }
 
   get #isGrowing(): boolean {
-    const { calm, variance, backlog } = this.tally;
-    const [growth, steps] = [backlog - calm.backlog, variance - calm.variance];
-    const deviation = Math.sqrt(steps);
-    if (growth <= deviation * Math.max(GROWTH_DEVIATIONS_MIN, GROWTH_DEVIATIONS - SPARE_DRIFT * deviation))
-      return false;
-    return growth >= STEEP_GROWTH * steps || this.#age > AGE_AT_HIGH_LOAD;
+    return isGrowing(this.tally.backlog, this.#age);
   }
 
   /** While the backlog grows, delays are not usual: the limit must not follow them. */
   #watchBacklog(): void {
     const { tally } = this;
-    const { calm, usual, variance, backlog } = tally;
-    if (backlog <= calm.backlog || this.#age <= AGE_WITHOUT_QUEUE) {
-      tally.calm = { time: this.#moment.now, backlog, variance, usual };
-    } else if (this.#isGrowing) tally.usual = calm.usual ?? usual;
-  }
-
-  #countPending(since: Nanoseconds, count: number): void {
-    const { tally } = this;
-    tally.backlog += count;
-    // Sums of large times are rounded, and the error must not outlast the units.
-    tally.sinceSum = tally.backlog === 0 ? 0 : tally.sinceSum + since * count;
+    const { backlog, usual } = tally;
+    const { size, variance, calm } = backlog;
+    if (isCalm(backlog, this.#age)) backlog.calm = { time: this.#moment.now, size, variance, usual };
+    else if (this.#isGrowing) tally.usual = calm.usual ?? usual;
   }
 
   #countOffered(since: Nanoseconds, count: number): void {
@@ -399,11 +343,11 @@ export class TallyDraft {
     const { tally } = this;
     const { key, since, bad } = units;
     const trouble = this.#lastingTrouble(bad);
-    tally.variance += count * count;
+    tally.backlog.variance += count * count;
     if (trouble) trouble.waiting -= count;
     if (bad) return;
     const [place, left] = [placeInLine(units), units.count - count];
-    this.#countPending(since, -count);
+    resizeBacklog(tally.backlog, since, -count);
     tally.pending =
       left === 0 ? tableRemove(tally.pending, place) : tableSet(tally.pending, place, { key, since, count: left, bad });
   }
@@ -440,9 +384,9 @@ export class TallyDraft {
   }
 
   #beginTrouble(since: Nanoseconds): TroubleDraft {
-    const { calm, served, outages, allowance, usual } = this.tally;
+    const { backlog, served, outages, allowance, usual } = this.tally;
     const { faults, window } = this.#moment;
-    const began = this.#isGrowing ? Math.min(since, calm.time) : since;
+    const began = this.#isGrowing ? Math.min(since, backlog.calm.time) : since;
     const cause = causeOfTrouble(faults, began, began + slowestUsual(allowance, usual));
     const isExplained = cause !== null && !cause.isRepair && since - cause.time <= Math.max(this.limit, window);
     const from = Math.max(began, cause?.time ?? 0, outages.at(-1)?.outage.to ?? 0);

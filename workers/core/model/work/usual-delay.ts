@@ -33,9 +33,44 @@ const TIMES_NEEDED_MAX = 100;
 /** Blocks begin small, so that a slow start is soon forgotten. */
 const BLOCK_MIN = 8;
 const BLOCK_MAX = 64;
+/** Where a scenario states no time of work, the time for the start is allowed until this many units are served. */
+const STARTING_UNITS = 20;
+/** At 85% load, a server sees this many arrivals during one unit's work a few times in a million. */
+const SILENT_OFFERS = 16;
+const SILENT_OFFERS_AFTER_FAULT = 5;
+const SILENT_TIMES_NEEDED = 4;
 
-export function overdueLimit(allowance: Allowance, usual: UsualDelay | null, isStarting: boolean): Nanoseconds {
+/** What a group's limit depends on. `offersUnserved`: the instants of offers since a unit was last served. */
+type Service = {
+  readonly allowance: Allowance;
+  readonly usual: UsualDelay | null;
+  readonly served: number;
+  readonly servedAt: Nanoseconds | null;
+  readonly offersUnserved: number;
+};
+
+/** @param faultAt the time of the last intervention; 0 if there was none */
+export function overdueLimit(service: Service, now: Nanoseconds, faultAt: Nanoseconds): Nanoseconds {
+  const { allowance, usual, served } = service;
   if (allowance.stated !== null) return allowance.stated;
+  const hasFault = usual !== null && faultAt > usual.firstAt;
+  const isStarting = served < (allowance.isKnown ? 1 : STARTING_UNITS) && !hasFault;
+  const limit = limitByDelays(service, isStarting);
+  return isStarting ? limit : Math.min(limit, limitBySilence(service, now, faultAt));
+}
+
+/** Where units keep coming and nothing at all is served, less patience is needed, and still less after a fault. */
+function limitBySilence(service: Service, now: Nanoseconds, faultAt: Nanoseconds): Nanoseconds {
+  const { allowance, usual, servedAt, offersUnserved } = service;
+  if (servedAt === null) return Infinity;
+  const slowest = slowestUsual(allowance, usual);
+  const isAfterFault = faultAt > 0 && faultAt + slowest >= servedAt;
+  if (offersUnserved < (isAfterFault ? SILENT_OFFERS_AFTER_FAULT : SILENT_OFFERS)) return Infinity;
+  const limit = Math.max(SILENT_TIMES_NEEDED * allowance.needs, isAfterFault ? slowest : 2 * slowest);
+  return now - servedAt > limit ? limit : Infinity;
+}
+
+function limitByDelays({ allowance, usual }: Service, isStarting: boolean): Nanoseconds {
   const needed = TIMES_NEEDED * allowance.needs + (isStarting ? allowance.startup : 0);
   if (!usual) return needed;
   const learned = TIMES_SLOWEST * Math.max(usual.slowest, usual.slowestBefore);
