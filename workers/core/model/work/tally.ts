@@ -79,6 +79,8 @@ export type Tally = Totals & {
 export const SLOTS = 10;
 /** A group that serves its units late is stalled only after this many of its longest pauses. */
 const STALLED_PAUSES = 4;
+/** After an intervention, a delay of more than this many times the usual one does not raise the limit. */
+const SUDDEN_TIMES = 2;
 /** A group is idle after this many mean gaps between its arrivals. */
 const IDLE_GAPS = 10;
 
@@ -274,9 +276,11 @@ export class TallyDraft {
     tally.trouble = null;
   }
 
-  /** Enough units in a row were good, and none from before them can still turn out bad. */
-  #isOver({ provedSince }: Trouble): boolean {
-    return provedSince !== null && (tableFirst(this.tally.pending)?.value.since ?? Infinity) >= provedSince;
+  /** Enough units in a row were good, none from before them can still turn out bad, and no late ones are draining. */
+  #isOver({ provedSince, waiting, lateDoneAt }: Trouble): boolean {
+    if (provedSince === null) return false;
+    const isDraining = waiting > 0 && lateDoneAt !== null && this.#moment.now - lateDoneAt <= this.limit;
+    return !isDraining && (tableFirst(this.tally.pending)?.value.since ?? Infinity) >= provedSince;
   }
 
   #isStalled(trouble: Trouble): boolean {
@@ -365,13 +369,16 @@ export class TallyDraft {
     if (trouble) countDone(trouble, since, now, bad === null);
     if (trouble && trouble === this.#lastingTrouble(bad)) this.#serveLate(trouble);
     const isLate = trouble !== null && trouble.isOutage && trouble.late > 0 && !this.#isOver(trouble);
-    if (!tally.usual || (!bad && !isLate)) tally.usual = withUsualDelay(tally.usual, since, now);
+    const isSudden =
+      this.#moment.faults.length > 0 && now - since > SUDDEN_TIMES * slowestUsual(tally.allowance, tally.usual);
+    if (!tally.usual || (!bad && !isLate && !isSudden)) tally.usual = withUsualDelay(tally.usual, since, now);
     this.#watchBacklog();
   }
 
   /** A trouble without failures is over when its last unit is done and no other is open. */
   #serveLate(trouble: TroubleDraft): void {
     trouble.badUntil = this.#moment.now;
+    if (!this.#isOver(trouble)) trouble.lateDoneAt = this.#moment.now;
     if (trouble.waiting > 0 || trouble.failed > 0 || this.tally.pending.size > 0) return;
     trouble.recovery ??= { since: this.#moment.now, at: this.#moment.now };
     trouble.provedSince ??= this.#moment.now;

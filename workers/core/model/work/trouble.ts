@@ -32,6 +32,8 @@ export type Trouble = Omit<Outage, 'to'> & {
   readonly unansweredSince: Nanoseconds;
   /** The longest pause between two units that were done late; null before the first. */
   readonly latePause: Nanoseconds | null;
+  /** When a late unit was last done, before the trouble was over. */
+  readonly lateDoneAt: Nanoseconds | null;
   /** The units of this trouble that are overdue now. */
   readonly waiting: number;
   /** When the newest bad unit was offered, and when the last one ended. */
@@ -72,6 +74,7 @@ export function beginTrouble(from: Nanoseconds, cause: Fault | null, isOutage: b
     unanswered: 0,
     unansweredSince: from,
     latePause: null,
+    lateDoneAt: null,
     waiting: 0,
     badSince: 0,
     badUntil: from,
