@@ -47,9 +47,13 @@ export function useHeadlines(session: Session): Headlines {
   const onPage = useRuns(session);
   const measures = useMeasuresOf(onPage.map((run) => run.session));
   const indexes = [useIndex(onPage[0]?.session), useIndex(onPage[1]?.session)];
+  const horizon = useStore(session.store, ({ info }) => info.scenario.horizon);
+  // The tape may be computed far beyond the horizon, where nobody has looked yet.
+  const latest = Math.max(horizon, ...measures.map((each) => each?.work?.headline.time ?? 0));
   const runs = onPage.map((run, at): RunHeadline => {
     const { event = -1, work: report = null, windows = [], expectations = [] } = measures[at] ?? {};
-    const { headlines: history = [], outages = [] } = indexes[at] ?? {};
+    const { headlines = [], outages = [] } = indexes[at] ?? {};
+    const history = headlines.filter(({ time }) => time <= latest);
     return { ...run, event, report, now: report?.headline ?? null, windows, expectations, history, outages };
   });
   const hasWork = runs.some(({ now }) => now && now.offered > 0);
