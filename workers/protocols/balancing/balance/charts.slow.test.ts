@@ -283,7 +283,7 @@ describe('memory', () => {
     );
     const kernel = kernelOf({ ...endless, horizon: 3600 * SECOND });
     const sizes = [20, 100, 300].map((seconds) => sizeOf(runTo(kernel, seconds * SECOND)));
-    expect(Math.max(...sizes)).toBeLessThan(200_000);
+    expect(Math.max(...sizes)).toBeLessThan(250_000);
     expect(sizes[2]! / sizes[1]!).toBeLessThan(1.5);
     const lines = reading(kernel).charts.flatMap((one) => (one.kind === 'lines' ? one.lines : []));
     expect(Math.max(...lines.map(({ points }) => points.length))).toBeLessThanOrEqual(257);

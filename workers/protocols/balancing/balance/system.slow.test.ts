@@ -200,9 +200,9 @@ describe('what the scenarios are for', () => {
     );
     expect(metrics('balance-weighted', { policy: 'edf' })['waitMeanMs']).toBeGreaterThan(4);
   });
-  test('slow start: the 99th percentile is less', () =>
-    expect(metrics('balance-slow-start')['latencyP99Ms']).toBeLessThan(
-      metrics('balance-slow-start', { slowStart: 0 })['latencyP99Ms']!,
+  test('slow start: the 90th percentile is less than half', () =>
+    expect(metrics('balance-slow-start')['latencyP90Ms']! * 2).toBeLessThan(
+      metrics('balance-slow-start', { slowStart: 0 })['latencyP90Ms']!,
     ));
   test('health checks that wait: every fifth request is refused though nobody is ill; not with a panic threshold, and not where checks need not wait', () => {
     const flapping = metrics('balance-health-flapping');
