@@ -6,13 +6,17 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import { filled, type ProblemKey } from '../text/input-error.ts';
 import { sizeWarnings } from './size.ts';
+import { texts as ofProducts } from '../text/product-warnings/text.en.ts';
 import { texts as english } from '../text/text.en.ts';
 import { sourceWarnings } from './short/source.ts';
 
 const PREFIX = 'warning.';
 
 /** `key` names the sentence in `text.en.ts` and `text.zh.ts`. */
-export type Warning = { readonly key: Extract<ProblemKey, `${typeof PREFIX}${string}`>; readonly args: NoteArgs };
+export type Warning = {
+  readonly key: Extract<ProblemKey, `${typeof PREFIX}${string}`> | keyof typeof ofProducts;
+  readonly args: NoteArgs;
+};
 
 /** A new kind of warning is one more function here, and its sentence `warning.CODE`. */
 const checks: readonly ((scenario: Scenario, registry: Registry) => readonly Warning[])[] = [
@@ -21,7 +25,7 @@ const checks: readonly ((scenario: Scenario, registry: Registry) => readonly War
   captureWarnings,
 ];
 
-const hasText = (warning: ProtocolWarning): warning is Warning => Object.hasOwn(english, warning.key);
+const hasPrefix = (warning: ProtocolWarning): warning is Warning => warning.key.startsWith(PREFIX);
 
 const isWarning = (value: Json): value is Warning =>
   isObject(value) &&
@@ -41,8 +45,8 @@ function protocolWarnings(scenario: Scenario, registry: Registry): Warning[] {
   const ofProtocols = protocolsOf(scenario, registry).flatMap((entry) => entry.warnings?.(scenario) ?? []);
   const warnings = [...sourceWarnings(scenario, registry), ...ofProtocols];
   return warnings.map((warning) => {
-    if (hasText(warning)) return warning;
-    throw new Error(`There is no text ${warning.key}`);
+    if (hasPrefix(warning)) return warning;
+    throw new Error(`The key ${warning.key} is not that of a warning`);
   });
 }
 
@@ -54,5 +58,7 @@ export function warningsOf(scenario: Scenario, registry: Registry): Warning[] {
 export type WrittenWarning = { readonly code: string; readonly text: string };
 
 export function writtenWarning({ key, args }: Warning): WrittenWarning {
-  return { code: key.slice(PREFIX.length), text: filled(english[key], args) };
+  const sentences = { ...english, ...ofProducts };
+  if (!Object.hasOwn(sentences, key)) throw new Error(`There is no text ${key}`);
+  return { code: key.slice(PREFIX.length), text: filled(sentences[key], args) };
 }

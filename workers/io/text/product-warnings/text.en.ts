@@ -1,0 +1,192 @@
+/** Warnings about the settings of brokers and coordination services. The worker only names them, and does not load this. */
+export const texts = {
+  'warning.rabbitmq-refused':
+    'RabbitMQ would refuse {what} (in {where}). The run goes on, and cannot show what RabbitMQ would do.',
+  'warning.rabbitmq-needs': 'RabbitMQ would refuse to declare {where}: one argument needs another ({what}).',
+  'warning.rabbitmq-unsimulated': 'RabbitMQ: {what} (in {where}) is not simulated, and the run goes on without it.',
+  'warning.rabbitmq-pattern':
+    'The {what} of the RabbitMQ policy {where} is invalid or too costly to match, so the policy holds for nothing.',
+  'warning.rabbitmq-policy-skipped':
+    'RabbitMQ skips the whole policy {what} for {where}: that type of queue does not support the key.',
+  'warning.rabbitmq-overflow': 'Quorum queues do not support {what}: {where} drops from the head instead.',
+  'warning.rabbitmq-no-such-exchange': 'RabbitMQ has no exchange {what}, which {where} names.',
+  'warning.rabbitmq-no-such-queue': 'RabbitMQ has no queue {what}, which {where} names.',
+  'warning.rabbitmq-no-such-vhost': 'RabbitMQ has no vhost {what}, so {where} cannot connect.',
+  'warning.rabbitmq-no-such-broker': '{where} names the node {what}, which is not among the "brokers" of RabbitMQ.',
+  'warning.rabbitmq-vhost-guessed':
+    'The vhost / has no queue, so {where} uses {what}. The setting "vhost" chooses another.',
+  'warning.rabbitmq-no-broker':
+    '{where} has no RabbitMQ to connect to: the setting "{what}" names no node that runs one.',
+  'warning.rabbitmq-not-running':
+    '{where} is named as a broker, producer or consumer, but does not run the protocol {what}.',
+  'warning.rabbitmq-broker-as-program':
+    '{where} is among the "{what}" of RabbitMQ, so it neither publishes nor consumes. Give the program a node of its own.',
+  'warning.rabbitmq-no-tcp':
+    'On {where}, no {what} process carries rabbitmq: nothing that is lost is sent again, and no connection ends.',
+  'warning.rabbitmq-no-raft':
+    'The quorum queues of a cluster need a {what} process with "stateMachine": "rabbitmq" on {where}. Without a majority of these, they store and deliver nothing.',
+  'warning.rabbitmq-unread': 'No program reads the queue {what}, for which {where} publishes.',
+  'warning.rabbitmq-unroutable': 'The messages of {where} with the routing key {what} reach no queue, and are dropped.',
+  'warning.rabbitmq-too-large':
+    'The messages of {where} are larger than max_message_size ({what} bytes): RabbitMQ closes the channel instead of storing them.',
+  'warning.rabbitmq-priority-ignored':
+    'The queue {where} ignores the {what} of messages: a classic queue needs x-max-priority, and a quorum queue RabbitMQ 4.',
+  'warning.rabbitmq-priority-clamped': 'The queue {where} treats priorities above its x-max-priority as {what}.',
+  'warning.rabbitmq-no-effect': 'RabbitMQ: in {what}, the first setting has no effect (on {where}).',
+  'warning.rabbitmq-whole-seconds':
+    'AMQP agrees on the {what} in whole seconds, so a real client could not use the value of {where}.',
+  'warning.rabbitmq-consumer-timeout':
+    'RabbitMQ checks consumer_timeout once a minute, so it would close a channel later than {where} does with {what} ms.',
+  'warning.kafka-too-low':
+    'Kafka refuses {name} = {value}: it must be at least {limit} ({because}). The run uses the value all the same.',
+  'warning.kafka-too-high':
+    'Kafka refuses {name} = {value}: it must be at most {limit} ({because}). The run uses the value all the same.',
+  'warning.kafka-topic-name':
+    'Kafka refuses the topic name "{topic}": a name has 1 to 249 ASCII letters, digits, dots, underscores and hyphens.',
+  'warning.kafka-topic-twice': '"topics" lists {topic} twice; the run uses the first entry.',
+  'warning.kafka-replication-factor':
+    'Kafka cannot create {topic} with {name} = {replicas} when the number of brokers is {brokers} (INVALID_REPLICATION_FACTOR). The run puts one replica on each broker.',
+  'warning.kafka-min-insync-replicas':
+    '{topic} is set to need {needed} in-sync replicas, but its number of replicas is {replicas}. Like Kafka 4.0, the run needs only that many; older versions refuse every write with acks=all.',
+  'warning.kafka-idempotence':
+    'Kafka refuses enable.idempotence = true together with {setting}. The run goes on without idempotence.',
+  'warning.kafka-transactions-need-idempotence':
+    'Kafka refuses a transactional.id on a producer that is not idempotent. In the run its records are written outside its transactions.',
+  'warning.kafka-delivery-timeout-raised':
+    'delivery.timeout.ms is raised from its default to {limit} (linger.ms + request.timeout.ms), as in Kafka.',
+  'warning.kafka-backoff-capped':
+    'A producer waits 1000 ms between retries (retry.backoff.max.ms), not the {value} ms of retry.backoff.ms.',
+  'warning.kafka-record-too-large':
+    'A record for {topic} takes {bytes} bytes, more than {name} = {limit}: it fails with RecordTooLargeException.',
+  'warning.kafka-record-over-segment':
+    'A record for {topic} takes {bytes} bytes, more than a segment of {limit}. Kafka refuses it (RECORD_LIST_TOO_LARGE); the run accepts it.',
+  'warning.kafka-no-key': '{topic} is compacted and refuses messages without a key. Set "messageKeys".',
+  'warning.kafka-other-protocol': 'Kafka refuses {name} with group.protocol = {protocol}. The run ignores the setting.',
+  'warning.kafka-no-broker': 'No node runs a Kafka broker, so nothing is delivered. List the brokers in "brokers".',
+  'warning.kafka-no-raft':
+    'Kafka has no controller: no node runs raft with "stateMachine": "kafka". No leader is ever replaced, and a broker that restarts never serves again.',
+  'warning.kafka-outside-raft':
+    'Kafka’s metadata log does not reach {nodes}. Run raft on every broker and controller, and list each in its "voters" or "learners".',
+  'warning.kafka-voter-no-controller':
+    'Kafka has no controller while its Raft is led by {nodes}. Run kafka on every voter, and list it in "controllers" or "brokers".',
+  'warning.kafka-controller-no-voter':
+    'Listed in "controllers" but not in raft’s "voters", and so never active: {nodes}.',
+  'warning.kafka-not-running':
+    'Named in a role of Kafka, but without a kafka process whose own settings name that role: {nodes}.',
+  'warning.kafka-broker-and-client':
+    'A node that is a Kafka broker or controller neither produces nor consumes: {nodes}. Give the client a node of its own.',
+  'warning.kafka-no-bootstrap': '"brokers" is empty in the settings of {nodes}: such a client finds no cluster.',
+  'warning.kafka-unread-topic': 'No consumer reads the topic {topic}: its messages are stored and never handled.',
+  'warning.kafka-unwritten-topic': 'No program writes to the topic {topic}: its consumers get nothing.',
+  'warning.kafka-unknown-topic':
+    'The topic {topic} does not exist, and auto.create.topics.enable is false. Add it to the brokers’ "topics".',
+  'warning.kafka-reads-own-output':
+    '"output" is a topic that the same program reads, so every message causes another without end: {nodes}.',
+  'warning.kafka-shared-id':
+    '{nodes} have the same {name} "{value}" and fence each other. Give each its own; {placeholder} in the value stands for the node.',
+  'warning.kafka-no-group':
+    'Kafka refuses to subscribe with an empty group.id. The run treats it as the name of a group.',
+  'warning.kafka-mixed-protocols':
+    'The group {group} mixes both values of group.protocol. Kafka migrates such a group online; that is not simulated, and members of the protocol that comes second fail.',
+  'warning.kafka-mixed-strategies':
+    'The members of {group} differ in partition.assignment.strategy. Kafka refuses those that come later (INCONSISTENT_GROUP_PROTOCOL); the run uses the strategy of the group’s leader.',
+  'warning.kafka-unused-transactional-id':
+    'transactional.id has no effect: transactions are simulated only for consumers with an "output".',
+  'warning.kafka-not-on-broker':
+    '{name} is a setting of Kafka’s brokers: the value that only clients are given has no effect.',
+  'warning.kafka-not-on-producer':
+    '{name} is a setting of Kafka’s producers: the value that only other nodes are given has no effect.',
+  'warning.kafka-not-on-consumer':
+    '{name} is a setting of Kafka’s consumers: the value that only other nodes are given has no effect.',
+  'warning.kafka-servers-differ':
+    'Kafka’s brokers and controllers differ in {name}, so they disagree about the cluster and the run’s results mean nothing. Give all the same value.',
+  'warning.zookeeper-server-twice':
+    'ZooKeeper refuses an ensemble that lists a server twice, as "servers" and "observers" do with {nodes}.',
+  'warning.zookeeper-no-server':
+    '"connectTo" names {nodes}, which is neither a server nor an observer: that attempt to connect fails.',
+  'warning.zookeeper-timeout-bounds':
+    'ZooKeeper refuses a minSessionTimeout ({minimum}) above maxSessionTimeout ({maximum}). Here every session gets {maximum}.',
+  'warning.zookeeper-session-timeout':
+    'Clients ask for a session timeout of {asked} and get {granted}: ZooKeeper keeps it between minSessionTimeout ({minimum}) and maxSessionTimeout ({maximum}), by default 2 and 20 ticks.',
+  'warning.zookeeper-path':
+    'ZooKeeper refuses the path "{path}", so the recipe never begins. A path looks like /locks/export.',
+  'warning.zookeeper-storage': 'Nobody writes to the storage {storage}: only the recipes "lock" and "leader" use it.',
+  'warning.zookeeper-request-ignored': 'Requests to {nodes} are ignored: only a ZooKeeper client takes requests.',
+  'warning.zookeeper-system-nodes':
+    'Reconfiguration and quotas are not simulated: /zookeeper/config and /zookeeper/quota are plain nodes here.',
+  'warning.zookeeper-without-tcp':
+    'On {nodes} no "tcp" process carries "zookeeper", so lost messages are not resent and closed connections go unnoticed.',
+  'warning.zookeeper-no-clients':
+    'No client runs the recipe "{recipe}": ZooKeeper runs only on servers and the storage.',
+  'warning.consul-session-ttl':
+    'Consul refuses a session TTL of {ttl}, unless the servers lower session_ttl_min from 10 s. The run assumes that they do.',
+  'warning.consul-check-interval':
+    'Consul raises a check interval of {interval} to its minimum of 1 s, and so does the run.',
+  'warning.consul-key':
+    'Consul’s client refuses the key "{key}", because it begins with a slash. The run uses it as it is.',
+  'warning.consul-server-reads':
+    '{nodes} is listed as a server and as a reader. It is only a server here, and looks nothing up.',
+  'warning.consul-without-raft':
+    'Consul needs "raft" with the stateMachine "consul" on each server. {nodes} has none, and can answer only stale reads, from an empty catalogue.',
+  'warning.consul-raft-elsewhere':
+    '{nodes} runs Consul’s Raft but is not among Consul’s "servers": while it leads, no request is answered.',
+  'warning.consul-without-gossip':
+    'Consul needs "gossip" with "above" set to "consul" on each node. {nodes} has none, so failed machines can stay in the catalogue as healthy.',
+  'warning.consul-no-instances':
+    'Every node of Consul is a server or a reader, so no service is registered and nobody takes the lock.',
+  'warning.consul-request-ignored':
+    'Requests to {nodes} are ignored: only an instance has a service that can fail or recover.',
+  'warning.mqtt-no-broker': '{nodes} can never connect: "broker" names no node that runs an MQTT broker.',
+  'warning.mqtt-broker-as-client':
+    '{node} is the MQTT broker, so it neither publishes nor subscribes. A client needs a node of its own.',
+  'warning.mqtt-needs-5': '"{setting}" is ignored, because it needs "protocolVersion" 5.',
+  'warning.mqtt-whole-seconds':
+    'MQTT and mosquitto take "{setting}" only in whole seconds. The run uses the fraction as it is.',
+  'warning.mqtt-session-ends': 'In MQTT 5, "clean": false keeps no session while "sessionExpiryInterval" is 0.',
+  'warning.mqtt-will-delay':
+    'The last will is published when the session expires, which is before "willDelayInterval" is over.',
+  'warning.mqtt-will-unused': '"willTopic" is ignored, because only producers have a last will.',
+  'warning.mqtt-autosave': '"autosave_interval" is ignored, because "persistence" is off.',
+  'warning.mqtt-filter':
+    '"{filter}" is no valid topic filter, so nothing is subscribed to: + and # must fill a level, # the last one, and a shared one is $share/GROUP/FILTER.',
+  'warning.mqtt-topic':
+    '"{topic}" is no valid topic: it is empty or has a wildcard. A broker closes the connection of a client that uses it.',
+  'warning.mqtt-reserved-topic':
+    'mosquitto drops what clients publish on "{topic}", since it reserves $SYS and $share. The run delivers it.',
+  'warning.mqtt-unread': 'No subscription matches the topic "{topic}", so nobody gets its messages.',
+  'warning.mqtt-same-client-id':
+    '{nodes} have the same clientId "{id}", so each one that connects disconnects the one before.',
+  'warning.mqtt-loop':
+    '{node} subscribes to its own results on "{topic}", so every message causes another one without end.',
+  'warning.mqtt-backlog':
+    '{node} falls some {count} messages behind, and keeps them all in memory. If a real client stops reading meanwhile, mosquitto drops what fits neither into TCP’s buffers nor under "max_queued_messages".',
+  'warning.mqtt-shared-not-saved':
+    'mosquitto 2.0.20 does not save shared subscriptions: after its restart a session is resumed without them. The run keeps them, as the standard says; "mosquittoQuirks" follows mosquitto.',
+  'warning.mqtt-will-on-takeover':
+    'mosquitto 2.0.20 publishes no last will when a new connection takes over a session that goes on. The run publishes it, as the standard says; "mosquittoQuirks" follows mosquitto.',
+  'warning.zeromq-option': '"{setting}" is ignored: libzmq accepts it only with the pattern {pattern}.',
+  'warning.zeromq-uncorrelated':
+    'With REQ_RELAXED and without REQ_CORRELATE, a late answer is taken for the answer to the latest request. The metric answersMismatched counts them.',
+  'warning.zeromq-rep-race':
+    'With SNDHWM 1, a REP drops its answer to a request that it reads before its last answer has left. In the run that always happens to a waiting request; in libzmq it is a race.',
+  'warning.zeromq-sndbuf-small':
+    'Linux raises SNDBUF to {least} bytes, and so does the run. With -1, Linux sizes the buffer itself.',
+  'warning.zeromq-sndbuf-large':
+    'Linux cuts SNDBUF down to net.core.wmem_max, on most systems {most} bytes. The run assumes that this limit was raised.',
+  'warning.zeromq-workers':
+    '"workers" is ignored: with {pattern}, a program between producers and consumers is not simulated.',
+  'warning.zeromq-both':
+    'Named as producer and as consumer, {nodes} will only send. Name a program that reads and then sends in "workers".',
+  'warning.zeromq-alone':
+    'No ZeroMQ socket connects to {nodes}, or the other way round. Check "producers", "consumers", "workers" and "binds".',
+  'warning.zeromq-unnamed':
+    'ZeroMQ also runs on {nodes}, which "producers" and "consumers" do not name. Such a node acts as a consumer.',
+  'warning.zeromq-unmatched':
+    'No key in "messageKeys" begins with the prefix that SUBSCRIBE gives {nodes}, so nothing arrives there.',
+  'warning.zeromq-request':
+    'The request "{request}" to {node} is ignored: only producers send, and only SUB sockets subscribe.',
+  'warning.zeromq-sockets':
+    'The sockets of {nodes} ({sockets}) belong to no common pattern. Such a pair is not simulated correctly, and libzmq refuses most.',
+  'warning.zeromq-backlog':
+    '{node} falls some {count} messages behind, and the simulated TCP buffers 32 MiB of them. Linux gives a slow reader far less, so a real sender drops or blocks sooner. Set "receiveBuffer" of "tcp", for example to 131072.',
+} as const;

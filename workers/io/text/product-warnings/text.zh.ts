@@ -1,0 +1,154 @@
+import type { texts as english } from './text.en.ts';
+
+export const texts: { readonly [key in keyof typeof english]: string } = {
+  'warning.rabbitmq-refused': 'RabbitMQ 会拒绝 {what}（位于 {where}）。模拟继续进行，但结果不代表 RabbitMQ 的行为。',
+  'warning.rabbitmq-needs': 'RabbitMQ 会拒绝声明 {where}：一个参数缺少它所依赖的另一个参数（{what}）。',
+  'warning.rabbitmq-unsimulated': 'RabbitMQ：{what}（位于 {where}）未被模拟，运行时将忽略它。',
+  'warning.rabbitmq-pattern': 'RabbitMQ 策略 {where} 的 {what} 无效或匹配代价过高，这条策略不会生效。',
+  'warning.rabbitmq-policy-skipped': '对于 {where}，RabbitMQ 会跳过整条策略 {what}：这种队列不支持其中的键。',
+  'warning.rabbitmq-overflow': '仲裁队列不支持 {what}：{where} 改为丢弃队首。',
+  'warning.rabbitmq-no-such-exchange': '{where} 引用了交换机 {what}，但它不存在。',
+  'warning.rabbitmq-no-such-queue': '{where} 引用了队列 {what}，但它不存在。',
+  'warning.rabbitmq-no-such-vhost': '虚拟主机 {what} 不存在，{where} 无法连接。',
+  'warning.rabbitmq-no-such-broker': '{where} 引用的节点 {what} 不在 RabbitMQ 的 "brokers" 之中。',
+  'warning.rabbitmq-vhost-guessed': '虚拟主机 / 中没有队列，因此 {where} 使用 {what}。可用设置 "vhost" 另行指定。',
+  'warning.rabbitmq-no-broker': '{where} 没有可连接的 RabbitMQ：设置 "{what}" 中没有运行它的节点。',
+  'warning.rabbitmq-not-running': '{where} 被列为节点、生产者或消费者，却没有运行协议 {what}。',
+  'warning.rabbitmq-broker-as-program':
+    '{where} 在 RabbitMQ 的 "{what}" 之中，因此既不发布也不消费。请为程序单独安排一个节点。',
+  'warning.rabbitmq-no-tcp': '{where} 上没有承载 rabbitmq 的 {what} 进程：丢失的数据不会重传，连接也不会断开。',
+  'warning.rabbitmq-no-raft':
+    '集群中的仲裁队列需要在 {where} 上运行 {what} 进程，并设置 "stateMachine": "rabbitmq"。这样的节点不过半，队列就无法存储和投递消息。',
+  'warning.rabbitmq-unread': '{where} 的消息会进入队列 {what}，但没有程序读取它。',
+  'warning.rabbitmq-unroutable': '{where} 发布的、路由键为 {what} 的消息到不了任何队列，会被丢弃。',
+  'warning.rabbitmq-too-large':
+    '{where} 的消息超过了 max_message_size（{what} 字节）：RabbitMQ 不会存储它们，而是关闭信道。',
+  'warning.rabbitmq-priority-ignored':
+    '队列 {where} 忽略消息的 {what}：经典队列需要设置 x-max-priority，仲裁队列需要 RabbitMQ 4。',
+  'warning.rabbitmq-priority-clamped': '队列 {where} 把高于 x-max-priority 的优先级都当作 {what}。',
+  'warning.rabbitmq-no-effect': 'RabbitMQ：{what} 同时使用时，前一项不起作用（位于 {where}）。',
+  'warning.rabbitmq-whole-seconds': 'AMQP 以整秒协商 {what}，真实的客户端无法使用 {where} 的取值。',
+  'warning.rabbitmq-consumer-timeout':
+    'RabbitMQ 每分钟才检查一次 consumer_timeout，因此关闭信道会比 {where} 按 {what} ms 模拟的更晚。',
+  'warning.kafka-too-low': 'Kafka 不接受 {name} = {value}：最小为 {limit}（{because}）。本次运行仍使用这个值。',
+  'warning.kafka-too-high': 'Kafka 不接受 {name} = {value}：最大为 {limit}（{because}）。本次运行仍使用这个值。',
+  'warning.kafka-topic-name':
+    'Kafka 不接受主题名“{topic}”：名称由 1 到 249 个 ASCII 字母、数字、点、下划线或连字符组成。',
+  'warning.kafka-topic-twice': '“topics”里 {topic} 出现了两次，本次运行使用第一项。',
+  'warning.kafka-replication-factor':
+    '只有 {brokers} 个 broker，Kafka 无法按 {name} = {replicas} 创建 {topic}（INVALID_REPLICATION_FACTOR）。本次运行在每个 broker 上各放一个副本。',
+  'warning.kafka-min-insync-replicas':
+    '{topic} 要求 {needed} 个同步副本，却只有 {replicas} 个副本。本次运行与 Kafka 4.0 一样按实际副本数计算；更早的版本会拒绝所有 acks=all 的写入。',
+  'warning.kafka-idempotence': 'Kafka 不允许 enable.idempotence = true 与 {setting} 同时使用。本次运行不启用幂等。',
+  'warning.kafka-transactions-need-idempotence':
+    '未启用幂等的生产者不能设置 transactional.id，Kafka 会拒绝。本次运行中，它的记录写在事务之外。',
+  'warning.kafka-delivery-timeout-raised':
+    '与 Kafka 一样，delivery.timeout.ms 从默认值提高到 {limit}（linger.ms + request.timeout.ms）。',
+  'warning.kafka-backoff-capped':
+    '生产者的重试间隔上限是 1000 ms（retry.backoff.max.ms），达不到 retry.backoff.ms 设定的 {value} ms。',
+  'warning.kafka-record-too-large':
+    '发往 {topic} 的记录有 {bytes} 字节，超过 {name} = {limit}，会因 RecordTooLargeException 而失败。',
+  'warning.kafka-record-over-segment':
+    '发往 {topic} 的记录有 {bytes} 字节，超过日志段的 {limit} 字节。Kafka 会拒绝（RECORD_LIST_TOO_LARGE），本次运行仍然接受。',
+  'warning.kafka-no-key': '{topic} 启用了压实，不接受没有键的消息。请设置“messageKeys”。',
+  'warning.kafka-other-protocol': 'group.protocol = {protocol} 时，Kafka 不允许设置 {name}。本次运行忽略这项设置。',
+  'warning.kafka-no-broker': '没有节点运行 Kafka broker，消息无法投递。请在“brokers”里列出 broker。',
+  'warning.kafka-no-raft':
+    'Kafka 没有控制器：没有节点运行 "stateMachine": "kafka" 的 raft。领导者永远不会更换，重启的 broker 也无法恢复服务。',
+  'warning.kafka-outside-raft':
+    '{nodes} 收不到 Kafka 的元数据日志。每个 broker 和控制器都要运行 raft，并列入它的“voters”或“learners”。',
+  'warning.kafka-voter-no-controller':
+    'Raft 由 {nodes} 领导时，Kafka 没有控制器。每个投票节点都要运行 kafka，并列入“controllers”或“brokers”。',
+  'warning.kafka-controller-no-voter':
+    '{nodes} 列在“controllers”里，却不在 raft 的“voters”里，永远不会成为活跃控制器。',
+  'warning.kafka-not-running': '{nodes} 被指定了 Kafka 角色，但没有运行 kafka，或它自己的设置里没有这个角色。',
+  'warning.kafka-broker-and-client': '{nodes} 是 Kafka 的 broker 或控制器，不会生产或消费消息。请给客户端单独的节点。',
+  'warning.kafka-no-bootstrap': '{nodes} 的设置里“brokers”为空，客户端找不到集群。',
+  'warning.kafka-unread-topic': '没有消费者读取主题 {topic}：消息只会存下来，不会被处理。',
+  'warning.kafka-unwritten-topic': '没有程序写入主题 {topic}：它的消费者收不到消息。',
+  'warning.kafka-unknown-topic':
+    '主题 {topic} 不存在，而 auto.create.topics.enable 为 false。请把它加入 broker 的“topics”。',
+  'warning.kafka-reads-own-output': '{nodes} 的“output”正是它自己读取的主题，每条消息都会引出下一条，永不停止。',
+  'warning.kafka-shared-id':
+    '{nodes} 的 {name} 都是“{value}”，会互相隔离。请各用一个；值里的 {placeholder} 代表所在节点。',
+  'warning.kafka-no-group': 'group.id 为空时，Kafka 不允许订阅。本次运行把它当作一个组名。',
+  'warning.kafka-mixed-protocols':
+    '消费者组 {group} 混用了两种 group.protocol。Kafka 会在线迁移这样的组，这里没有模拟：后加入的那种协议的成员会失败。',
+  'warning.kafka-mixed-strategies':
+    '{group} 的成员使用不同的 partition.assignment.strategy。Kafka 会拒绝后加入的成员（INCONSISTENT_GROUP_PROTOCOL）；本次运行采用组内领导者的策略。',
+  'warning.kafka-unused-transactional-id': 'transactional.id 没有生效：只有设置了“output”的消费者才模拟事务。',
+  'warning.kafka-not-on-broker': '{name} 是 Kafka broker 的设置，只设在客户端上的值不会生效。',
+  'warning.kafka-not-on-producer': '{name} 是 Kafka 生产者的设置，只设在其他节点上的值不会生效。',
+  'warning.kafka-not-on-consumer': '{name} 是 Kafka 消费者的设置，只设在其他节点上的值不会生效。',
+  'warning.kafka-servers-differ':
+    'Kafka 的各个 broker 和控制器的 {name} 不一致，对集群的认识也就不同，运行结果没有意义。请使用相同的值。',
+  'warning.zookeeper-server-twice': '"servers" 和 "observers" 中重复列出了 {nodes}，ZooKeeper 会拒绝这样的配置。',
+  'warning.zookeeper-no-server': '"connectTo" 中的 {nodes} 既不是服务器也不是观察者，连接它会失败。',
+  'warning.zookeeper-timeout-bounds':
+    'minSessionTimeout（{minimum}）大于 maxSessionTimeout（{maximum}），ZooKeeper 会拒绝启动。这里所有会话都取 {maximum}。',
+  'warning.zookeeper-session-timeout':
+    '客户端请求的会话超时是 {asked}，实际得到 {granted}：ZooKeeper 把它限制在 minSessionTimeout（{minimum}）和 maxSessionTimeout（{maximum}）之间，默认是 2 到 20 个 tick。',
+  'warning.zookeeper-path': 'ZooKeeper 不接受路径 "{path}"，程序因此不会开始工作。路径应形如 /locks/export。',
+  'warning.zookeeper-storage': '没有程序会写入存储 {storage}：只有 "recipe" 为 "lock" 或 "leader" 时才用到它。',
+  'warning.zookeeper-request-ignored': '发给 {nodes} 的请求会被忽略：只有 ZooKeeper 客户端接受请求。',
+  'warning.zookeeper-system-nodes':
+    '没有模拟动态重配置和配额：/zookeeper/config 和 /zookeeper/quota 在这里只是普通节点。',
+  'warning.zookeeper-without-tcp':
+    '{nodes} 上没有承载 "zookeeper" 的 "tcp" 进程，丢失的消息不会重传，连接关闭也无从察觉。',
+  'warning.zookeeper-no-clients': '没有客户端执行 "{recipe}"：ZooKeeper 只运行在服务器和存储上。',
+  'warning.consul-session-ttl':
+    '除非服务器把 session_ttl_min 从 10 s 调低，Consul 会拒绝 {ttl} 的会话 TTL。本次运行假定已经调低。',
+  'warning.consul-check-interval': 'Consul 会把 {interval} 的检查间隔提高到下限 1 s，本次运行也是如此。',
+  'warning.consul-key': '键 "{key}" 以斜杠开头，Consul 的客户端会拒绝它。本次运行照原样使用。',
+  'warning.consul-server-reads': '{nodes} 同时列为服务器和查询方。这里它只作为服务器，不发起查询。',
+  'warning.consul-without-raft':
+    'Consul 的每台服务器都要运行 stateMachine 为 "consul" 的 "raft"。{nodes} 上没有，只能用空目录回答 stale 读。',
+  'warning.consul-raft-elsewhere':
+    '{nodes} 运行着 Consul 的 Raft，却不在 Consul 的 "servers" 中：它当领导者时，请求得不到答复。',
+  'warning.consul-without-gossip':
+    'Consul 的每个节点都要运行 "above" 为 "consul" 的 "gossip"。{nodes} 上没有，故障的机器可能一直在目录中显示为健康。',
+  'warning.consul-no-instances': 'Consul 的节点全是服务器或查询方，没有服务注册，也没有人争锁。',
+  'warning.consul-request-ignored': '发给 {nodes} 的请求会被忽略：只有实例上的服务才会故障或恢复。',
+  'warning.mqtt-no-broker': '{nodes} 永远连不上："broker" 指定的节点没有运行 MQTT broker。',
+  'warning.mqtt-broker-as-client': '{node} 是 MQTT broker，不会发布或订阅。客户端需要单独的节点。',
+  'warning.mqtt-needs-5': '"{setting}" 需要 "protocolVersion" 为 5，这里被忽略。',
+  'warning.mqtt-whole-seconds': 'MQTT 和 mosquitto 的 "{setting}" 只能是整秒。本次运行按原值计算。',
+  'warning.mqtt-session-ends': '在 MQTT 5 中，只要 "sessionExpiryInterval" 为 0，"clean": false 就保留不了会话。',
+  'warning.mqtt-will-delay': '会话一过期遗嘱就会发布，等不到 "willDelayInterval" 结束。',
+  'warning.mqtt-will-unused': '只有生产者才有遗嘱，"willTopic" 被忽略。',
+  'warning.mqtt-autosave': '"persistence" 未开启，"autosave_interval" 被忽略。',
+  'warning.mqtt-filter':
+    '"{filter}" 不是合法的主题过滤器，订阅不会生效：+ 和 # 必须独占一级，# 只能在最后，共享订阅写作 $share/组名/过滤器。',
+  'warning.mqtt-topic': '"{topic}" 不是合法的主题：不能为空，也不能含通配符。客户端使用它时，broker 会断开连接。',
+  'warning.mqtt-reserved-topic':
+    'mosquitto 保留了 $SYS 和 $share，会丢弃客户端发布到 "{topic}" 的消息。本次运行仍会投递。',
+  'warning.mqtt-unread': '没有订阅与主题 "{topic}" 匹配，这些消息无人接收。',
+  'warning.mqtt-same-client-id': '{nodes} 使用同一个 clientId "{id}"，后连上的会把先连上的挤下线。',
+  'warning.mqtt-loop': '{node} 订阅了自己发布到 "{topic}" 的结果，每条消息都会引出下一条，永不停止。',
+  'warning.mqtt-backlog':
+    '{node} 会积压约 {count} 条消息，模拟中全部留在内存里。真实客户端若在此期间停止读取，TCP 缓冲区和 "max_queued_messages" 都容纳不下的消息会被 mosquitto 丢弃。',
+  'warning.mqtt-shared-not-saved':
+    'mosquitto 2.0.20 不保存共享订阅：重启后会话虽然恢复，共享订阅却没有了。本次运行按标准予以保留；开启 "mosquittoQuirks" 则与 mosquitto 一致。',
+  'warning.mqtt-will-on-takeover':
+    '新连接接管并延续会话时，mosquitto 2.0.20 不发布遗嘱。本次运行按标准发布；开启 "mosquittoQuirks" 则与 mosquitto 一致。',
+  'warning.zeromq-option': '"{setting}" 被忽略：libzmq 只在 {pattern} 模式下接受它。',
+  'warning.zeromq-uncorrelated':
+    '开启 REQ_RELAXED 而不开启 REQ_CORRELATE 时，迟到的应答会被当成最新请求的应答。指标 answersMismatched 统计这种情况。',
+  'warning.zeromq-rep-race':
+    'SNDHWM 为 1 时，REP 若在上一个应答发出之前就读到下一个请求，会丢弃对它的应答。模拟中排队的请求总是如此；在 libzmq 中这取决于线程竞争。',
+  'warning.zeromq-sndbuf-small':
+    'Linux 会把 SNDBUF 提高到 {least} 字节，本次运行也是如此。设为 -1 则由 Linux 自动调整。',
+  'warning.zeromq-sndbuf-large':
+    'Linux 会把 SNDBUF 限制在 net.core.wmem_max 以内，多数系统上是 {most} 字节。本次运行假定该上限已调高。',
+  'warning.zeromq-workers': '"workers" 被忽略：{pattern} 模式下不模拟位于生产者和消费者之间的程序。',
+  'warning.zeromq-both': '{nodes} 既是生产者又是消费者，这里只会发送。先接收再发送的程序应写在 "workers" 里。',
+  'warning.zeromq-alone':
+    '{nodes} 与任何 ZeroMQ 套接字都没有连接。请检查 "producers"、"consumers"、"workers" 和 "binds"。',
+  'warning.zeromq-unnamed': '{nodes} 也运行 ZeroMQ，但不在 "producers" 和 "consumers" 之中。这样的节点会充当消费者。',
+  'warning.zeromq-unmatched': '"messageKeys" 里没有哪个键以 {nodes} 的 SUBSCRIBE 前缀开头，那里收不到任何消息。',
+  'warning.zeromq-request': '发给 {node} 的请求 "{request}" 被忽略：只有生产者能发送，只有 SUB 套接字能订阅。',
+  'warning.zeromq-sockets':
+    '{nodes} 的套接字（{sockets}）不属于同一种模式。这样的组合无法正确模拟，libzmq 也大多会拒绝。',
+  'warning.zeromq-backlog':
+    '{node} 会积压约 {count} 条消息，模拟的 TCP 最多缓存 32 MiB。Linux 给慢速接收方的缓冲区小得多，真实的发送方会更早丢弃或阻塞。请设置 "tcp" 的 "receiveBuffer"，例如 131072。',
+};
