@@ -243,6 +243,14 @@ function readExpectations(reader: Reader, given: Json | undefined, draft: Scenar
   });
 }
 
+/** The bug switches and expectations, whose names depend on the rest of the scenario. */
+function readBugsAndExpectations(reader: Reader, document: JsonObject, draft: Scenario, registry: Registry) {
+  const switches = bugsOf(draft, registry);
+  const bugs = itemsOf(document['bugs'], ['bugs']).flatMap(([bug, path]) => reader.choice(bug, path, switches) ?? []);
+  const expect = readExpectations(reader, document['expect'], draft, registry);
+  return { bugs, ...(expect.length > 0 && { expect }) };
+}
+
 function readDocument(reader: Reader, document: JsonObject, registry: Registry): Expanded {
   const plain = readSettings(reader, plainKeys, document, [], null, OTHER_KEYS);
   const text = textOf(reader, document);
@@ -282,18 +290,14 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
     ...picked(plain, ['id', 'family', 'seed', 'ttl', 'overdueAfter']),
     ...picked(document, ['allows']),
   };
-  const switches = bugsOf(draft, registry);
-  const bugs = itemsOf(names.isIncomplete ? [] : document['bugs'], ['bugs']).flatMap(
-    ([bug, path]) => reader.choice(bug, path, switches) ?? [],
-  );
-  const expect = readExpectations(reader, names.isIncomplete ? [] : document['expect'], draft, registry);
+  const bugsAndExpectations = names.isIncomplete ? {} : readBugsAndExpectations(reader, document, draft, registry);
   const known = namesOf(draft, draft.interventions, registry);
   for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
   const { parts, instances, warnings } = aboutParts(system, names);
   const isTest = runsMaelstrom(document);
   const all = [...(isTest ? [] : running.warnings), ...warnings, ...warningsOf(document, names, draft)];
   const scenario = isTest ? completedTest(draft) : draft;
-  return { scenario: { ...scenario, bugs, ...(expect.length > 0 && { expect }) }, parts, instances, warnings: all };
+  return { scenario: { ...scenario, ...bugsAndExpectations }, parts, instances, warnings: all };
 }
 
 /** Deeper than any key of the short form; an alias of YAML can make a document endless. */
