@@ -12,12 +12,15 @@ const folderOf = (path: string): string | undefined => /^workers\/protocols\/([^
 const isScenario = (path: string): boolean =>
   /^workers\/protocols\/(?!shared\/)[^/]+\/(scenarios|parts)(\/|\.ts$)/.test(path);
 const isPublic = (path: string): boolean => path === `${PROTOCOLS}/${folderOf(path)}/public.ts`;
+/** A system's balancer is that of `balance`, so one implementation of each policy and rule serves both. */
+const buildsOn = (path: string): string | undefined =>
+  path.startsWith(`${PROTOCOLS}/systems/service/`) ? 'balancing' : undefined;
 
 /** The imports of a file that reach into another family, except those of a scenario from a `public.ts`. */
 function forbiddenImports(file: SourceFile): string[] {
   const own = folderOf(file.path);
   if (own === undefined) return [];
-  const allowedFolders = [undefined, 'shared', own];
+  const allowedFolders = [undefined, 'shared', own, buildsOn(file.path)];
   return importsOf(file)
     .filter(({ target }) => !allowedFolders.includes(folderOf(target)))
     .filter(({ target }) => !(isScenario(file.path) && isPublic(target)))

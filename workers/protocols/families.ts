@@ -100,8 +100,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
     id: 'system',
     scenarios: () => import('./systems/scenarios.ts'),
     protocols: {
-      // Services share the balancer's code, so their folder is in its family.
-      service: async () => (await import('./balancing/balance/service/definition.ts')).serviceDefinition,
+      service: async () => (await import('./systems/service/definition.ts')).serviceDefinition,
     },
   },
   {

@@ -1,4 +1,3 @@
-/** What the scenarios of other families need to run a load balancer, or services. */
-export { serviceSettings } from './balance/service/settings.ts';
+/** What the scenarios of other families need to run a load balancer. */
 export { unweighted, withoutSlowStart } from './policies/policy.ts';
 export { balanceScenario } from './scenarios/build.ts';

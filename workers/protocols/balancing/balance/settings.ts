@@ -304,7 +304,7 @@ export const balanceSettings = {
   bootTime: { type: 'duration', default: 10 * SECOND, maximum: HOUR, group: 'scaling', live: balancers },
 } as const satisfies Settings;
 
-/** The settings that a balancer reads, for the other protocol that has balancers (`service/`). */
+/** The settings that a balancer reads, for the other protocol that has balancers (`service`). */
 export const balancerSettings = picked(balanceSettings, [
   'balancers',
   'servers',

@@ -1,10 +1,10 @@
 /** The kinds of parts that a system is made of: what can be set of each, and which arrows may leave it. */
 import { picked, type Setting, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { serviceSettings as service } from '../../balancing/public.ts';
 import { kafkaSettings, mqttSettings, rabbitmqSettings } from '../../brokers/public.ts';
 import { raftSettings } from '../../consensus/public.ts';
 import { replicationSettings } from '../../applications/public.ts';
+import { serviceSettings as service } from '../service/settings.ts';
 
 /** `unit` says how a number is written: a `rate` as `200/s`, a `share` from 0 to 1 as `5%`. */
 export type PartSetting = Setting & { readonly unit?: 'rate' | 'share' };

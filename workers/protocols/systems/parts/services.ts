@@ -2,8 +2,8 @@
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
-import { serviceSettings } from '../../balancing/public.ts';
 import { raftOn, raftSettings } from '../../consensus/public.ts';
+import { serviceSettings } from '../service/settings.ts';
 import { brokerOf, publishedBy, slotsOf } from './brokers.ts';
 import {
   endsOf,

@@ -1,11 +1,11 @@
 /** What must hold of the users' requests, and what is measured. */
-import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { Invariant, Metric, WorldView } from '../../../../core/model/invariant.ts';
-import type { BugSwitch } from '../../../../core/model/protocol.ts';
-import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
-import { stateOf } from '../../../shared/folds/access.ts';
-import { workMetric } from '../../../shared/folds/headline.ts';
-import { counter, notesOf } from '../../../shared/folds/notes.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { Invariant, Metric, WorldView } from '../../../core/model/invariant.ts';
+import type { BugSwitch } from '../../../core/model/protocol.ts';
+import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
+import { stateOf } from '../../shared/folds/access.ts';
+import { workMetric } from '../../shared/folds/headline.ts';
+import { counter, notesOf } from '../../shared/folds/notes.ts';
 import { busiestInstances, workingInstances } from './load/parts.ts';
 import { service } from './protocol.ts';
 

@@ -1,7 +1,7 @@
 /** The entries of a cache: they expire after a time, and the least recently used one makes room. */
-import type { Nanoseconds } from '../../../../core/model/time.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
-import { numberKey } from '../../../shared/streams/message-id.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import { emptyTable, tableFirst, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
 import type { Cache, Config } from './state.ts';
 
 export const emptyCache: Cache = {

@@ -1,8 +1,8 @@
 /** What is shown of an instance. */
-import type { ProtocolView } from '../../../../core/model/presentation/appearance.ts';
-import type { Field, Panel } from '../../../../core/model/presentation/panel.ts';
-import type { Queue, View } from '../../../../core/model/presentation/view.ts';
-import { balancerPanels, balancerView } from '../panels.ts';
+import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
+import type { Field, Panel } from '../../../core/model/presentation/panel.ts';
+import type { Queue, View } from '../../../core/model/presentation/view.ts';
+import { balancerPanels, balancerView } from '../../balancing/balance/panels.ts';
 import { utilisationOf } from './load/utilisation.ts';
 import type { Cache, InstanceState, Message, State } from './state.ts';
 import { serviceAppearance } from './view.ts';

@@ -1,10 +1,10 @@
 /** The handlers of clients, services, caches and databases. */
-import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import type { NodeId } from '../../../../core/model/topology.ts';
-import { emptyTable, tableForEach, tableGet, tableValues } from '../../../../core/util/table.ts';
-import type { Consumed, Drain, StoreResult } from '../../../shared/layers/application.ts';
-import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
-import { numberKey } from '../../../shared/streams/message-id.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { emptyTable, tableForEach, tableGet, tableValues } from '../../../core/util/table.ts';
+import type { Consumed, Drain, StoreResult } from '../../shared/layers/application.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
 import { unknownPeer } from './breaker.ts';
 import { emptyCache } from './cache.ts';
 import { retry, settle } from './calls.ts';

@@ -1,11 +1,11 @@
 /** How busy each part is over a period, from the counters and the states of its instances. */
-import type { WorldView } from '../../../../../core/model/invariant.ts';
-import type { PartFlow, PartLoad, SystemQuery } from '../../../../../core/model/presentation/system.ts';
-import { SECOND, type Nanoseconds } from '../../../../../core/model/time.ts';
-import type { NodeId } from '../../../../../core/model/topology.ts';
-import { joinNames } from '../../../../../core/util/names.ts';
-import { tableForEach, tableGet, tableValues } from '../../../../../core/util/table.ts';
-import { configOf, stateOf } from '../../../../shared/folds/access.ts';
+import type { WorldView } from '../../../../core/model/invariant.ts';
+import type { PartFlow, PartLoad, SystemQuery } from '../../../../core/model/presentation/system.ts';
+import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { joinNames } from '../../../../core/util/names.ts';
+import { tableForEach, tableGet, tableValues } from '../../../../core/util/table.ts';
+import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import type { Config, InstanceState } from '../state.ts';
 import { noNodeCounts, type CallCounts, type NodeCounts, type Snapshot } from './counters.ts';

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../../core/model/protocol.ts';
+import { defineProtocol } from '../../../core/model/protocol.ts';
 import { serviceBytes } from './bytes.ts';
 import { serviceBugs, serviceInvariants, serviceMetrics } from './checks.ts';
 import { serviceHeadline } from './headline.ts';

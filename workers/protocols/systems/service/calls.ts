@@ -1,10 +1,10 @@
 /** A call to another part, from its first attempt to its outcome: timeout, retries and circuit breaker. */
-import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import type { NodeId } from '../../../../core/model/topology.ts';
-import { tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
-import type { StoreOperation } from '../../../shared/layers/application.ts';
-import { numberKey } from '../../../shared/streams/message-id.ts';
-import { backOffRange, retriesAllowed } from '../balancer/limits.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { StoreOperation } from '../../shared/layers/application.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
+import { backOffRange, retriesAllowed } from '../../balancing/balance/balancer/limits.ts';
 import { breakerAdmits, breakerCounts } from './breaker.ts';
 import { nextId } from './ids.ts';
 import { doubtPrimary, followPrimary, nodeFor } from './routing.ts';

@@ -1,10 +1,10 @@
 /** Single requests, followed through all parts: a recent one, the slowest, and the last that failed. */
-import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { ChartFold, Waterfall, WaterfallSpan } from '../../../../core/model/presentation/chart.ts';
-import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
-import type { Publish } from '../../../shared/layers/application.ts';
-import { timeOf } from '../checks/metrics.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import type { ChartFold, Waterfall, WaterfallSpan } from '../../../core/model/presentation/chart.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { emptyTable, tableForEach, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
+import type { Publish } from '../../shared/layers/application.ts';
+import { timeOf } from '../../balancing/balance/checks/metrics.ts';
 import { messageTrace } from './trace.ts';
 
 type Span = Omit<WaterfallSpan, 'depth'> & { readonly id: string; readonly parent: string };

@@ -1,6 +1,6 @@
 /** HTTP/1.1, as `balance` writes it. A database's answer names its connection, and the caller gives that back. */
-import type { MessageBytes } from '../../../../core/model/bytes.ts';
-import { bodyOf, fieldsOfHead, headOf, lengthOfHead, encoded, type Head } from '../codec.ts';
+import type { MessageBytes } from '../../../core/model/bytes.ts';
+import { bodyOf, fieldsOfHead, headOf, lengthOfHead, encoded, type Head } from '../../balancing/balance/codec.ts';
 import type { Message } from './state.ts';
 
 function headWith(message: Message): Head {

@@ -1,4 +1,9 @@
+import { texts as balancerTexts } from '../../balancing/balance/text.zh.ts';
+import { texts as policyTexts } from '../../balancing/text.zh.ts';
+
 export const texts = {
+  ...policyTexts,
+  ...balancerTexts,
   'service.node.clients': '客户端',
   'service.node.service': '服务',
   'service.node.cache': '缓存',

@@ -1,5 +1,5 @@
 /** Utilisation: the share of an instance's workers that are busy, over time. */
-import { SECOND, type Nanoseconds } from '../../../../../core/model/time.ts';
+import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { Instance, InstanceState, Load, Process } from '../state.ts';
 
 /** Utilisation is the mean of at most so many seconds. */

@@ -1,7 +1,7 @@
-import { picked, type Requests, type Settings } from '../../../../core/model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { ALPHA_MIN, distributions } from '../../../shared/variates.ts';
-import { balancerSettings, balanceSettings } from '../settings.ts';
+import { picked, type Requests, type Settings } from '../../../core/model/setting.ts';
+import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { ALPHA_MIN, distributions } from '../../shared/variates.ts';
+import { balancerSettings, balanceSettings } from '../../balancing/balance/settings.ts';
 
 const HOUR = 3600 * SECOND;
 const MANY = 1_000_000;

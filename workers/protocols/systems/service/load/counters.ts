@@ -1,11 +1,11 @@
 /** What each instance has done, counted from the notes, so that the counts outlast a restart. */
-import type { NoteArgs, TapeEvent } from '../../../../../core/model/event.ts';
-import type { Traffic, WorldView } from '../../../../../core/model/invariant.ts';
-import type { Nanoseconds } from '../../../../../core/model/time.ts';
-import { joinNames } from '../../../../../core/util/names.ts';
-import { emptyTable, tableGet, tableSet, type Table } from '../../../../../core/util/table.ts';
-import { stateOf } from '../../../../shared/folds/access.ts';
-import { timeOf } from '../../checks/metrics.ts';
+import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
+import type { Traffic, WorldView } from '../../../../core/model/invariant.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
+import { joinNames } from '../../../../core/util/names.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
+import { stateOf } from '../../../shared/folds/access.ts';
+import { timeOf } from '../../../balancing/balance/checks/metrics.ts';
 import { service } from '../protocol.ts';
 import { accrued } from './utilisation.ts';
 

@@ -1,9 +1,9 @@
 /** From a request's arrival at its client to the answer. Clients that only publish are measured by their broker. */
-import type { Scenario } from '../../../../core/model/scenario.ts';
-import type { Nanoseconds } from '../../../../core/model/time.ts';
-import type { NodeId } from '../../../../core/model/topology.ts';
-import { timedByNotes } from '../../../shared/folds/headline.ts';
-import { configsOf } from '../../../shared/scenarios/configs.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { timedByNotes } from '../../shared/folds/headline.ts';
+import { configsOf } from '../../shared/scenarios/configs.ts';
 import { serviceSettings } from './settings.ts';
 
 /**

@@ -1,10 +1,10 @@
 /** Utilisation and queue of each part over time. */
-import type { TapeEvent } from '../../../../../core/model/event.ts';
-import type { Chart, ChartFold } from '../../../../../core/model/presentation/chart.ts';
-import { SECOND } from '../../../../../core/model/time.ts';
-import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../../core/util/table.ts';
-import { withPoint, type Curve } from '../../../../shared/charts/curves.ts';
-import { notesOf } from '../../../../shared/folds/notes.ts';
+import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { Chart, ChartFold } from '../../../../core/model/presentation/chart.ts';
+import { SECOND } from '../../../../core/model/time.ts';
+import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
+import { withPoint, type Curve } from '../../../shared/charts/curves.ts';
+import { notesOf } from '../../../shared/folds/notes.ts';
 import { busiestInstances } from './parts.ts';
 
 /** The reports of a part's instances in one second, and its curves before that second. */

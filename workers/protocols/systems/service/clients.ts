@@ -1,5 +1,5 @@
 /** Clients: requests arrive at times that depend on nothing but the seed, whatever is under way (an open loop). */
-import { gap } from '../client.ts';
+import { gap } from '../../balancing/balance/client.ts';
 import { nextId, remember } from './ids.ts';
 import { beginCalls, happens } from './jobs.ts';
 import type { Instance, Process } from './state.ts';

@@ -1,10 +1,10 @@
 /** The bottleneck is where requests wait or are refused. Nothing is named where nothing waits and nothing is near its limit. */
-import type { Bottleneck, PartLoad, SystemFold } from '../../../../../core/model/presentation/system.ts';
-import { isWell } from '../../../../../core/model/work/state.ts';
-import type { NodeId } from '../../../../../core/model/topology.ts';
-import { tableGet } from '../../../../../core/util/table.ts';
-import { stateOf } from '../../../../shared/folds/access.ts';
-import { reachableNodes } from '../../../../shared/folds/reach.ts';
+import type { Bottleneck, PartLoad, SystemFold } from '../../../../core/model/presentation/system.ts';
+import { isWell } from '../../../../core/model/work/state.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { tableGet } from '../../../../core/util/table.ts';
+import { stateOf } from '../../../shared/folds/access.ts';
+import { reachableNodes } from '../../../shared/folds/reach.ts';
 import { service } from '../protocol.ts';
 import { countedNotes, countEvent, firstSnapshot, noCounters, takeSnapshot, type Counters } from './counters.ts';
 import {

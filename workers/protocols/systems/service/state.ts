@@ -1,10 +1,10 @@
-import type { Self } from '../../../../core/model/protocol.ts';
-import type { ConfigOf, RequestOf } from '../../../../core/model/setting.ts';
-import type { Nanoseconds } from '../../../../core/model/time.ts';
-import type { NodeId } from '../../../../core/model/topology.ts';
-import type { Table } from '../../../../core/util/table.ts';
-import type { TokenBucket } from '../balancer/limits.ts';
-import type { BalancerState, Message as Http, Timer as BalancerTimer } from '../state.ts';
+import type { Self } from '../../../core/model/protocol.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { TokenBucket } from '../../balancing/balance/balancer/limits.ts';
+import type { BalancerState, Message as Http, Timer as BalancerTimer } from '../../balancing/balance/state.ts';
 import type { serviceRequests, serviceSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof serviceSettings>;

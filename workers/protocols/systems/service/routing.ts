@@ -1,6 +1,6 @@
 /** Which key a call has, and which instances of a part get it. */
-import type { NodeId } from '../../../../core/model/topology.ts';
-import { zipfRank } from '../../../shared/variates.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { zipfRank } from '../../shared/variates.ts';
 import type { Call, Instance, Process, Scope, Target } from './state.ts';
 
 /** A part with keys of its own, such as a cache, is asked for one of these. */

@@ -1,5 +1,10 @@
+import { texts as balancerTexts } from '../../balancing/balance/text.en.ts';
+import { texts as policyTexts } from '../../balancing/text.en.ts';
+
 /** What is said of services, caches and databases. */
 export const texts = {
+  ...policyTexts,
+  ...balancerTexts,
   'service.node.clients': 'clients',
   'service.node.service': 'service',
   'service.node.cache': 'cache',

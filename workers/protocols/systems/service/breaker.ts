@@ -2,7 +2,7 @@
  * A circuit breaker for each part that is called (Nygard, Release It!, "Circuit Breaker"): closed, open after failures
  * in a row, and then half open, when one call tries whether the part is back.
  */
-import { MILLISECOND } from '../../../../core/model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import type { Instance, Peer, Process } from './state.ts';
 
 export const unknownPeer: Peer = { failures: 0, openUntil: null, probe: 0, primary: 0 };

@@ -1,6 +1,6 @@
 /**
  * A system of services: clients, balancers, services, caches and databases that call one another over HTTP, and use
- * the clients of brokers and stores on their own nodes. The balancer is that of `balance`, one folder up.
+ * the clients of brokers and stores on their own nodes. The balancer is that of `balance`.
  *
  * Reading order:
  * 1. `settings.ts`, `state.ts`.
@@ -8,20 +8,20 @@
  * 3. `jobs.ts`: a request's way through an instance; `cache.ts`, `load/`.
  * 4. `calls.ts`, `routing.ts`, `breaker.ts`: its calls to other parts.
  */
-import type { Protocol } from '../../../../core/model/protocol.ts';
-import type { Json } from '../../../../core/util/json.ts';
-import type { Consumed, StoreResult } from '../../../shared/layers/application.ts';
-import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
-import { FRAME_CHECK, TCP_HEADERS } from '../../../shared/packets/header-sizes.ts';
+import type { Protocol } from '../../../core/model/protocol.ts';
+import type { Json } from '../../../core/util/json.ts';
+import type { Consumed, StoreResult } from '../../shared/layers/application.ts';
+import type { ConnectionEnded } from '../../shared/layers/socket.ts';
+import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import {
   expireAtBalancer,
   failAllAt,
   receiveAtBalancer,
   reconfigureBalancer,
   startBalancer,
-} from '../balancer/balancer.ts';
-import { admitWaiting } from '../balancer/forwarding.ts';
-import type { BalancerState, Timer as BalancerTimer } from '../state.ts';
+} from '../../balancing/balance/balancer/balancer.ts';
+import { admitWaiting } from '../../balancing/balance/balancer/forwarding.ts';
+import type { BalancerState, Timer as BalancerTimer } from '../../balancing/balance/state.ts';
 import { sizeOf } from './bytes.ts';
 import { makeRequest } from './clients.ts';
 import {

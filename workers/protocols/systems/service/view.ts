@@ -1,5 +1,5 @@
-import type { ProtocolAppearance } from '../../../../core/model/presentation/appearance.ts';
-import { balanceAppearance } from '../view.ts';
+import type { ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
+import { balanceAppearance } from '../../balancing/balance/view.ts';
 import type { Message } from './state.ts';
 
 const failures = { timeout: [], overload: [], 'rate-limit': [], error: [], connection: [], breaker: [] };

@@ -2,16 +2,16 @@
  * A request's way through an instance: rate limit, queue, work, calls, messages, answer. Clients have no work; a cache
  * calls only after a miss; a database keeps its worker, a connection, until the caller releases it.
  */
-import type { NoteArgs } from '../../../../core/model/event.ts';
-import { MILLISECOND } from '../../../../core/model/time.ts';
-import type { NodeId } from '../../../../core/model/topology.ts';
-import { extended } from '../../../../core/util/json.ts';
-import { tableFirst, tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
-import type { Handled, Publish, StoreOperation } from '../../../shared/layers/application.ts';
-import { numberKey } from '../../../shared/streams/message-id.ts';
-import { variate } from '../../../shared/variates.ts';
-import { takeToken } from '../balancer/limits.ts';
-import type { Status } from '../state.ts';
+import type { NoteArgs } from '../../../core/model/event.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { extended } from '../../../core/util/json.ts';
+import { tableFirst, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { Handled, Publish, StoreOperation } from '../../shared/layers/application.ts';
+import { numberKey } from '../../shared/streams/message-id.ts';
+import { variate } from '../../shared/variates.ts';
+import { takeToken } from '../../balancing/balance/balancer/limits.ts';
+import type { Status } from '../../balancing/balance/state.ts';
 import { lookedUp, stored, without } from './cache.ts';
 import { attempt, isLate, type Ended } from './calls.ts';
 import { fanOutOf, scopeFor } from './routing.ts';
