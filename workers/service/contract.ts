@@ -2,7 +2,8 @@
 import type { CodePermission, RunningCode } from '../core/model/fault.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { FileSummary, Offer, OpenFileRequest, OpenRequest } from '../core/contract/open.ts';
-import type { PlannedStep, StepMark, TaskStart, Verdict } from '../core/contract/lesson.ts';
+import type { PlannedStep, PlannedSuggestion, StepMark, TaskStart, Verdict } from '../core/contract/lesson.ts';
+import type { Suggestion } from '../core/model/presentation/suggestion.ts';
 import type { Attempt, Lesson, Response, Task as LessonTask } from '../core/model/presentation/lesson.ts';
 import type { NodeChallenge } from '../core/contract/node-challenge.ts';
 import type { OperationHistory } from '../core/contract/operations.ts';
@@ -216,6 +217,13 @@ export interface Simulator {
   sweepRun(request: OpenRequest, method: SweepMethod): Promise<Answer<Measurement>>;
   /** Plays a lesson on the scenario of a branch, in a run of its own. */
   planLesson(run: RunId, branch: BranchId, lesson: Lesson): Promise<Answer<readonly PlannedStep[]>>;
+  /** What a suggestion does to a branch whose playhead is at `now`. */
+  planSuggestion(
+    run: RunId,
+    branch: BranchId,
+    suggestion: Suggestion,
+    now: Nanoseconds,
+  ): Promise<Answer<PlannedSuggestion>>;
   /** Whether an attempt solves a task on the scenario of a branch. */
   judgeTask(run: RunId, branch: BranchId, task: LessonTask, start: TaskStart, attempt: Attempt): Promise<Verdict>;
   /** The marks that `netsplit grade` gives for these responses. */

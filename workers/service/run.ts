@@ -170,7 +170,7 @@ export class Run {
     const interventions = isNew
       ? (again ?? scenario).interventions.toSorted((a, b) => compareAddresses(a.at, b.at))
       : parent.info.interventions;
-    const seed = isNew ? scenario.seed : setup.seed;
+    const { seed } = scenario;
     const tape = Tape.start({ ...setup, scenario, seed, interventions, registry }, this.#keyframes);
     const last = again?.interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0) ?? 0;
     const wanted = Math.max(isNew ? 0 : parent.wanted, scenario.horizon, last + scenario.horizon / 2);

@@ -32,6 +32,7 @@ import {
   type OpenRequest,
   type OperationHistory,
   type PlannedStep,
+  type PlannedSuggestion,
   type Problem,
   type Recording,
   type EventChunk,
@@ -69,6 +70,7 @@ import type { Json, JsonObject } from '../core/util/json.ts';
 import type { Missing, Violation } from '../core/model/invariant.ts';
 import type { PacketId } from '../core/model/packet.ts';
 import type { Attempt, Lesson, Response, Task as LessonTask } from '../core/model/presentation/lesson.ts';
+import type { Suggestion } from '../core/model/presentation/suggestion.ts';
 import type { Judging } from '../analysis/lessons/judge.ts';
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
@@ -522,6 +524,16 @@ class Service implements Simulator {
   async planLesson(run: RunId, branch: BranchId, lesson: Lesson): Promise<Answer<readonly PlannedStep[]>> {
     const [judging, { planLesson }] = await Promise.all([this.#judging(run, branch), loadLessons()]);
     return answered(() => judging.perform(planLesson(judging, lesson)));
+  }
+
+  async planSuggestion(
+    run: RunId,
+    branch: BranchId,
+    suggestion: Suggestion,
+    now: Nanoseconds,
+  ): Promise<Answer<PlannedSuggestion>> {
+    const [judging, { planSuggestion }] = await Promise.all([this.#judging(run, branch), loadLessons()]);
+    return answered(() => judging.perform(planSuggestion(judging, suggestion, now)));
   }
 
   async judgeTask(

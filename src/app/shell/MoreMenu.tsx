@@ -102,7 +102,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
   const charts = useStore(session.store, (state) => state.info.charts === true);
   const hasSettings = useStore(session.store, (state) => state.info.scenario.parameters.length > 0);
   const drawable = useStore(session.store, ({ info }) => !info.fixed && !info.scenario.runs);
-  const [asking, ask] = useState<OpenedMenu | 'compare' | 'explore' | 'experiment' | 'animation'>(first);
+  const [asking, ask] = useState<OpenedMenu | 'compare' | 'experiment' | 'animation'>(first);
   const close = (): void => ask(null);
   const tellDone = useEffectEvent(done);
   useEffect(() => {

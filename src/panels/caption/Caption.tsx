@@ -9,7 +9,7 @@ import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { isPlayingLesson } from '../../run/state/lesson.ts';
-import { useRuns } from '../../run/state/runs.ts';
+import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { askWhy } from '../shared/ask-why.ts';
@@ -38,6 +38,10 @@ const CaptionOfTwo = lazyComponent(
   () => import('./CaptionOfTwo.tsx'),
   (module) => module.CaptionOfTwo,
   () => <div className="say" />,
+);
+const SuggestionButton = lazyComponent(
+  () => import('./SuggestionButton.tsx'),
+  (module) => module.SuggestionButton,
 );
 
 /** One sentence about the event under the playhead, one line of arithmetic, and what comes next. */
@@ -92,6 +96,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
           <Next session={session} topic={topic} scene={scene} lost={lost} />
         )}
         {/* What is always there stands at the edge, and what changes its width farthest from it: nothing moves under the pointer. */}
+        <Suggested runs={runs} opening={opening} violation={violation} />
         {challenges.button}
         <IconButton
           className="about only-desk"
@@ -110,6 +115,18 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
       />
     </NamesContext>
   );
+}
+
+type SuggestedProps = {
+  readonly runs: readonly RunOnPage[];
+  readonly opening: boolean;
+  readonly violation: Violation | null;
+};
+
+/** The button's code is loaded only where there is something to suggest. */
+function Suggested({ runs, opening, violation }: SuggestedProps): ReactNode {
+  const suggests = useStore(runs[0]!.session.store, ({ info }) => info.scenario.suggestion !== undefined);
+  return suggests && !violation ? <SuggestionButton runs={runs} opening={opening} /> : null;
 }
 
 const none: readonly Violation[] = [];

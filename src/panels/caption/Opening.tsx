@@ -18,7 +18,11 @@ export function Opening({ session, reading, close }: Props): ReactNode {
   const words = session.store.getState().info.scenario.text[useLanguage()];
   const source = use(CompareContext).session?.source;
   // The comparison loads every built-in definition, which a scenario that was just opened by its id does not need.
-  const isUntouched = !reading && source?.kind === 'scenario' && typeof source.request.scenario === 'string';
+  const isUntouched =
+    !reading &&
+    session.store.getState().branch === 0 &&
+    source?.kind === 'scenario' &&
+    typeof source.request.scenario === 'string';
   const unfold = (): void => session.store.setState({ reading: true });
   return (
     <>

@@ -76,7 +76,13 @@ function actionArgs(action: Action): NoteArgs {
     case 'rename':
       return { label: action.label };
     case 'settings':
-      return { set: settingsText(action.set) };
+      return {
+        set: settingsText({
+          ...action.set,
+          ...(action.bugs && { bug: action.bugs.join(', ') }),
+          ...(action.seed !== undefined && { seed: action.seed }),
+        }),
+      };
     case 'source':
     case 'run':
       return {};
@@ -186,7 +192,7 @@ function settingArgs({ process, set, of }: Configure): NoteArgs {
   if (!setting) return {};
   const [name, value] = setting;
   if (of?.place === undefined || !Array.isArray(value)) {
-    return { setting: spoken(translateOr(`setting.${name}`, name)), value: valueText(process, name, value) };
+    return { setting: withoutRemark(translateOr(`setting.${name}`, name)), value: valueText(process, name, value) };
   }
   return {
     setting: translateOr(`setting.${name}.one`, name),
@@ -195,7 +201,7 @@ function settingArgs({ process, set, of }: Configure): NoteArgs {
 }
 
 /** The name of a setting inside a sentence: what 0 means there is said beside its field. */
-function spoken(name: string): string {
+export function withoutRemark(name: string): string {
   return name.replace(/\s*[(（][^()（）]*0(?:[:：]| 为)[^()（）]*[)）]/, '');
 }
 

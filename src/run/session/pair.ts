@@ -157,8 +157,8 @@ export class Pair implements PairDelegate {
     await this.perform(run, (each) => (each === run ? each.record(action) : counterpart && each.record(counterpart)));
   }
 
-  async edit(run: OpenSession, edit: BranchEdit): Promise<void> {
-    const counterpart = this.counterpartEdit(run, edit);
+  async edit(run: OpenSession, edit: BranchEdit, alone: boolean): Promise<void> {
+    const counterpart = alone ? null : this.counterpartEdit(run, edit);
     await this.perform(run, (each) =>
       each === run ? each.history.edit(edit) : counterpart && each.history.edit(counterpart),
     );

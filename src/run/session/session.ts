@@ -112,7 +112,7 @@ function keptDrafts(
 export interface PairDelegate {
   readonly runs: readonly OpenSession[];
   act(run: OpenSession, action: Intervention): Promise<void>;
-  edit(run: OpenSession, edit: BranchEdit): Promise<void>;
+  edit(run: OpenSession, edit: BranchEdit, alone: boolean): Promise<void>;
   undo(): void;
   redo(): void;
   switchBranch(run: OpenSession, branch: BranchId): void;
@@ -266,8 +266,10 @@ export class OpenSession implements Session {
     );
   }
 
-  edit(edit: BranchEdit): Promise<void> {
-    return this.inTurn(async () => (this.pair ? this.pair.edit(this, edit) : this.go(await this.history.edit(edit))));
+  edit(edit: BranchEdit, alone = false): Promise<void> {
+    return this.inTurn(async () =>
+      this.pair ? this.pair.edit(this, edit, alone) : this.go(await this.history.edit(edit)),
+    );
   }
 
   undo(): void {

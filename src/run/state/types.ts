@@ -205,7 +205,8 @@ export interface Session {
   readChunk(branch: BranchId, number: number, slot?: ChunkSlot): Promise<EventChunk | null>;
   /** Does something to the run at the playhead: makes a branch and goes on in it. */
   act(intervention: Intervention): Promise<void>;
-  edit(edit: BranchEdit): Promise<void>;
+  /** @param alone the run beside this one stays as it is */
+  edit(edit: BranchEdit, alone?: boolean): Promise<void>;
   /** To the parent branch, and back. The playhead goes to the step it touches. */
   undo(): void;
   redo(): void;

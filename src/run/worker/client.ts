@@ -16,6 +16,7 @@ import {
   type HuntOutcome,
   type Measurement,
   type PlannedStep,
+  type PlannedSuggestion,
   type StepMark,
   type Verdict,
   type PacketList,
@@ -319,6 +320,8 @@ export function connect(start: () => Worker, { tracked = false } = {}): Simulato
       variables: (request) => ask((remote) => remote.variables(request)),
       planSweep: (request) => ask<Answer<SweepPlan>>((remote) => remote.planSweep(request)),
       sweepRun: (request, method) => ask<Answer<Measurement>>((remote) => remote.sweepRun(request, method)),
+      planSuggestion: (run, ...rest) =>
+        askOf<Answer<PlannedSuggestion>>(run, (remote) => remote.planSuggestion(run, ...rest)),
       planLesson: (run, ...rest) =>
         askOf<Answer<readonly PlannedStep[]>>(run, (remote) => remote.planLesson(run, ...rest)),
       judgeTask: (run, ...rest) => askOf<Verdict>(run, (remote) => remote.judgeTask(run, ...rest)),

@@ -3,14 +3,15 @@ import type { PacketInFlight } from '../../core/contract/types.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { findLink, findNode, type NodeRecord, type World } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
-import { isWithin, type Fact, type NotePattern } from '../../core/model/presentation/lesson.ts';
+import type { Intervention } from '../../core/model/intervention.ts';
+import { isWithin, type Fact, type LessonAction, type NotePattern } from '../../core/model/presentation/lesson.ts';
 import type { View } from '../../core/model/presentation/view.ts';
 import { writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import { flightsOf } from '../../core/tape/event-chunk.ts';
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { isSame } from '../../core/util/canonical.ts';
-import { InputError } from '../../io/text/input-error.ts';
+import { InputError, shown } from '../../io/text/input-error.ts';
 import { readFigures } from '../figures.ts';
 
 /** The arguments of each note of an event that matches. */
@@ -32,8 +33,16 @@ export function isTotal(fact: Fact): boolean {
 }
 
 /** The packets in flight whose message is of this kind. */
-export function underway(world: World, kind: string): PacketInFlight[] {
+function underway(world: World, kind: string): PacketInFlight[] {
   return flightsOf(world).filter(({ message }) => (isObject(message) ? message['kind'] : message) === kind);
+}
+
+/** The intervention that an action means where the kernel stands. @throws InputError without such a message in flight */
+export function resolveAction(action: LessonAction, { world }: Kernel): Intervention {
+  if (action.kind !== 'drop-message') return action;
+  const [flight] = underway(world, action.message);
+  if (!flight) throw new InputError('lesson.no-message', { message: shown(action.message) });
+  return { kind: 'drop', packet: flight.packet };
 }
 
 function viewsOf({ processes }: World, node: NodeRecord | undefined): View[] {

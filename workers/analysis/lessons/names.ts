@@ -26,6 +26,11 @@ function unknownIn(fact: Fact, kernel: Kernel): string[] {
 export function checkNames({ question, task }: LessonStep, kernel: Kernel, path: string): void {
   if (task?.goal.length === 0) throw new InputError('lesson.no-goal');
   const facts = [...(task?.goal ?? []), ...(question?.choices.flatMap((choice) => choice.facts ?? []) ?? [])];
+  checkFacts(facts, kernel, path);
+}
+
+/** @throws InputError for an unknown name */
+export function checkFacts(facts: readonly Fact[], kernel: Kernel, path: string): void {
   const [unknown] = facts.flatMap((fact) => unknownIn(fact, kernel));
   if (unknown !== undefined) throw new InputError('scenario.reference', { path, found: shown(unknown) });
 }

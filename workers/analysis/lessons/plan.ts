@@ -6,8 +6,8 @@ import type { Lesson, LessonAction, LessonStep, Question, Task } from '../../cor
 import type { Parameter } from '../../core/model/scenario.ts';
 import type { Steps } from '../../core/tape/tape.ts';
 import { checkIntervention, checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
-import { InputError, shown } from '../../io/text/input-error.ts';
-import { FactWatch, underway } from './facts.ts';
+import { InputError } from '../../io/text/input-error.ts';
+import { FactWatch, resolveAction } from './facts.ts';
 import { BEGINNING, inOrder, kernelOf, runTo, runToMoment, type LessonRun } from './moments.ts';
 import { checkNames } from './names.ts';
 import { settingIn } from './settings.ts';
@@ -81,18 +81,12 @@ class Rehearsal {
     const added = actions.map((action, index) => ({
       id: `${path}.do[${index}]`,
       at: { ...at, order: at.order + index },
-      do: action.kind === 'drop-message' ? this.#dropOf(action.message) : action,
+      do: resolveAction(action, this.#kernel),
     }));
     this.interventions = inOrder([...this.interventions, ...added]);
     const names = namesOf(scenario, this.interventions, registry);
     for (const { id, do: action } of added) checkIntervention(action, names, id);
     yield* this.#returnTo(this.#here);
-  }
-
-  #dropOf(message: string): AddressedIntervention['do'] {
-    const [flight] = underway(this.#kernel.world, message);
-    if (!flight) throw new InputError('lesson.no-message', { message: shown(message) });
-    return { kind: 'drop', packet: flight.packet };
   }
 
   *#answer({ choices, reveal }: Question): Steps<NonNullable<Found['answer']>> {

@@ -2,6 +2,8 @@
 import type { NoteArgs } from '../model/event.ts';
 import type { Address, AddressedIntervention } from '../model/intervention.ts';
 import type { Parameter } from '../model/scenario.ts';
+import type { Nanoseconds } from '../model/time.ts';
+import type { BranchEdit } from './branch.ts';
 import type { Problem } from './run.ts';
 
 /** A position in a run: after `event` (−1: before the first), where an intervention would have the address `at`. */
@@ -35,3 +37,6 @@ export type StepMark = {
   readonly outcome: 'passed' | 'failed' | 'skipped';
   readonly why?: Problem;
 };
+
+/** The edits that carry out a suggestion, in their order, and the time from which the run is then shown. */
+export type PlannedSuggestion = { readonly edits: readonly BranchEdit[]; readonly time: Nanoseconds };

@@ -96,7 +96,7 @@ export type Drawing =
    * interventions that were added stay; no recording holds such an edit (`recordedBranches`).
    */
   | { readonly kind: 'source'; readonly source: Source; readonly rerun?: true }
-  /** Changes settings, as `--set` does. */
-  | { readonly kind: 'settings'; readonly set: JsonObject }
+  /** Changes settings, as `--set`, `--bug` and `--seed` do. */
+  | { readonly kind: 'settings'; readonly set: JsonObject; readonly bugs?: readonly string[]; readonly seed?: number }
   /** Applies `changes` to the network, and places another protocol on the network. */
   | { readonly kind: 'run'; readonly runs: Runs; readonly changes: readonly NetworkChange[] };

@@ -1,4 +1,5 @@
 import type { InEachLanguage } from './presentation/language.ts';
+import type { Suggestion } from './presentation/suggestion.ts';
 import type { AddressedIntervention } from './intervention.ts';
 import type { Json, JsonObject } from '../util/json.ts';
 import type { Range } from './setting.ts';
@@ -83,6 +84,8 @@ export type Scenario = {
   /** The id of the scenario's family. */
   readonly family: string;
   readonly text: InEachLanguage<ScenarioText>;
+  /** What `try` asks for, and what comes of it. */
+  readonly suggestion?: Suggestion;
   readonly seed: number;
   readonly topology: Topology;
   readonly processes: readonly ProcessSpec[];
@@ -127,4 +130,11 @@ export type Scenario = {
 export function codeOf({ source }: Pick<Scenario, 'source'>): string | undefined {
   const code = source?.document['code'];
   return typeof code === 'string' ? code : undefined;
+}
+
+/** For a scenario that has become another than the one for which its suggestion was written. */
+export function withoutSuggestion({ suggestion: _suggestion, ...scenario }: Scenario): Scenario {
+  if (!scenario.source) return scenario;
+  const { suggestion: _written, ...document } = scenario.source.document;
+  return { ...scenario, source: { ...scenario.source, document } };
 }

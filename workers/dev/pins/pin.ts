@@ -52,9 +52,9 @@ export function hashOf(definition: { readonly [key: string]: Json }): string {
   return createHash('sha256').update(JSON.stringify(entries)).digest('hex');
 }
 
-const WORDING: readonly string[] = ['title', 'watch', 'try'];
+const WORDING: readonly string[] = ['title', 'watch', 'try', 'suggestion'];
 
-function withoutWording({ text: _text, source, ...others }: Scenario): JsonObject {
+function withoutWording({ text: _text, suggestion: _suggestion, source, ...others }: Scenario): JsonObject {
   if (!source) return others;
   return { ...others, source: Object.entries(source.document).filter(([key]) => !WORDING.includes(key)) };
 }

@@ -1,6 +1,6 @@
 /** `npm run pin`: records the built-in scenarios as they are now, and keeps the definitions that they replace. */
 import { patches } from '../../io/recordings/revision-patches.ts';
-import type { Scenario } from '../../core/model/scenario.ts';
+import { withoutSuggestion, type Scenario } from '../../core/model/scenario.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import revisions from '../../protocols/revisions/current.json' with { type: 'json' };
 import { CURRENT_REVISIONS, EARLIER_REVISIONS, pinFile, readPin, writeJson } from './files.ts';
@@ -38,5 +38,5 @@ for (const scenario of builtinScenarios) {
   if (change?.kind === 'behaviour') {
     console.error(change.advice);
     process.exitCode = 1;
-  } else if (change) update(scenario, pin, outcome);
+  } else if (change) update(withoutSuggestion(scenario), pin, outcome);
 }

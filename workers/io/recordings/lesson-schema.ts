@@ -2,15 +2,16 @@ import * as v from 'valibot';
 import {
   CHOICES_MAX,
   CONDITIONS_MAX,
-  LESSON_TEXT_MAX,
   STEPS_MAX,
   type Lesson,
   type LessonProgress,
 } from '../../core/model/presentation/lesson.ts';
+import { facts, inEachLanguage, number, soughtMoment, words } from '../scenarios/condition-schema.ts';
 import {
   addressSchema,
   interventionSchema,
   interventionsSchema,
+  lessonActionSchema,
   sourceSchema,
   SOURCE_LENGTH_MAX,
 } from '../scenarios/scenario-schema.ts';
@@ -20,35 +21,10 @@ const optional = v.exactOptional;
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 const hasKey = (value: unknown, key: string): boolean => isObject(value) && key in value;
 
-const words = v.pipe(v.string(), v.maxLength(LESSON_TEXT_MAX, 'value.id'));
-const inEachLanguage = object({ en: words, zh: words });
 // Unlike a union, a choice by the input's shape reports what is wrong inside the chosen form.
 const text = v.lazy((value) => (isObject(value) ? inEachLanguage : words));
 
-const number = v.pipe(v.number(), v.finite('value.finite'));
-const bounds = { from: optional(number), to: optional(number) };
-
-const fact = v.variant('kind', [
-  object({ kind: v.literal('link'), link: name, cut: v.boolean() }),
-  object({ kind: v.literal('node'), node: name, up: v.boolean() }),
-  object({ kind: v.literal('role'), role: name, node: optional(name) }),
-  object({ kind: v.literal('roles'), role: name, ...bounds }),
-  object({ kind: v.literal('number'), name, node: optional(name), ...bounds }),
-  object({ kind: v.literal('underway'), message: name, link: optional(name) }),
-  object({ kind: v.literal('notes'), note: name, slots: optional(jsonObject), ...bounds }),
-  object({ kind: v.literal('metric'), name, ...bounds }),
-  object({ kind: v.literal('check'), invariant: optional(name), violated: v.boolean() }),
-]);
-const facts = list(fact, CONDITIONS_MAX);
-
 const fixedMoment = object({ at: addressSchema });
-const soughtMoment = object({
-  time: optional(time),
-  note: optional(name),
-  slots: optional(jsonObject),
-  facts: optional(facts),
-  after: optional(time),
-});
 const moment = v.lazy((value) => (hasKey(value, 'at') ? fixedMoment : soughtMoment));
 
 const choice = object({ says: text, correct: optional(v.literal(true)), facts: optional(facts) });
@@ -67,10 +43,7 @@ const task = object({
   solution: optional(jsonObject),
 });
 
-const dropMessage = object({ kind: v.literal('drop-message'), message: name });
-const action = v.variant('kind', [...interventionSchema.options, dropMessage]);
-
-const anyStep = { says: text, when: optional(moment), do: optional(list(action, CONDITIONS_MAX)) };
+const anyStep = { says: text, when: optional(moment), do: optional(list(lessonActionSchema, CONDITIONS_MAX)) };
 const taskStep = object({ ...anyStep, task });
 const otherStep = object({ ...anyStep, question: optional(question) });
 const step = v.lazy((value) => (hasKey(value, 'task') ? taskStep : otherStep));

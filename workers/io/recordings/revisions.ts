@@ -4,7 +4,7 @@
  */
 import type { Patch } from 'rfc6902';
 import type { JsonObject } from '../../core/util/json.ts';
-import type { Scenario } from '../../core/model/scenario.ts';
+import { withoutSuggestion, type Scenario } from '../../core/model/scenario.ts';
 import { canonicalText } from '../../core/util/canonical.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 
@@ -17,7 +17,8 @@ export type Patches = { readonly [id: string]: { readonly [revision: string]: Pa
  */
 export async function definitionAt(builtin: Scenario, revision: number): Promise<JsonObject | null> {
   const { id, revision: current = 0 } = builtin;
-  const definition: JsonObject = JSON.parse(JSON.stringify(builtin));
+  // The suggestion is written for today's definition.
+  const definition: JsonObject = JSON.parse(JSON.stringify(revision < current ? withoutSuggestion(builtin) : builtin));
   if (revision >= current) return revision === current ? definition : null;
   const { applyPatch, patches } = await import('./revision-patches.ts');
   for (let restored = current - 1; restored >= revision; restored--) {

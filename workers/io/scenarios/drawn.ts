@@ -18,13 +18,13 @@ import { isSame } from '../../core/util/canonical.ts';
  */
 export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
   if (drawing.kind === 'source') return stillDrawn(withSource(scenario, drawing.source, registry), scenario, registry);
-  if (drawing.kind === 'settings') return applySettings(scenario, { set: drawing.set }, registry);
+  if (drawing.kind === 'settings') return applySettings(scenario, drawing, registry);
   // The callers of a part know its instances, and a call to none would have no meaning.
   if (drawing.kind === 'remove-node' && scenario.source?.document['parts'] !== undefined) {
     throw new InputError('scenario.instance-of-part', { found: shown(drawing.node) });
   }
-  // The short form does not describe what is drawn over it.
-  const { source: _outdated, ...full } = scenario;
+  // The short form does not describe what is drawn over it, and the suggestion was written for another network.
+  const { source: _outdated, suggestion: _untried, ...full } = scenario;
   const after = place(redrawn(full, drawing, registry), scenario, registry);
   checkWhole(after, registry);
   return after;

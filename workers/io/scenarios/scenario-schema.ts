@@ -1,6 +1,9 @@
 import * as v from 'valibot';
 import { EXPECTATION_LENGTH_MAX, EXPECTATIONS_MAX } from '../../core/model/expectation.ts';
 import { FILTER_LENGTH_MAX } from '../../core/model/filter.ts';
+import { CONDITIONS_MAX } from '../../core/model/presentation/lesson.ts';
+import { suggestedViews } from '../../core/model/presentation/suggestion.ts';
+import { dropMessage, fact, inEachLanguage, soughtMoment, words } from './condition-schema.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/limits.ts';
 import {
   amount,
@@ -122,12 +125,14 @@ const changes = [...comingAndGoing, setLink] as const;
 const changesSchema = list(v.variant('kind', changes), NODES_MAX + LINKS_MAX);
 const redraw = object({ kind: v.literal('redraw'), changes: changesSchema });
 
+const bugsAndSeed = { bugs: v.exactOptional(list(name, 100)), seed: v.exactOptional(whole) };
+
 /** What a run begins with, drawn otherwise. */
 export const drawingSchema = v.variant('kind', [
   ...changes,
   redraw,
   object({ kind: v.literal('source'), source: sourceSchema }),
-  object({ kind: v.literal('settings'), set: jsonObject }),
+  object({ kind: v.literal('settings'), set: jsonObject, ...bugsAndSeed }),
   object({ kind: v.literal('rename'), node: name, label }),
   object({ kind: v.literal('run'), runs, changes: changesSchema }),
 ]);
@@ -194,6 +199,21 @@ export const speedSchema = v.union([v.literal('even'), v.pipe(v.number(), v.fini
 
 export const expectationSchema = v.pipe(v.string(), v.maxLength(EXPECTATION_LENGTH_MAX));
 
+export const lessonActionSchema = v.variant('kind', [...interventionSchema.options, dropMessage]);
+
+export const suggestionSchema = object({
+  label: v.exactOptional(v.union([words, inEachLanguage])),
+  in: v.exactOptional(v.picklist(['A', 'B'])),
+  set: v.exactOptional(jsonObject),
+  ...bugsAndSeed,
+  without: v.exactOptional(list(name, CONDITIONS_MAX)),
+  at: v.exactOptional(v.union([time, soughtMoment])),
+  do: v.exactOptional(list(lessonActionSchema, CONDITIONS_MAX)),
+  select: v.exactOptional(name),
+  open: v.exactOptional(v.picklist(suggestedViews)),
+  expect: v.exactOptional(list(v.union([expectationSchema, fact]), CONDITIONS_MAX)),
+});
+
 export const scenarioSchema = object({
   /** Where an editor finds the published schema; it means nothing to a run. */
   $schema: v.exactOptional(v.string()),
@@ -202,6 +222,7 @@ export const scenarioSchema = object({
   revision: v.exactOptional(whole),
   family: name,
   text: object({ en: scenarioText, zh: scenarioText }),
+  suggestion: v.exactOptional(suggestionSchema),
   seed: whole,
   topology: object({ nodes: list(nodeSpec, NODES_MAX), links: list(linkSpec, LINKS_MAX) }),
   processes: list(processSpec, ENTRIES_MAX),

@@ -5,6 +5,7 @@ import { quantityOf } from '../../core/model/units.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { kindNames, partKinds } from '../../protocols/systems/parts/kinds.ts';
 import { clockSettings, eventKinds } from '../scenarios/short/events.ts';
+import { suggestedViews } from '../../core/model/presentation/suggestion.ts';
 import { openingKeys, plainKeys, TEXT_KEYS } from '../scenarios/short/expand.ts';
 import { directionSettings, linkValues, SHAPES } from '../scenarios/short/links.ts';
 import { runnablesOf } from '../scenarios/short/run.ts';
@@ -85,9 +86,24 @@ function event(): JsonObject {
   const values = propertiesOf({ ...linkValues, ...clockSettings });
   const ofKinds = Object.entries(eventKinds).map(([kind, { keys }]) => {
     const own = keys.map((key) => [key, (kind === 'damage' ? undefined : values[key]) ?? {}]);
-    return objectOf({ ...common, [kind]: {}, ...Object.fromEntries(own) }, ['at', kind]);
+    return objectOf({ ...common, [kind]: {}, ...Object.fromEntries(own) }, [kind]);
   });
-  return { anyOf: [...ofKinds, objectOf({ ...common, do: { type: 'object' } }, ['at', 'do'])] };
+  return { anyOf: [...ofKinds, objectOf({ ...common, do: { type: 'object' } }, ['do'])] };
+}
+
+function suggestion(label: JsonObject): JsonObject {
+  return objectOf({
+    label,
+    set: { type: 'object' },
+    bugs: oneOrList(name),
+    seed: { type: 'integer', minimum: 0 },
+    without: oneOrList(name),
+    at: { anyOf: [reference('duration'), { type: 'object' }] },
+    do: oneOrList({ anyOf: [reference('event'), objectOf({ 'drop-message': name })] }),
+    select: name,
+    open: { enum: suggestedViews },
+    expect: oneOrList({ anyOf: [{ type: 'string' }, { type: 'object' }] }),
+  });
 }
 
 /** Draft 7, which editors of YAML know best. */
@@ -105,7 +121,8 @@ export function shortSchema(registry: Registry): JsonObject {
       links: links(),
       code: { type: 'string', description: 'The source of an algorithm, or the name of its .js or .ts file.' },
       run: oneOrList(reference('run')),
-      events: oneOrList(reference('event')),
+      events: oneOrList({ allOf: [reference('event'), { type: 'object', required: ['at'] }] }),
+      suggestion: suggestion(text),
       workload: oneOrList(objectOf(request, ['at', 'request', 'on'])),
       bugs: oneOrList({ enum: [...new Set(registry.flatMap(({ bugs }) => bugs.map((bug) => bug.name)))] }),
       opening: objectOf(propertiesOf(openingKeys)),

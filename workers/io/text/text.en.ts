@@ -374,6 +374,7 @@ const plain = {
     'No node was given a role in {protocol}, so little may happen. These settings name nodes: {roles}.',
   'short.no-kind': '{path} does not say what happens; one of these keys is expected: {known}.',
   'warning.one-region': '"links.between" has no effect: all nodes are in one region.',
+  'warning.suggestion': 'The suggestion does not fit the scenario, and has no button. {why}',
   'warning.late-events': 'The run ends at {until} ("until"), before {count} of its interventions.',
 
   'scenario.unknown': 'There is no built-in scenario {id}.',
@@ -406,6 +407,8 @@ const plain = {
   'replay.violated': 'This run violates {invariant} at event {event} ({seconds} s).',
   'replay.unnamed': 'This run violates no invariant: if it was saved for a violation, that no longer happens.',
   'replay.scenario-changed': 'The built-in scenario {id} has changed since; this run keeps the recorded one.',
+  'suggestion.none': 'The scenario has no "suggestion".',
+  'suggestion.never': 'The moment that the suggestion waits for never comes in this run.',
   'lesson.never': 'The moment of this step never comes in the run.',
   'lesson.no-answer': 'No choice of this question is right.',
   'lesson.no-goal': 'This task has no goal yet.',

@@ -332,6 +332,7 @@ const plain: Plain = {
     '没有给任何节点指定 {protocol} 中的角色，运行中可能什么都不发生。可以用这些设置指定节点：{roles}。',
   'short.no-kind': '{path} 没有说明发生什么，应有下列键之一：{known}。',
   'warning.one-region': '所有节点都在同一个地域，"links.between" 不起作用。',
+  'warning.suggestion': '建议的操作与场景不符，因此不显示按钮。{why}',
   'warning.late-events': '运行在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
 
   'scenario.unknown': '没有内置场景 {id}。',
@@ -360,6 +361,8 @@ const plain: Plain = {
   'replay.violated': '这次运行在事件 {event}（{seconds} s）违反了 {invariant}。',
   'replay.unnamed': '这次运行没有违反任何不变式；如果当初保存的是一次违反，它已不再出现。',
   'replay.scenario-changed': '内置场景 {id} 后来有过改动，这次运行仍使用录制时的定义。',
+  'suggestion.none': '这个场景没有 "suggestion"。',
+  'suggestion.never': '建议的操作要等的时刻在这次运行中没有出现。',
   'lesson.never': '这一步要等的时刻在运行中没有出现。',
   'lesson.no-answer': '这道题没有正确选项。',
   'lesson.no-goal': '这个任务还没有目标。',

@@ -231,7 +231,7 @@ function checkCount(reader: Reader, count: number, path: Path): void {
 }
 
 /** @param before the number of interventions so far */
-function readActions(given: JsonObject, path: Path, context: Context, before: number): readonly Intervention[] {
+export function readActions(given: JsonObject, path: Path, context: Context, before: number): readonly Intervention[] {
   const { reader } = context;
   const errors = reader.findings.length;
   const kind = Object.keys(given).find(isKind);

@@ -17,6 +17,7 @@ import { Names, readNodes, readRegions } from './nodes.ts';
 import { isList, itemsOf, picked, Reader, ShortFormError, type Path } from './reader.ts';
 import { entriesOfRun, readRun, runnablesOf, type Running } from './run.ts';
 import { recordedKey, recordedWarnings } from './recorded.ts';
+import { readSuggestion } from './suggestion.ts';
 import { readSettings } from './values.ts';
 import { laidOut } from './layout.ts';
 import { PartChanges, partParameters, readPartRegions, readParts, type System } from './parts.ts';
@@ -55,7 +56,17 @@ export const openingKeys = {
 
 export const TEXT_KEYS = ['title', 'watch', 'try'] as const;
 const NETWORK_KEYS = ['parts', 'nodes', 'regions', 'links', 'run', 'code'];
-const OTHER_KEYS = [...TEXT_KEYS, ...NETWORK_KEYS, 'events', 'workload', 'bugs', 'expect', 'opening', 'allows'];
+const OTHER_KEYS = [
+  ...TEXT_KEYS,
+  ...NETWORK_KEYS,
+  'events',
+  'workload',
+  'bugs',
+  'expect',
+  'opening',
+  'allows',
+  'suggestion',
+];
 export const SHORT_KEYS = [...OTHER_KEYS, ...Object.keys(plainKeys)];
 
 /** The number of nodes of a scenario that names none. */
@@ -297,7 +308,9 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const isTest = runsMaelstrom(document);
   const all = [...(isTest ? [] : running.warnings), ...warnings, ...warningsOf(document, names, draft)];
   const scenario = isTest ? completedTest(draft) : draft;
-  return { scenario: { ...scenario, ...bugsAndExpectations }, parts, instances, warnings: all };
+  const { warnings: unfit, ...suggested } = readSuggestion(document['suggestion'], draft, context);
+  const whole = { ...scenario, ...bugsAndExpectations, ...suggested };
+  return { scenario: whole, parts, instances, warnings: [...all, ...unfit] };
 }
 
 /** Deeper than any key of the short form; an alias of YAML can make a document endless. */

@@ -1,7 +1,7 @@
 /** A scenario that keeps its short form: settings change that source, which is then expanded again. */
 import { compareAddresses } from '../../../core/model/intervention.ts';
 import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
-import type { Parameter, Scenario, Source } from '../../../core/model/scenario.ts';
+import { withoutSuggestion, type Parameter, type Scenario, type Source } from '../../../core/model/scenario.ts';
 import type { Setting, Settings } from '../../../core/model/setting.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { isSame } from '../../../core/util/canonical.ts';
@@ -249,7 +249,9 @@ export function withSourceSettings(scenario: Scenario, set: JsonObject, registry
     const target = targetOf(name, targets);
     return target.set(changed, writtenValue(target.shape, value, target.key));
   }, before.source.document);
-  const after = expandShort(document, registry, before.source.text).scenario;
+  const expanded = expandShort(document, registry, before.source.text).scenario;
+  // A setting may take away the node that the suggestion names, which is no fault of the file.
+  const after = before.suggestion && !expanded.suggestion ? withoutSuggestion(expanded) : expanded;
   const interventions = mergedInterventions(scenario, before, after);
   return { ...after, ...differences(scenario, before), interventions, parameters: after.parameters };
 }

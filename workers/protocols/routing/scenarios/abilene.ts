@@ -12,14 +12,18 @@ export const abilene = routingScenario({
       title: 'OSPF: traffic reroutes after a cut',
       watch:
         'The Abilene backbone of 2004: eleven routers, with link costs as commonly cited. Each floods its links to all others, then computes its own routes.',
-      try: 'Cut Denver–Kansas City (DNVR–KSCY): the probes from Seattle to New York are lost until the routers have recomputed their routes.',
+      try: 'Probes travel from Seattle to New York on the cheapest route. What if a link on it breaks?',
     },
     zh: {
       title: 'OSPF：断线之后流量改道',
       watch:
         '2004 年的 Abilene 骨干网：十一台路由器，链路代价取常见引用值。每台路由器先泛洪自己的链路状态，再独立计算路由。',
-      try: '切断 Denver–Kansas City（DNVR–KSCY）：在路由器重新计算路由之前，从 Seattle 发往 New York 的探测包都会丢失。',
+      try: '探测包沿代价最低的路径从 Seattle 发往 New York。如果途中有一条链路断了呢？',
     },
+  },
+  suggestion: {
+    do: [{ kind: 'cut', link: 'DNVR-KSCY' }],
+    expect: ['failed >= 1', 'delayMeanMs > before', 'state = healthy'],
   },
   ...abileneTopology,
   processes: linkStateWithProbe('STTL', 'NYCM', {}, { interval: PROBE_INTERVAL }),

@@ -1,6 +1,8 @@
 /** The builder of all built-in scenarios. A family's `scenarios/build.ts` adds only its own network and processes. */
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
 import { LINKS, parametersOf, type linkSettings, type ParameterDraft } from '../../../core/model/parameter.ts';
+import type { Bounds, Fact } from '../../../core/model/presentation/lesson.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
 import { SCENARIO_VERSION, type Scenario } from '../../../core/model/scenario.ts';
 import type { Settings } from '../../../core/model/setting.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -8,7 +10,7 @@ import type { LinkDirection } from '../../../core/model/topology.ts';
 
 /** The part of a scenario that its author writes even where the family supplies topology and processes. */
 export type ScenarioBasics = Pick<Scenario, 'id' | 'text'> &
-  Partial<Pick<Scenario, 'seed' | 'workload' | 'interventions' | 'bugs' | 'horizon' | 'opening'>>;
+  Partial<Pick<Scenario, 'suggestion' | 'seed' | 'workload' | 'interventions' | 'bugs' | 'horizon' | 'opening'>>;
 
 /** A scenario in which everything that has a default may be left out. */
 export type ScenarioDraft = Pick<Scenario, 'id' | 'family' | 'text' | 'topology' | 'processes'> & {
@@ -58,4 +60,14 @@ export function linkParameters(
 /** An intervention that is part of the scenario. */
 export function happens(id: string, time: Nanoseconds, what: Intervention): AddressedIntervention {
   return { id, at: { time, done: 0, order: 0 }, do: what };
+}
+
+/** For a suggestion's result: this check fails. */
+export function violates(invariant: string): Fact {
+  return { kind: 'check', invariant, violated: true };
+}
+
+/** For a suggestion's result: how often a note is written after the action. Default: at least once. */
+export function noted(note: string, slots: JsonObject = {}, count: Bounds = { from: 1 }): Fact {
+  return { kind: 'notes', note, slots, ...count };
 }

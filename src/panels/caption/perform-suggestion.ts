@@ -1,0 +1,38 @@
+/** Does on the page what a scenario suggests. */
+import type { BranchId } from '../../../workers/service/contract.ts';
+import { changesRun, type Suggestion } from '../../../workers/core/model/presentation/suggestion.ts';
+import { isSourceEdit, lineage } from '../../run/state/branches.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
+
+/** The branch for which the suggestion was written: the scenario as it was opened, or as its text was last edited. */
+export function untouchedBranch({ branches, branch }: SessionState): BranchId {
+  return lineage(branches, branch).find(isSourceEdit)?.branch ?? 0;
+}
+
+/**
+ * What was done before stays in its own branch, and Undo takes the suggestion back.
+ * @param runs the run on the page, or A and B
+ * @returns false where the suggestion does not fit, which the session then says
+ */
+export async function performSuggestion(runs: readonly Session[], suggestion: Suggestion): Promise<boolean> {
+  const session = (suggestion.in === 'B' ? runs[1] : null) ?? runs[0]!;
+  const { simulator, store, player } = session;
+  player.pause();
+  const base = untouchedBranch(store.getState());
+  const planned = await simulator.planSuggestion(store.getState().info.run, base, suggestion, player.playhead.time);
+  if (!planned.ok) {
+    store.setState({ problem: planned.problem });
+    return false;
+  }
+  const { edits, time } = planned.value;
+  if (changesRun(suggestion)) for (const run of runs) run.switchBranch(untouchedBranch(run.store.getState()));
+  for (const edit of edits) await session.edit(edit, suggestion.in !== undefined);
+  // After an intervention the playhead stands at its event.
+  if (edits.at(-1)?.kind !== 'add') player.seekTime(time);
+  const { select, open } = suggestion;
+  if (select !== undefined) session.select({ kind: 'node', id: select });
+  if (open === 'hunt' || open === 'explore') return true;
+  if (open) store.setState({ drawer: open });
+  if (changesRun(suggestion)) player.play();
+  return true;
+}

@@ -1,0 +1,67 @@
+/** The text of the button that does what a scenario suggests. */
+import { textIn, type LessonAction } from '../../../workers/core/model/presentation/lesson.ts';
+import type { Suggestion } from '../../../workers/core/model/presentation/suggestion.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { Json } from '../../../workers/core/util/json.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
+import { currentLanguage, translate } from '../../base/i18n/text.ts';
+import { actionText, withoutRemark } from '../../run/interventions/sentences.ts';
+import { describeParameter } from '../settings/groups.ts';
+import { nameOf, valueName } from '../settings/names.ts';
+
+function settingLabel(scenario: Scenario, name: string, value: Json): string {
+  const parameter = scenario.parameters.find((each) => each.name === name);
+  if (!parameter) {
+    return translate('caption.try.set', {
+      setting: name,
+      value: typeof value === 'string' ? value : JSON.stringify(value),
+    });
+  }
+  const shown = describeParameter(scenario, parameter);
+  const setting = withoutRemark(nameOf(shown, translate));
+  if (typeof value === 'boolean') return translate(value ? 'caption.try.on' : 'caption.try.off', { setting });
+  return translate('caption.try.set', { setting, value: valueName(shown, value, translate) });
+}
+
+function actionLabel(action: LessonAction, names: DisplayNames): string {
+  return action.kind === 'drop-message'
+    ? translate('action.drop', { packet: action.message })
+    : actionText(action, names);
+}
+
+function changeLabels(suggestion: Suggestion, scenario: Scenario, names: DisplayNames): string[] {
+  const { set = {}, bugs = [], seed, without = [], do: actions = [] } = suggestion;
+  const removed = scenario.interventions.filter(({ id }) => without.includes(id));
+  return [
+    ...Object.entries(set).map(([name, value]) => settingLabel(scenario, name, value)),
+    ...(bugs.length > 0 ? [translate('caption.try.rules', { count: bugs.length })] : []),
+    ...(seed === undefined ? [] : [translate('caption.try.seed', { seed })]),
+    ...(actions.length > 0
+      ? actions.map((action) => actionLabel(action, names))
+      : removed.map((each) => translate('caption.try.without', { action: actionText(each.do, names) }))),
+  ];
+}
+
+function viewLabel({ open, select, at }: Suggestion, names: DisplayNames): string {
+  if (open === 'hunt' || open === 'explore') return translate(`app.${open}`);
+  if (open) return translate('caption.try.open', { page: translate(`drawer.${open}`) });
+  if (select !== undefined) return translate('caption.try.select', { node: select }, names);
+  return typeof at === 'number'
+    ? translate('caption.try.time', { time: formatDuration(at) })
+    : translate('caption.try.moment');
+}
+
+/** @param isPair two runs stand side by side */
+export function suggestionLabel(
+  suggestion: Suggestion,
+  scenario: Scenario,
+  names: DisplayNames,
+  isPair: boolean,
+): string {
+  const changes = changeLabels(suggestion, scenario, names).join(' · ');
+  const action = suggestion.label
+    ? textIn(currentLanguage(), suggestion.label)
+    : changes || viewLabel(suggestion, names);
+  return isPair && suggestion.in ? translate('caption.try.in', { action, run: suggestion.in }) : action;
+}
