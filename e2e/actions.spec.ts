@@ -134,7 +134,7 @@ test('a packet that is held stays where it is until it is let go', async ({ page
   await page.keyboard.press('Shift+D');
   await expect(caption(page)).toContainText(/You took hold of Probe \(packet/);
   await settle(page);
-  for (let steps = 0; steps < 5; steps++) await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
   await settle(page);
   const packets = await drawer(page, 'Packets');
   await packets

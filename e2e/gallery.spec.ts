@@ -67,7 +67,7 @@ test('a topic shows its scenarios when it is chosen, with their pictures; so do 
 test('a card gets its picture when it is scrolled into view', async ({ page }) => {
   await visit(page, '#/');
   await expect(page.locator('.path .thumb svg')).toHaveCount(await page.locator('.path .thumb').count(), WORK);
-  const last = page.locator('.thumb').last();
+  const last = page.locator('.cards .thumb').last();
   await expect(last.locator('svg')).toHaveCount(0);
   await last.scrollIntoViewIfNeeded();
   await expect(last.locator('svg')).toBeVisible(WORK);
@@ -89,14 +89,15 @@ test('an address of nothing says so, and the way to the gallery is there', async
   await expect(page).toHaveURL(/#\/$/);
 });
 
-test('the title is a menu of scenarios', async ({ page }) => {
+test('the title is a short menu of the scenario’s neighbours and the recent runs', async ({ page }) => {
+  await openScenario(page, 'raft-election');
+  await button(page, 'Step forward').click();
   await openScenario(page, 'routing-abilene');
   await button(page, findTitle('routing-abilene')).click();
   await expect(page.getByRole('menuitemradio', { name: findTitle('routing-abilene') })).toBeChecked();
-  const others = page.getByRole('menuitemradio', { checked: false });
-  await expect(others).toHaveCount(builtinScenarios.length - 1);
-  await others.first().click();
-  await expect(page).not.toHaveURL(/abilene/);
+  await expect(page.getByRole('menuitemradio')).toHaveCount(7);
+  await page.getByRole('menuitem', { name: findTitle('raft-election') }).click();
+  await expect(page).toHaveURL(/raft-election/);
   await settle(page);
 });
 

@@ -136,6 +136,7 @@ test.describe('with a finger', () => {
     await button(page, 'Read all').tap();
     await expect(page.getByText('then computes its own routes')).toBeInViewport({ ratio: 1 });
     await page.locator('.caption').getByRole('button', { name: 'Close' }).tap();
+    await node(page, 'DNVR').tap();
     for (const name of ['Inspector', 'Metrics', 'Timeline', 'Events', 'Packets', 'Checks']) {
       await expect(page.getByRole('tab', { name })).toBeInViewport({ ratio: 0.95 });
     }

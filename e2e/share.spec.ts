@@ -4,7 +4,6 @@ import type { Locator, Page } from 'playwright/test';
 import {
   button,
   clickAt,
-  cutByScissors,
   cutLinks,
   drag,
   goTo,
@@ -113,14 +112,6 @@ test('the run as a file comes back with its branches and its step', async ({ pag
   await expect(page).toHaveURL(/#\/file/);
   expect(await now(page)).toEqual(before);
   await expect(link(page, 'R2–R3')).toHaveAccessibleName(/cut/);
-});
-
-test('on a first visit, the first cut makes the bar offer the link', async ({ page }) => {
-  await openScenario(page, 'routing-two-ways');
-  await expect(page.getByRole('link', { name: 'Start with a story' })).toBeVisible();
-  await cutByScissors(page, 'A–D', 0.5);
-  await button(page, 'Send it to someone').click();
-  await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/#\/routing-two-ways\?r=/, WORK);
 });
 
 test('a link of an earlier release says what has changed since, and what has become of its violations', async ({

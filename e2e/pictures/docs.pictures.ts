@@ -23,7 +23,6 @@ const preferences = {
     language: 'en',
     singleKeys: true,
     large: false,
-    greeted: true,
     columns: null,
     drawers: {},
     pseudocode: null,

@@ -7,6 +7,7 @@ import './styles/stage.css';
 import './styles/caption.css';
 import './styles/panels.css';
 import './styles/gallery.css';
+import './styles/calm.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { followLanguage } from '../base/i18n/text.ts';

@@ -30,6 +30,11 @@ const LaneKey = lazyComponent(
   (module) => module.LaneKey,
 );
 
+const RouteKey = lazyComponent(
+  () => import('./overlays/route/StageRoute.tsx'),
+  (module) => module.RouteKey,
+);
+
 const GossipKey = lazyComponent(
   () => import('./overlays/gossip/GossipKey.tsx'),
   (module) => module.GossipKey,
@@ -85,6 +90,7 @@ export function StageKey({
           {text('stage.key.tree', { root: sessionNames(session).node(root) })}
         </span>
       )}
+      {root === null && session.store.getState().info.route ? <RouteKey session={session} /> : null}
       {session.store.getState().info.loads ? (
         <span>
           <i className="kt load" />

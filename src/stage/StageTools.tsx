@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { keepsKeys } from '../base/ui/keys.ts';
 import { useText } from '../base/i18n/text.ts';
 import { IconButton } from '../base/ui/IconButton.tsx';
-import type { IconName } from '../base/ui/icons.tsx';
+import { Icon, type IconName } from '../base/ui/icons.tsx';
 import { lazyComponent } from '../base/ui/lazy-component.tsx';
 import type { Session, Tool } from '../run/state/types.ts';
 import { preferences } from '../base/preferences/preferences.ts';
@@ -45,6 +45,7 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
   const current = useStore(session.store, (state) => state.tool);
   const [dividing, setDividing] = useState(false);
   const enlarged = useStore(session.store, (state) => state.enlarged ?? false);
+  const calm = useStore(session.store, (state) => state.calm);
   const drawing = useIsSheet(session);
   const fixed = useStore(session.store, (state) => state.info.fixed ?? false);
   const hasSource = useStore(
@@ -70,11 +71,23 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
     document.addEventListener('keydown', listen);
     return () => document.removeEventListener('keydown', listen);
   }, [fixed]);
+  const toggle = (tool: Tool): void => session.store.setState({ tool: current === tool ? 'select' : tool });
   return (
     <div className="tools" role="toolbar" aria-label={text('stage.tools')}>
       {(hasSource || drawing) && isAlone ? <ViewButtons session={session} /> : null}
       {drawing ? <ShapesButton session={session} fit={fit} /> : null}
-      {(fixed ? tools.slice(0, 1) : tools).map(({ tool, icon, shortcut }) => (
+      {calm ? (
+        <button
+          type="button"
+          className={classes('btn scissors', { primary: current === 'scissors' })}
+          aria-pressed={current === 'scissors'}
+          onClick={() => toggle('scissors')}
+        >
+          <Icon name="scissors" />
+          {text('stage.tool.scissors.any')}
+        </button>
+      ) : null}
+      {(calm ? [] : fixed ? tools.slice(0, 1) : tools).map(({ tool, icon, shortcut }) => (
         <IconButton
           key={tool}
           icon={icon}
@@ -82,7 +95,7 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
           shortcut={shortcut}
           className={current === tool ? `${tool} on` : tool}
           aria-pressed={current === tool}
-          onClick={() => session.store.setState({ tool: current === tool ? 'select' : tool })}
+          onClick={() => toggle(tool)}
         />
       ))}
       {fixed ? null : (

@@ -77,11 +77,7 @@ export class Run {
       .filter((entry) => entry.charts?.some((fold) => fold.logs && folds.includes(fold)))
       .map(({ protocol }) => protocol.name);
     const activity = folds.some((fold) => fold.activity);
-    const loads = entries.some(
-      (entry) =>
-        entry.charts?.some((fold) => fold.loads) &&
-        scenario.processes.filter(({ protocol }) => protocol === entry.protocol.name).length > 1,
-    );
+    const streams = entries.filter((entry) => entry.charts?.some((fold) => fold.loads)).flatMap(configsOf).length;
     const figures = folds.some((fold) => fold.lately);
     const chartTabs = folds.flatMap(({ tab }) => tab ?? []).toSorted((a, b) => a.place - b.place);
     const isCapture = entries.some(({ view }) => view.recorded);
@@ -103,7 +99,8 @@ export class Run {
       figures,
       logs,
       activity,
-      loads,
+      loads: streams > 1,
+      route: streams === 1,
       belowSubject: layersBelowSubject(
         scenario,
         (name) => entries.find(({ protocol }) => protocol.name === name)?.view,

@@ -8,11 +8,10 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { loadFamilies } from '../../base/protocols/scenarios.ts';
 import { findScenarios } from '../../base/protocols/search.ts';
-import { BrandMark } from '../../base/ui/icons.tsx';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { scenarioHash } from '../../run/persistence/route.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
-import { LanguageButton, ThemeButton } from '../shell/Choices.tsx';
+import { Brand, LanguageButton, ThemeButton } from '../shell/Choices.tsx';
 import { guideAddress } from '../routing/help.ts';
 import { NewerPage } from '../shell/NewerPage.tsx';
 import { LessonCards, NextLesson } from './LessonCards.tsx';
@@ -87,6 +86,7 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
         ) : (
           <>
             <KeptNotice kept={kept} />
+            <LessonCards course={course} scenarios={scenarios} simulator={simulator} recent={recent} />
             <StartHere path={path} simulator={simulator} recent={recent}>
               <NextLesson course={course} recent={recent} />
             </StartHere>
@@ -104,7 +104,6 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
             ) : (
               <output className="nothing">{text('gallery.loading')}</output>
             )}
-            <LessonCards course={course} scenarios={scenarios} simulator={simulator} recent={recent} />
           </>
         )}
       </main>
@@ -117,14 +116,7 @@ function GalleryBar({ children }: { readonly children: ReactNode }): ReactNode {
   const language = useLanguage();
   return (
     <header className="bar">
-      <a className="brand" href="#/" aria-label={text('app.brand')}>
-        <BrandMark />
-        <span className="wordmark" aria-hidden="true">
-          Net
-          <i />
-          split
-        </span>
-      </a>
+      <Brand />
       <h1>{text('gallery.title')}</h1>
       {children}
       <span className="grp">

@@ -23,7 +23,7 @@ export const texts = {
   'gallery.at-step': '第 {step} 步',
   'gallery.all': '全部场景',
   'gallery.course': '课程',
-  'gallery.course.lead': '一门入门小课：先看，再猜，然后自己动手',
+  'gallery.course.lead': '先看，再猜，然后自己动手',
   'gallery.lesson': '共 {steps} 步',
   'gallery.lesson.begun': '学到第 {step} 步，共 {steps} 步',
   'gallery.lesson.finished': '✓ 已学完',

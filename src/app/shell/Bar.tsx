@@ -3,14 +3,18 @@ import { useStore } from 'zustand';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { modelsOf } from '../../base/protocols/appearance.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
-import { BrandMark, Icon } from '../../base/ui/icons.tsx';
+import { Icon } from '../../base/ui/icons.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { LanguageButton, ThemeButton } from './Choices.tsx';
+import { Brand, LanguageButton, ThemeButton } from './Choices.tsx';
 import type { CommandActions } from '../commands/commands.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import { keyName } from '../../base/ui/keys.ts';
-import { WelcomeBanner } from './WelcomeBanner.tsx';
+import { OpenFileContext } from '../../dialogs/open/OpenFile.tsx';
+import { COURSE_HASH } from '../../run/persistence/route.ts';
+import { MenuButton } from './MenuButton.tsx';
+import { ownItems } from './own-items.ts';
+import { SkipLinks } from './SkipLinks.tsx';
 import { NewerPage } from './NewerPage.tsx';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
 import { useHistory } from '../commands/useHistory.ts';
@@ -29,55 +33,83 @@ type Props = {
   readonly open: (menu: OpenedMenu) => void;
 };
 
-/** Above the stage: where one is, and what has been done. Whatever it offers has its keys. */
+/** Above the stage: where one is and can go, and what has been done. Whatever it offers has its keys. */
 export function Bar({ actions, opened, open }: Props): ReactNode {
   useShortcuts(actions);
   const { session } = actions;
   const text = useText();
   const language = useLanguage();
   const { scenario } = useStore(session.store, (state) => state.info);
+  const { title } = scenario.text[language];
+  const calm = useStore(session.store, (state) => state.calm);
   const { pair } = use(CompareContext);
   return (
     <header className="bar">
-      <a className="brand" href="#/" aria-label={text('app.brand')}>
-        <BrandMark />
-      </a>
-      <h1 className="titlebox">
-        <ScenarioMenu id={scenario.id} title={scenario.text[language].title} />
-      </h1>
+      <SkipLinks session={session} />
+      <Brand />
+      <Places />
+      <h1 className="titlebox">{calm ? title : <ScenarioMenu session={session} title={title} />}</h1>
       <span className="sub">{text(pair ? 'app.seed.two' : 'app.seed', { seed: scenario.seed })}</span>
       <span className="sub models">{modelsOf(scenario)[0]}</span>
       {scenario.bugs.length > 0 ? (
         <span className="sub rulesoff">{text('rules.off', { count: scenario.bugs.length })}</span>
       ) : null}
-      <span className="grow">
-        <WelcomeBanner session={session} className="only-desk" />
-      </span>
+      <span className="grow" />
       <History session={session} />
       <button type="button" className="find" onClick={() => open('palette')}>
         <Icon name="search" />
         <span>{text('app.find')}</span>
         <kbd>{keyName('K', 'command')}</kbd>
       </button>
-      <span className="grp only-desk">
+      <span className="grp choices">
         <LanguageButton />
         <ThemeButton />
       </span>
       <button type="button" className="btn primary only-desk" onClick={() => open('share')}>
         {text('app.share')}
       </button>
-      <IconButton className="only-phone" icon="share" name={text('app.share')} onClick={() => open('share')} />
+      <IconButton
+        className="only-phone sharebutton"
+        icon="share"
+        name={text('app.share')}
+        onClick={() => open('share')}
+      />
       <More actions={actions} opened={opened} open={open} />
       <NewerPage />
     </header>
   );
 }
 
+/** Where else to go. */
+function Places(): ReactNode {
+  const text = useText();
+  const openFile = use(OpenFileContext);
+  return (
+    <nav className="places">
+      <a className="btn" href="#/">
+        {text('app.scenarios')}
+      </a>
+      <a className="btn" href={COURSE_HASH}>
+        {text('app.course')}
+      </a>
+      <MenuButton
+        className="btn only-desk"
+        title={text('gallery.own')}
+        loadItems={async () => ownItems(text, openFile)}
+      >
+        {text('gallery.own')}
+      </MenuButton>
+    </nav>
+  );
+}
+
 /** Undo and redo, each named by what it takes back or brings again. */
 function History({ session }: { readonly session: Session }): ReactNode {
   const { undo, redo } = useHistory(session);
+  const calm = useStore(session.store, (state) => state.calm);
+  if (calm && !undo.possible && !redo.possible) return null;
   return (
-    <span className="grp">
+    <span className="grp history">
       <IconButton
         icon="undo"
         name={undo.name}

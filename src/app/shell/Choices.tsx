@@ -1,8 +1,24 @@
 import type { ReactNode } from 'react';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
+import { BrandMark } from '../../base/ui/icons.tsx';
 import { useMedia } from '../../base/ui/useMedia.ts';
 import { setPreference, usePreference } from '../../base/preferences/preferences.ts';
+
+/** The product's mark and name; leads to the gallery. */
+export function Brand(): ReactNode {
+  const text = useText();
+  return (
+    <a className="brand" href="#/" aria-label={text('app.brand')}>
+      <BrandMark />
+      <span className="wordmark" aria-hidden="true">
+        Net
+        <i />
+        split
+      </span>
+    </a>
+  );
+}
 
 /** The other language, written in itself. */
 export function LanguageButton(): ReactNode {

@@ -14,7 +14,8 @@ import type { CommandActions } from '../commands/commands.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import { lessonItems } from './lesson-items.ts';
 import { guideAddress } from '../routing/help.ts';
-import { openMenuItems } from './open-menu-items.ts';
+import { ownItems } from './own-items.ts';
+import { COURSE_HASH } from '../../run/persistence/route.ts';
 import { keyName } from '../../base/ui/keys.ts';
 import { useHistory } from '../commands/useHistory.ts';
 import type { BufferedInput } from '../commands/useTypedAhead.ts';
@@ -117,6 +118,8 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     },
     { id: 'redo', name: redo.name, icon: 'redo', disabled: !redo.possible, onSelect: () => session.redo() },
     { id: 'restart', name: text('timeline.restart'), icon: 'restart', onSelect: () => session.player.seekEvent(-1) },
+  ];
+  const choices: readonly MenuItem[] = [
     {
       id: 'language',
       name: language === 'en' ? '中文' : 'English',
@@ -158,6 +161,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
   };
   const items: readonly MenuItem[] = [
     ...(phone ? onPhone : []),
+    ...choices,
     ...besides,
     {
       id: 'afresh',
@@ -200,7 +204,9 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
       icon: singleKeys ? 'close' : 'check',
       onSelect: () => setPreference('singleKeys', !singleKeys),
     },
-    ...openMenuItems(text, openFile),
+    ...ownItems(text, openFile).map((item, index) => ({ ...item, separated: index === 0 })),
+    { id: 'course', name: text('app.course'), icon: 'flag', onSelect: () => location.assign(COURSE_HASH) },
+    { id: 'gallery', name: text('app.all-scenarios'), icon: 'network', onSelect: () => location.assign('#/') },
   ];
   const shown: Readonly<Record<NonNullable<typeof asking>, ReactNode>> = {
     menu: <Menu title={text('app.more')} items={items} at={at} close={close} />,

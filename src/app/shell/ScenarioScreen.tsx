@@ -199,17 +199,18 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
   const writing = useStore(session.store, isWriting) && !pair;
   const isCode = useStore(session.store, hasCode);
   const isEditing = useStore(session.store, isEditingLesson);
+  const calm = useStore(session.store, (state) => state.calm ?? false);
   const deferredUi = useDeferredUi(session);
   const {
     Bar,
     Caption,
     Drawer,
     DrawerOpener,
-    WelcomeBanner,
     Inspector,
     LiveMetrics,
     keepFocus,
     keepRun,
+    showDetailsOnDemand,
     writePlayheadAttributes,
     StageTable,
     Transport,
@@ -220,10 +221,11 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
     () => (main.current ? writePlayheadAttributes(main.current, session) : undefined),
     [writePlayheadAttributes, session],
   );
+  useEffect(() => showDetailsOnDemand(session), [showDetailsOnDemand, session]);
   useEffect(() => (main.current ? keepFocus(main.current, hadFocus) : undefined), [keepFocus]);
   return (
     <OpenMenuContext value={open}>
-      <div className={classes('app', { compares: pair !== null })}>
+      <div className={classes('app', { compares: pair !== null, calm })}>
         <Bar actions={actions} opened={opened} open={open} />
         <RetryBoundary>
           <LiveMetrics session={session} />
@@ -231,7 +233,6 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
         {writing && isCode ? <CodePane session={session} /> : null}
         {isServed(id) && !pair ? <ServedFile session={session} id={id} /> : null}
         <main ref={main} className={classes('main', { enlarged })}>
-          <WelcomeBanner session={session} className="only-phone" />
           <section className={classes('stage', { two: pair !== null })}>
             {showsParts ? <SystemSheet session={session} /> : null}
             <RunStages session={session} pair={pair} stages={stages} deferredUi={deferredUi} />

@@ -25,6 +25,10 @@ const StageLoads = lazyComponent(
   () => import('../../panels/charts/StageLoads.tsx'),
   (module) => module.StageLoads,
 );
+const StageRoute = lazyComponent(
+  () => import('../../stage/overlays/route/StageRoute.tsx'),
+  (module) => module.StageRoute,
+);
 const StageWay = lazyComponent(
   () => import('../../panels/why/StagePath.tsx'),
   (module) => module.StagePath,
@@ -70,6 +74,8 @@ export function Stage({
   const [key, setKey] = useState<Size>({ width: 0, height: 0 });
   const looked = useStore(session.store, ({ selection }) => selection !== null && selection.kind !== 'node');
   const asks = useStore(session.store, ({ asked }) => Boolean(asked));
+  // A router's own tree, or a search, takes the place of the route.
+  const showsRoute = useStore(session.store, ({ info }) => info.route) && !description.root && !description.searches;
 
   useEffect(() => {
     if (!element.current) return;
@@ -107,6 +113,7 @@ export function Stage({
       {description.empty ? <EmptyNote /> : null}
       {session.store.getState().info.scenario.runs ? <Hints session={session} /> : null}
       {session.store.getState().info.loads ? <StageLoads session={session} stage={element} /> : null}
+      {showsRoute ? <StageRoute session={session} stage={element} /> : null}
       {asks ? <StageWay session={session} stage={element} /> : null}
       <div className="stagetop">
         <div className="stagestate">

@@ -12,6 +12,6 @@ export { StageTools } from '../../stage/StageTools.tsx';
 export { keepRun } from '../../run/persistence/kept-run.ts';
 export { Transport } from '../../panels/timeline/Transport.tsx';
 export { Bar } from './Bar.tsx';
-export { WelcomeBanner } from './WelcomeBanner.tsx';
+export { showDetailsOnDemand } from './calm.ts';
 export { writePlayheadAttributes } from './playhead-attributes.ts';
 export { keepFocus } from './keep-focus.ts';

@@ -2,10 +2,8 @@ import type { ReactNode } from 'react';
 import { useLanguage } from '../../base/i18n/text.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
-import { preferences } from '../../base/preferences/preferences.ts';
 import { useIsPseudocodeOpen } from '../../panels/pseudocode/visibility.ts';
 import type * as DeferredUi from './deferred-ui.ts';
-import { showsWelcome } from './welcome.ts';
 
 type Props = { readonly session: Session };
 
@@ -17,18 +15,13 @@ export const placeholders: typeof DeferredUi = {
   Caption: FirstWords,
   Drawer,
   DrawerOpener: nothing,
-  WelcomeBanner: ({ session, className }) =>
-    preferences.getState().greeted || !showsWelcome(session.store.getState()) ? null : (
-      <div className={`hello ${className}`}>
-        <span className="ib" />
-      </div>
-    ),
   Inspector,
   LiveMetrics: () => <div className="livemetrics" />,
   keepFocus: () => () => {},
   keepRun: () => () => {},
   mountGestures: () => () => {},
   mountKeyboard: () => () => {},
+  showDetailsOnDemand: () => () => {},
   writePlayheadAttributes: () => () => {},
   StageChips: nothing,
   StageKey: nothing,
@@ -64,5 +57,6 @@ function Inspector({ session }: Props): ReactNode {
 
 function Drawer({ session }: Props): ReactNode {
   const phone = useMedia(PHONE);
-  return phone || session.store.getState().drawer !== 'closed' ? <div className="drawer" /> : null;
+  const { calm, drawer } = session.store.getState();
+  return (phone && !calm) || drawer !== 'closed' ? <div className="drawer" /> : null;
 }

@@ -11,9 +11,10 @@ import type { Pair } from '../../run/session/pair.ts';
 import { createSession, type OpenSession } from '../../run/session/session.ts';
 import type { Source } from '../../run/state/source.ts';
 import type { Session } from '../../run/state/types.ts';
+import { embedding } from '../../base/preferences/embedding.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
 import type { Comparing } from '../../run/session/compare-context.ts';
-import { currentHash } from '../../run/persistence/route.ts';
+import { currentHash, isFirstRoute } from '../../run/persistence/route.ts';
 import { applyStartOptions, parseStartOptions, readStartOptions } from '../routing/start-options.ts';
 
 export type SessionStatus =
@@ -51,6 +52,7 @@ export function useSession(
       const session = answer.value;
       if (left) return session.close();
       current.current = session;
+      session.store.setState({ calm: isFirstRoute() && !embedding });
       rememberDrawer(session);
       const pair = await besideFrom(session, source);
       if (!left && !(source.kind === 'recording' && source.isResumed)) await applyStartOptions(session, start);
@@ -76,6 +78,7 @@ export function useSession(
     async (open: (session: OpenSession, module: typeof Beside) => Promise<Answer<Pair>>): Promise<void> => {
       if (opened.kind !== 'open' || opened.pair || comparing.current) return;
       comparing.current = true;
+      opened.session.store.setState({ calm: false });
       const opening = beside(opened.session, (module) => open(opened.session, module));
       const pair = await opened.session.player.playback.during(opening).finally(() => {
         comparing.current = false;
@@ -186,7 +189,7 @@ function rememberDrawer(session: Session): void {
     preferences.getState().drawers[family] ??
     ((charts || activity || scenario.opening.beside) && matchMedia(ROOMY).matches ? firstPage(session) : undefined);
   // A lesson needs the drawer's room.
-  if (before && !store.getState().lesson) store.setState({ drawer: before });
+  if (before && !store.getState().lesson && !store.getState().calm) store.setState({ drawer: before });
   store.subscribe(({ drawer }, last) => {
     if (drawer !== last.drawer) preferences.setState(({ drawers }) => ({ drawers: { ...drawers, [family]: drawer } }));
   });

@@ -35,8 +35,6 @@ export type Preferences = {
   readonly singleKeys: boolean;
   /** Words large enough for the back row. */
   readonly large: boolean;
-  /** Somebody has been here before. */
-  readonly greeted: boolean;
   /** The columns of the list of packets, where others than the usual ones were chosen. */
   readonly columns: readonly string[] | null;
   /** The drawer as it was left, for each family of scenarios. */
@@ -80,7 +78,6 @@ function soundOf(stored: unknown): Partial<Preferences> {
     language,
     singleKeys,
     large,
-    greeted,
     columns,
     drawers: left,
     drawerHeight,
@@ -91,7 +88,6 @@ function soundOf(stored: unknown): Partial<Preferences> {
     ...(language && languages.includes(language) && { language }),
     ...(typeof singleKeys === 'boolean' && { singleKeys }),
     ...(typeof large === 'boolean' && { large }),
-    ...(typeof greeted === 'boolean' && { greeted }),
     ...(Array.isArray(columns) && { columns: columns.map(String) }),
     ...(typeof drawerHeight === 'number' && { drawerHeight }),
     ...((typeof pseudocode === 'boolean' || pseudocode === null) && { pseudocode }),
@@ -108,7 +104,6 @@ export const preferences = createStore<Preferences>()(
       language: languageOfBrowser(),
       singleKeys: true,
       large: false,
-      greeted: false,
       columns: null,
       drawers: {},
       drawerHeight: null,

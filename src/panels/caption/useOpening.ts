@@ -68,6 +68,8 @@ export function useOpening(
       }
       paused = null;
       const since = performance.now() - opened;
+      // The first screen keeps its story until somebody acts.
+      if (session.store.getState().calm) return;
       if (since > STAY || (since > READ && weighty)) setOver(true);
     };
     const stops = sessions.flatMap(({ player, store }, at) => [

@@ -16,12 +16,13 @@ const PhonePanel = lazyComponent(panels, (module) => module.PhonePanel, empty);
 
 /**
  * Lists below the caption: events, packets, branches, checks, numbers. On a phone always there, with the inspector as a
- * tab.
+ * tab, unless the screen is calm.
  */
 export function Drawer({ session }: { readonly session: Session }): ReactNode {
   const phone = useMedia(PHONE);
   const open = useStore(session.store, (state) => state.drawer);
-  if (!phone && open === 'closed') return null;
+  const calm = useStore(session.store, (state) => state.calm);
+  if ((calm || !phone) && open === 'closed') return null;
   return phone ? <PhonePanel session={session} /> : <DesktopDrawer session={session} />;
 }
 
@@ -29,13 +30,14 @@ export function Drawer({ session }: { readonly session: Session }): ReactNode {
 export function DrawerOpener({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const closed = useStore(session.store, (state) => state.drawer === 'closed');
+  const calm = useStore(session.store, (state) => state.calm);
   if (!closed) return null;
   const page = firstPage(session);
-  const name = text(page === 'charts' ? 'drawer.metrics' : 'drawer.timeline');
+  const name = text(calm ? 'drawer.details' : page === 'charts' ? 'drawer.metrics' : 'drawer.timeline');
   return (
     <button
       type="button"
-      className="opener only-desk"
+      className={calm ? 'opener' : 'opener only-desk'}
       title={`${name} (S)`}
       onClick={() => session.store.setState({ drawer: page })}
     >

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
 import type { HeadlineSubject } from '../../../workers/core/model/headline.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -15,17 +16,10 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
   const text = useText();
   const { subject, figures, runs, end } = useHeadlines(session);
   const only = runs.length === 1 ? runs[0]! : null;
-  const show = (id: string) => () => session.store.setState({ drawer: 'metrics', figure: { id } });
   return (
     <section className="livemetrics" aria-label={text('headline.title')} data-runs={runs.length}>
       {figures.map((figure) => (
-        <button
-          key={figure.id}
-          type="button"
-          data-figure={figure.id}
-          title={text('headline.open')}
-          onClick={show(figure.id)}
-        >
+        <Cell key={figure.id} session={session} id={figure.id} title={text('headline.open')}>
           <span className="figurename">
             {figure.name} <small>{figure.period} </small>
           </span>
@@ -34,26 +28,36 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
           ))}
           {only?.now ? <small className="sofar">{figure.soFar(only.now)}</small> : null}
           <Curves series={figure.series.slice(-1)} runs={runs} end={end} />
-        </button>
+        </Cell>
       ))}
       {subject ? (
-        <button
-          type="button"
-          data-figure="state"
-          data-state={only?.now?.state}
-          title={text('headline.open-story')}
-          onClick={show('state')}
-        >
+        <Cell session={session} id="state" state={only?.now?.state} title={text('headline.open-story')}>
           <span className="figurename">
             {text('headline.state')} <small>{text('headline.now')} </small>
           </span>
           {runs.map((run) => (
             <State key={run.letter} run={run} subject={subject} />
           ))}
-        </button>
+        </Cell>
       ) : null}
     </section>
   );
+}
+
+type CellProps = {
+  readonly session: Session;
+  readonly id: string;
+  readonly state?: string | undefined;
+  readonly title: string;
+  readonly children: ReactNode;
+};
+
+/** On the calm first screen, a figure is only there to be read. */
+function Cell({ session: { store }, id, state, title, children }: CellProps): ReactNode {
+  const calm = useStore(store, (now) => now.calm);
+  const shown = { 'data-figure': id, 'data-state': state, children };
+  const open = (): void => store.setState({ drawer: 'metrics', figure: { id } });
+  return calm ? <div {...shown} /> : <button type="button" title={title} onClick={open} {...shown} />;
 }
 
 function State({ run, subject }: { readonly run: RunHeadline; readonly subject: HeadlineSubject }): ReactNode {

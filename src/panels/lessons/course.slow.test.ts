@@ -5,7 +5,6 @@ import type { PlannedStep } from '../../../workers/service/contract.ts';
 import { course } from '../../../workers/protocols/course.ts';
 import { catalog } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
-import { FIRST_LESSON } from '../../run/persistence/route.ts';
 import { createSession, type OpenSession } from '../../run/session/session.ts';
 import type { Source } from '../../run/state/source.ts';
 import { extrasOf } from '../../run/state/view-state.ts';
@@ -60,10 +59,6 @@ async function solve(session: OpenSession, { task }: LessonStep, { solution = []
   for (const each of solution) await session.act(each.do);
   await settled(session);
 }
-
-test('the first visit leads to the first lesson', () => {
-  expect(course[0]).toMatchObject(FIRST_LESSON);
-});
 
 describe.each(course.map((lesson) => [lesson.id, lesson] as const))('%s', (_id, lesson) => {
   const { steps, title } = lesson;

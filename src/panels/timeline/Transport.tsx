@@ -52,7 +52,7 @@ export function Keys({ session }: { readonly session: Session }): ReactNode {
         onClick={() => player.seekEvent(-1)}
       />
       <IconButton
-        className="only-desk"
+        className="only-desk tomark"
         icon="previousMark"
         name={text('timeline.previous-mark')}
         shortcut="["
@@ -77,7 +77,7 @@ export function Keys({ session }: { readonly session: Session }): ReactNode {
         {...forward}
       />
       <IconButton
-        className="only-desk"
+        className="only-desk tomark"
         icon="nextMark"
         name={text('timeline.next-mark')}
         shortcut="]"

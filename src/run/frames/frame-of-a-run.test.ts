@@ -64,12 +64,12 @@ describe('the picture of a run', () => {
       branch = made.value.branch;
     }
     // Packets that are really on their way are dropped, held and doubled, too.
-    for (const kind of ['drop', 'delay', 'duplicate'] as const) {
+    for (const [turn, kind] of (['drop', 'delay', 'duplicate'] as const).entries()) {
       const chunk = await chunkFrom(simulator, run, branch, 0, LENGTH);
       const sends = chunk.events.flatMap((event) =>
         event.effects.flatMap((effect) => (effect.kind === 'send' && effect.flight ? [effect] : [])),
       );
-      const { packet, flight } = sends[Math.floor(sends.length / 3)]!;
+      const { packet, flight } = sends[Math.floor(sends.length / 3) + 20 * turn]!;
       const at = { time: flight!.transmitEnd + 1_000, done: 0, order: 0 };
       const made = await simulator.branch(run, branch, {
         kind: 'add',

@@ -25,8 +25,8 @@ export function fileHash(id: string): string {
   return `${FILE_HASH}/${encodeURIComponent(id)}`;
 }
 
-/** Where the course begins. */
-export const FIRST_LESSON = { id: 'shortest-paths', scenario: 'routing-textbook' };
+/** The gallery, scrolled to the course. */
+export const COURSE_HASH = '#/course';
 
 /** `#/SCENARIO?lesson=ID`. */
 export function lessonHash({ id, scenario }: Pick<CourseLesson, 'id' | 'scenario'>): string {
@@ -39,7 +39,16 @@ export function scenarioHash(id: string): string {
 
 /** Writes the scenario that is seen without an address into the address, so that it can be kept and passed on. */
 export function nameFirstRoute(): void {
-  if (location.hash === '' || location.hash === '#') history.replaceState(null, '', scenarioHash(FIRST_SCENARIO));
+  if (location.hash === '' || location.hash === '#') history.replaceState('first', '', scenarioHash(FIRST_SCENARIO));
+}
+
+/** Whether the page was opened without an address. The entry of the history remembers that through a reload. */
+export function isFirstRoute(): boolean {
+  return history.state === 'first';
+}
+
+export function forgetFirstRoute(): void {
+  if (isFirstRoute()) history.replaceState(null, '');
 }
 
 /** @param hash The address from `#` on, as it stands in the bar of the browser. */
@@ -47,7 +56,7 @@ export function parseRoute(hash: string): Route {
   if (hash === '' || hash === '#') return { kind: 'scenario', id: FIRST_SCENARIO };
   if (hash === FILE_HASH || hash.startsWith(`${FILE_HASH}/`)) return { kind: 'file' };
   const [written = '', query] = normalizeHash(hash).replace(/^#\/?/, '').split('?', 2);
-  if (written === '' && query === undefined) return { kind: 'gallery' };
+  if ((written === '' || hash === COURSE_HASH) && query === undefined) return { kind: 'gallery' };
   const id = decoded(written);
   if (query === undefined) return { kind: 'scenario', id };
   const asked = new URLSearchParams(query);

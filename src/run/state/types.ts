@@ -99,6 +99,8 @@ export type SessionState = {
   readonly startsPaused?: boolean;
   /** The address names a moment: the caption speaks of that, not of the scenario. */
   readonly skipsOpening?: boolean;
+  /** The first screen, before anybody has asked for details: it shows few controls. */
+  readonly calm?: boolean;
   readonly speed: Speed;
   readonly selection: Selection | null;
   /** Where nodes were put by hand. */

@@ -3,6 +3,7 @@ export const texts = {
   'stage.tools': 'Stage tools',
   'stage.tool.select': 'Select and move',
   'stage.tool.scissors': 'Cut',
+  'stage.tool.scissors.any': 'Cut any link',
   'stage.tool.add': 'Add node',
   'stage.tool.fit': 'Fit',
   'stage.tool.legend': 'Legend and details',
@@ -34,6 +35,8 @@ export const texts = {
   'stage.key.cand': 'considered',
   'stage.key.redundant': 'receiver has it already',
   'stage.key.load': 'width: share of the data',
+  'stage.key.route': 'route from {source} to {destination}',
+  'stage.key.route.earlier': 'old route',
   'stage.key.tree': 'shortest paths from {root}',
   'stage.key.fresh': 'has the latest update',
 } as const;

@@ -3,6 +3,7 @@ export const texts = {
   'stage.tools': '画面工具',
   'stage.tool.select': '选择与移动',
   'stage.tool.scissors': '切断',
+  'stage.tool.scissors.any': '切断任意链路',
   'stage.tool.add': '添加节点',
   'stage.tool.fit': '显示全部',
   'stage.tool.legend': '图例和细节',
@@ -34,6 +35,8 @@ export const texts = {
   'stage.key.cand': '考虑过',
   'stage.key.redundant': '对方已有',
   'stage.key.load': '粗细：承载的数据份额',
+  'stage.key.route': '从 {source} 到 {destination} 的路径',
+  'stage.key.route.earlier': '原来的路径',
   'stage.key.tree': '以 {root} 为起点的最短路径',
   'stage.key.fresh': '已收到更新',
 } as const;

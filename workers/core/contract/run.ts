@@ -69,6 +69,8 @@ export type RunFacts = {
   readonly belowSubject?: readonly string[];
   /** The load of each link is drawn as the link's width. */
   readonly loads?: boolean;
+  /** The run has one stream of data, whose route is drawn. */
+  readonly route?: boolean;
   /** The texts of a protocol that has no text files. */
   readonly texts?: NonNullable<ProtocolEntry['texts']>;
   /** The first and last line of each handler and check in the scenario's code. */

@@ -384,6 +384,7 @@ export class Folds {
       streams: readings.flatMap(({ streams = [] }) => streams),
       waterfalls: readings.flatMap(({ waterfalls = [] }) => waterfalls),
       ...readings.flatMap(({ delays }) => (delays ? [{ delays }] : []))[0],
+      ...readings.flatMap(({ route }) => (route ? [{ route }] : []))[0],
     };
   }
 

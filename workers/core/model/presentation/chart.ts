@@ -238,6 +238,15 @@ export type LinkLoad = { readonly link: LinkId; readonly part: number };
 /** A stream of data between two nodes. `part` is the stream's fraction of all data. */
 export type DataStream = { readonly from: NodeId; readonly to: NodeId; readonly part: number };
 
+/** The route of a run's only stream of data. */
+export type DataRoute = Pick<DataStream, 'from' | 'to'> & {
+  /** The links and nodes that the data passes, up to the first link that is broken. */
+  readonly links: readonly LinkId[];
+  readonly nodes: readonly NodeId[];
+  /** The other links that the data passed before the last intervention. */
+  readonly earlier: readonly LinkId[];
+};
+
 /** A period in the life of a request. `name` is a node or a topic; `until` is null while the period lasts. */
 export type WaterfallSpan = {
   readonly kind: 'request' | 'call' | 'queue' | 'work' | 'message';
@@ -288,6 +297,7 @@ export type ChartReading = {
   readonly loads?: readonly LinkLoad[];
   /** The data streams that are currently active. */
   readonly streams?: readonly DataStream[];
+  readonly route?: DataRoute;
 };
 
 /**

@@ -9,6 +9,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { isEventOf } from '../../shared/folds/access.ts';
 import { probeLoads } from './loads.ts';
 import { probe } from './protocol.ts';
+import { probeRoute } from './route.ts';
 
 /**
  * A moment, and the number of the last probe that had been sent by then: one sent later that arrives has found a way.
@@ -123,4 +124,4 @@ const streamChart: ChartFold<readonly Seen[]> = {
   }),
 };
 
-export const probeCharts: readonly ChartFold[] = [streamChart, probeLoads];
+export const probeCharts: readonly ChartFold[] = [streamChart, probeLoads, probeRoute];

@@ -55,7 +55,7 @@ function loadsAt(last: Seen, time: Nanoseconds): readonly LinkLoad[] {
 }
 
 /** Who sends now, and to whom, each by its bytes a second. */
-function streamsNow(worldView: WorldView): readonly DataStream[] {
+export function streamsNow(worldView: WorldView): readonly DataStream[] {
   const rates = worldView.nodes.flatMap((node) => {
     const state = stateOf(probe, worldView, node);
     const config = configOf(probe, worldView, node);

@@ -141,3 +141,22 @@ describe('how much each link carries', () => {
     expect(loads('routing-ring', 11.2 * SECOND)['R5-R1']).toBeGreaterThan(500);
   });
 });
+
+describe('the route in use', () => {
+  const abilene = routingScenarios.find(({ id }) => id === 'routing-abilene')!;
+  const cut = at(11 * SECOND, { kind: 'cut', link: 'DNVR-KSCY' });
+  const routeAt = (time: number) => {
+    const { kernel } = run(abilene, time, [cut]);
+    return kernel.folds.chartReading(kernel.world, kernel.worldView).route!;
+  };
+
+  test('is the cheapest one, ends at a cut, and then goes around the cut', () => {
+    expect(routeAt(10 * SECOND)).toMatchObject({ nodes: ['DNVR', 'KSCY', 'IPLS', 'CHIN', 'NYCM'], earlier: [] });
+    const beyond = ['DNVR-KSCY', 'IPLS-KSCY', 'CHIN-IPLS', 'CHIN-NYCM'];
+    expect(routeAt(11 * SECOND + MILLISECOND)).toMatchObject({ links: ['DNVR-STTL'], earlier: beyond });
+    expect(routeAt(12 * SECOND)).toMatchObject({
+      nodes: ['SNVA', 'LOSA', 'HSTN', 'ATLA', 'WASH', 'NYCM'],
+      earlier: ['DNVR-STTL', ...beyond],
+    });
+  });
+});

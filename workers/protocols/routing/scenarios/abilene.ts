@@ -2,7 +2,8 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { abileneTopology } from '../../shared/scenarios/abilene.ts';
 import { linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
-const PROBE_INTERVAL = 50 * MILLISECOND;
+/** A probe takes 29 ms, so three are under way at any time. */
+const PROBE_INTERVAL = 10 * MILLISECOND;
 
 /** Link-State routing on the Abilene backbone. */
 export const abilene = routingScenario({
@@ -29,5 +30,5 @@ export const abilene = routingScenario({
   processes: linkStateWithProbe('STTL', 'NYCM', {}, { interval: PROBE_INTERVAL }),
   parameters: usualParameters,
   // By then every router has been quiet for the hold-down interval, so a cut is answered at once.
-  opening: { time: 10.3 * SECOND, speed: 0.01, select: 'IPLS' },
+  opening: { time: 10.3 * SECOND, speed: 0.01 },
 });

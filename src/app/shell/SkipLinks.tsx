@@ -1,0 +1,39 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { useText } from '../../base/i18n/text.ts';
+import type { Session } from '../../run/state/types.ts';
+import { isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
+
+const targets = {
+  transport: '.transport .playbtn',
+  network: '.runstage:not(.two > [data-focused="false"]) [data-node][tabindex="0"]',
+  parts: '.partpalette button',
+  editor: '.codeeditor',
+};
+
+/** The editor stands in a shadow root, and an empty sheet has no node yet. */
+function findTarget(selector: string): HTMLElement | null {
+  const found = document.querySelector<HTMLElement>(selector);
+  return found?.shadowRoot?.querySelector('[role="textbox"]') ?? found ?? document.querySelector('.tools button');
+}
+
+/** The first stops of Tab. Each is seen only while it has the focus. */
+export function SkipLinks({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  const writing = useStore(session.store, isWriting);
+  const stage = useShowsParts(session) ? 'parts' : 'network';
+  const names = ['transport', stage, ...(writing ? (['editor'] as const) : [])] as const;
+  return names.map((name) => (
+    <a
+      key={name}
+      className="skip btn primary"
+      href={location.hash}
+      onClick={(event) => {
+        event.preventDefault();
+        findTarget(targets[name])?.focus();
+      }}
+    >
+      {text(`app.skip.${name}`)}
+    </a>
+  ));
+}

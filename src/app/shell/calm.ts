@@ -1,0 +1,27 @@
+import type { Session, SessionState } from '../../run/state/types.ts';
+import { forgetFirstRoute } from '../../run/persistence/route.ts';
+
+function wantsDetails({ selection, drawer, tool, asked, lesson }: SessionState): boolean {
+  return selection !== null || drawer !== 'closed' || tool === 'add' || Boolean(asked ?? lesson);
+}
+
+/**
+ * The first screen shows its story alone. Its other controls appear for good when somebody selects, steps or opens the
+ * drawer. A cut and its consequence leave the screen calm.
+ * @returns stops watching
+ */
+export function showDetailsOnDemand({ store, player }: Session): () => void {
+  let paused: { readonly branch: number | undefined; readonly event: number } | null = null;
+  const check = (): void => {
+    const state = store.getState();
+    if (!state.calm) return forgetFirstRoute();
+    const before = paused;
+    paused = state.playing || !player.frame() ? null : { branch: player.chunk()?.branch, event: player.playhead.event };
+    const hasStepped = before !== null && before.branch === paused?.branch && before.event !== paused?.event;
+    if (hasStepped || wantsDetails(state)) store.setState({ calm: false });
+  };
+  if (!store.getState().calm) return () => {};
+  const stops = [store.subscribe(check), player.onFrame(check)];
+  check();
+  return () => stops.forEach((stop) => stop());
+}
