@@ -40,6 +40,11 @@ const GossipKey = lazyComponent(
   (module) => module.GossipKey,
 );
 
+const ArrowKey = lazyComponent(
+  () => import('./overlays/arrows/ArrowKey.tsx'),
+  (module) => module.ArrowKey,
+);
+
 const SearchKey = lazyComponent(
   () => import('./overlays/search/SearchKey.tsx'),
   (module) => module.SearchKey,
@@ -52,6 +57,7 @@ type Props = {
   readonly cluster: boolean;
   readonly searches: boolean;
   readonly hears: boolean;
+  readonly hasArrows: boolean;
   readonly lanes: LanesDescription | null;
   /** Is told how far it reaches from the lower left corner. */
   readonly measured: (size: Size) => void;
@@ -65,6 +71,7 @@ export function StageKey({
   cluster,
   searches,
   hears,
+  hasArrows,
   lanes,
   measured,
 }: Props): ReactNode {
@@ -97,6 +104,7 @@ export function StageKey({
           {text('stage.key.load')}
         </span>
       ) : null}
+      {hasArrows ? <ArrowKey session={session} /> : null}
       {lines.map(({ process, kind, glyph, marks }) => (
         <span key={`${kind} ${marks.small}`}>
           <Glyph glyph={glyph} marks={marks} />
@@ -181,6 +189,8 @@ const nothing: Seen = { kinds: new Set(), empty: new Set(), replies: new Set(), 
 function useSeen(session: Session): Seen {
   const [seen, setSeen] = useState(nothing);
   const hidden = useStore(session.store, (state) => state.hidden);
+  // Other code sends other kinds.
+  const source = useStore(session.store, (state) => state.info.scenario.source);
   useEffect(() => {
     let last: EventChunk | null = null;
     let met = nothing;
@@ -203,7 +213,7 @@ function useSeen(session: Session): Seen {
       stop();
       clearTimeout(timer);
     };
-  }, [session, hidden]);
+  }, [session, hidden, source]);
   return seen;
 }
 

@@ -20,7 +20,7 @@ import type { Point, Size } from './layout/geometry.ts';
 import { cornerOf, coveredBy, type Layers } from './paint/layers.ts';
 import { LazyLayer } from './paint/lazy-layer.ts';
 import type { ClientTags } from './overlays/clients/clients.ts';
-import { labelPlacer } from './paint/label-placer.ts';
+import { labelPlacer, type Labels } from './paint/label-placer.ts';
 import { mountDragLayer } from './paint/drag-layer.ts';
 import { LinkAppearances } from './scene/link-appearance.ts';
 import { mountLinks } from './paint/links.ts';
@@ -73,6 +73,7 @@ export class StagePicture {
   private readonly findCulprits = culpritFinder();
   private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly describe;
+  private labels: Labels['places'] = new Map();
   private carried: NodeMark | null = null;
   private lifted: ReadonlySet<LinkId> = new Set();
   private cuts: Cuts | null = null;
@@ -87,6 +88,8 @@ export class StagePicture {
   private loading = false;
   /** What nodes tell of each other. */
   private readonly hearsay;
+  private readonly arrows;
+  private readonly regions;
   private readonly clients;
   private readonly clientTags: ClientTags = { workload: [], covered: [] };
 
@@ -103,6 +106,17 @@ export class StagePicture {
     this.hearsay = new LazyLayer(
       ({ hearsay }) => hearsay !== undefined,
       async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links),
+      parts.redraw,
+    );
+    this.arrows = new LazyLayer(
+      ({ arrows }) => arrows !== undefined,
+      async () =>
+        (await import('./overlays/arrows/arrows.ts')).mountArrows(layers.links, () => this.appearance.lookedAt),
+      parts.redraw,
+    );
+    this.regions = new LazyLayer(
+      (_view, { region }) => region !== undefined,
+      async () => (await import('./overlays/regions/regions.ts')).mountRegions(layers.links, () => this.labels),
       parts.redraw,
     );
     this.clients = new LazyLayer(
@@ -190,6 +204,7 @@ export class StagePicture {
         cluster: this.appearance.islands !== null,
         searches: search !== null,
         hears: this.hearsay.wanted,
+        hasArrows: this.arrows.wanted,
       },
       lanes,
     );
@@ -294,6 +309,9 @@ export class StagePicture {
     if (isApart) cuts?.cracks.draw(splits.list, (list) => list.filter((link) => opening.delete(link)).length > 0);
     this.links.drawTexts(lettering.costs);
     this.hearsay.draw(scene, frame);
+    this.arrows.draw(scene, frame);
+    this.labels = lettering.places;
+    this.regions.draw(scene, frame);
     const selected = state.selection?.kind === 'packet' ? state.selection.id : null;
     this.packets.draw(withoutHidden(frame, state.hidden), scene, this.colours.colours(), {
       selected,

@@ -84,11 +84,12 @@ export class Run {
     const fixed = isCapture || isOfRealProcesses(scenario, registry);
     const behaviours = behavioursOf(scenario, registry);
     const warnings = warningsOf(scenario, registry);
-    const { texts, code } = entries.find((entry) => entry.texts) ?? {};
+    const { texts, code, view: algorithm } = entries.find((entry) => entry.texts) ?? {};
     return {
       scenario,
       warnings,
       ...(texts && { texts }),
+      ...(algorithm?.roles && { roles: algorithm.roles }),
       ...(code && { codeLines: code.keys }),
       ...(fixed && { fixed }),
       ...(isCapture && { isCapture }),

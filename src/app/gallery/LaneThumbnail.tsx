@@ -16,6 +16,7 @@ import { placeOfHop } from '../../stage/paint/packets.ts';
 import { Scene, type NodeMark } from '../../stage/scene/scene.ts';
 import type { LaneRole } from '../../stage/scene/lane-view.ts';
 import { identity } from '../../stage/layout/transform.ts';
+import { RegionAreas } from './RegionAreas.tsx';
 
 /** Columns of the picture on a card (px). */
 const ground: Ground = {
@@ -61,6 +62,7 @@ export function LaneThumbnail({
   const waiting = putLines(scene, { nodes, links: poster?.links ?? [] }, () => '');
   return (
     <svg viewBox="0 0 320 180" aria-hidden="true">
+      <RegionAreas nodes={scene.nodes.map(({ spec: { id, region }, box }) => ({ id, region, box }))} />
       {roles.map((role) => (
         <g key={role} className={`ln ${role ?? ''}`}>
           <path

@@ -8,6 +8,7 @@ import { glyphOf, kindOf, marksOf, appearanceOf } from '../../base/protocols/app
 import { drawLand } from '../../stage/paint/land.ts';
 import { layOut, type Layout } from '../../stage/layout/layout.ts';
 import { lanesOfScenario, LaneThumbnail } from './LaneThumbnail.tsx';
+import { RegionAreas } from './RegionAreas.tsx';
 import type { Poster } from './posters.ts';
 import { resultThumbnail } from './ResultThumbnail.tsx';
 import { SequenceThumbnail } from './SequenceThumbnail.tsx';
@@ -65,6 +66,9 @@ function NetworkThumbnail({ scenario, poster }: Props): ReactNode {
   return (
     <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
       {land === '' ? null : <path className="land" d={land} transform={`translate(${x} ${y}) scale(${scale})`} />}
+      <RegionAreas
+        nodes={nodes.map(({ id, region }) => ({ id, region, box: { ...at(id), halfWidth: 10, halfHeight: 10 } }))}
+      />
       <path
         className="net"
         d={links.map(({ id, ends }) => line(at(ends[0]), at(ends[1]), cutAt(states.get(id)))).join('')}

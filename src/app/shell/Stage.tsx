@@ -47,6 +47,7 @@ const unknown: StageDescription = {
   cluster: false,
   searches: false,
   hears: false,
+  hasArrows: false,
   lanes: null,
 };
 
@@ -135,6 +136,7 @@ export function Stage({
         cluster={description.cluster}
         searches={description.searches}
         hears={description.hears}
+        hasArrows={description.hasArrows}
         lanes={description.lanes}
         measured={setKey}
       />

@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { Answer, BranchId, Problem, Recorded, RunFacts } from '../../../workers/service/contract.ts';
+import type { Answer, BranchId, Problem, Recorded } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Runs } from '../../../workers/core/model/scenario.ts';
-import { loadProtocols, setAlgorithmTexts } from '../../base/i18n/text.ts';
+import { loadProtocolsOfRun } from '../../base/i18n/text.ts';
 import type * as Beside from '../../panels/compare/second-run.ts';
 import { firstPage } from '../../panels/shared/drawer-pages.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
@@ -46,8 +46,8 @@ export function useSession(
       await client.restart();
       if (left) return;
       const start = readStartOptions();
-      const answer = await createSession(client, source, { loadProtocolsOf: loadTextsOf, paused: start.paused });
-      if (answer.ok) await loadTextsOf(answer.value.store.getState().info);
+      const answer = await createSession(client, source, { loadProtocolsOf: loadProtocolsOfRun, paused: start.paused });
+      if (answer.ok) await loadProtocolsOfRun(answer.value.store.getState().info);
       if (!answer.ok) return setOpened({ kind: 'refused', problem: answer.problem });
       const session = answer.value;
       if (left) return session.close();
@@ -143,12 +143,6 @@ function secondOf(recorded: Recorded, source: Source): Source | null {
     : null;
 }
 
-/** What the protocols of a run say and how they look. */
-function loadTextsOf({ scenario, texts }: RunFacts): Promise<void> {
-  setAlgorithmTexts(texts);
-  return loadProtocols(scenario.processes.map(({ protocol }) => protocol));
-}
-
 /**
  * Opens a second run beside a session. What is needed for it is loaded when it is wanted. The session says what is
  * wrong with it.
@@ -167,7 +161,7 @@ async function beside(
         answer.value.runs[1].store.setState((own) => ({ positions: { ...positions, ...own.positions } }));
       }
       // It may run other protocols than the first.
-      await Promise.all(answer.value.runs.map(({ store }) => loadTextsOf(store.getState().info)));
+      await Promise.all(answer.value.runs.map(({ store }) => loadProtocolsOfRun(store.getState().info)));
       return answer.value;
     }
     session.store.setState({ problem: answer.problem });

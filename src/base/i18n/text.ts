@@ -2,7 +2,8 @@ import { useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { preferences, type Language } from '../preferences/preferences.ts';
-import { folderOfProtocol, loadAppearances } from '../protocols/appearance.ts';
+import type { RunFacts } from '../../../workers/service/contract.ts';
+import { adoptAlgorithm, folderOfProtocol, loadAppearances } from '../protocols/appearance.ts';
 import { eagerTexts, importDeferredTexts, importEagerTexts, importProtocolTexts } from './catalogue.ts';
 import type { RuntimeKey, TextKey } from './keys.ts';
 import { parseTemplate, type TemplatePiece } from './markup.ts';
@@ -77,13 +78,15 @@ export async function loadProtocols(protocols?: readonly string[]): Promise<void
 }
 
 /**
- * Adds the texts that a run's algorithm brings along; those of its earlier drafts stay, for undo. They hide the page's
- * texts of the same keys, so a run without an algorithm removes them.
+ * Loads what the protocols of a run say and how they look. An algorithm brings its texts along; those of its earlier
+ * drafts stay, for undo. They hide the page's texts of the same keys, so a run without an algorithm removes them.
  */
-export function setAlgorithmTexts(texts: Catalogue['algorithm'] | undefined): void {
+export async function loadProtocolsOfRun({ scenario, texts, roles }: RunFacts): Promise<void> {
   const { en, zh } = catalogue.getState().algorithm;
   const algorithm = texts ? { en: { ...en, ...texts.en }, zh: { ...zh, ...texts.zh } } : noTexts;
   if (algorithm !== catalogue.getState().algorithm) catalogue.setState({ algorithm });
+  await loadProtocols(scenario.processes.map(({ protocol }) => protocol));
+  adoptAlgorithm(scenario, roles);
 }
 
 let deferredLoad: Promise<void> | null = null;

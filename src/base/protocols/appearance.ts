@@ -1,5 +1,6 @@
 import type { Json } from '../../../workers/core/util/json.ts';
-import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { TapeEvent } from '../../../workers/core/model/event.ts';
+import { codeOf, type Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type {
   AnyProtocolAppearance,
@@ -49,7 +50,37 @@ export async function loadAppearances(protocols?: readonly string[]): Promise<vo
       if (view) views.set(protocolOf(path), view);
     }),
   );
-  for (const name of protocols?.filter(isAlgorithm) ?? []) views.set(name, views.get(ALGORITHM_FOLDER) ?? {});
+  for (const name of protocols?.filter(isAlgorithm) ?? []) {
+    if (!views.has(name)) views.set(name, views.get(ALGORITHM_FOLDER) ?? {});
+  }
+}
+
+/** The names of each algorithm's messages, in the order of their first use, and the code that has sent them. */
+const namesUsed = new Map<string, { readonly code: string | undefined; readonly names: string[] }>();
+
+/** Gives a run's algorithm, whose appearance is loaded, the roles that it declares. */
+export function adoptAlgorithm(scenario: Scenario, roles: AnyProtocolAppearance['roles']): void {
+  const code = codeOf(scenario);
+  for (const { protocol } of scenario.processes) {
+    if (!roles || !isAlgorithm(protocol)) continue;
+    views.set(protocol, { ...views.get(protocol), roles: { ...views.get(protocol)?.roles, ...roles } });
+    if (namesUsed.get(protocol)?.code !== code) namesUsed.set(protocol, { code, names: [] });
+  }
+}
+
+/** Gives an algorithm's messages their glyphs in the order of the tape, whichever moment is drawn first. */
+export function assignGlyphs(events: readonly TapeEvent[]): void {
+  for (const { process, effects } of events) {
+    if (process === null || !views.get(process)?.glyphsInTurn) continue;
+    for (const effect of effects) if (effect.kind === 'send') glyphOf(effect.message, process);
+  }
+}
+
+function takeGlyph(process: string, name: string, glyphs: readonly MessageGlyph[]): MessageGlyph {
+  if (!namesUsed.has(process)) namesUsed.set(process, { code: undefined, names: [] });
+  const { names } = namesUsed.get(process)!;
+  if (names.length < glyphs.length && !names.includes(name)) names.push(name);
+  return glyphs[names.indexOf(name)] ?? plainGlyph;
 }
 
 /** A protocol's appearance; undefined until it is loaded. */
@@ -154,6 +185,7 @@ export function marksOf(whole: Json, carrier: string): MessageMarks {
 export function glyphOf(whole: Json, carrier: string): MessageGlyph {
   const { message, process } = visibleMessageOf(whole, carrier);
   const appearance = views.get(process);
+  if (appearance?.glyphsInTurn) return takeGlyph(process, messageName(message, process), appearance.glyphsInTurn);
   return appearance?.glyph?.(message) ?? appearance?.glyphs?.[messageName(message, process)] ?? plainGlyph;
 }
 

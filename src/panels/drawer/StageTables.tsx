@@ -2,6 +2,8 @@ import { useState, type ReactNode } from 'react';
 import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import { actionsOnLink, actionsOnNode, type OfferedAction } from '../../run/actions/actions.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../base/i18n/format.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
+import { describeDrawn } from '../../stage/scene/node-status.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { linkStateKey } from '../inspector/LinkInspector.tsx';
@@ -103,7 +105,7 @@ function Nodes({ session, frame }: Props): ReactNode {
             </button>
           </td>
           <td>{text(node.up ? 'node.up' : 'node.crashed')}</td>
-          <td>{shows(node)}</td>
+          <td>{shows(node, names)}</td>
           <td className="n">
             <Commands
               session={session}
@@ -118,13 +120,14 @@ function Nodes({ session, frame }: Props): ReactNode {
   );
 }
 
-/** What the node's processes show of themselves: role, badge, numbers. */
-function shows({ processes }: NodeAt): string {
-  return processes
+/** What the node's processes show of themselves: role, badge, numbers, table and arrows. */
+function shows(node: NodeAt, names: DisplayNames): string {
+  return node.processes
     .map(({ process, view }) => {
       const numbers = Object.entries(view.numbers).map(([name, value]) => `${name} ${value}`);
       return [process, view.role, view.badge, ...numbers].filter((part) => part !== undefined && part !== '').join(' ');
     })
+    .concat(describeDrawn(node, names))
     .join('; ');
 }
 

@@ -5,7 +5,7 @@ import type { Attempt, LessonProgress } from '../../../workers/core/model/presen
 import { codeOf, type Scenario, type Source } from '../../../workers/core/model/scenario.ts';
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import { canonicalText, isSame } from '../../../workers/core/util/canonical.ts';
-import { loadProtocols, setAlgorithmTexts } from '../../base/i18n/text.ts';
+import { loadProtocolsOfRun } from '../../base/i18n/text.ts';
 import { findBranch, lineage } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 
@@ -57,10 +57,7 @@ async function edited(session: Session, from: BranchInfo, edits: readonly Branch
   const made = await simulator.branch(store.getState().info.run, from.branch, edit);
   if (!made.ok) return made;
   const { facts } = made.value;
-  if (facts) {
-    setAlgorithmTexts(facts.texts);
-    await loadProtocols(facts.scenario.processes.map(({ protocol }) => protocol));
-  }
+  if (facts) await loadProtocolsOfRun(facts);
   store.setState(({ branches }) => ({ branches: [...branches, made.value] }));
   return edited(session, made.value, rest);
 }

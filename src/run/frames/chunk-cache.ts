@@ -5,6 +5,7 @@ import type { BranchId, EventChunk, ChunkRequest, RunId, Simulator } from '../..
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { assignGlyphs } from '../../base/protocols/appearance.ts';
 import { eventAt, prepare } from './frame.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
@@ -198,6 +199,7 @@ export class ChunkCache {
     this.asked[slot] = null;
     if (chunk) {
       prepare(chunk);
+      assignGlyphs(chunk.events);
       const key = this.key(chunk.branch, this.number(request.first));
       this.loaded.delete(key);
       this.loaded.set(key, chunk);

@@ -14,6 +14,8 @@ const FRAME = { width: 210, height: 62, row: 40 };
 /** With less room for each node there are no frames (px). */
 const PITCH_MIN = 13;
 const DISC_PITCH = 84;
+/** Between the bands of two regions: their edges and a name (px). */
+const REGION_GAP = 30;
 
 type Tier = { readonly nodes: readonly NodeId[]; readonly hasFrames: boolean };
 
@@ -34,7 +36,8 @@ export function planTiers(
   const ground = rows === 'thumbnail' ? thumbnail : isDown ? narrow : wide;
   const [width, height] = [size.width - 2 * ground.edge, size.height - ground.top - ground.bottom];
   const [along, across] = isDown ? [height, width] : [width, height];
-  const closest = across / Math.max(...tiers.map((tier) => tier.nodes.length));
+  const bands = divideIntoBands(nodes, across, rows === 'thumbnail' ? REGION_GAP / 3 : REGION_GAP);
+  const closest = bands[0]!.pitch;
   if (closest < PITCH_MIN) return null;
   const framed = tiers.filter(({ hasFrames }) => hasFrames).length;
   const others = (tiers.length - framed) * ground.disc;
@@ -49,10 +52,8 @@ export function planTiers(
     const middle = edge + (hasFrames ? depth : ground.disc) / 2;
     const queues = rows === 'thumbnail' ? 1 : Math.max(1, ...own.map((id) => rows.get(id) ?? 1));
     const most = isDown ? FRAME.width : FRAME.height + (queues - 1) * FRAME.row;
-    const pitch = Math.min(across / own.length, hasFrames ? most + 3 * ground.between : DISC_PITCH);
-    const breadth = Math.min(most, pitch - Math.min(ground.between, pitch / 5));
-    for (const [at, id] of own.entries()) {
-      const aside = across / 2 + (at - (own.length - 1) / 2) * pitch;
+    for (const { id, aside, pitch } of spreadTier(own, bands, hasFrames ? most + 3 * ground.between : DISC_PITCH)) {
+      const breadth = Math.min(most, pitch - Math.min(ground.between, pitch / 5));
       const [x, y, frameWidth, frameHeight] = isDown
         ? [aside, middle, breadth, depth]
         : [middle, aside, depth, breadth];
@@ -61,7 +62,12 @@ export function planTiers(
     }
     edge += (hasFrames ? depth : ground.disc) + gap;
   }
-  const discs = across / Math.max(1, ...tiers.map((tier) => (tier.nodes.every(isFrame) ? 1 : tier.nodes.length)));
+  const discs = Math.min(
+    across,
+    ...tiers.flatMap((tier) =>
+      tier.nodes.every(isFrame) ? [] : spreadTier(tier.nodes, bands, across).map(({ pitch }) => pitch),
+    ),
+  );
   return {
     positions,
     frames,
@@ -73,6 +79,43 @@ export function planTiers(
     reach: gap,
     words: { left: ground.edge, top: ground.top, middle: ground.top + height / 2 },
   };
+}
+
+/** A stripe along the flow. `pitch` is the room of each node in its fullest tier (px). */
+type Band = {
+  readonly nodes: ReadonlySet<NodeId>;
+  readonly middle: number;
+  readonly breadth: number;
+  readonly pitch: number;
+};
+
+/** Each region has a band of its own, unless the regions follow each other along the flow. */
+function divideIntoBands(nodes: readonly NodeSpec[], across: number, gap: number): readonly Band[] {
+  const regions = [...new Set(nodes.map(({ region }) => region))];
+  const members = regions.map((region) => nodes.filter((node) => node.region === region));
+  const isAmong = ({ column = 0 }: NodeSpec, others: readonly NodeSpec[]): boolean =>
+    others.some((other) => other.column! <= column) && others.some((other) => other.column! >= column);
+  const isMixed = members.some((own) => nodes.some((node) => node.region !== own[0]!.region && isAmong(node, own)));
+  const groups = isMixed ? members : [nodes];
+  const counts = groups.map((own) =>
+    Math.max(...own.map(({ column }) => own.filter((node) => node.column === column).length)),
+  );
+  const pitch = (across - (groups.length - 1) * gap) / counts.reduce((sum, count) => sum + count);
+  let end = -gap;
+  return groups.map((own, at) => {
+    const breadth = counts[at]! * pitch;
+    end += gap + breadth;
+    return { nodes: new Set(own.map(({ id }) => id)), middle: end - breadth / 2, breadth, pitch };
+  });
+}
+
+/** The nodes of one tier, around the middle of their bands. */
+function spreadTier(nodes: readonly NodeId[], bands: readonly Band[], pitchMax: number) {
+  return bands.flatMap((band) => {
+    const own = nodes.filter((id) => band.nodes.has(id));
+    const pitch = Math.min(band.breadth / own.length, pitchMax);
+    return own.map((id, at) => ({ id, pitch, aside: band.middle + (at - (own.length - 1) / 2) * pitch }));
+  });
 }
 
 function tiersOf(nodes: readonly NodeSpec[], isFrame: (id: NodeId) => boolean): readonly Tier[] {

@@ -14,7 +14,7 @@ import { placeBeside, placeOn, type Obstacles } from './labels.ts';
 import { crackScale, type LinkText } from './links.ts';
 import { costText } from '../scene/link-appearance.ts';
 import type { Appearance } from '../scene/appearance.ts';
-import { BLOCK_HALF_HEIGHT, BLOCK_LOWER, BLOCK_WIDTH, type Block } from '../scene/roles.ts';
+import { measureBlock } from '../scene/block.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import type { LinkMark, NodeMark, Scene } from '../scene/scene.ts';
 import { AccessibleNames, type NodeWords } from '../scene/accessible-names.ts';
@@ -30,7 +30,7 @@ const PRICED_ALWAYS = 10;
 /** All words on the sheet, and where they stand. */
 export type Labels = {
   readonly words: ReadonlyMap<NodeId, NodeWords>;
-  readonly places: ReadonlyMap<NodeId, LabelOffset>;
+  readonly places: ReadonlyMap<NodeId, LabelOffset & { readonly box?: Box }>;
   readonly costs: readonly LinkText[];
   /** What is taken: nodes, texts, cracks. */
   readonly obstacles: Obstacles;
@@ -63,20 +63,12 @@ export function labelPlacer(
     }
     const roomy = detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
     const priced = roomy && scene.links.length <= PRICED_MAX ? pricesOf(scene, appearance) : [];
-    const nextKey = `${version}|${appearance.selectedNode ?? ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${widthOf(block)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
+    const nextKey = `${version}|${appearance.selectedNode ?? ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${Object.values(measureBlock(text, block)).join()}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
     if (lettering && nextKey === key) return { ...lettering, words };
     key = nextKey;
     lettering = write(scene, appearance, words, priced, { ...size, taken: [...taken, ...cracked] });
     return lettering;
   };
-}
-
-/**
- * A block has the same room whatever it says, so that it stays where it is; only words that are too long for that may
- * move it.
- */
-function widthOf({ says }: Block): number {
-  return Math.max(BLOCK_WIDTH, textWidth(says, 12));
 }
 
 type Price = { readonly link: LinkMark; readonly text: string; readonly strong: boolean };
@@ -140,14 +132,7 @@ function write(
     spoken.map(({ node, said }) => ({
       node: appearance.selectedNode === node.spec.id ? padded(node.box, 5) : node.box,
       width: textWidth(`${said.text} `, 12) + textWidth(said.value, 12, true),
-      block: said.block
-        ? {
-            width: widthOf(said.block),
-            halfHeight: BLOCK_HALF_HEIGHT,
-            lower: BLOCK_LOWER,
-            outward: outward(node, scene),
-          }
-        : null,
+      block: said.block && { ...measureBlock(said.text, said.block), outward: outward(node, scene) },
     })),
     { boxes, segments, ...room },
   );

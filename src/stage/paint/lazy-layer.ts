@@ -1,9 +1,12 @@
 import type { View } from '../../../workers/core/model/presentation/view.ts';
+import type { NodeSpec } from '../../../workers/core/model/topology.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Frame } from '../../run/state/types.ts';
 import type { Scene } from '../scene/scene.ts';
 
 export type DrawnLayer = { draw(scene: Scene, frame: Frame): void };
+
+type Holds = (view: View, node: NodeSpec) => boolean;
 
 /** A layer in which only some protocols have something: loaded with the first node that has. */
 export class LazyLayer {
@@ -11,11 +14,11 @@ export class LazyLayer {
   wanted = false;
   private nodes: Frame['nodes'] = [];
   private layer: DrawnLayer | null = null;
-  private readonly holds: (view: View) => boolean;
+  private readonly holds: Holds;
   private readonly load: () => Promise<DrawnLayer>;
   private readonly redraw: () => void;
 
-  constructor(holds: (view: View) => boolean, load: () => Promise<DrawnLayer>, redraw: () => void) {
+  constructor(holds: Holds, load: () => Promise<DrawnLayer>, redraw: () => void) {
     this.holds = holds;
     this.load = load;
     this.redraw = redraw;
@@ -27,7 +30,9 @@ export class LazyLayer {
     this.nodes = frame.nodes;
     if (
       this.wanted ||
-      !frame.nodes.some((node, at) => node !== before[at] && node.processes.some(({ view }) => this.holds(view)))
+      !frame.nodes.some(
+        (node, at) => node !== before[at] && node.processes.some(({ view }) => this.holds(view, node.spec)),
+      )
     ) {
       return;
     }

@@ -5,7 +5,8 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
 import { textWidth, type Box } from '../layout/geometry.ts';
 import { MarkGroups } from './mark-groups.ts';
-import { drawBlock, moveRing, type Block, type Moving } from '../scene/roles.ts';
+import { drawBlock } from './block.ts';
+import { moveRing, type Moving } from '../scene/roles.ts';
 import { RIM, type NodeMark, type Scene } from '../scene/scene.ts';
 import type { NodeAppearance } from '../scene/node-appearance.ts';
 
@@ -114,7 +115,7 @@ function write(
   if (appearance.name !== before?.appearance.name) element.setAttribute('aria-label', appearance.name);
   const { beside } = appearance;
   const besideKey = beside
-    ? `${beside.text}|${beside.value}|${beside.place.dx},${beside.place.dy}|${blockKey(beside.block)}`
+    ? `${beside.text}|${beside.value}|${beside.place.dx},${beside.place.dy}|${JSON.stringify(beside.block)}`
     : '';
   const body = `${node.spec.label}|${detail}|${node.outline}|${box.halfWidth}|${box.halfHeight}|${appearance.selected}|${appearance.focused}|${appearance.badge}|${appearance.role}|${appearance.ring !== null}|${besideKey}`;
   const same = body === before?.body;
@@ -140,12 +141,6 @@ function put(element: SVGGElement, box: Box): void {
   element.removeAttribute('transform');
   dot.setAttribute('cx', x);
   dot.setAttribute('cy', y);
-}
-
-function blockKey(block: Block | null): string {
-  if (!block) return '';
-  const { strip, says } = block;
-  return strip ? `${says}|${strip.length}|${strip.committed}|${strip.terms.join()}` : says;
 }
 
 /** The ring lies between the disc and the links. */

@@ -5,8 +5,9 @@ import { capital } from '../../base/i18n/format.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Detail } from '../layout/detail.ts';
 import type { Appearance } from './appearance.ts';
-import { roleOf, roleText, type Block } from './roles.ts';
-import { statusOf } from './node-status.ts';
+import type { Block } from './block.ts';
+import { roleOf, roleText } from './roles.ts';
+import { findTable, statusOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
 import type { SearchView } from './search-view.ts';
 
@@ -77,17 +78,16 @@ export class AccessibleNames {
     return text || value ? { text, value, block: null } : null;
   }
 
-  /** A role, with the log and a few words below it; on a small stage only a role that stands out. */
+  /** A role, with the log and a few words below it; on a small stage only a table, or a role that stands out. */
   private ofRole(at: NodeAt, detail: Detail): NodeWords | null {
     if (!at.up) return { text: capital(translate('stage.node.crashed')), value: '', block: null };
     const role = roleOf(at);
-    if (!role) {
-      const label = at.processes.some(({ process }) => isAlgorithm(process)) ? statusOf(at, this.appearance.names) : '';
-      return label === '' ? null : { text: label, value: '', block: null };
-    }
-    const text = capital(roleText(role.name));
-    if (detail === 'full') return { text, value: '', block: this.blockOf(at) };
-    return role.appearance.look === 'open' ? null : { text, value: '', block: null };
+    const text = role ? capital(roleText(role.name)) : '';
+    const block = this.blockOf(at);
+    if (block.table || (role && detail === 'full')) return { text, value: '', block };
+    const shown = role?.appearance.look === 'open' ? '' : text;
+    const value = at.processes.some(({ process }) => isAlgorithm(process)) ? block.says : '';
+    return shown || value ? { text: shown, value, block: null } : null;
   }
 
   /** The same object until something in it changes. */
@@ -100,6 +100,7 @@ export class AccessibleNames {
     const strip = at.processes.findLast(({ view }) => view.strip !== undefined)?.view.strip ?? null;
     const block: Block = {
       strip,
+      table: findTable(at),
       says: weak ? translate('stage.node.powerless') : statusOf(at, this.appearance.names),
     };
     this.blocks.set(id, { at, key, block });

@@ -14,6 +14,8 @@ export type StageDescription = {
   readonly searches: boolean;
   /** Whether nodes tell of each other. */
   readonly hears: boolean;
+  /** Whether nodes point at each other. */
+  readonly hasArrows: boolean;
   /** What is to be seen on lanes; null where there are none. */
   readonly lanes: LanesDescription | null;
 };

@@ -7,8 +7,9 @@ import { classes } from './classes.ts';
 import { termNameOf, termOf } from '../../base/protocols/appearance.ts';
 import type { Appearance } from './appearance.ts';
 import type { VersionSpread } from './version-spread.ts';
-import { roleOf, roleText, type Block } from './roles.ts';
-import { statusOf } from './node-status.ts';
+import type { Block } from './block.ts';
+import { roleOf, roleText } from './roles.ts';
+import { describeDrawn, statusOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
 import type { NodeWords } from './accessible-names.ts';
 import type { LabelOffset } from '../layout/geometry.ts';
@@ -76,6 +77,8 @@ type NodeFacts = {
   readonly term: string | null;
   readonly says: string;
   readonly line: string;
+  /** Its table and its arrows, in words. */
+  readonly drawn: readonly string[];
   readonly out: string;
   /** Its standing in a search: as class names, and in words. */
   readonly search: string;
@@ -188,6 +191,7 @@ export class NodeAppearances {
       term: at ? termOfNode(at) : null,
       says: at ? statusOf(at, this.appearance.names) : '',
       line: at?.up ? lineText(at) : '',
+      drawn: at?.up ? describeDrawn(at, this.appearance.names) : [],
       out,
       badge: node.outline === 'disc' ? (this.appearance.badgeOf(id) ?? '') : '',
       links: node.links.length,
@@ -207,6 +211,7 @@ export class NodeAppearances {
       facts.searched,
       facts.term ?? facts.badge,
       facts.says,
+      ...facts.drawn,
       distance === undefined ? '' : translate('stage.node.distance', { distance }),
       facts.fresh ? translate('stage.node.fresh') : '',
       translate('stage.node.links', { count: facts.links }),

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Search } from '../../../workers/core/model/presentation/view.ts';
+import type { Search, TableColumn } from '../../../workers/core/model/presentation/view.ts';
 import { plainNames, type DisplayNames } from '../../base/i18n/names.ts';
-import { translate } from '../../base/i18n/text.ts';
+import { translate, translateOr } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
@@ -9,6 +9,26 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 export function statusOf({ processes }: NodeAt, names: DisplayNames): string {
   const says = processes.findLast(({ view }) => view.says !== undefined)?.view.says;
   return says ? translate(runtimeKey(says.key), says.args, names) : '';
+}
+
+/** A heading of a table or the name of an arrow, in its author's words. */
+export function translateWord(word: string): string {
+  return translateOr(`word.${word}`, word);
+}
+
+/** A node's table, with translated headings. */
+export function findTable({ processes }: NodeAt): readonly TableColumn[] | null {
+  const table = processes.findLast(({ view }) => view.table)?.view.table;
+  return table?.map(({ heading, value }) => ({ heading: translateWord(heading), value })) ?? null;
+}
+
+/** A node's table and arrows for those who do not see them: `clock 4`, `parent n1`. */
+export function describeDrawn(at: NodeAt, names: DisplayNames): readonly string[] {
+  const arrows = at.processes.flatMap(({ view }) => view.arrows ?? []).filter(({ to }) => to.length > 0);
+  return [
+    ...(findTable(at) ?? []).map(({ heading, value }) => `${heading} ${value}`.trim()),
+    ...arrows.map(({ name, to }) => `${translateWord(name)} ${to.map((node) => names.node(node)).join(' ')}`),
+  ];
 }
 
 /** Nodes by the labels that are written in them; what asks here names no links. */

@@ -73,6 +73,8 @@ export type RunFacts = {
   readonly route?: boolean;
   /** The texts of a protocol that has no text files. */
   readonly texts?: NonNullable<ProtocolEntry['texts']>;
+  /** The roles of such a protocol, which the page cannot load from a file either. */
+  readonly roles?: NonNullable<ProtocolEntry['view']['roles']>;
   /** The first and last line of each handler and check in the scenario's code. */
   readonly codeLines?: NonNullable<ProtocolEntry['code']>['keys'];
   /** Each protocol's behaviour version (`Protocol.behaviour`), by protocol name. */

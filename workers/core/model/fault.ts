@@ -46,6 +46,7 @@ export type MistakeKind =
   | 'not-json'
   | 'no-return'
   | 'no-result'
+  | 'drawing'
   | 'no-expire'
   | 'chance'
   | 'clock'

@@ -24,6 +24,8 @@ export type NodeSpec = {
   readonly drawn?: DrawingPosition;
   /** The node's column on the stage, from the left, in the place of the column that its kind has. */
   readonly column?: number;
+  /** The region in which the node is drawn. The latencies between regions are those of the links. */
+  readonly region?: string;
   /** The initial error of the node's clock. By default the clock shows virtual time. */
   readonly clock?: ClockError;
 };

@@ -41,6 +41,7 @@ export const nodeSpec = object({
   position: v.exactOptional(object({ longitude: degrees(180), latitude: degrees(90) })),
   drawn: v.exactOptional(object({ x: coordinate, y: coordinate })),
   column: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1000))),
+  region: v.exactOptional(label),
   clock: v.exactOptional(object({ offset: clockOffset, drift: clockDrift })),
 });
 

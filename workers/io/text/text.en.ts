@@ -60,6 +60,7 @@ const plain = {
   'code.not-json':
     '{place}: states and messages are JSON, but found {what}; use objects, arrays, numbers, strings and null.',
   'code.no-return': '{place}: {what} returned nothing; every path must return the next state, if only “return state”.',
+  'code.drawing': '{place}: “{what}” must return an object; arrows has up to three keys, each with ids of nodes.',
   'code.no-result': '{place}: “{what}” returned nothing; a check returns true or false, and a metric a number.',
   'code.no-expire': '{place}: the timer {what} is set, but there is no handler expire(self, state, timer).',
   'code.chance':

@@ -54,6 +54,7 @@ const plain: Plain = {
   'code.changed': '{place}：这里修改了旧状态、消息或常量；请返回一个新的状态，例如 { ...state, count: 1 }。',
   'code.not-json': '{place}：状态和消息必须是 JSON，却出现了 {what}；请改用对象、数组、数字、字符串和 null。',
   'code.no-return': '{place}：{what} 没有返回值；每条路径都要返回下一个状态，哪怕只是“return state”。',
+  'code.drawing': '{place}：“{what}”应返回一个对象；arrows 最多有三个键，值是节点的 id。',
   'code.no-result': '{place}：“{what}”没有返回值；检查应返回 true 或 false，指标应返回数字。',
   'code.no-expire': '{place}：设置了定时器 {what}，却没有写 expire(self, state, timer) 处理函数。',
   'code.chance': '{place}：{what} 每次运行的结果都不同；请用 self.random(n)，它按种子给出小于 n 的整数。',

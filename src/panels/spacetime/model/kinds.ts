@@ -1,7 +1,7 @@
 /** Kinds of messages as the diagram draws them. */
 import type { Json } from '../../../../workers/core/util/json.ts';
 import type { MessageGlyph } from '../../../../workers/core/model/presentation/appearance.ts';
-import { glyphOf, marksOf, messageName, visibleMessageOf } from '../../../base/protocols/appearance.ts';
+import { glyphOf, isAlgorithm, marksOf, messageName, visibleMessageOf } from '../../../base/protocols/appearance.ts';
 
 export type LineStyle = 'solid' | 'dashed' | 'dotted' | 'dash-dot' | 'reply';
 
@@ -25,8 +25,9 @@ export function kindOf(message: Json, process: string): ArrowKind {
   const small = marksOf(message, process).small === true;
   const key = `${process} ${name} ${small}`;
   const before = known.get(key);
-  if (before) return before;
   const glyph = glyphOf(message, process);
+  // Other code gives an algorithm's messages other glyphs.
+  if (before && (before.glyph === glyph || !isAlgorithm(before.layer))) return before;
   const kind: ArrowKind = {
     process,
     layer: visibleMessageOf(message, process).process,

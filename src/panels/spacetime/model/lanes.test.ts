@@ -3,6 +3,7 @@ import type { AddressedIntervention, Intervention } from '../../../../workers/co
 import { orderLanes, placeLanes } from './lanes.ts';
 
 const nodes = ['S1', 'S2', 'S3', 'S4', 'S5'];
+const specs = nodes.map((id) => ({ id }));
 const mesh = nodes.flatMap((a, at) => nodes.slice(at + 1).map((b) => ({ id: `${a}-${b}`, ends: [a, b] as const })));
 const between = (side: readonly string[]): string[] =>
   mesh.filter(({ ends }) => side.includes(ends[0]) !== side.includes(ends[1])).map(({ id }) => id);
@@ -15,19 +16,27 @@ const partition = (side: readonly string[]): Intervention => ({
 
 describe('the order of the lifelines', () => {
   test('is the network’s as long as nothing parts it', () => {
-    expect(orderLanes(nodes, mesh, [])).toEqual({ nodes, parted: [false, false, false, false] });
-    expect(orderLanes(nodes, mesh, did({ kind: 'cut', link: 'S1-S2' })).nodes).toEqual(nodes);
+    expect(orderLanes(specs, mesh, [])).toEqual({ nodes, parted: [false, false, false, false] });
+    expect(orderLanes(specs, mesh, did({ kind: 'cut', link: 'S1-S2' })).nodes).toEqual(nodes);
+  });
+
+  test('puts the nodes of a region together', () => {
+    const spread = nodes.map((id, at) => ({ id, region: at % 2 === 0 ? 'eu' : 'us' }));
+    expect(orderLanes(spread, mesh, [])).toMatchObject({
+      nodes: ['S1', 'S3', 'S5', 'S2', 'S4'],
+      regions: ['eu', 'eu', 'eu', 'us', 'us'],
+    });
   });
 
   test('puts the sides of a cut together, with room between them', () => {
-    const order = orderLanes(nodes, mesh, did(partition(['S2', 'S4'])));
+    const order = orderLanes(specs, mesh, did(partition(['S2', 'S4'])));
     expect(order.nodes).toEqual(['S1', 'S3', 'S5', 'S2', 'S4']);
     expect(order.parted).toEqual([false, false, true, false]);
   });
 
   test('stays when the cut is healed, and parts the sides again at the next one', () => {
     const order = orderLanes(
-      nodes,
+      specs,
       mesh,
       did(partition(['S2', 'S4']), { kind: 'heal', links: between(['S2', 'S4']) }, partition(['S1', 'S2'])),
     );
@@ -37,13 +46,13 @@ describe('the order of the lifelines', () => {
 
   test('sees a cut that is made link by link', () => {
     const cuts = between(['S5']).map((link): Intervention => ({ kind: 'cut', link }));
-    expect(orderLanes(nodes, mesh, did(...cuts)).parted).toEqual([false, false, false, true]);
-    expect(orderLanes(nodes, mesh, did(...cuts.slice(1))).parted).toEqual([false, false, false, false]);
+    expect(orderLanes(specs, mesh, did(...cuts)).parted).toEqual([false, false, false, true]);
+    expect(orderLanes(specs, mesh, did(...cuts.slice(1))).parted).toEqual([false, false, false, false]);
   });
 
   test('is not changed by a cut of one direction', () => {
     expect(
-      orderLanes(nodes, mesh, did({ kind: 'partition', cuts: between(['S5']).map((link) => ({ link, from: 'S5' })) }))
+      orderLanes(specs, mesh, did({ kind: 'partition', cuts: between(['S5']).map((link) => ({ link, from: 'S5' })) }))
         .parted,
     ).toEqual([false, false, false, false]);
   });

@@ -3,23 +3,31 @@
  * sides.
  */
 import type { AddressedIntervention } from '../../../../workers/core/model/intervention.ts';
-import type { LinkSpec, NodeId } from '../../../../workers/core/model/topology.ts';
+import type { LinkSpec, NodeId, NodeSpec } from '../../../../workers/core/model/topology.ts';
 import { CutLinks, partsOf } from '../../../run/frames/connection.ts';
 
 export type LinkEnds = Pick<LinkSpec, 'id' | 'ends'>;
 
 /** The lifelines in their order; `parted[i]`: at some time there is a crack between the i-th and the next. */
-export type LaneOrder = { readonly nodes: readonly NodeId[]; readonly parted: readonly boolean[] };
+export type LaneOrder = {
+  readonly nodes: readonly NodeId[];
+  readonly parted: readonly boolean[];
+  /** The region of each lifeline. */
+  readonly regions?: readonly (string | undefined)[];
+};
 
 /**
- * Orders the lifelines by the sides of every cut that the branch holds, the first cut first; within a side they stay in
- * the order of the network. It follows from the branch alone, so that nothing changes places while one looks.
+ * Orders the lifelines by the sides of every cut that the branch holds, the first cut first; within a side by region,
+ * and then in the order of the network. It follows from the branch alone, so that nothing changes places while one looks.
  */
 export function orderLanes(
-  nodes: readonly NodeId[],
+  specs: readonly Pick<NodeSpec, 'id' | 'region'>[],
   links: readonly LinkEnds[],
   interventions: readonly AddressedIntervention[],
 ): LaneOrder {
+  const nodes = specs.map(({ id }) => id);
+  const regions = [...new Set(specs.map(({ region }) => region))];
+  const rank = (index: number): number => regions.indexOf(specs[index]!.region);
   const cuts = new CutLinks(links);
   const sides: (readonly number[])[] = [];
   for (const { do: action } of interventions) {
@@ -34,10 +42,11 @@ export function orderLanes(
     for (const parts of sides) if (parts[a] !== parts[b]) return parts[a]! - parts[b]!;
     return 0;
   };
-  const order = nodes.map((_, index) => index).sort((a, b) => compare(a, b) || a - b);
+  const order = nodes.map((_, index) => index).sort((a, b) => compare(a, b) || rank(a) - rank(b) || a - b);
   return {
     nodes: order.map((index) => nodes[index]!),
     parted: order.slice(1).map((index, before) => compare(order[before]!, index) !== 0),
+    ...(regions.some((region) => region !== undefined) && { regions: order.map((index) => specs[index]!.region) }),
   };
 }
 

@@ -3,7 +3,6 @@
  * same object.
  */
 import type { BranchInfo, EventChunk } from '../../../../workers/service/contract.ts';
-import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { findBranch } from '../../../run/state/branches.ts';
 import type { Frame, Session } from '../../../run/state/types.ts';
 import { extentOf, valueOf, type AxisKind, type Extent, type Span } from '../../timeline/axis.ts';
@@ -154,11 +153,10 @@ export class Viewer {
     if (this.order && same(this.order.seen, seen)) return this.order.value;
     const network = [...frame.nodes, ...frame.links].map(({ spec }) => spec.id).join(' ');
     const before = this.order?.network === network && this.order.branch === branch ? this.order.value : null;
-    const nodes: readonly NodeId[] = frame.nodes.map(({ spec }) => spec.id);
     const value =
       before ??
       orderLanes(
-        nodes,
+        frame.nodes.map(({ spec }) => spec),
         frame.links.map(({ spec }) => spec),
         branch?.interventions ?? [],
       );

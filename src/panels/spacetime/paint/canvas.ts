@@ -14,7 +14,7 @@ import { placeOfEvent } from '../input/hit-test.ts';
 import type { Highlight } from '../model/highlight.ts';
 import { paintGround } from './background.ts';
 import { paintArrows, paintCrosses } from './arrows.ts';
-import { paintCircle, paintLives, paintRoles, paintTerms } from './lifelines.ts';
+import { paintCircle, paintLives, paintRegions, paintRoles, paintTerms } from './lifelines.ts';
 import { paintActions, paintPlayhead, paintPulled, paintScroll, paintValues, paintViolations } from './marks.ts';
 import { turn, type Pen } from './pen.ts';
 import type { Arrow } from '../model/piece.ts';
@@ -196,6 +196,7 @@ export class DiagramPainter {
     }
     paintLives(pen, story, colours);
     paintCrosses(pen, stopsOf(view), colours);
+    paintRegions(pen, colours);
     paintRoles(pen, story.roles, colours);
     context.restore();
   }

@@ -18,6 +18,28 @@ function strokeOf({ up, role, process }: Life, colours: SpacetimeColours): Strok
   return { colour: colours[appearance.hue], width: 4.5, dash: appearance.look === 'dashed' ? [5, 3] : [] };
 }
 
+/** A region's band reaches so far beyond its outer lifelines at most (px). */
+const BAND_MARGIN = 10;
+
+/** A named band behind the neighbouring lifelines of each region. */
+export function paintRegions(pen: Pen, colours: SpacetimeColours): void {
+  const { context, plan } = pen;
+  const { along, edge, places, order } = plan;
+  const { regions = [] } = order;
+  const margin = Math.min(BAND_MARGIN, ((places[1] ?? Infinity) - places[0]!) / 3);
+  for (const [first, region] of regions.entries()) {
+    if (region === undefined || region === regions[first - 1]) continue;
+    const next = regions.findIndex((other, lane) => lane > first && other !== region);
+    const [start, end] = [places[first]! - margin, places.at(next < 0 ? -1 : next - 1)! + margin];
+    context.fillStyle = colours.ink3;
+    context.globalAlpha = 0.1;
+    context.fillRect(along.start, start, edge - along.start, end - start);
+    context.globalAlpha = 1;
+    const style = { colour: colours.ink2, weight: 660, align: 'left', halo: colours.sheet } as const;
+    write(pen, region, along.start + (plan.vertical ? 16 : 6), start + (plan.vertical ? 2 : 13), style);
+  }
+}
+
 export function paintLives({ context, plan }: Pen, { lives }: ClusterHistory, colours: SpacetimeColours): void {
   const { along, edge } = plan;
   plan.order.nodes.forEach((node, lane) => {

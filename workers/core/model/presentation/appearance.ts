@@ -102,6 +102,8 @@ export interface ProtocolAppearance<Message, Request = Json> {
   readonly admitsNodes?: true;
   /** The glyphs of messages, by message name. */
   readonly glyphs: { readonly [name: string]: MessageGlyph };
+  /** For a protocol that declares no kinds of messages: glyphs that the kinds take in the order of their first use. */
+  readonly glyphsInTurn?: readonly MessageGlyph[];
   /** The glyph of a message, if the glyph does not follow from the message's name. */
   readonly glyph?: (message: Message) => MessageGlyph;
   /** A one-line summary of a message. Default: all fields. */

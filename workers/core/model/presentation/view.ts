@@ -55,6 +55,10 @@ export type View = {
   readonly groups?: readonly TextRef[];
   /** What is written on the links to these neighbours, such as who is whose customer. */
   readonly relations?: readonly { readonly link: LinkId; readonly says: TextRef }[];
+  /** The nodes that this process points at, such as its parent. A name is shown as the text `word.NAME`, if that exists. */
+  readonly arrows?: readonly { readonly name: string; readonly to: readonly NodeId[] }[];
+  /** A few values beside the node, each below its heading. A heading is shown like the name of an arrow, or is empty. */
+  readonly table?: readonly TableColumn[];
   /** The bytes of a connection, drawn as two strips: sent and received. */
   readonly stream?: Stream;
   /** The current step of a shortest-path search, drawn over the whole network. */
@@ -81,6 +85,8 @@ export type GossipState = {
   readonly doubted?: readonly NodeId[];
   readonly gone?: readonly NodeId[];
 };
+
+export type TableColumn = { readonly heading: string; readonly value: string };
 
 /** The start and expiry of a timer, in the node's monotonic time (`ownTime` in clock.ts). */
 export type Ring = { readonly from: Nanoseconds; readonly until: Nanoseconds };

@@ -35,6 +35,14 @@ events: [{ at: 5s, crash: s1 }]
 until: 30s
 `;
 
+test('a scenario that was saved before nodes had a region still follows its source', () => {
+  const scenario = read(regions);
+  const nodes = scenario.topology.nodes.map(({ region: _region, ...node }) => ({ ...node, drawn: { x: 0, y: 0 } }));
+  const saved = { ...scenario, topology: { ...scenario.topology, nodes } };
+  expect(writeShort(shortened(saved, registry))).toBe(regions);
+  expect(scenario.topology.nodes.map(({ region }) => region).join(' ')).toBe('eu eu eu us us ap ap');
+});
+
 test('seven servers in three regions take six lines', () => {
   const scenario = read(regions);
   expect(scenario.topology.links).toHaveLength(21);

@@ -22,21 +22,30 @@ function inColumns({ nodes }: System): readonly (readonly [NodeId, DrawingPositi
   });
 }
 
-/** One circle, with a gap between regions. Whole numbers, so that every JavaScript engine gives the same. */
-function inCircle({ nodes, regions }: Names): readonly (readonly [NodeId, DrawingPosition])[] {
-  const groups = [...new Set(nodes.map(({ id }) => regions.get(id)))];
-  const slots = groups.flatMap((region) => [...nodes.filter(({ id }) => regions.get(id) === region), null, null]);
-  const radius = (slots.length * ROW) / 6;
-  return slots.flatMap((node, at) => {
-    const angle = (2 * Math.PI * at) / slots.length;
-    const [x = 0, y = 0] = [-1.5 * Math.cos(angle), -Math.sin(angle)].map(
-      (part) => Math.round(radius * part + 0.1) + 0,
-    );
-    return node ? [[node.id, { x, y }] as const] : [];
+/** The place of the `at`-th of so many around an oval that begins at the left. One alone stands in the middle. */
+function onOval(at: number, count: number, halfWidth: number, halfHeight: number, turn = 0): DrawingPosition {
+  const angle = turn + (2 * Math.PI * at) / count;
+  return count === 1 ? { x: 0, y: 0 } : { x: -halfWidth * Math.cos(angle), y: -halfHeight * Math.sin(angle) };
+}
+
+/** Each region is a small ring, and the regions stand on an oval. Whole numbers, so that every JavaScript engine gives the same. */
+function inRings({ nodes, regions }: Names): readonly (readonly [NodeId, DrawingPosition])[] {
+  const names = [...new Set(nodes.map(({ id }) => regions.get(id)))];
+  const groups = names.map((region) => nodes.filter(({ id }) => regions.get(id) === region));
+  const radius = (Math.max(3, ...groups.map(({ length }) => length)) * ROW) / 5;
+  const reach = radius * Math.max(2, 0.62 * groups.length);
+  return groups.flatMap((members, place) => {
+    const middle = onOval(place, groups.length, 1.9 * reach, reach);
+    // A pair stands askew, so that neither hides the other's links.
+    const turn = members.length === 2 ? 0.5 * Math.sign(middle.y + 0.1) : Math.PI;
+    return members.map(({ id }, at) => {
+      const { x, y } = onOval(at, members.length, radius, radius, turn);
+      return [id, { x: Math.round(middle.x + x + 0.1) + 0, y: Math.round(middle.y + y + 0.1) + 0 }] as const;
+    });
   });
 }
 
-/** The nodes with their places, and with their regions in their long names. A node's own values stay. */
+/** The nodes with their places, and with their regions, also in their long names. A node's own values stay. */
 export function laidOut(names: Names, system: System | undefined): readonly NodeSpec[] {
   // Routers and the servers of a Raft cluster are meshes, which no column can show.
   const flows =
@@ -45,7 +54,7 @@ export function laidOut(names: Names, system: System | undefined): readonly Node
     !system.parts.some(({ is }) => is === 'raft' || is === 'router');
   const columns = new Map(flows ? system.nodes.map(({ id, column }) => [id, column]) : []);
   const isPlaced = names.nodes.some(({ position, drawn }) => position ?? drawn);
-  const places = new Map(flows ? inColumns(system) : names.regions.size > 0 && !isPlaced ? inCircle(names) : []);
+  const places = new Map(flows ? inColumns(system) : names.regions.size > 0 && !isPlaced ? inRings(names) : []);
   return names.nodes.map((node) => {
     const [region, drawn] = [names.regions.get(node.id), places.get(node.id)];
     const isNamed = region === undefined || node.id.startsWith(region);
@@ -54,6 +63,7 @@ export function laidOut(names: Names, system: System | undefined): readonly Node
       ...(column !== undefined && { column }),
       ...(!isNamed && { name: `${node.label} (${region})` }),
       ...(drawn && { drawn }),
+      ...(region !== undefined && { region }),
       ...node,
     };
   });

@@ -3,6 +3,7 @@ import { compareAddresses } from '../../../core/model/intervention.ts';
 import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
 import { withoutSuggestion, type Parameter, type Scenario, type Source } from '../../../core/model/scenario.ts';
 import type { Setting, Settings } from '../../../core/model/setting.ts';
+import type { Topology } from '../../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { isSame } from '../../../core/util/canonical.ts';
 import { InputError, shown } from '../../text/input-error.ts';
@@ -151,9 +152,8 @@ export function expansionOf(scenario: Scenario, registry: Registry): Expanded | 
   if (!scenario.source) return null;
   try {
     const expanded = expandShort(scenario.source.document, registry, scenario.source.text);
-    return (['topology', 'processes'] as const).every((key) => isSame(expanded.scenario[key], scenario[key]))
-      ? expanded
-      : null;
+    const { topology, processes } = differences(scenario, expanded.scenario);
+    return topology || processes ? null : expanded;
   } catch (error) {
     if (error instanceof InputError) return null;
     throw error;
@@ -185,10 +185,21 @@ export function withSource(before: Scenario, source: Source, registry: Registry)
   }
 }
 
+/** Earlier releases wrote no `region` into a node, and drew the nodes of regions at other places. */
+function withRegions(saved: Topology, { nodes: expanded }: Topology): Topology {
+  if (saved.nodes.some(({ region }) => region) || !expanded.some(({ region }) => region)) return saved;
+  const nodes = saved.nodes.map((node, at) => {
+    const { region, drawn } = expanded[at] ?? {};
+    return { ...node, ...(region && { region }), ...(drawn && { drawn }) };
+  });
+  return { ...saved, nodes };
+}
+
 /** The keys in which a scenario differs from its source, such as another seed, or the interventions of a recording. */
 export function differences(scenario: Scenario, expanded: Scenario): Partial<Scenario> {
   const base: JsonObject = expanded;
-  return Object.fromEntries(Object.entries<Json>(scenario).filter(([key, value]) => !isSame(value, base[key])));
+  const own = { ...scenario, topology: withRegions(scenario.topology, expanded.topology) };
+  return Object.fromEntries(Object.entries<Json>(own).filter(([key, value]) => !isSame(value, base[key])));
 }
 
 function targetOf(name: string, targets: ReadonlyMap<string, Target>): Target {

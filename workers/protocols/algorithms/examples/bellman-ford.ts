@@ -40,12 +40,8 @@ export default defineProtocol<State, Message>({
   receive: (self, state, from, { distance }) => update(self, state, { ...state.heard, [from]: distance }),
   linkChanged: (self, state, link, up) =>
     update(self, state, state.heard, up && !(self.links.find((each) => each.link === link)!.neighbour in state.costs)),
-  label: ({ distance }) =>
-    Object.entries(distance)
-      .filter(([, length]) => length > 0)
-      .map(([to, length]) => `${to} ${length}`)
-      .sort()
-      .join(', '),
+  table: ({ distance }) => Object.fromEntries(Object.entries(distance).sort(([a], [b]) => (a < b ? -1 : 1))),
+  arrows: ({ via }) => ({ 'next hop to x': via['x'] ?? null }),
   eventually: {
     'each distance is the first link’s cost and the rest': (states) =>
       Object.values(states).every(({ distance, via, costs }) =>
@@ -54,6 +50,7 @@ export default defineProtocol<State, Message>({
   },
   bugs: { 'counts-hops': { en: 'A distance adds the costs of the links', zh: '距离是各段链路开销之和' } },
   texts: {
+    'next hop to x': { en: 'next hop to x', zh: '去往 x 的下一跳' },
     'each distance is the first link’s cost and the rest': {
       en: 'Each distance is the first link’s cost and the rest',
       zh: '每个距离都等于第一跳开销加上余下的距离',

@@ -40,7 +40,7 @@ export default defineProtocol<State, Message>({
     self.setTimer('heartbeat', self.config['timeout'], true);
     return { ...state, leader: self.id, electing: false };
   },
-  label: ({ leader }) => leader,
+  arrows: ({ leader }) => ({ follows: leader }),
   role: ({ id, leader, electing }) => (leader === id ? 'leader' : electing ? 'candidate' : null),
   invariants: { 'one leader': (states) => Object.values(states).filter(({ id, leader }) => leader === id).length <= 1 },
   bugs: {
@@ -50,6 +50,7 @@ export default defineProtocol<State, Message>({
     },
   },
   texts: {
+    follows: { en: 'follows', zh: '跟随' },
     won: {
       en: 'No higher node has answered, so {node} declares itself the leader.',
       zh: '没有编号更大的节点应答，{node} 宣布自己是领导者。',

@@ -1,8 +1,10 @@
 /** Chain replication (van Renesse and Schneider 2004). The first node is the client, and the others are the chain. Links must lose nothing. */
 import { defineProtocol, type Self } from '../own/interface.ts';
 
+/** A node's place in the chain, as of its last write. The client's successor is the head. */
+type Place = { readonly isHead: boolean; readonly successor: string | null };
 /** At the client `last` is the last write that was confirmed; at a server, the last one that it has applied. */
-type State = { readonly isClient: boolean; readonly last: number };
+type State = Place & { readonly isClient: boolean; readonly last: number };
 type Message = { readonly kind: 'Write' | 'Done'; readonly number: number };
 
 /** The servers that a node can reach. This stands for the paper's master, which knows who has crashed. */
@@ -10,37 +12,44 @@ function chainOf({ id, peers, links }: Self): readonly string[] {
   return peers.slice(1).filter((peer) => peer === id || links.some(({ neighbour, up }) => neighbour === peer && up));
 }
 
+function findPlace(self: Self): Place {
+  const chain = chainOf(self);
+  return { isHead: chain[0] === self.id, successor: chain[chain.indexOf(self.id) + 1] ?? null };
+}
+
 function write(self: Self<Message>, state: State): State {
-  const [head] = chainOf(self);
-  if (head === undefined || state.last >= self.config['writes']) {
+  const { successor: head } = findPlace(self);
+  if (head === null || state.last >= self.config['writes']) {
     self.clearTimer('again');
     return state;
   }
   self.send(head, { kind: 'Write', number: state.last + 1 });
   self.setTimer('again', '300ms');
-  return state;
+  return { ...state, successor: head };
 }
 
 export default defineProtocol<State, Message>({
   name: 'chain-replication',
   settings: { writes: 10 },
   start(self, _config, disk) {
-    const state = { isClient: self.id === self.peers[0], last: disk ?? 0 };
+    const state = { ...findPlace(self), isClient: self.id === self.peers[0], last: disk ?? 0 };
     return state.isClient ? write(self, state) : state;
   },
   receive(self, state, _from, { kind, number }) {
     const last = Math.max(state.last, number);
     self.persist(last);
     if (kind === 'Done') return number > state.last ? write(self, { ...state, last }) : state;
-    const chain = chainOf(self);
-    const successor = chain[chain.indexOf(self.id) + 1];
-    if (successor !== undefined) self.send(successor, { kind, number });
-    else self.note('tail', { number });
-    if (successor === undefined || self.bug('head-confirms')) self.send(self.peers[0]!, { kind: 'Done', number });
-    return { ...state, last };
+    const { isHead, successor } = findPlace(self);
+    if (successor !== null) self.send(successor, { kind, number });
+    else self.note('confirms', { number });
+    if (successor === null || self.bug('head-confirms')) self.send(self.peers[0]!, { kind: 'Done', number });
+    return { ...state, isHead, successor, last };
   },
   expire: write,
-  label: ({ last }) => last,
+  table: ({ isClient, last }) => ({ [isClient ? 'confirmed' : 'applied']: last }),
+  arrows: ({ successor }) => ({ successor }),
+  role: ({ isClient, isHead, successor }) => (isClient ? null : successor === null ? 'tail' : isHead ? 'head' : null),
+  roles: { head: 'blue', tail: 'teal' },
   invariants: {
     'a confirmed write is on every server'(states) {
       const all = Object.values(states);
@@ -49,7 +58,12 @@ export default defineProtocol<State, Message>({
   },
   bugs: { 'head-confirms': { en: 'Only the tail confirms a write', zh: '只有链尾才能确认写入' } },
   texts: {
-    tail: {
+    head: { en: 'Head', zh: '链头' },
+    tail: { en: 'Tail', zh: '链尾' },
+    successor: { en: 'successor', zh: '后继' },
+    confirmed: { en: 'confirmed', zh: '已确认' },
+    applied: { en: 'applied', zh: '已写入' },
+    confirms: {
       en: '{node} is the tail: every server has write {number}, so it is confirmed.',
       zh: '{node} 是链尾：所有服务器都有了写入 {number}，可以确认。',
     },

@@ -39,8 +39,14 @@ export default defineProtocol<State, Message>({
     self.note('in transit', { from, amount });
     return { ...state, balance, snapshot: { ...snapshot, inTransit: snapshot.inTransit + amount } };
   },
-  label: ({ balance, snapshot }) => (snapshot ? `${balance} (${snapshot.balance} + ${snapshot.inTransit})` : balance),
-  role: ({ snapshot }) => (snapshot ? (snapshot.open.length > 0 ? 'active' : 'done') : null),
+  table: ({ balance, snapshot }) => ({
+    balance,
+    recorded: snapshot?.balance ?? null,
+    'under way': snapshot?.inTransit ?? null,
+  }),
+  arrows: ({ snapshot }) => ({ 'awaits a marker from': snapshot?.open ?? null }),
+  role: ({ snapshot }) => (snapshot ? (snapshot.open.length > 0 ? 'recording' : 'done') : null),
+  roles: { recording: 'orange' },
   invariants: {
     'the snapshot has all the money'(states) {
       const snapshots = Object.values(states).map(({ snapshot }) => snapshot);
@@ -58,6 +64,11 @@ export default defineProtocol<State, Message>({
     },
   },
   texts: {
+    balance: { en: 'balance', zh: '余额' },
+    recorded: { en: 'recorded', zh: '已记录' },
+    'under way': { en: 'under way', zh: '在途' },
+    'awaits a marker from': { en: 'awaits a marker from', zh: '等待对方的标记' },
+    recording: { en: 'Recording', zh: '记录中' },
     records: {
       en: '{node} records its balance of {balance}, and sends markers.',
       zh: '{node} 记下余额 {balance}，并发出标记。',

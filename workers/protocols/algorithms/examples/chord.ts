@@ -2,7 +2,13 @@
 import { defineProtocol, type Self } from '../own/interface.ts';
 
 type Answer = { readonly key: number; readonly owner: number; readonly hops: number };
-type State = { readonly place: number; readonly fingers: readonly number[]; readonly answers: readonly Answer[] };
+type State = {
+  readonly place: number;
+  /** The places of the first nodes at the distances 1, 2, 4, …, and the names of these nodes. */
+  readonly fingers: readonly number[];
+  readonly names: readonly string[];
+  readonly answers: readonly Answer[];
+};
 type Message = Answer & { readonly kind: 'Lookup' | 'Found'; readonly origin: string };
 
 const BITS = 6;
@@ -15,7 +21,7 @@ const distance = (from: number, to: number): number => (to - from + SIZE) % SIZE
 const successorOf = (key: number, places: readonly number[]): number =>
   places.reduce((best, place) => (distance(key - 1, place) < distance(key - 1, best) ? place : best));
 
-function route(self: Self<Message>, { place, fingers }: State, lookup: Message): void {
+function route(self: Self<Message>, { place, fingers, names }: State, lookup: Message): void {
   const { key, origin, hops } = lookup;
   const [successor] = fingers;
   const before = fingers.findLast((finger) => distance(place, finger) < distance(place, key));
@@ -24,10 +30,7 @@ function route(self: Self<Message>, { place, fingers }: State, lookup: Message):
     return;
   }
   self.note('forwards', { key, finger: before });
-  self.send(
-    self.peers.find((peer) => placeOf(peer) === before)!,
-    { ...lookup, hops: hops + 1 },
-  );
+  self.send(names[fingers.indexOf(before)]!, { ...lookup, hops: hops + 1 });
 }
 
 export default defineProtocol<State, Message>({
@@ -39,7 +42,7 @@ export default defineProtocol<State, Message>({
     if (other) throw new Error(`${self.id} and ${other} share a place: give each name its own number below ${SIZE}`);
     const fingers = Array.from({ length: BITS }, (_finger, bit) => successorOf((place + (1 << bit)) % SIZE, places));
     if (self.id === self.peers[1]) self.setTimer('lookup', '50ms');
-    return { place, fingers, answers: [] };
+    return { place, fingers, names: fingers.map((finger) => self.peers[places.indexOf(finger)]!), answers: [] };
   },
   expire(self, state) {
     const key = self.config['keys'][state.answers.length];
@@ -56,6 +59,8 @@ export default defineProtocol<State, Message>({
     self.setTimer('lookup', '100ms');
     return { ...state, answers: [...state.answers, { key, owner, hops }] };
   },
+  table: ({ fingers }) => Object.fromEntries(fingers.map((finger, bit) => [`+${1 << bit}`, finger])),
+  arrows: ({ names }) => ({ fingers: names }),
   invariants: {
     'no node lies between a key and its owner': (states) =>
       Object.values(states).every(({ answers }) =>
@@ -68,6 +73,7 @@ export default defineProtocol<State, Message>({
     'one-hop': { en: 'A lookup goes on until it reaches the key’s predecessor', zh: '查找要一直转发到该键的前驱节点' },
   },
   texts: {
+    fingers: { en: 'fingers', zh: '指针' },
     forwards: {
       en: '{node} forwards the lookup of {key} to its last finger before that key, {finger}.',
       zh: '{node} 把对 {key} 的查找转发给该键之前最近的指针 {finger}。',

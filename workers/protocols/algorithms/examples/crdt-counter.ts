@@ -46,7 +46,8 @@ export default defineProtocol<State, Message>({
     plus: merged(self, state.plus, plus),
     minus: merged(self, state.minus, minus),
   }),
-  label: valueOf,
+  table: ({ plus, minus }) => Object.fromEntries(Object.keys(plus).map((id) => [id, `+${plus[id]} −${minus[id]}`])),
+  label: (state) => `= ${valueOf(state)}`,
   eventually: {
     'all replicas count every change'(states) {
       const total = Object.values(states).reduce((all, { own }) => all + own, 0);

@@ -44,7 +44,9 @@ export default defineProtocol<State, Message>({
     added: union(state.added, added),
     removed: self.bug('no-tombstones') ? state.removed : union(state.removed, removed),
   }),
-  label: itemsOf,
+  label: (state) => `{ ${itemsOf(state)} }`,
+  table: (state) =>
+    Object.fromEntries(ITEMS.map((item) => [item, tagsOf(state, item).map((tag) => tag.slice(item.length + 1))])),
   eventually: { 'all replicas have the same items': (states) => new Set(Object.values(states).map(itemsOf)).size <= 1 },
   bugs: { 'no-tombstones': { en: 'Removals are passed on like additions', zh: '删除和添加一样要传给其他副本' } },
   texts: {

@@ -27,7 +27,8 @@ export default defineProtocol<State, Message>({
     }
     return { parent, heard, size, done };
   },
-  label: ({ size, done }) => (done ? size : null),
+  table: ({ heard, size }) => ({ heard, subtree: size }),
+  arrows: ({ parent }) => ({ parent }),
   role: ({ parent, done }) => (done ? 'done' : parent === null ? null : 'active'),
   invariants: {
     'the root finishes last': (states) =>
@@ -39,6 +40,9 @@ export default defineProtocol<State, Message>({
     impatient: { en: 'A node echoes only when it has heard from all neighbours', zh: '节点要等所有邻居都有回音才返回' },
   },
   texts: {
+    heard: { en: 'heard', zh: '已收到' },
+    subtree: { en: 'subtree', zh: '子树' },
+    parent: { en: 'parent', zh: '父节点' },
     counted: {
       en: '{node} has heard from all its neighbours: the network has {size} nodes.',
       zh: '{node} 收齐了所有邻居的回音：网络共有 {size} 个节点。',

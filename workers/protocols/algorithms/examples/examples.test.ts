@@ -48,13 +48,27 @@ const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
 
 describe.each(registry.filter(({ code }) => code).map((entry) => [entry.protocol.name, entry] as const))(
   '%s',
-  (name, { bugs }) => {
+  (name, { bugs, view }) => {
     test('keeps its invariants', () => {
       expect(seeds.flatMap((seed) => example(name, { seed }).violations)).toEqual([]);
     });
 
     test('breaks one with its bug, in the scenario as it opens', () => {
       expect(example(name, { bugs: [bugs[0]!.name] }).violations).not.toEqual([]);
+    });
+
+    test('draws its subject, and the same in the sandbox', async () => {
+      const code = readFileSync(new URL(`${name}.ts`, import.meta.url), 'utf8').replace(
+        '../own/interface.ts',
+        'netsplit',
+      );
+      const sandboxed = (await registryWith(code, catalog)).at(-1)!;
+      const { nodes } = family.scenarios.find(({ id }) => id === `algorithm-${name}`)!.topology;
+      const run = example(name);
+      const states = nodes.flatMap(({ id }) => run.state(id) ?? []);
+      const views = states.map((state) => view.project(state));
+      expect(views.some(({ table, arrows }) => table ?? arrows)).toBe(true);
+      expect(states.map((state) => sandboxed.view.project(state))).toEqual(views);
     });
 
     test('runs alike as a text in the sandbox', async () => {

@@ -19,11 +19,15 @@ export default defineProtocol<State, 'Flood'>({
     for (const { neighbour, link } of self.links) if (neighbour !== from) self.send(neighbour, message, link);
     return { from, forwarded: state.forwarded + 1 };
   },
-  role: ({ from }) => (from === null ? null : 'done'),
+  role: ({ from }) => (from === null ? null : 'informed'),
+  roles: { informed: 'teal' },
+  arrows: ({ from }) => ({ 'first heard from': from }),
   invariants: { 'each node forwards once': (states) => Object.values(states).every(({ forwarded }) => forwarded <= 1) },
   eventually: { 'all have the message': (states) => Object.values(states).every(({ from }) => from !== null) },
   bugs: { forgets: { en: 'A node remembers that it has seen the message', zh: '节点要记住自己见过这条消息' } },
   texts: {
+    informed: { en: 'Informed', zh: '已收到' },
+    'first heard from': { en: 'first heard from', zh: '最先来自' },
     duplicate: {
       en: '{node} has the message already, and drops the copy from {from}.',
       zh: '{node} 已经有这条消息，丢弃 {from} 发来的副本。',

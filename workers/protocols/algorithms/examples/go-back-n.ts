@@ -35,7 +35,10 @@ export default defineProtocol<State, Message>({
     self.note('goes back', { base: state.base, count: state.next - state.base });
     return fill(self, state, state.base);
   },
-  label: ({ base, next, delivered }) => (next > 0 ? `[${base}, ${next})` : delivered.length),
+  table: ({ base, next, delivered }) =>
+    next > 0
+      ? { acknowledged: base, unacknowledged: Array.from({ length: next - base }, (_packet, at) => base + at) }
+      : { expects: delivered.length },
   invariants: {
     'packets are delivered in order, each once': (states) =>
       Object.values(states).every(({ delivered }) => delivered.every((number, at) => number === at)),
@@ -44,6 +47,9 @@ export default defineProtocol<State, Message>({
     'accepts-gaps': { en: 'The receiver takes only the packet that it expects', zh: '接收方只接收它正在等的那个分组' },
   },
   texts: {
+    acknowledged: { en: 'acknowledged below', zh: '此前均已确认' },
+    unacknowledged: { en: 'unacknowledged', zh: '未确认' },
+    expects: { en: 'expects', zh: '期待' },
     discards: {
       en: '{node} expects packet {expected}, and discards {number}.',
       zh: '{node} 在等分组 {expected}，丢弃分组 {number}。',

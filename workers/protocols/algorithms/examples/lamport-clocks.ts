@@ -31,7 +31,7 @@ export default defineProtocol<State, Message>({
     self.note('received', { from, own: state.clock, theirs: message.clock, clock });
     return { ...state, clock, sentAt: message.clock };
   },
-  label: ({ clock }) => clock,
+  table: ({ clock }) => ({ clock }),
   invariants: {
     'a message is received after it was sent': (states) =>
       Object.values(states).every(({ clock, sentAt }) => clock > sentAt),
@@ -40,6 +40,7 @@ export default defineProtocol<State, Message>({
     'no-maximum': { en: 'A receiver moves its clock past the message’s', zh: '接收方要把时钟拨到消息的时间戳之后' },
   },
   texts: {
+    clock: { en: 'clock', zh: '时钟' },
     received: {
       en: '{node} receives from {from}, and sets its clock to max({own}, {theirs}) + 1 = {clock}.',
       zh: '{node} 收到 {from} 的消息，把时钟设为 max({own}, {theirs}) + 1 = {clock}。',

@@ -23,15 +23,17 @@ function tellAll(self: Self<Message>, message: Message): void {
   for (const peer of self.peers) self.send(peer, message);
 }
 
+function countVotes({ value, votes }: State, kind: Vote['kind']): number {
+  return new Set(votes.filter((vote) => vote.kind === kind && vote.value === value).map(({ from }) => from)).size;
+}
+
 /** Of 3f + 1 nodes any two sets of 2f + 1 share an honest one. The primary's proposal counts as its Prepare. */
 function advanced(self: Self<Message>, state: State): State {
-  const { value, votes } = state;
+  const { value } = state;
   const faulty = Math.floor((self.peers.length - 1) / 3);
   const quorum = self.bug('small-quorum') ? faulty + 1 : Math.ceil((self.peers.length + faulty + 1) / 2);
-  const voters = (kind: Vote['kind']) =>
-    new Set(votes.filter((vote) => vote.kind === kind && vote.value === value).map(({ from }) => from)).size;
-  const prepared = value !== null && voters('Prepare') >= quorum;
-  const committed = prepared && voters('Commit') >= quorum;
+  const prepared = value !== null && countVotes(state, 'Prepare') >= quorum;
+  const committed = prepared && countVotes(state, 'Commit') >= quorum;
   if (prepared && !state.prepared) tellAll(self, { kind: 'Commit', value });
   if (committed && !state.committed) self.note('commits', { value, quorum });
   return { ...state, prepared, committed };
@@ -53,8 +55,13 @@ export default defineProtocol<State, Message>({
     if (from !== self.id) tellAll(self, { kind: 'Prepare', value });
     return advanced(self, { ...state, value, votes: [...state.votes, { kind: 'Prepare', from, value }] });
   },
-  label: ({ lies, value }) => (lies ? 'A / B' : value),
-  role: ({ prepared, committed }) => (committed ? 'done' : prepared ? 'active' : null),
+  label: ({ lies }) => (lies ? 'A / B' : null),
+  table: (state) =>
+    state.lies
+      ? null
+      : { value: state.value, Prepare: countVotes(state, 'Prepare'), Commit: countVotes(state, 'Commit') },
+  role: ({ lies, prepared, committed }) => (lies ? 'lies' : committed ? 'committed' : prepared ? 'prepared' : null),
+  roles: { lies: 'orange', prepared: 'blue', committed: 'teal' },
   invariants: {
     'honest nodes commit the same value': (states) =>
       new Set(
@@ -65,6 +72,10 @@ export default defineProtocol<State, Message>({
   },
   bugs: { 'small-quorum': { en: 'A quorum has 2f + 1 of 3f + 1 nodes', zh: '法定人数是 3f + 1 个节点中的 2f + 1 个' } },
   texts: {
+    value: { en: 'value', zh: '值' },
+    lies: { en: 'Lies', zh: '说谎' },
+    prepared: { en: 'Prepared', zh: '已准备' },
+    committed: { en: 'Committed', zh: '已提交' },
     commits: {
       en: '{node} has {quorum} commits for {value}, and executes it.',
       zh: '{node} 收到 {quorum} 个对 {value} 的提交，开始执行。',

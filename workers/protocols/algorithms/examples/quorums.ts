@@ -63,7 +63,8 @@ export default defineProtocol<State, Message>({
     return { ...state, version: newest };
   },
   expire: ask,
-  label: ({ version }) => `v${version}`,
+  table: ({ version }) => ({ version }),
+  arrows: ({ replies }) => ({ 'has a reply from': replies.map(({ from }) => from) }),
   invariants: {
     'R and W are at most N': (states) => Object.values(states).every(({ isPossible }) => isPossible),
     'a read sees the last write': (states) => Object.values(states).every(({ stale }) => stale === 0),
@@ -75,6 +76,8 @@ export default defineProtocol<State, Message>({
     },
   },
   texts: {
+    version: { en: 'version', zh: '版本' },
+    'has a reply from': { en: 'has a reply from', zh: '已收到回复' },
     reads: {
       en: '{node} has the answers {seen}, and reads version {version}.',
       zh: '{node} 收到的回复是 {seen}，读到版本 {version}。',

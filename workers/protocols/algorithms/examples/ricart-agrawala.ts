@@ -49,7 +49,10 @@ export default defineProtocol<State, Message>({
     self.send(from, { kind: 'Reply', clock });
     return { ...state, clock };
   },
-  role: (state) => (isInside(state) ? 'active' : state.asked === null ? null : 'candidate'),
+  table: ({ asked, deferred }) => ({ request: asked, deferred }),
+  arrows: ({ missing }) => ({ 'waits for': missing }),
+  role: (state) => (isInside(state) ? 'inside' : state.asked === null ? null : 'waiting'),
+  roles: { inside: 'blue', waiting: 'orange' },
   invariants: { 'mutual exclusion': (states) => Object.values(states).filter(isInside).length <= 1 },
   eventually: { 'nobody waits for ever': (states) => Object.values(states).every(({ asked }) => asked === null) },
   bugs: {
@@ -59,6 +62,11 @@ export default defineProtocol<State, Message>({
     },
   },
   texts: {
+    request: { en: 'request', zh: '请求' },
+    deferred: { en: 'deferred', zh: '暂缓回复' },
+    'waits for': { en: 'waits for', zh: '等待' },
+    inside: { en: 'In the critical section', zh: '在临界区内' },
+    waiting: { en: 'Waiting', zh: '等待中' },
     enters: {
       en: '{node} has a reply from everybody, and enters the critical section.',
       zh: '{node} 收齐了所有回复，进入临界区。',

@@ -1,7 +1,7 @@
 /** Election on a ring (Chang and Roberts 1979): only the highest id gets all the way round. */
 import { defineProtocol, type Self } from '../own/interface.ts';
 
-type State = { readonly id: string; readonly leader: string | null };
+type State = { readonly id: string; readonly successor: string; readonly leader: string | null };
 type Message = { readonly kind: 'Elect' | 'Won'; readonly id: string };
 
 const next = ({ id, peers }: Self): string => peers[(peers.indexOf(id) + 1) % peers.length]!;
@@ -10,7 +10,7 @@ export default defineProtocol<State, Message>({
   name: 'ring-election',
   start(self) {
     self.send(next(self), { kind: 'Elect', id: self.id });
-    return { id: self.id, leader: null };
+    return { id: self.id, successor: next(self), leader: null };
   },
   receive(self, state, _from, { kind, id }) {
     if (kind === 'Won') {
@@ -27,12 +27,15 @@ export default defineProtocol<State, Message>({
     } else self.note('swallowed', { id });
     return state;
   },
-  label: ({ leader }) => leader,
+  table: ({ leader }) => ({ leader }),
+  arrows: ({ successor }) => ({ successor }),
   role: ({ id, leader }) => (leader === id ? 'leader' : null),
   invariants: { 'one leader': (states) => Object.values(states).filter(({ id, leader }) => leader === id).length <= 1 },
   eventually: { 'all know the leader': (states) => Object.values(states).every(({ leader }) => leader !== null) },
   bugs: { 'forwards-all': { en: 'A node drops ids that are lower than its own', zh: '节点要丢弃比自己小的编号' } },
   texts: {
+    leader: { en: 'leader', zh: '领导者' },
+    successor: { en: 'successor', zh: '后继' },
     won: {
       en: '{node} gets its own id back, so no id is higher: it is the leader.',
       zh: '{node} 收回了自己的编号，说明没有更大的：它当选领导者。',

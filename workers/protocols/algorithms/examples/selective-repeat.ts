@@ -55,7 +55,11 @@ export default defineProtocol<State, Message>({
     transmit(self, Number(timer));
     return state;
   },
-  label: ({ base, next, ahead }) => (next > 0 ? `[${base}, ${next})` : [base, ...ahead].join(' + ')),
+  table({ base, next, ahead }) {
+    const sent = Array.from({ length: Math.max(0, next - base) }, (_packet, at) => base + at);
+    const unacknowledged = sent.filter((number) => !ahead.includes(number));
+    return next > 0 ? { acknowledged: base, unacknowledged } : { expects: base, buffered: ahead };
+  },
   invariants: {
     'packets are delivered in order, each once': (states) =>
       Object.values(states).every(({ delivered }) => delivered.every((number, at) => number === at)),
@@ -64,6 +68,10 @@ export default defineProtocol<State, Message>({
     'no-buffer': { en: 'A packet beyond a gap waits until the gap is closed', zh: '缺口之后的分组要等缺口补上才交付' },
   },
   texts: {
+    acknowledged: { en: 'acknowledged below', zh: '此前均已确认' },
+    unacknowledged: { en: 'unacknowledged', zh: '未确认' },
+    expects: { en: 'expects', zh: '期待' },
+    buffered: { en: 'buffered', zh: '已缓存' },
     buffers: {
       en: '{node} still lacks packet {base}, and buffers {number}.',
       zh: '{node} 还缺分组 {base}，先缓存分组 {number}。',

@@ -1,8 +1,13 @@
 /** Vector clocks (Fidge 1988; Mattern 1989): a node counts the events that it knows of, for every node. */
 import { defineProtocol, MILLISECOND, type Self } from '../own/interface.ts';
 
-/** `last` is the clock of the last message received. */
-type State = { readonly clock: readonly number[]; readonly last: readonly number[]; readonly events: number };
+/** `nodes` names the entries of a clock. `last` is the clock of the last message received. */
+type State = {
+  readonly nodes: readonly string[];
+  readonly clock: readonly number[];
+  readonly last: readonly number[];
+  readonly events: number;
+};
 type Message = { readonly kind: 'Message'; readonly clock: readonly number[] };
 
 const ticked = ({ id, peers }: Self, clock: readonly number[]) =>
@@ -20,7 +25,7 @@ export default defineProtocol<State, Message>({
   settings: { events: 6 },
   start(self) {
     planEvent(self, 0);
-    return { clock: self.peers.map(() => 0), last: [], events: 0 };
+    return { nodes: self.peers, clock: self.peers.map(() => 0), last: [], events: 0 };
   },
   expire(self, state) {
     const [clock, events] = [ticked(self, state.clock), state.events + 1];
@@ -40,7 +45,7 @@ export default defineProtocol<State, Message>({
     self.note(covers(theirs, own) ? 'after' : 'concurrent', { from, own, theirs });
     return { ...state, clock, last: theirs };
   },
-  label: ({ clock }) => clock.join(' '),
+  table: ({ nodes, clock }) => Object.fromEntries(nodes.map((node, at) => [node, clock[at]])),
   invariants: {
     'a receiver knows all that the sender knew': (states) =>
       Object.values(states).every(({ clock, last }) => covers(clock, last)),

@@ -3,7 +3,10 @@ import type { InEachLanguage } from '../../../core/model/presentation/language.t
 import type { Setting, Settings } from '../../../core/model/setting.ts';
 import { DAY, parseDuration, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { roleColours } from './interface.ts';
 import type { Mistake } from './runner.ts';
+
+type RoleColour = (typeof roleColours)[number];
 
 export type Description = {
   readonly name: string;
@@ -15,12 +18,13 @@ export type Description = {
   readonly metrics: readonly string[];
   readonly bugs: ReadonlyMap<string, InEachLanguage>;
   readonly texts: ReadonlyMap<string, InEachLanguage>;
+  readonly roles: ReadonlyMap<string, RoleColour>;
   readonly overTcp: boolean;
   readonly settling: Nanoseconds;
   readonly scenario: JsonObject;
 };
 
-const functions = ['start', 'receive', 'expire', 'linkChanged', 'label', 'role', 'size'];
+const functions = ['start', 'receive', 'expire', 'linkChanged', 'label', 'role', 'arrows', 'table', 'size'];
 const groups = ['invariants', 'eventually', 'metrics'];
 export const definitionKeys = [
   'name',
@@ -29,6 +33,7 @@ export const definitionKeys = [
   'settings',
   'bugs',
   'texts',
+  'roles',
   'transport',
   'settling',
   'scenario',
@@ -65,6 +70,8 @@ function wordsOf(value: Json): InEachLanguage | null {
   return typeof en === 'string' && typeof zh === 'string' ? { en, zh } : null;
 }
 
+const findColour = (value: Json): RoleColour | undefined => roleColours.find((colour) => colour === value);
+
 /** The key whose value does not fit, if there is one. */
 function misfitIn(declared: JsonObject): string | undefined {
   const all = (key: string, fits: (value: Json) => boolean): boolean =>
@@ -80,6 +87,7 @@ function misfitIn(declared: JsonObject): string | undefined {
     ...functions.map((key) => [key, (declared[key] ?? true) === true] as const),
     ...groups.map((key) => [key, all(key, (value) => value === true)] as const),
     ...['bugs', 'texts'].map((key) => [key, all(key, (value) => wordsOf(value) !== null)] as const),
+    ['roles', all('roles', (value) => findColour(value) !== undefined)],
     ['settings', all('settings', (value) => settingOf(value) !== null)],
     ['transport', transport === undefined || transport === 'tcp'],
     ['settling', settling === undefined || durationOf(settling) !== null],
@@ -106,6 +114,7 @@ export function descriptionOf(declared: Json): Description | Pick<Mistake, 'kind
     metrics: namesIn('metrics'),
     bugs: wordsIn('bugs'),
     texts: wordsIn('texts'),
+    roles: new Map(entriesOf(declared['roles']).map(([role, colour]) => [role, findColour(colour)!])),
     overTcp: declared['transport'] === 'tcp',
     settling: durationOf(declared['settling']) ?? SECOND,
     scenario: isObject(scenario) ? scenario : {},

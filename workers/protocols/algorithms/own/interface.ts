@@ -35,7 +35,9 @@ export type States<State> = { readonly [node: string]: State };
 /** True where all is well; false, or a sentence that says what is wrong. */
 export type Check<State> = (states: States<State>, config: Config) => boolean | string;
 
-export const roleNames = ['leader', 'candidate', 'active', 'done'] as const;
+export const roleColours = ['blue', 'orange', 'teal', 'violet'] as const;
+
+type Cell = string | number | boolean | null | undefined | readonly (string | number)[];
 
 type Handlers<State, Message> = {
   /** @param disk what the node has last given to `self.persist`; undefined at the first start */
@@ -63,13 +65,19 @@ export type ProtocolDefinition<State = Config, Message = Config> = Pick<
     readonly bugs?: { readonly [name: string]: Words };
     /**
      * Sentences for `self.note`, with slots such as `{count}`; `{node}` is the node itself. Under the name of an
-     * invariant, a metric or a setting: what the page calls it.
+     * invariant, a metric, a setting, a role, an arrow or a table's heading: what the page calls it.
      */
     readonly texts?: { readonly [key: string]: Words };
     /** A few words beside the node. */
     label?(state: State): string | number | null;
-    /** How the node is drawn. */
-    role?(state: State): (typeof roleNames)[number] | null;
+    /** How the node is drawn: `leader`, `candidate`, `active`, `done`, or a key of `roles`. */
+    role?(state: State): string | null;
+    /** Further roles, each with its colour. */
+    readonly roles?: { readonly [name: string]: (typeof roleColours)[number] };
+    /** Arrows to other nodes, by their names: `{ parent: 'n1', fingers: ['n2', 'n4'] }`. */
+    arrows?(state: State): { readonly [name: string]: string | readonly string[] | null | undefined } | null;
+    /** Values beside the node: a vector, or a table with the keys as headings. */
+    table?(state: State): readonly Cell[] | { readonly [heading: string]: Cell } | null;
     /** Bytes of a message. Default: the length of its JSON. */
     size?(message: Message): number;
     /** `tcp` delivers messages in order and sends lost ones again. Default: datagrams. */

@@ -48,13 +48,16 @@ export type Handled = { readonly state?: Json; readonly actions: readonly Action
 
 export type Group = 'invariants' | 'eventually' | 'metrics';
 
+/** The functions that say how a state is drawn. */
+export type Shown = 'label' | 'role' | 'arrows' | 'table';
+
 export interface Runner {
   /** The definition as JSON, with `true` for each function. */
   describe(): Result<Json>;
   handle(input: Input, known: Known, random: (below: number) => number): Result<Handled>;
   /** The results of all functions of a group, by their names. */
   evaluate(group: Group, states: States<Json>, config: JsonObject): Result<JsonObject>;
-  show(what: 'label' | 'role' | 'size', value: Json): Result<Json>;
+  show(what: Shown | 'size', value: Json): Result<Json>;
 }
 
 /** Rounds of all loops in one call, and actions in one event. */
@@ -210,7 +213,7 @@ export function createRunner(
         });
         return Object.fromEntries(results);
       }),
-    show: (what, value) => attempt(() => definition[what]!(value) ?? null),
+    show: (what, value) => attempt(() => JSON.parse(JSON.stringify(definition[what]!(value)) ?? 'null')),
   };
 }
 

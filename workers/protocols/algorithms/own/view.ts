@@ -1,20 +1,18 @@
 import type { MessageGlyph, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 
-const shapes = ['circle', 'square', 'triangle', 'diamond', 'hexagon'] as const;
-const hues = ['blue', 'orange', 'teal', 'violet'] as const;
+const shapes = ['square', 'triangle', 'hexagon', 'diamond', 'circle'] as const;
+const hues = ['blue', 'orange', 'teal', 'violet', 'slate'] as const;
+const lines = ['solid', 'dashed', 'dotted', 'dash-dot', 'solid'] as const;
+
+/** The first five differ in shape and in hue; each further round pairs them anew. */
+const glyphsInTurn = hues.flatMap((_hue, round) =>
+  shapes.map((shape, at): MessageGlyph => ({ shape, hue: hues[(at + round) % hues.length]!, line: lines[at]! })),
+);
 
 function nameOf(message: Json): string {
   const name = isObject(message) ? (message['kind'] ?? message['type']) : message;
   return typeof name === 'string' ? name.slice(0, 40) : 'Message';
-}
-
-/** Nobody declares the kinds of messages, so a kind's name decides which of twenty glyphs it has. */
-function glyphOf(message: Json): MessageGlyph {
-  const name = nameOf(message);
-  let hash = 0;
-  for (let at = 0; at < name.length; at++) hash = (hash * 31 + name.charCodeAt(at)) % 9973;
-  return { shape: shapes[hash % shapes.length]!, hue: hues[hash % hues.length]! };
 }
 
 const sending = ['sent', 'to'];
@@ -29,7 +27,7 @@ export const ownAppearance: ProtocolAppearance<Json> = {
     'own-done': { look: 'solid', hue: 'teal' },
   },
   glyphs: {},
-  glyph: glyphOf,
+  glyphsInTurn,
   called: nameOf,
   seenThrough: true,
   remembers: true,

@@ -1,0 +1,15 @@
+import type { ReactNode } from 'react';
+import { findAreas, type Member } from '../../stage/overlays/regions/areas.ts';
+import '../../stage/overlays/regions/regions.css';
+
+/** The regions of a thumbnail, as on the stage. */
+export function RegionAreas({ nodes }: { readonly nodes: readonly Member[] }): ReactNode {
+  return findAreas(nodes).map(({ region, path, name }) => (
+    <g key={region}>
+      <path className="regionarea" d={path} />
+      <text className="regionname" x={name.x} y={name.y}>
+        {region}
+      </text>
+    </g>
+  ));
+}

@@ -1,0 +1,70 @@
+/** The arrows that processes declare (`View.arrows`): bowed, so that they lie beside the links and not on them. */
+import { select } from 'd3-selection';
+import type { NodeId } from '../../../../workers/core/model/topology.ts';
+import type { Frame } from '../../../run/state/types.ts';
+import { angleAt, bowedCurve, distance, pathOf, rimPoint } from '../../layout/geometry.ts';
+import type { DrawnLayer } from '../../paint/lazy-layer.ts';
+import type { NodeMark } from '../../scene/scene.ts';
+import './arrows.css';
+
+/** `kind` counts the names of arrows in a frame, and chooses the style of the line. */
+export type Arrow = { readonly from: NodeId; readonly to: NodeId; readonly kind: number };
+
+/** The length of an arrow's head, and the farthest that an arrow bows (px). */
+const HEAD = 10;
+const BOW_MAX = 26;
+/** With more arrows for each node, only those of the node that acts or is looked at stand out. */
+const CLEAR_MAX = 2;
+
+export function listArrowNames({ nodes }: Pick<Frame, 'nodes'>): readonly string[] {
+  const all = nodes.flatMap(({ processes }) => processes.flatMap(({ view }) => view.arrows ?? []));
+  return [...new Set(all.map(({ name }) => name))];
+}
+
+/** A node that is down points at nothing, and no node at itself. */
+export function listArrows(frame: Pick<Frame, 'nodes'>): readonly Arrow[] {
+  const names = listArrowNames(frame);
+  return frame.nodes.flatMap(({ spec: { id: from }, up, processes }) =>
+    (up ? processes.flatMap(({ view }) => view.arrows ?? []) : []).flatMap(({ name, to: targets }) =>
+      targets.filter((to) => to !== from).map((to) => ({ from, to, kind: names.indexOf(name) })),
+    ),
+  );
+}
+
+function shapeArrow(from: NodeMark, to: NodeMark, kind: number): { readonly line: string; readonly head: string } {
+  const bow = Math.min(BOW_MAX, distance(from.box, to.box) / 9) * (1 + 0.6 * kind);
+  const { first, second } = bowedCurve(from.box, to.box, bow);
+  const curve = bowedCurve(rimPoint(from.box, first, from.round), rimPoint(to.box, second, to.round), bow / 2);
+  const [{ x, y }, angle] = [curve.to, angleAt(curve, 0.98)];
+  const corner = (turn: number): string =>
+    `${(x - HEAD * Math.cos(angle + turn)).toFixed(1)} ${(y - HEAD * Math.sin(angle + turn)).toFixed(1)}`;
+  return { line: pathOf(curve), head: `M${x.toFixed(1)} ${y.toFixed(1)}L${corner(0.4)} ${corner(-0.4)}z` };
+}
+
+/** @param lookedAt the ids of what is selected, pointed at or focused */
+export function mountArrows(svg: SVGSVGElement, lookedAt: () => readonly string[]): DrawnLayer {
+  const layer = select(svg).append('g').attr('aria-hidden', 'true');
+  let drawn: readonly unknown[] = [];
+  return {
+    draw(scene, frame) {
+      const chosen = lookedAt().findLast((id) => scene.node(id)) ?? frame.current?.node;
+      const inputs = [frame.nodes, chosen, ...scene.nodes.map(({ box }) => box)];
+      if (inputs.length === drawn.length && inputs.every((each, at) => each === drawn[at])) return;
+      drawn = inputs;
+      const arrows = listArrows(frame);
+      const isCrowded = arrows.length > CLEAR_MAX * scene.nodes.length;
+      layer.selectChildren().remove();
+      for (const { from, to, kind } of arrows) {
+        const [start, end] = [scene.node(from), scene.node(to)];
+        if (!start || !end) continue;
+        const { line, head } = shapeArrow(start, end, kind);
+        const arrow = layer
+          .append('g')
+          .attr('class', `pointer kind${kind}`)
+          .classed('faint', isCrowded && from !== chosen);
+        arrow.append('path').attr('d', line);
+        arrow.append('path').attr('class', 'head').attr('d', head);
+      }
+    },
+  };
+}

@@ -1,0 +1,90 @@
+import { select, type Selection } from 'd3-selection';
+import type { Strip, TableColumn } from '../../../workers/core/model/presentation/view.ts';
+import type { LabelOffset } from '../layout/geometry.ts';
+import { measureBlock, measureColumn, ROW, type Block } from '../scene/block.ts';
+import { layOutStrip } from '../scene/strip.ts';
+
+type Group = Selection<SVGGElement, unknown, null, undefined>;
+type Anchor = LabelOffset['anchor'];
+
+/** Baselines of the role and of what it says, and the top of the strip, from the node's middle (px). */
+const ROLE_Y = -11;
+const STRIP_Y = -5;
+const SAYS_Y = 25;
+const STRIP_HEIGHT = 14;
+/** Shades in which terms take turns: neighbours differ. */
+const SHADES = 3;
+/** The widest part of a block that takes a press (px). */
+const HIT_WIDTH = 124;
+
+const leftEdge = (anchor: Anchor, width: number): number =>
+  anchor === 'start' ? 0 : anchor === 'end' ? -width : -width / 2;
+
+function addBox(group: Group, className: string, x: number, y: number, width: number, height: number) {
+  return group
+    .append('rect')
+    .attr('class', className)
+    .attr('x', x)
+    .attr('y', y)
+    .attr('width', width)
+    .attr('height', height);
+}
+
+function addText(group: Group, className: string, x: number, y: number, anchor: Anchor, text: string): void {
+  group.append('text').attr('class', className).attr('x', x).attr('y', y).attr('text-anchor', anchor).text(text);
+}
+
+/** Writes a role, the log's strip or a table, and a few words beside a node. */
+export function drawBlock(element: SVGGElement, role: string, block: Block, { dx, dy, anchor }: LabelOffset): void {
+  const { strip, table, says } = block;
+  const group = select(element).append('g').attr('class', 'roleblock').attr('transform', `translate(${dx} ${dy})`);
+  const { width, halfHeight, lower } = measureBlock(role, block);
+  // A press on the words is one on the node.
+  const hit = Math.min(width, HIT_WIDTH);
+  addBox(group, 'blockhit', leftEdge(anchor, hit), lower - halfHeight, hit, 2 * halfHeight);
+  addText(group, 'role halo', 0, table ? ROW.words - 5 - halfHeight : ROLE_Y, anchor, role);
+  if (table) {
+    drawTable(group, table, anchor, halfHeight - ROW.cell - (says === '' ? 0 : ROW.words));
+    addText(group, 'value halo', 0, halfHeight - 2, anchor, says);
+    return;
+  }
+  if (strip) drawStrip(group.append('g'), strip, anchor);
+  addText(group, 'says halo', 0, strip ? SAYS_Y : STRIP_Y + 13, anchor, says);
+}
+
+/** @param top the upper edge of the cells, above which the headings stand */
+function drawTable(group: Group, table: readonly TableColumn[], anchor: Anchor, top: number): void {
+  const widths = table.map(measureColumn);
+  let x = leftEdge(
+    anchor,
+    widths.reduce((sum, width) => sum + width),
+  );
+  for (const [at, { heading, value }] of table.entries()) {
+    const width = widths[at]!;
+    addBox(group, 'column', x, top, width, ROW.cell);
+    addText(group, 'folded halo', x + width / 2, top - 4, 'middle', heading);
+    addText(group, 'value', x + width / 2, top + ROW.cell / 2 + 5, 'middle', value);
+    x += width;
+  }
+}
+
+/** A line runs below what is committed. */
+function drawStrip(group: Group, strip: Strip, anchor: Anchor): void {
+  const parts = layOutStrip(strip);
+  const [last, committed] = [parts.at(-1), parts.findLast(({ isCommitted }) => isCommitted)];
+  if (!last) return;
+  group.attr('transform', `translate(${leftEdge(anchor, last.x + last.width).toFixed(1)} ${STRIP_Y})`);
+  for (const { term, text, isCommitted, x, width } of parts) {
+    const shade = isCommitted ? `t${(((term ?? 1) - 1) % SHADES) + 1}` : 'open';
+    const air = term === null ? 2 : 0;
+    const hasBox = term !== null || !isCommitted;
+    if (hasBox) addBox(group, `cell ${shade}`, x - air, 0, width + 2 * air, STRIP_HEIGHT).attr('rx', 2);
+    addText(group, term === null ? 'folded' : term < 10 ? 'term' : 'term long', x + width / 2, 10.8, 'middle', text);
+  }
+  if (!committed) return;
+  const end = (committed.x + committed.width).toFixed(1);
+  group
+    .append('path')
+    .attr('class', 'committed')
+    .attr('d', `M0 ${STRIP_HEIGHT + 2.5}H${end}`);
+}

@@ -1,0 +1,30 @@
+/** The lines beside a disc: its role, its log or its table, and a few words. Sizes only; `paint/block.ts` draws them. */
+import type { Strip, TableColumn } from '../../../workers/core/model/presentation/view.ts';
+import { textWidth } from '../layout/geometry.ts';
+
+/** What stands below the name of a node's role. The table's headings are translated. */
+export type Block = {
+  readonly strip: Strip | null;
+  readonly table: readonly TableColumn[] | null;
+  readonly says: string;
+};
+
+/** `lower`: how far the block's middle lies below its node's, when it stands beside it (px). */
+export type BlockSize = { readonly width: number; readonly halfHeight: number; readonly lower: number };
+
+/** Heights of a line of words, of a table's headings and of its cells (px). */
+export const ROW = { words: 18, heading: 15, cell: 24 };
+/** The room of a block without a table (px): it stays where it is, whatever the node says at the moment. */
+const USUAL: BlockSize = { width: 138, halfHeight: 25, lower: 3 };
+
+export function measureColumn({ heading, value }: TableColumn): number {
+  return Math.ceil(Math.max(26, textWidth(heading, 11) + 8, textWidth(value, 14, true) + 10));
+}
+
+export function measureBlock(role: string, { table, says }: Block): BlockSize {
+  if (!table) return { ...USUAL, width: Math.max(USUAL.width, textWidth(says, 12)) };
+  const columns = table.reduce((sum, column) => sum + measureColumn(column), 0);
+  const lines = [role, says].filter((line) => line !== '').length;
+  const height = lines * ROW.words + (table.some(({ heading }) => heading !== '') ? ROW.heading : 0) + ROW.cell;
+  return { width: Math.max(columns, textWidth(role, 13), textWidth(says, 14, true)), halfHeight: height / 2, lower: 0 };
+}

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { layOutStrip } from './strip.ts';
+
+const logOf = (length: number, committed: number) =>
+  layOutStrip({ length, committed, terms: Array<number>(Math.min(8, length)).fill(1) });
+
+test('a leader that is cut off shows its folded entries as committed only up to its commit index', () => {
+  const folded = logOf(29, 5).filter(({ term }) => term === null);
+  expect(folded.map(({ text, isCommitted }) => [text, isCommitted])).toEqual([
+    ['1–5', true],
+    ['6–25', false],
+  ]);
+});
+
+test('every entry is shown once, and as committed exactly if it is', () => {
+  for (let length = 0; length <= 20; length++) {
+    for (let committed = 0; committed <= length; committed++) {
+      const shown = logOf(length, committed).flatMap(({ first, last, isCommitted }) =>
+        Array<boolean>(last - first + 1).fill(isCommitted),
+      );
+      expect(shown).toEqual(Array.from({ length }, (_entry, at) => at < committed));
+    }
+  }
+});

@@ -1,0 +1,42 @@
+/** A log in little room: its newest entries as cells, and the earlier ones folded into ranges. */
+import type { Strip } from '../../../workers/core/model/presentation/view.ts';
+import { textWidth } from '../layout/geometry.ts';
+
+/** The entries from `first` to `last`, and their place (px). A cell has a term; a folded range has none. */
+export type StripPart = {
+  readonly first: number;
+  readonly last: number;
+  readonly term: number | null;
+  readonly text: string;
+  readonly isCommitted: boolean;
+  readonly x: number;
+  readonly width: number;
+};
+
+const CELLS = 6;
+/** A cell's width, and the gaps after a cell, at the end of a term and after a range (px). */
+const CELL = 13;
+const GAP = { cell: 1, term: 4, range: 5 };
+
+/** The commit index divides what is folded, so that each part is committed either wholly or not at all. */
+export function layOutStrip({ length, committed, terms }: Strip): readonly StripPart[] {
+  const isDivided = committed > 0 && committed < length - CELLS;
+  const shown = terms.slice(isDivided ? 2 - CELLS : -CELLS);
+  const folded = length - shown.length;
+  const settled = Math.min(committed, folded);
+  const parts: StripPart[] = [];
+  let x = 0;
+  const add = (first: number, last: number, term: number | null, gap: number): void => {
+    if (last < first) return;
+    const text = term === null ? (first === last ? `${first}` : `${first}–${last}`) : `${term || ''}`;
+    const width = term === null ? textWidth(text, 11) : CELL;
+    parts.push({ first, last, term, text, isCommitted: last <= committed, x, width });
+    x += width + gap;
+  };
+  add(1, settled, null, GAP.range);
+  add(settled + 1, folded, null, GAP.range);
+  shown.forEach((term, at) =>
+    add(folded + at + 1, folded + at + 1, term, shown[at + 1] === term ? GAP.cell : GAP.term),
+  );
+  return parts;
+}
