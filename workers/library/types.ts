@@ -41,6 +41,7 @@ export type RunResult<State> = {
     readonly to: number | null;
     readonly failed: number;
     readonly late: number;
+    readonly overdue: number;
     readonly after: string | null;
   }[];
   readonly expectations: readonly JudgedExpectation[];

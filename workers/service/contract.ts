@@ -1,5 +1,6 @@
 /** The interface through which the page calls the worker. The data types are in `workers/core/contract/`. */
 import type { CodePermission, RunningCode } from '../core/model/fault.ts';
+import type { Consequence } from '../core/model/consequence.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { FileSummary, Offer, OpenFileRequest, OpenRequest } from '../core/contract/open.ts';
 import type { PlannedStep, PlannedSuggestion, StepMark, TaskStart, Verdict } from '../core/contract/lesson.ts';
@@ -128,6 +129,11 @@ export interface Simulator {
    *   cancelled this one
    */
   detours(run: RunId, branch: BranchId, event: number, link: LinkId): Promise<Detours | null>;
+  /**
+   * What follows from the cut, crash or repair at this event.
+   * @returns null if a newer request for the same run cancelled this one
+   */
+  consequence(run: RunId, branch: BranchId, event: number): Promise<Consequence | null>;
   /** The causal chain of an event; with `missing`, also the chain that explains why a result has not reached a node. */
   why(run: RunId, branch: BranchId, event: number, missing: Missing | null): Promise<Why>;
   /**

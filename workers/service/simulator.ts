@@ -66,6 +66,7 @@ import { KEYFRAME_BUDGET } from '../core/tape/keyframes.ts';
 import { isOfRealProcesses, protocolsOf } from '../core/kernel/folds.ts';
 import { recordChunk } from '../core/tape/event-chunk.ts';
 import { findNode, type Setup } from '../core/kernel/world.ts';
+import type { Consequence } from '../core/model/consequence.ts';
 import type { Json, JsonObject } from '../core/util/json.ts';
 import type { Missing, Violation } from '../core/model/invariant.ts';
 import type { PacketId } from '../core/model/packet.ts';
@@ -383,6 +384,12 @@ class Service implements Simulator {
     const { detoursOf } = await loadAnalyses();
     const tape = this.#runs.tape(run, branch);
     return tape ? this.#jobs.newest(`${run}/detours`, Urgency.answer, detoursOf(tape, event, link)) : null;
+  }
+
+  async consequence(run: RunId, branch: BranchId, event: number): Promise<Consequence | null> {
+    const { findConsequence } = await loadAnalyses();
+    const tape = this.#runs.tape(run, branch);
+    return tape ? this.#jobs.newest(`${run}/consequence`, Urgency.ahead, findConsequence(tape, event)) : null;
   }
 
   async why(run: RunId, branch: BranchId, event: number, missing: Missing | null): Promise<Why> {

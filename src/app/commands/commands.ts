@@ -115,7 +115,7 @@ async function walkTo(end: 'cause' | 'effect', session: Session): Promise<void> 
 }
 
 function changeSpeed({ store }: Session, direction: 1 | -1): void {
-  store.setState(({ speed }) => ({ speed: nextSpeed(speed, direction) }));
+  store.setState(({ speed }) => ({ speed: nextSpeed(speed, direction), isAuto: false }));
 }
 
 function toggleDrawer(session: Session): void {

@@ -4,6 +4,7 @@ import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { findBranch } from '../../run/state/branches.ts';
+import { nextMove } from '../../run/state/moves.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
@@ -22,6 +23,11 @@ export function useHistory(session: Session): { readonly undo: Way; readonly red
     () => pair?.store.getState().actions ?? 0,
   );
   const way = (kind: 'undo' | 'redo', of: Session, touched: number | null): Way => {
+    const move = nextMove(session.store.getState(), kind);
+    if (move) {
+      const action = text('action.move', { node: move.node }, sessionNames(session));
+      return { name: text(`app.${kind}.action`, { action }), possible: true };
+    }
     const info = touched === null ? undefined : findBranch(of.store.getState().branches, touched);
     const edit = info?.edit;
     if (!edit) return { name: text(`app.${kind}`), possible: false };
@@ -37,6 +43,6 @@ export function useHistory(session: Session): { readonly undo: Way; readonly red
 }
 
 /** Changes with whatever can be undone or done again. */
-function historyOf({ branch, branches, undone = [] }: SessionState): string {
-  return `${branch} ${branches.length} ${undone.join(',')}`;
+function historyOf({ branch, branches, undone = [], moves = [] }: SessionState): string {
+  return `${branch} ${branches.length} ${undone.join()} ${moves.map(({ node, isUndone }) => `${node} ${isUndone}`).join()}`;
 }

@@ -62,10 +62,10 @@ export function EmbedScreen({ session, pair, stages }: ScreenProps): ReactNode {
         <section className={classes('stage', { two: pair !== null })}>
           <RunStages session={session} pair={pair} stages={stages} deferredUi={deferredUi} />
           {isLesson ? null : <SelectionActions session={session} />}
-          <Computing session={session} />
         </section>
         {writes ? <CodePane session={session} /> : null}
       </div>
+      <Computing session={session} />
       {warnings?.length ? <Warnings warnings={warnings} /> : null}
       {isLesson ? (
         <NamesContext value={sessionNames(session)}>

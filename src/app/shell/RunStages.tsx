@@ -1,4 +1,4 @@
-import type { ComponentProps, ReactNode } from 'react';
+import { useEffect, type ComponentProps, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { RetryBoundary, lazyComponent } from '../../base/ui/lazy-component.tsx';
@@ -6,6 +6,7 @@ import type { Pair } from '../../run/session/pair.ts';
 import type { OpenSession } from '../../run/session/session.ts';
 import { isSourceEdit, lineage } from '../../run/state/branches.ts';
 import { classes } from '../../stage/scene/classes.ts';
+import type * as DeferredUi from './deferred-ui.ts';
 import { Stage } from './Stage.tsx';
 
 // Only some protocols have something to say about a run as such; of two, each has a letter.
@@ -32,7 +33,7 @@ type StageProps = {
   readonly run: OpenSession;
   readonly pair: Pair | null;
   readonly focused: boolean;
-  readonly deferredUi: ComponentProps<typeof Stage>['deferredUi'];
+  readonly deferredUi: ComponentProps<typeof Stage>['deferredUi'] & Pick<typeof DeferredUi, 'followFaults'>;
 };
 
 /** The stage of one run. Whoever presses or tabs into it turns to that run. */
@@ -41,6 +42,8 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
   const focus = pair ? () => pair.focus(run) : undefined;
   const label = pair ? { role: 'group', 'aria-label': text('app.run', { run: run === pair.runs[0] ? 'A' : 'B' }) } : {};
   const draft = useStore(run.store, ({ branches, branch }) => lineage(branches, branch).find(isSourceEdit)?.branch);
+  const { followFaults } = deferredUi;
+  useEffect(() => followFaults(run), [followFaults, run]);
   const { figures = false } = run.store.getState().info;
   return (
     <div

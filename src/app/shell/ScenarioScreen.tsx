@@ -230,6 +230,7 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
         <RetryBoundary>
           <LiveMetrics session={session} />
         </RetryBoundary>
+        <Computing session={session} />
         {writing && isCode ? <CodePane session={session} /> : null}
         {isServed(id) && !pair ? <ServedFile session={session} id={id} /> : null}
         <main ref={main} className={classes('main', { enlarged })}>
@@ -238,7 +239,6 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
             <RunStages session={session} pair={pair} stages={stages} deferredUi={deferredUi} />
             {table ? <StageTable session={session} /> : null}
             <DrawerOpener session={session} />
-            <Computing session={session} />
           </section>
           {first.store.getState().info.recorded?.comment === undefined ? null : <Said session={first} />}
           {warnings?.length ? <Warnings warnings={warnings} /> : null}

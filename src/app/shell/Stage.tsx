@@ -55,7 +55,7 @@ type Props = {
   readonly session: Session;
   readonly deferredUi: Pick<
     typeof DeferredUi,
-    'mountGestures' | 'mountKeyboard' | 'StageChips' | 'StageKey' | 'StageTools'
+    'mountGestures' | 'mountKeyboard' | 'StageChips' | 'StageKey' | 'BrokenRoutes' | 'StageTools'
   >;
   /** Stands before the chips. */
   readonly children?: ReactNode;
@@ -64,7 +64,7 @@ type Props = {
 /** The network of a run, and the few controls over it. The drawing itself is made outside React. */
 export function Stage({
   session,
-  deferredUi: { mountGestures, mountKeyboard, StageChips, StageKey, StageTools },
+  deferredUi: { mountGestures, mountKeyboard, StageChips, StageKey, BrokenRoutes, StageTools },
   children,
 }: Props): ReactNode {
   const language = useLanguage();
@@ -120,6 +120,7 @@ export function Stage({
         <div className="stagestate">
           {children}
           <StageChips session={session} agreement={() => stage.current?.agreement() ?? null} />
+          <BrokenRoutes session={session} stage={element} />
         </div>
         <StageTools
           session={session}

@@ -11,6 +11,7 @@ import type { Frame, Session } from '../../run/state/types.ts';
 import { useIsSheet } from '../../stage/useIsSheet.ts';
 import { powerless, withoutMajoritySince } from '../../stage/scene/islands.ts';
 import type { VersionSpread } from '../../stage/scene/version-spread.ts';
+import { routingBadge } from '../../panels/consequence/routes.ts';
 import { PseudocodeOpener } from '../../panels/pseudocode/PseudocodeOpener.tsx';
 import type { TextKey } from '../../base/i18n/keys.ts';
 
@@ -68,7 +69,9 @@ function Checks({ session, agreement }: Props): ReactNode {
   const measured = useStore(session.store, (state) => state.info.charts);
   const fixed = useStore(session.store, (state) => state.info.fixed);
   const frame = useFrame(session);
+  const followed = useStore(session.store, (state) => state.followed);
   if (!index || !frame) return null;
+  const misrouted = followed?.rerouting && routingBadge(followed.rerouting, followed.action, frame.playhead.event);
   const broken = [
     ...new Set(index.violations.filter(({ event }) => event <= frame.playhead.event).map(({ invariant }) => invariant)),
   ];
@@ -97,7 +100,7 @@ function Checks({ session, agreement }: Props): ReactNode {
       {holding > 0 ? (
         <button
           type="button"
-          className={`chip ok ${broken.length > 0 || lost || weak.length > 0 ? 'only-desk' : ''}`}
+          className={`chip ok ${broken.length > 0 || lost || weak.length > 0 || misrouted ? 'only-desk' : ''}`}
           onClick={openChecks}
         >
           <Icon name="check" size={13} />
@@ -108,7 +111,13 @@ function Checks({ session, agreement }: Props): ReactNode {
       {weak.slice(0, 1).map((leader) => (
         <Powerless key={leader} session={session} frame={frame} leader={leader} />
       ))}
-      {agreed ? <span className="chip only-desk">{text(agreeKey(frame), agreed)}</span> : null}
+      {misrouted ? (
+        <span className="chip warn">
+          <Icon name="warning" size={13} />
+          <span>{text(misrouted.key, misrouted.args, sessionNames(session))}</span>
+        </span>
+      ) : null}
+      {agreed && !misrouted ? <span className="chip only-desk">{text(agreeKey(frame), agreed)}</span> : null}
     </>
   );
 }

@@ -15,3 +15,5 @@ export { Bar } from './Bar.tsx';
 export { showDetailsOnDemand } from './calm.ts';
 export { writePlayheadAttributes } from './playhead-attributes.ts';
 export { keepFocus } from './keep-focus.ts';
+export { followFaults } from '../../run/session/follow-faults.ts';
+export { BrokenRoutes } from '../../panels/consequence/BrokenRoutes.tsx';

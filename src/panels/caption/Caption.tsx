@@ -13,6 +13,8 @@ import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { askWhy } from '../shared/ask-why.ts';
+import { AftermathButtons, AftermathText, summariseFault } from './Aftermath.tsx';
+import { useAftermath, type Aftermath } from './useAftermath.ts';
 import { useChallenges } from './Challenges.tsx';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { describe, describeNext, type CaptionContext, type EventDescription } from './describe.ts';
@@ -57,7 +59,8 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   const runs = useRuns(session);
   const { shown: opening, reading, toggle } = useOpening(runs, broken !== null);
   const violation = opening ? null : broken;
-  const two = runs.length > 1 && !opening && !violation;
+  const aftermath = useAftermath(runs, (violation ?? lost) !== null || opening);
+  const subject = chooseSubject(opening, violation, aftermath, runs.length);
   const said = speakOf([violation, lost], spoken);
   const stroke = useStore(session.store, (state) => state.stroke ?? null);
   const drawn = stroke ? strokeLines(stroke) : null;
@@ -84,17 +87,17 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
           <Description said={drawn} broken={null} />
         ) : opening ? (
           <Opening session={session} reading={reading} close={toggle} />
-        ) : two ? (
+        ) : subject === 'aftermath' ? (
+          <AftermathText aftermath={aftermath!} runs={runs} />
+        ) : subject === 'two' ? (
           <CaptionOfTwo session={session} runs={runs} />
         ) : (
           <Description said={said} broken={violation} />
         )}
         <WrongStep session={session} violations={violations} event={event} />
-        {violation ? (
-          <PlayOn session={session} violation={violation} />
-        ) : two || opening ? null : (
-          <Next session={session} topic={topic} scene={scene} lost={lost} />
-        )}
+        {aftermath ? <AftermathButtons aftermath={aftermath} /> : null}
+        {violation ? <PlayOn session={session} violation={violation} /> : null}
+        {subject === 'step' ? <Next session={session} topic={topic} scene={scene} lost={lost} /> : null}
         {/* What is always there stands at the edge, and what changes its width farthest from it: nothing moves under the pointer. */}
         <Suggested runs={runs} opening={opening} violation={violation} />
         {challenges.button}
@@ -109,7 +112,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
       {challenges.list}
       <LiveRegion
         session={session}
-        announcement={opening || two ? null : linesOf(said)}
+        announcement={announce(session, subject, aftermath, said)}
         names={names}
         urgent={violation !== null}
       />
@@ -142,13 +145,26 @@ function speakOf(wrong: readonly (Violation | null)[], spoken: EventDescription 
   return first ? { sentence: brokenLine(first), why: null, weight: 100 } : spoken;
 }
 
-function linesOf(said: EventDescription | null): Announcement | null {
-  return (
-    said && {
-      lines: [said.sentence, ...(said.why ? [said.why] : [])].map((line) => ({ run: null, line })),
-      weight: said.weight,
-    }
-  );
+type Subject = 'opening' | 'violation' | 'aftermath' | 'two' | 'step';
+
+function chooseSubject(opening: boolean, violation: Violation | null, after: Aftermath | null, runs: number): Subject {
+  if (opening) return 'opening';
+  if (violation) return 'violation';
+  if (after && after.kind !== 'ahead') return 'aftermath';
+  return runs > 1 ? 'two' : 'step';
+}
+
+/** What a screen reader is told: a fault's result, or else the step of a single run. */
+function announce(
+  session: Session,
+  subject: Subject,
+  aftermath: Aftermath | null,
+  said: EventDescription | null,
+): Announcement | null {
+  const result = aftermath?.kind === 'result' ? summariseFault(session)?.main : undefined;
+  const step = said && subject !== 'opening' && subject !== 'two' ? [said.sentence, said.why ?? []].flat() : undefined;
+  const lines = (result ?? step)?.map((line) => ({ run: null, line }));
+  return lines ? { lines, weight: result ? 100 : said!.weight } : null;
 }
 
 /** @param broken the violation that the sentence is about: its invariant is named first. */

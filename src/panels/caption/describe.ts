@@ -32,7 +32,7 @@ export type CaptionContext = {
    * Who made an intervention, in the reader's language: "You", "The scenario", or "Someone" for what came with a link
    * or a file.
    */
-  readonly who: (intervention: AddressedIntervention) => string;
+  readonly who: (intervention: Pick<AddressedIntervention, 'id'>) => string;
   /** An intervention in a few words. */
   readonly label: (line: Sentence) => string;
 };

@@ -3,19 +3,19 @@ import { useStore } from 'zustand';
 import type { RunOutage } from '../../../workers/core/model/headline.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Mark } from '../../../workers/service/contract.ts';
-import { formatCount, formatNumber } from '../../base/i18n/format.ts';
+import { formatNumber } from '../../base/i18n/format.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
-import { actionText } from '../../run/interventions/sentences.ts';
+import { actionText, changeText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { formatAmount } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
-import { shortInstant } from './state.ts';
+import { outageCounts, shortInstant } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
 type Line = {
   readonly time: Nanoseconds;
-  readonly kind: 'hand' | 'outage' | 'recovery';
+  readonly kind: 'hand' | 'note' | 'outage' | 'recovery';
   readonly what: string;
   readonly event?: number;
 };
@@ -23,10 +23,11 @@ type Line = {
 /** Older lines are left out: the rail and "Key moments" have them. */
 const LINES_MAX = 12;
 
-function outageLines({ from, to, failed, late, groups }: RunOutage, text: Translate): readonly Line[] {
-  const counts = text('headline.trouble', { failed: formatCount(failed), late: formatCount(late) });
+function outageLines(outage: RunOutage, text: Translate): readonly Line[] {
+  const { from, to, groups } = outage;
+  const counts = outageCounts(outage, text);
   const who = groups.length > 0 ? text('headline.in-groups', { groups, counts }) : counts;
-  const what = failed + late === 0 ? text('headline.story.leaderless') : text('headline.story.began', { who });
+  const what = counts === '' ? text('headline.story.leaderless') : text('headline.story.began', { who });
   const began: Line = { time: from, kind: 'outage', what };
   if (to === null) return [began];
   return [
@@ -37,15 +38,17 @@ function outageLines({ from, to, failed, late, groups }: RunOutage, text: Transl
 
 const noMarks: readonly Mark[] = [];
 
-/** The interventions and outages up to the playhead. Each line moves the playhead there. */
+/** The interventions, changes of routes and leaders, and outages up to the playhead. Each line moves the playhead there. */
 export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode {
   const text = useText();
   const { session, report, event: now } = run;
   const marks = useStore(session.store, ({ index }) => index?.marks ?? noMarks);
   const names = sessionNames(session);
-  const actions = marks.flatMap(({ event, time, do: action }): Line[] =>
-    action && event <= now ? [{ time, event, kind: 'hand', what: actionText(action, names) }] : [],
-  );
+  const actions = marks.flatMap((mark): Line[] => {
+    const { event, time, do: action } = mark;
+    const what = action ? actionText(action, names) : changeText(mark, names);
+    return what !== null && event <= now ? [{ time, event, kind: action ? 'hand' : 'note', what }] : [];
+  });
   const lines = [...actions, ...(report?.outages ?? []).flatMap((outage) => outageLines(outage, text))];
   const { player } = session;
   return (

@@ -1,5 +1,5 @@
 /** A run's state in words: whether users suffer, since when, and whether it is over. */
-import type { HeadlineSubject, WorkReport } from '../../../workers/core/model/headline.ts';
+import type { HeadlineSubject, RunOutage, WorkReport } from '../../../workers/core/model/headline.ts';
 import { SECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import { isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
 import { formatCount, formatNumber } from '../../base/i18n/format.ts';
@@ -30,11 +30,19 @@ function agreementLine({ headline: { agreement } }: WorkReport, text: Translate)
   return text(`headline.${on}.${value === null ? 'none' : 'some'}`, { value: value ?? '', time: shortInstant(since) });
 }
 
+/** What has become of the units of an outage. */
+export function outageCounts(outage: RunOutage, text: Translate): string {
+  return (['failed', 'late', 'overdue'] as const)
+    .filter((fate) => outage[fate] > 0)
+    .map((fate) => text(`headline.trouble.${fate}`, { count: formatCount(outage[fate]) }))
+    .join(text('stage.separator'));
+}
+
 function troubleLine({ headline, groups, outages }: WorkReport, text: Translate): string {
   const outage = outages.find(({ to }) => to === null);
   const suffering = groups.filter(({ state }) => !isWell(state));
   const counts = outage
-    ? text('headline.trouble', { failed: formatCount(outage.failed), late: formatCount(outage.late) })
+    ? outageCounts(outage, text)
     : text('headline.growing', {
         count: formatCount(Math.max(...[headline, ...groups].map(({ pending }) => pending))),
       });

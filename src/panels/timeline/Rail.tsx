@@ -2,7 +2,8 @@ import { memo, useEffect, useEffectEvent, useMemo, useRef, useState, type ReactN
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { Mark, TapeIndex } from '../../../workers/service/contract.ts';
-import { actionText } from '../../run/interventions/sentences.ts';
+import { useFrame } from '../../run/state/useFrame.ts';
+import { actionText, changeText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useLanguage } from '../../base/i18n/text.ts';
 import { useRuns } from '../../run/state/runs.ts';
@@ -35,6 +36,7 @@ const HEIGHT = 56;
 const RAIL_Y = 31;
 const RAIL_Y_WITH_LANES = 21;
 const SILHOUETTE = 15;
+const CHEVRON_GAP = 18;
 
 /**
  * The whole run: what was, what is known to come, and what is not computed yet; dragged, wheeled, or walked with keys.
@@ -108,9 +110,16 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
           y={y}
           follow={zoom ? (value) => setSpan(following(span, extent, value)) : null}
         />
+        <SkippedWait session={session} kind={kind} span={span} width={width} y={y} />
         <DrawerBrackets session={session} kind={kind} span={span} width={width} y={y} />
         {marks.map(({ mark, session: of, x: at }) => (
-          <MarkShape key={`${of === session} ${mark.kind} ${mark.event} ${mark.id}`} mark={mark} x={at} y={y} />
+          <MarkShape
+            key={`${of === session} ${mark.kind} ${mark.event} ${mark.id}`}
+            mark={mark}
+            x={at}
+            y={y}
+            title={changeText(mark, names)}
+          />
         ))}
         {placed.map((lane) => (
           <path key={lane.branch} className="rail branch" d={lanePath(lane, y)} />
@@ -242,7 +251,24 @@ function DrawerBrackets({ session, kind, span, width, y }: BracketsProps): React
   return <path ref={path} className="win" />;
 }
 
-function MarkShape({ mark, x, y }: { readonly mark: Mark; readonly x: number; readonly y: number }): ReactNode {
+/** Chevrons over the wait that "Auto" is skipping, and a bar at its end. */
+function SkippedWait({ session, kind, span, width, y }: BracketsProps): ReactNode {
+  const followed = useStore(session.store, (state) => (state.isAuto && state.playing ? state.followed : null));
+  const frame = useFrame(session);
+  const time = frame?.playhead.time ?? 0;
+  const wait = followed?.waits.find(({ from, until }) => from <= time && time < until.time);
+  if (!wait || kind !== 'time') return null;
+  const [left, right] = [toX(span, width, wait.from), Math.min(width - MARGIN, toX(span, width, wait.until.time))];
+  const places = Array.from(
+    { length: Math.min(8, (right - left) / CHEVRON_GAP) },
+    (_, at) => right - (at + 0.5) * CHEVRON_GAP,
+  );
+  return <path className="m-skip" d={`M${right} ${y - 9}v18${places.map((x) => `M${x} ${y - 4}l4 4-4 4`).join('')}`} />;
+}
+
+type MarkProps = { readonly mark: Mark; readonly x: number; readonly y: number; readonly title: string | null };
+
+function MarkShape({ mark, x, y, title }: MarkProps): ReactNode {
   switch (mark.kind) {
     case 'intervention':
       return <path className="m-hand" d={`M${x} ${y - 8}l-4.5 -8h9z`} />;
@@ -250,5 +276,12 @@ function MarkShape({ mark, x, y }: { readonly mark: Mark; readonly x: number; re
       return <path className="m-bad" d={`M${x} ${y - 6}l6 6 -6 6 -6 -6z`} />;
     case 'settled':
       return <path className="m-note" d={`M${x} ${y - 4}v8`} />;
+    case 'routes':
+    case 'new-leader':
+      return (
+        <circle className="m-change" cx={x} cy={y + 9} r="2.5">
+          <title>{title}</title>
+        </circle>
+      );
   }
 }

@@ -9,19 +9,26 @@ import type { Session, Speed } from '../../run/state/types.ts';
 export function SpeedList({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const speed = useStore(session.store, (state) => state.speed);
+  const isAuto = useStore(session.store, (state) => state.isAuto);
+  const doing = useStore(session.store, ({ playing, skips }) => (!playing ? 'paused' : skips ? 'skips' : 'plays'));
+  const autoMeans = doing === 'plays' ? meaning(speed, text) : text(`timeline.speed.auto.${doing}`);
+  const choose = (value: string): void =>
+    session.store.setState(({ info }) => ({
+      isAuto: value === 'auto',
+      speed: value === 'auto' ? info.scenario.opening.speed : value === 'even' ? value : Number(value),
+    }));
   // A scenario may open at a speed that is not on the list.
   const speeds = SPEEDS.includes(speed) ? SPEEDS : [...SPEEDS, speed].sort((a, b) => rank(a) - rank(b));
   return (
     <span className="speed">
-      <span aria-hidden="true">{name(speed, text)}</span>
-      <small aria-hidden="true">{meaning(speed, text)}</small>
+      <span aria-hidden="true">{isAuto ? text('timeline.speed.auto') : name(speed, text)}</span>
+      <small aria-hidden="true">{isAuto ? autoMeans : meaning(speed, text)}</small>
       <select
         aria-label={text('timeline.speed')}
-        value={speed}
-        onChange={({ target }) =>
-          session.store.setState({ speed: target.value === 'even' ? 'even' : Number(target.value) })
-        }
+        value={isAuto ? 'auto' : speed}
+        onChange={({ target }) => choose(target.value)}
       >
+        <option value="auto">{`${text('timeline.speed.auto')} · ${text('timeline.speed.auto.means')}`}</option>
         {speeds.map((each) => (
           <option key={each} value={each}>
             {`${name(each, text)} · ${meaning(each, text)}`}

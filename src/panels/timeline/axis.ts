@@ -32,7 +32,7 @@ const STORY_ROOM = 1.4;
  */
 export function endOfStory(index: TapeIndex | null, opening: Nanoseconds): Nanoseconds {
   if (!index || index.computing) return Infinity;
-  const marks = index.marks.filter(({ kind }) => kind !== 'settled');
+  const marks = index.marks.filter(({ kind }) => kind === 'intervention' || kind === 'violation');
   const recoveries = (index.outages ?? []).map(({ from, to }) => ({ time: to ?? from }));
   const last = [...marks, ...recoveries, ...(index.losses ?? [])].reduce(
     (most, { time }) => Math.max(most, time),

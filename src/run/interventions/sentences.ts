@@ -4,6 +4,7 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Drawing } from '../../../workers/core/model/placement.ts';
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import type { LinkDirection } from '../../../workers/core/model/topology.ts';
+import type { Mark } from '../../../workers/service/contract.ts';
 import { formatBandwidth, formatBytes, formatDuration, formatNumber, formatPercent } from '../../base/i18n/format.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { hasText, translate, translateOr } from '../../base/i18n/text.ts';
@@ -108,6 +109,11 @@ export function actionLabel(action: Action): Sentence {
   const key: TextKey =
     action.kind === 'configure' ? runtimeKey(`action.${settingKind(action)}`) : `action.${kindOf(action)}`;
   return { key, args: actionArgs(action) };
+}
+
+/** The name of a mark for changed routes or another leader; null for other marks. */
+export function changeText({ kind, id }: Mark, names: DisplayNames): string | null {
+  return kind === 'routes' || kind === 'new-leader' ? translate(`timeline.mark.${kind}`, { node: id }, names) : null;
 }
 
 export function actionText(action: Action, names: DisplayNames): string {

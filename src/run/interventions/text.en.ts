@@ -66,6 +66,7 @@ export const texts = {
   'action.heal_one': 'Restore {count} link',
   'action.heal_other': 'Restore {count} links',
   'action.set-link': '{set} on {link}',
+  'action.move': 'Move {node}',
   'action.crash': 'Crash {node}',
   'action.crash-lost': 'Crash {node}, its disk lost',
   'action.power-failure': 'Power failure at {node}',

@@ -50,6 +50,7 @@ export const texts = {
   'action.partition_other': '切断 {count} 条链路',
   'action.heal_other': '恢复 {count} 条链路',
   'action.set-link': '{link} 设为 {set}',
+  'action.move': '移动 {node}',
   'action.crash': '让 {node} 崩溃',
   'action.crash-lost': '让 {node} 崩溃，磁盘丢失',
   'action.power-failure': '{node} 断电',

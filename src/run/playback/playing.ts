@@ -18,22 +18,22 @@ const LONGEST_FRAME = 100;
 /**
  * Plays on until `now` (ms).
  * @param still whether motion is to be reduced
- * @returns null while a run shows nothing yet
+ * @returns null while a run shows nothing yet, and where "Auto" jumps
  */
 export function advance(runs: readonly Screen[], played: Played, now: number, still: boolean): Advance | null {
   const [first] = runs;
   if (!first || runs.some((run) => run.branch === null)) return null;
   const elapsed = Math.min(LONGEST_FRAME, Math.max(0, now - played.at));
   played.at = now;
+  const { speed, isAuto } = first.store.getState();
+  const chosen = { speed, still, elapsed };
+  const step = isAuto && first.auto ? first.auto.pace(runs, played, chosen) : chosen;
+  if (!step) return null;
   const road = new MergedRoad(
     runs.map((run) => run.road()),
     runs.map((run) => run.playhead.event),
   );
-  const { playhead, halt } = paced(road, { event: 0, time: first.playhead.time }, played, {
-    speed: first.store.getState().speed,
-    still,
-    elapsed,
-  });
+  const { playhead, halt } = paced(road, { event: 0, time: first.playhead.time }, played, step);
   const place = road.placeAt(playhead.event);
   const playheads = place.map((event) => ({ event, time: playhead.time }));
   if (halt === null) return { playheads, halt };

@@ -4,6 +4,7 @@ import type { BranchId, EventChunk } from '../../../workers/service/contract.ts'
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { frameAt } from '../frames/frame.ts';
 import type { ChunkCache } from '../frames/chunk-cache.ts';
+import type { AutoSpeed } from './auto-speed.ts';
 import type { Road } from './travel.ts';
 import type { Frame, Playhead, SessionState } from '../state/types.ts';
 
@@ -20,8 +21,14 @@ export class Screen {
   readonly store: StoreApi<SessionState>;
   readonly chunks: ChunkCache;
   readonly locate: ScreenOptions['locate'];
+  /** Loaded after the first picture. */
+  auto: AutoSpeed | null = null;
+  /** The event at which "Auto" pauses. */
+  pausesAt: number | null = null;
   private readonly listeners = new Set<(frame: Frame) => void>();
   private shown: Shown | null = null;
+  /** The network before its first event, for as long as the first place that is sought is being computed. */
+  private beginning: Shown | null = null;
   private picture: Frame | null = null;
   private drawn: Frame | null = null;
   /** Whether the chunk under the playhead is the one that was asked for: with what the watched node shows. */
@@ -43,12 +50,21 @@ export class Screen {
   }
 
   frame(): Frame | null {
-    if (this.shown) this.picture ??= frameAt(this.shown.chunk, this.shown.playhead);
+    const shown = this.shown ?? this.beginning;
+    if (shown) this.picture ??= frameAt(shown.chunk, shown.playhead);
     return this.picture;
   }
 
   chunk(): EventChunk | null {
-    return this.shown?.chunk ?? null;
+    return (this.shown ?? this.beginning)?.chunk ?? null;
+  }
+
+  /** Draws the network at once, unless something is shown by the time that its chunk is there. */
+  async showBeginning(branch: BranchId): Promise<void> {
+    const chunk = await this.chunks.load(branch, -1);
+    if (this.shown) return;
+    this.beginning = { branch, playhead: this.playhead, chunk };
+    this.draw();
   }
 
   onFrame(draw: (frame: Frame) => void): () => void {
@@ -64,6 +80,7 @@ export class Screen {
   /** Keeps neither the chunk nor the picture: nobody asks for them any more. */
   forget(): void {
     this.shown = null;
+    this.beginning = null;
     this.picture = null;
     this.drawn = null;
     this.chunks.forget();
@@ -88,6 +105,7 @@ export class Screen {
       before?.chunk === chunk && before.playhead.event === playhead.event && before.playhead.time === playhead.time;
     if (!same) {
       this.shown = { branch, playhead, chunk };
+      this.beginning = null;
       this.picture = null;
     }
     this.fresh = this.chunks.want(branch, playhead.event, direction);
@@ -112,9 +130,11 @@ export class Screen {
     };
   }
 
-  /** Playing stops on the first violation of each invariant. */
+  /** Playing stops on the first violation of each invariant, and where "Auto" has come to a fault's result. */
   private stopsAt(event: number): boolean {
-    const violations = this.store.getState().index?.violations ?? [];
+    const { index, isAuto } = this.store.getState();
+    if (isAuto && event === this.pausesAt) return true;
+    const violations = index?.violations ?? [];
     return violations.some(
       (violation, at) =>
         violation.event === event && violations.findIndex((other) => other.invariant === violation.invariant) === at,

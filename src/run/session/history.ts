@@ -137,7 +137,7 @@ export class RunHistory {
       branches: [...this.state.branches, info],
       undone: [],
       problem: null,
-      ...paceOf(info, this.state.info.scenario),
+      ...(this.state.isAuto && paceOf(info, this.state.info.scenario)),
     });
     return this.stopAt(info);
   }

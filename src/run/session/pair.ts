@@ -134,8 +134,8 @@ export class Pair implements PairDelegate {
 
   private join(): void {
     const [first, second] = this.runs;
-    const { speed, drawer, tool, selection } = first.store.getState();
-    second.store.setState({ speed, drawer, tool, selection });
+    const { speed, isAuto = false, drawer, tool, selection } = first.store.getState();
+    second.store.setState({ speed, isAuto, drawer, tool, selection });
     if (haveSameLayers(first.store.getState(), second.store.getState())) {
       second.store.setState({ hidden: first.store.getState().hidden ?? [] });
     }
@@ -295,6 +295,7 @@ export class Pair implements PairDelegate {
     const other = this.other(run);
     this.sharing = true;
     if (now.speed !== before.speed) other.store.setState({ speed: now.speed });
+    if (now.isAuto !== before.isAuto) other.store.setState({ isAuto: now.isAuto ?? false });
     if (now.drawer !== before.drawer) other.store.setState({ drawer: now.drawer });
     if (now.tool !== before.tool) other.store.setState({ tool: now.tool });
     if (now.reading !== before.reading) other.store.setState({ reading: now.reading ?? false });

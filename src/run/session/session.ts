@@ -22,10 +22,12 @@ import { embedding } from '../../base/preferences/embedding.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { trackWork } from '../../base/util/pending-work.ts';
 import { awaitedCode } from '../code/awaited-code.ts';
-import { factsOf, findBranch, isDrawn } from '../state/branches.ts';
+import { factsOf, isDrawn } from '../state/branches.ts';
 import { currentDraft } from '../state/drafts.ts';
 import { isCodeStopped, type SimulatorClient, type WorkerDied } from '../worker/client.ts';
 import { RunHistory } from './history.ts';
+import { openedBranches, reopenRun } from './restart.ts';
+import { turnMove } from '../state/moves.ts';
 import { IndexWatch } from '../state/index-watch.ts';
 import type { AnimationClock } from '../playback/playback.ts';
 import { TapePlayer } from '../playback/player.ts';
@@ -93,11 +95,6 @@ export async function createSession(
   return { ok: true, value: session };
 }
 
-/** What was opened stands with the first branch: another one may be a run of something else. */
-function withFacts({ run: _run, branches: [first, ...others], recorded: _recorded, ...facts }: RunInfo): BranchInfo[] {
-  return first ? [{ ...first, facts }, ...others] : [];
-}
-
 /** A run that was left with a draft opens with its editor. */
 function keptDrafts(
   source: Source,
@@ -118,6 +115,9 @@ export interface PairDelegate {
   switchBranch(run: OpenSession, branch: BranchId): void;
   end(closing: OpenSession): void;
 }
+
+/** Where the first picture takes longer (ms), the network is drawn as it begins. */
+const FIRST_PICTURE = 250;
 
 let sessions = 0;
 
@@ -155,7 +155,7 @@ export class OpenSession implements Session {
     const lesson = lessonOf(source, recorded);
     const opened: Selection | null =
       opening.select === undefined || lesson ? null : { kind: 'node', id: opening.select };
-    const branches = withFacts(info);
+    const branches = openedBranches(info);
     const current = recorded?.branch ?? branches[0]?.branch ?? 0;
     const facts = { ...info, ...factsOf(branches, current) };
     this.store = createStore<SessionState>(() => ({
@@ -167,6 +167,7 @@ export class OpenSession implements Session {
       playing: false,
       startsPaused: options.paused ?? false,
       speed: recorded?.speed ?? facts.scenario.opening.speed,
+      isAuto: recorded?.speed === undefined,
       selection: null,
       positions: recorded?.positions ?? {},
       comment: recorded?.comment ?? '',
@@ -206,6 +207,12 @@ export class OpenSession implements Session {
     if (recorded) this.standWhereRecorded(recorded);
     else if (!waits && !lesson) this.playFromOpening(info.scenario);
     this.index.poll();
+    setTimeout(() => this.showBeginning(), FIRST_PICTURE);
+  }
+
+  private showBeginning(): void {
+    // The death of the worker is reported by `onDeath`.
+    if (!this.closed && !this.player.frame()) this.player.screen.showBeginning(this.state.branch).catch(() => {});
   }
 
   private playFromOpening({ runs, opening: { time, paused = false } }: Scenario): void {
@@ -273,11 +280,17 @@ export class OpenSession implements Session {
   }
 
   undo(): void {
-    this.player.playback.turns.now(() => (this.pair ? this.pair.undo() : this.go(this.history.undo())));
+    this.player.playback.turns.now(() => this.turn('undo'));
   }
 
   redo(): void {
-    this.player.playback.turns.now(() => (this.pair ? this.pair.redo() : this.go(this.history.redo())));
+    this.player.playback.turns.now(() => this.turn('redo'));
+  }
+
+  private turn(way: 'undo' | 'redo'): void {
+    if (turnMove(this, way)) return;
+    if (this.pair) this.pair[way]();
+    else this.go(this.history[way]());
   }
 
   switchBranch(branch: BranchId): void {
@@ -325,7 +338,7 @@ export class OpenSession implements Session {
 
   /** Opens this run again in the worker that there is now. */
   async startAgain(): Promise<void> {
-    await this.survive(this.player.playback.during(this.reopen()));
+    await this.survive(this.player.playback.during(reopenRun(this).then(() => this.index.poll())));
   }
 
   close(): void {
@@ -379,34 +392,6 @@ export class OpenSession implements Session {
 
   private go(stop: Stop | null): void {
     if (stop) this.player.goTo(stop.branch, stop.event, stop.time);
-  }
-
-  /** The same run in a new worker: the branches are numbered as they are made, so they get the numbers they had. */
-  private async reopen(): Promise<void> {
-    await this.client.restart();
-    const { branches, branch, stoppedAt } = this.state;
-    const opened = await openRun(this.simulator, this.source);
-    if (!opened.ok) {
-      this.store.setState({ problem: opened.problem });
-      return;
-    }
-    const info = opened.value;
-    const made: BranchInfo[] = withFacts(info);
-    for (const { parent, edit, branch: number } of branches) {
-      if (parent === null || edit === null || findBranch(made, number)) continue;
-      const answer = await this.simulator.branch(info.run, parent, edit);
-      if (answer.ok) made.push(answer.value);
-    }
-    this.chunks.reopen(info.run);
-    this.store.setState({
-      // The same object, or an editor would take it for another scenario and drop what has been typed.
-      info: { ...info, ...factsOf(made, branch), scenario: this.state.info.scenario },
-      branches: made,
-      stoppedAt: null,
-      problem: null,
-    });
-    this.player.goTo(branch, stoppedAt ?? this.player.playhead.event, null);
-    this.index.poll();
   }
 
   /** The worker's death is told once, by `onDeath`; whatever waited for an answer ends here. */

@@ -16,6 +16,7 @@ import type {
   TapeIndex,
   Task,
 } from '../../../workers/service/contract.ts';
+import type { Consequence } from '../../../workers/core/model/consequence.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
@@ -26,6 +27,7 @@ import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
 import type { DrawerPage } from '../../base/preferences/preferences.ts';
 import type { Draft } from './drafts.ts';
 import type { LessonState } from './lesson.ts';
+import type { Move } from './moves.ts';
 
 /** Where the person is looking: after `event` (−1: before the first), at `time`, which is before the next event's. */
 export type Playhead = { readonly event: number; readonly time: Nanoseconds };
@@ -86,6 +88,16 @@ export type Tool = 'select' | 'scissors' | 'add';
 /** Virtual seconds a second, 0.001 to 100; 'even' gives every event the same time. */
 export type Speed = number | 'even';
 
+/** The last cut, crash or repair before the playhead, and what follows from it. */
+export type FollowedFault = Consequence & {
+  readonly branch: BranchId;
+  readonly action: Intervention;
+  /** The user has done or written it, or a fault before it: "Auto" hurries to its result, and pauses there. */
+  readonly isOwn: boolean;
+  /** For how long the run has played while this was computed (ms). */
+  readonly delayedBy: number;
+};
+
 /** The few facts about one run that React components share. The moving playhead is not among them. */
 export type SessionState = {
   readonly info: RunInfo;
@@ -102,6 +114,12 @@ export type SessionState = {
   /** The first screen, before anybody has asked for details: it shows few controls. */
   readonly calm?: boolean;
   readonly speed: Speed;
+  /** Nobody has chosen a speed: `speed` is the scenario's own, and "Auto" departs from it. */
+  readonly isAuto?: boolean;
+  /** "Auto" plays faster than `speed` just now. */
+  readonly skips?: boolean;
+  readonly followed?: FollowedFault | null;
+  readonly moves?: readonly Move[];
   readonly selection: Selection | null;
   /** Where nodes were put by hand. */
   readonly positions: NonNullable<ViewState['positions']>;

@@ -7,7 +7,7 @@ import type { Session, SessionState } from './types.ts';
 
 /** How a run is before somebody's eyes, as far as that is not how its scenario opens. */
 export function viewStateOf({ store, player }: Session): ViewState {
-  const { info, selection, speed, positions, undone = [], hidden = [], lesson } = store.getState();
+  const { info, selection, speed, isAuto, positions, undone = [], hidden = [], lesson } = store.getState();
   const { opening } = info.scenario;
   const { time } = player.playhead;
   const asOpened =
@@ -15,7 +15,7 @@ export function viewStateOf({ store, player }: Session): ViewState {
   return {
     ...(time === (player.frame()?.current?.time ?? 0) ? {} : { time }),
     ...(asOpened ? {} : { selection }),
-    ...(speed === opening.speed ? {} : { speed }),
+    ...(isAuto ? {} : { speed }),
     ...(Object.keys(positions).length === 0 ? {} : { positions }),
     ...(undone.length === 0 ? {} : { undone }),
     ...(hidden.join() === (info.belowSubject ?? []).join() ? {} : { hidden }),

@@ -296,6 +296,7 @@ export function connect(start: () => Worker, { tracked = false } = {}): Simulato
         askOf(run, (remote) => remote.inspect(run, branch, event, node, process)),
       measure: (run, ...place) => askOf(run, (remote) => remote.measure(run, ...place)),
       detours: (run, branch, event, link) => askOf(run, (remote) => remote.detours(run, branch, event, link)),
+      consequence: (run, ...place) => askOf(run, (remote) => remote.consequence(run, ...place)),
       why: (run, branch, event, missing) => askOf(run, (remote) => remote.why(run, branch, event, missing)),
       trials: (run, branch, loss, cause) => askOf(run, (remote) => remote.trials(run, branch, loss, cause)),
       operations: (run, branch) => askOf(run, (remote) => remote.operations(run, branch)),

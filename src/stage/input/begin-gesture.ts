@@ -1,4 +1,5 @@
 /** Which gesture a press begins: it depends on the tool, and on what is pressed. */
+import { recordMove } from '../../run/state/moves.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Gesture, StageContext } from './context.ts';
 import type { Point } from '../layout/geometry.ts';
@@ -64,6 +65,7 @@ function dragNode(context: StageContext, node: NodeMark, at: Point): Gesture {
       // Whoever draws, and drops a node on another one, has missed its rim by a little.
       const target = context.session.store.getState().info.scenario.runs ? nodeAt(context, to, id) : undefined;
       context.moveNode(node, target ? home : node.home);
+      recordMove(context.session, id, home, node.home);
       if (target && !node.links.some(({ spec }) => spec.ends.includes(target.spec.id))) {
         context.addLink(id, target.spec.id);
       }

@@ -101,5 +101,13 @@ export function contextOf({
       });
     },
   };
+  // Undo and redo replace a move.
+  const stopMoves = store.subscribe(({ moves }, before) => {
+    if (moves === before.moves) return;
+    const turned = moves?.find((move) => !before.moves?.includes(move));
+    const node = turned && arrangement.scene.node(turned.node);
+    if (node) context.moveNode(node, turned.at);
+  });
+  closed.addEventListener('abort', stopMoves);
   return context;
 }

@@ -1,3 +1,4 @@
+import { recordMove } from '../../run/state/moves.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { StageContext } from './context.ts';
@@ -33,6 +34,7 @@ export function createKeyboardMover(context: StageContext): KeyboardMover {
   function putDown(back: boolean): void {
     const node = carried && context.scene().node(carried.id);
     if (node && carried && back) context.moveNode(node, carried.home);
+    if (node && carried) recordMove(context.session, carried.id, carried.home, node.home);
     carried = null;
     context.over.tip(null);
   }

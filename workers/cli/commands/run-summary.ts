@@ -77,14 +77,16 @@ function actionText(action: Intervention): string {
   return typeof target === 'string' ? `${action.kind} ${target}` : action.kind;
 }
 
-function outageLine({ from, to, failed, late, cause, groups }: RunOutage, { interventions }: RunStory): string {
+function outageLine(outage: RunOutage, { interventions }: RunStory): string {
+  const { from, to, failed, late, overdue, cause, groups } = outage;
   const span =
     to === null
       ? `from ${seconds(from)} to the end`
       : `from ${seconds(from)} to ${seconds(to)} (${seconds(to - from)})`;
   const action = interventions.find(({ id }) => id === cause?.id)?.do;
   const after = action && cause ? `, after ${actionText(action)} at ${seconds(cause.time)}` : '';
-  const harm = failed + late === 0 ? 'no leader' : `${failed} failed, ${late} late`;
+  const unanswered = overdue > 0 ? `, ${overdue} never answered` : '';
+  const harm = failed + late + overdue === 0 ? 'no leader' : `${failed} failed, ${late} late${unanswered}`;
   return `Outage ${span}${after}: ${harm}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
 }
 

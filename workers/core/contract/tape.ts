@@ -98,12 +98,12 @@ export type ChunkRequest = {
  */
 export type ChunkSlot = 'current' | 'ahead' | 'window' | 'sought';
 
-/** A mark on the timeline. */
+/** A mark on the timeline. `routes`: the first of several changes of routes. `new-leader`: another node leads. */
 export type Mark = {
-  readonly kind: 'intervention' | 'violation' | 'settled';
+  readonly kind: 'intervention' | 'violation' | 'settled' | 'routes' | 'new-leader';
   readonly event: number;
   readonly time: Nanoseconds;
-  /** The intervention's id, or the invariant's name. */
+  /** The intervention's id, the invariant's name, or the node. */
   readonly id: string;
   readonly do?: Intervention;
   readonly applied?: boolean;

@@ -9,6 +9,7 @@ import type { Nanoseconds } from '../model/time.ts';
 import { BLOCK_EVENTS, Digest } from './digest.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { keyframeBefore, type Keyframe, type KeyframeStore, type Strip } from './keyframes.ts';
+import { markEvent } from './marks.ts';
 import { Moments } from './moments.ts';
 import { HeadlineHistory } from './headlines.ts';
 import { TapeRates } from './rates.ts';
@@ -154,17 +155,8 @@ export class Tape {
       this.#marks.push({ kind: 'settled', ...this.#head.rest, id: 'settled' });
     }
     if (!event) return null;
-    if (event.input.kind === 'intervention') {
-      const { intervention, applied } = event.input;
-      this.#marks.push({
-        kind: 'intervention',
-        event: event.event,
-        time: event.time,
-        id: intervention.id,
-        do: intervention.do,
-        applied,
-      });
-    }
+    const mark = markEvent(event, this.#marks, this.setup);
+    if (mark) this.#marks.push(mark);
     this.#moments.add(event);
     this.#rates.add(event.time, world);
     this.#store.keep(this.#strip, world);

@@ -183,6 +183,8 @@ export const STORY_WEIGHT = 30;
 export type NoteKind = {
   readonly weight: number;
   readonly slots: readonly string[];
+  /** The node that writes the note has become the leader, which is a mark on the timeline. */
+  readonly leads?: true;
   /**
    * The values of the note's argument `form`, each with its additional slots. The texts `KEY.sentence_FORM` and
    * `KEY.why_FORM` are used where they exist.

@@ -120,7 +120,7 @@ describe('a stall', () => {
     );
     expect(result).toMatchObject({ state: 'stalled', since: 2 * SECOND, done: 200, overdue: 5, pending: 6 });
     expect(result.reliability).toBe(200 / 205);
-    expect(result.outages).toMatchObject([{ from: 2 * SECOND, to: null, failed: 0, late: 5 }]);
+    expect(result.outages).toMatchObject([{ from: 2 * SECOND, to: null, failed: 0, late: 0, overdue: 5 }]);
   });
 
   test('counts in the delay with the time that its requests have waited', () => {
@@ -145,7 +145,7 @@ describe('a stall', () => {
       steady((at) => (isIn(at, 2, 4) ? NEVER : null)),
       10 * SECOND,
     );
-    expect(result).toMatchObject({ state: 'healthy', overdue: 200, outages: [{ to: 4005 * MILLISECOND, late: 200 }] });
+    expect(result).toMatchObject({ state: 'healthy', overdue: 200, outages: [{ to: 4005 * MILLISECOND, late: 0, overdue: 200 }] });
   });
 
   test('lasts if the last requests of a run have all failed', () => {

@@ -50,8 +50,11 @@ export type AccountReading = {
   readonly outages: readonly Outage[];
 };
 
-/** An outage of a run. `groups`: the named groups that suffered. */
-export type RunOutage = Outage & { readonly groups: readonly string[] };
+/**
+ * An outage of a run. `late` counts only the units that were done late, and `overdue` those that still wait. `groups`:
+ * the named groups that suffered.
+ */
+export type RunOutage = Outage & { readonly overdue: number; readonly groups: readonly string[] };
 
 /** The beginning of the trailing window: at most one window ago, and at least nine tenths of one. */
 export function windowStart(time: Nanoseconds, window: Nanoseconds): Nanoseconds {
@@ -172,25 +175,39 @@ export function overallState({
   return { state: state === 'stalled' && groups.some(isServed) ? 'failing' : state, since };
 }
 
+/** A group's outages, with the units that have no answer yet told from those that had a late one. */
+function groupOutages({ name, outages, open }: Pick<GroupReading, 'name' | 'outages' | 'open'>): RunOutage[] {
+  return outages.map((outage, at) => {
+    const until = outages[at + 1]?.from ?? Infinity;
+    const isOwn = ({ since, bad }: Units): boolean =>
+      bad !== null && bad.at >= outage.from && bad.at < until && since <= (outage.to ?? Infinity);
+    const waiting = open.reduce((sum, units) => sum + (isOwn(units) ? units.count : 0), 0);
+    const overdue = Math.min(outage.late, waiting);
+    return { ...outage, late: outage.late - overdue, overdue, groups: name === '' ? [] : [name] };
+  });
+}
+
+/** An outage and one that begins no earlier, as one. */
+export function joinOutages(first: RunOutage, next: RunOutage): RunOutage {
+  return {
+    from: first.from,
+    to: first.to === null || next.to === null ? null : Math.max(first.to, next.to),
+    failed: first.failed + next.failed,
+    late: first.late + next.late,
+    overdue: first.overdue + next.overdue,
+    cause: first.cause,
+    groups: [...new Set([...first.groups, ...next.groups])],
+  };
+}
+
 /** The outages of all groups in the order of time. Those that overlap are one. */
 export function mergeOutages({ groups, outages }: AccountReading): readonly RunOutage[] {
-  const all = [{ name: '', outages }, ...groups]
-    .flatMap(({ name, outages: own }) => own.map((outage) => ({ ...outage, groups: name === '' ? [] : [name] })))
-    .sort((a, b) => a.from - b.from);
+  const all = [{ name: '', outages, open: [] }, ...groups].flatMap(groupOutages).sort((a, b) => a.from - b.from);
   const merged: RunOutage[] = [];
   for (const next of all) {
     const last = merged.at(-1);
     if (!last || next.from > (last.to ?? Infinity)) merged.push(next);
-    else {
-      merged[merged.length - 1] = {
-        from: last.from,
-        to: last.to === null || next.to === null ? null : Math.max(last.to, next.to),
-        failed: last.failed + next.failed,
-        late: last.late + next.late,
-        cause: last.cause,
-        groups: [...new Set([...last.groups, ...next.groups])],
-      };
-    }
+    else merged[merged.length - 1] = joinOutages(last, next);
   }
   return merged;
 }

@@ -60,6 +60,7 @@ export const replicationAppearance: ProtocolAppearance<Message> = {
     'replication.stop': { weight: 70, slots: ['node', 'length', 'timeline'] },
     'replication.choose': { weight: 86, slots: ['node', 'to', 'length', 'heard', 'servers', 'primary'] },
     'replication.promote': {
+      leads: true,
       weight: 94,
       slots: ['node', 'timeline', 'length', 'heard', 'servers'],
       forms: { hand: [] },

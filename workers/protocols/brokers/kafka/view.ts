@@ -22,6 +22,7 @@ const notes: { readonly [key: string]: NoteKind } = {
   'kafka.too-few': { weight: 82, slots: [...partition, 'inSync', 'needed'], about: ['partition'] },
   'kafka.truncate': { weight: 84, slots: [...partition, 'from', 'records', 'highWatermark'], about: partition },
   'kafka.lead': {
+    leads: true,
     weight: 86,
     slots: [...partition, 'was', 'epoch', 'inSync'],
     about: ['partition'],

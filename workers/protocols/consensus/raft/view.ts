@@ -69,7 +69,7 @@ export const raftAppearance: ProtocolAppearance<Message> = {
       slots: ['node', 'term', 'was'],
       forms: { again: [], asked: [], 'pre-votes': [], transfer: [] },
     },
-    'raft.leader': { weight: 95, slots: ['node', 'term', ...tally], forms: joint },
+    'raft.leader': { weight: 95, leads: true, slots: ['node', 'term', ...tally], forms: joint },
     'raft.vote': { weight: 60, slots: vote },
     'raft.vote-again': { weight: 58, slots: vote },
     'raft.pre-vote': { weight: 56, slots: vote },

@@ -145,7 +145,7 @@ export const zookeeperAppearance: ProtocolAppearance<Message, Request> = {
     'zookeeper.truncate': { weight: 84, slots: ['node', 'zxid', 'last', 'count'] },
     'zookeeper.restore': { weight: 72, slots: ['node', 'zxid', 'nodes'] },
     'zookeeper.synchronised': { weight: 54, slots: ['node', 'leader', 'epoch', 'zxid'] },
-    'zookeeper.leads': { weight: 92, slots: ['node', 'epoch', ...tally] },
+    'zookeeper.leads': { weight: 92, leads: true, slots: ['node', 'epoch', ...tally] },
     'zookeeper.serve': { weight: 56, slots: ['node', 'leader', 'epoch', 'zxid'] },
     'zookeeper.give-up': {
       weight: 86,

@@ -68,7 +68,11 @@ export const multiPaxosAppearance: ProtocolAppearance<Message> = {
     'multi-paxos.promise': { weight: 60, slots: [...answered, 'slots'] },
     'multi-paxos.prepare-refused': { weight: 65, slots: answered },
     'multi-paxos.promised': { weight: 58, slots: ['node', 'from', 'ballot', 'promises', 'majority'] },
-    'multi-paxos.leader': { weight: 95, slots: ['node', 'ballot', 'promises', 'majority', 'slots', 'gaps'] },
+    'multi-paxos.leader': {
+      weight: 95,
+      leads: true,
+      slots: ['node', 'ballot', 'promises', 'majority', 'slots', 'gaps'],
+    },
     'multi-paxos.follow': { weight: 50, slots: ['node', 'leader', 'ballot'] },
     'multi-paxos.step-down': { weight: 90, slots: answered },
     'multi-paxos.old-leader': { weight: 81, slots: answered },

@@ -79,6 +79,7 @@ export const viewstampedAppearance: ProtocolAppearance<Message> = {
     'viewstamped.log': { weight: 60, slots: ['node', 'from', 'view', 'logs', 'majority'] },
     'viewstamped.forgotten': { weight: 83, slots: ['node', 'from', 'view'] },
     'viewstamped.leader': {
+      leads: true,
       weight: 95,
       slots: ['node', 'view', 'from', 'last', 'op', 'logs', 'majority'],
       forms: { first: [] },

@@ -1,0 +1,66 @@
+// A fault plays through to its consequence, at the speed "Auto".
+import type { Page } from 'playwright/test';
+import {
+  button,
+  caption,
+  clickAt,
+  drag,
+  goTo,
+  link,
+  node,
+  now,
+  openScenario,
+  placeOfNode,
+  placeOnLink,
+  settle,
+  WORK,
+} from './support/person.ts';
+import { expect, test } from './support/test.ts';
+
+async function cut(page: Page, ends: string): Promise<void> {
+  await clickAt(page, await placeOnLink(link(page, ends), 0.4));
+  await page.keyboard.press('x');
+  await settle(page);
+}
+
+test('a cut in a network without traffic ends with what was lost and the new route', async ({ page }) => {
+  await openScenario(page, 'sheet-consequence');
+  await button(page, 'Start from a shape').click();
+  await page.getByLabel('Paste a list').fill('a b\nb c\nc d\nd e\ne a');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: /^Runs/ }).click();
+  await page.getByRole('button', { name: /^Link-State/ }).click();
+  await page.keyboard.press('Escape');
+  await settle(page);
+  await goTo(page, '1 s');
+  await cut(page, 'a–b');
+  const fault = await now(page);
+  await expect(page.getByText('a and b have not noticed the cut yet')).toBeVisible();
+  await expect(page.getByText(/databases agree/)).toBeHidden();
+  await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'broken');
+
+  await button(page, 'Play').click();
+  await expect(button(page, 'Step through it')).toBeVisible(WORK);
+  await expect(button(page, 'Play')).toBeVisible();
+  await expect(caption(page)).toContainText(/Traffic from \w to \w was lost for [\d.]+ s\. The route is now \w → /);
+  await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'old');
+
+  await button(page, 'Step through it').click();
+  await settle(page);
+  expect(await now(page)).toEqual(fault);
+  await page.keyboard.press(']');
+  await expect(caption(page)).toContainText(/route|path/);
+});
+
+test('undo takes back a drag before the cut that came earlier, and redo brings it again', async ({ page }) => {
+  await openScenario(page, 'routing-abilene');
+  await cut(page, 'DNVR–KSCY');
+  const home = await placeOfNode(node(page, 'HSTN'));
+  await drag(page, home, { x: home.x + 20, y: home.y - 30 }, { x: home.x + 40, y: home.y - 60 });
+  const height = async (): Promise<number> => (await placeOfNode(node(page, 'HSTN'))).y;
+  await page.keyboard.press('Control+z');
+  await expect.poll(height).toBeCloseTo(home.y, 0);
+  await expect(link(page, 'DNVR–KSCY')).toHaveAccessibleName(/cut/);
+  await page.keyboard.press('Control+Shift+z');
+  await expect.poll(height).toBeCloseTo(home.y - 60, 0);
+});

@@ -1,0 +1,63 @@
+import { useEffect, useState } from 'react';
+import type { Wait } from '../../../workers/core/model/consequence.ts';
+import type { Session } from '../../run/state/types.ts';
+import { followSlowly } from '../../run/state/useFrame.ts';
+import type { RunOnPage } from '../../run/state/runs.ts';
+
+/** Where the playhead stands between a fault and its result. `ahead`: the caption tells the steps as usual. */
+export type Aftermath =
+  | { readonly kind: 'waiting'; readonly session: Session; readonly wait: Wait }
+  | { readonly kind: 'ahead' | 'result'; readonly session: Session };
+
+/** A result that is passed while the run plays on stays for so long (ms). */
+const READING = 6000;
+
+/** @param passedAt when playing has passed the result (ms) */
+function findAftermath(session: Session, passedAt: number): Aftermath | null {
+  const { followed, playing } = session.store.getState();
+  const { event, time } = session.player.playhead;
+  if (!followed || followed.isOvertaken || event < followed.fault.event) return null;
+  // Nothing has followed, and the caption tells the fault itself.
+  if (followed.end.event === followed.fault.event && !playing) return null;
+  if (event >= followed.end.event) {
+    const isShown = playing ? performance.now() - passedAt < READING : event === followed.end.event;
+    return isShown ? { kind: 'result', session } : null;
+  }
+  const wait = playing && followed.waits.find(({ from, until }) => from <= time && time < until.time);
+  // A message that is under way can be seen.
+  if (wait && wait.until.input.kind !== 'receive') return { kind: 'waiting', session, wait };
+  return followed.isOwn ? { kind: 'ahead', session } : null;
+}
+
+function isSame(a: Aftermath | null, b: Aftermath | null): boolean {
+  return (
+    a?.kind === b?.kind && a?.session === b?.session && (a?.kind !== 'waiting' || ('wait' in b! && a.wait === b.wait))
+  );
+}
+
+/**
+ * Of two runs, the one whose result comes last leads.
+ * @param givesWay something else is to be said first
+ */
+export function useAftermath([first, second]: readonly RunOnPage[], givesWay: boolean): Aftermath | null {
+  const [aftermath, setAftermath] = useState<Aftermath | null>(null);
+  const [one, other] = [first!.session, second?.session];
+  useEffect(() => {
+    const sessions = other ? [one, other] : [one];
+    const endTime = ({ store }: Session): number => store.getState().followed?.end.time ?? -1;
+    let beforeAt = -Infinity;
+    const update = (): void => {
+      const session = sessions.toSorted((a, b) => endTime(b) - endTime(a))[0]!;
+      const { followed, playing } = session.store.getState();
+      if (!playing || !followed) beforeAt = -Infinity;
+      else if (session.player.playhead.event < followed.end.event) beforeAt = performance.now();
+      const next = findAftermath(session, beforeAt);
+      setAftermath((last) => (isSame(last, next) ? last : next));
+    };
+    const stops = sessions.flatMap((session) => [followSlowly(session, update), session.store.subscribe(update)]);
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, [one, other]);
+  return givesWay ? null : aftermath;
+}

@@ -1,0 +1,51 @@
+import { useEffect, type ReactNode, type RefObject } from 'react';
+import { useStore } from 'zustand';
+import { useText } from '../../base/i18n/text.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import type { Session } from '../../run/state/types.ts';
+import { useFrame } from '../../run/state/useFrame.ts';
+import { brokenTreeLinks, routeLooks, type RouteLook } from './routes.ts';
+import './routes.css';
+
+/** After a fault: draws the route that the summary speaks of, where it is broken, and where it went before. */
+export function BrokenRoutes({
+  session,
+  stage,
+}: {
+  readonly session: Session;
+  readonly stage: RefObject<HTMLElement | null>;
+}): ReactNode {
+  const text = useText();
+  const rerouting = useStore(session.store, ({ followed }) => followed?.rerouting);
+  // The route of a scenario's own traffic is drawn all the time, and only its broken part is added here.
+  const hasOwnRoute = useStore(session.store, ({ info }) => info.route);
+  const story = hasOwnRoute && !rerouting?.carriesTraffic ? null : rerouting?.example;
+  const frame = useFrame(session);
+  const ofStory = story && frame ? [...routeLooks(story, frame.playhead.event, frame)] : [];
+  const looks = new Map(ofStory.filter(([, look]) => !hasOwnRoute || look === 'broken'));
+  for (const link of frame ? brokenTreeLinks(frame) : []) if (!looks.has(link)) looks.set(link, 'broken');
+  const drawn = JSON.stringify([...looks]);
+  useEffect(() => {
+    const wanted = new Map<string | undefined, RouteLook>(JSON.parse(drawn) as [string, RouteLook][]);
+    const all = [...(stage.current?.querySelectorAll<SVGGElement>('g.ln') ?? [])];
+    const marked = all.filter(({ dataset }) => wanted.has(dataset['link']));
+    for (const { dataset } of marked) dataset['fate'] = wanted.get(dataset['link']);
+    return () => {
+      for (const { dataset } of marked) delete dataset['fate'];
+    };
+  }, [drawn, stage, frame?.topology]);
+  const shown = new Set(looks.values());
+  if (!story || hasOwnRoute) return null;
+  const names = { taken: 'route', broken: 'broken', old: 'old' } as const;
+  return (
+    <ul className="routekey only-desk">
+      {(['taken', 'broken', 'old'] as const)
+        .filter((look) => shown.has(look))
+        .map((look) => (
+          <li key={look} data-fate={look}>
+            {text(`consequence.key.${names[look]}`, { from: story.from, to: story.to }, sessionNames(session))}
+          </li>
+        ))}
+    </ul>
+  );
+}

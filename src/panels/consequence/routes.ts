@@ -1,0 +1,70 @@
+/** How the links of a route look after a fault, and what the badge says of broken routes. Pure. */
+import type { Path, Rerouting, RouteStory } from '../../../workers/core/model/consequence.ts';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
+import type { Sentence } from '../../run/interventions/sentences.ts';
+import type { Frame } from '../../run/state/types.ts';
+
+/** `broken`: at or beyond the place where the route fails. `old`: no longer part of the route. */
+export type RouteLook = 'taken' | 'broken' | 'old';
+
+type Network = Pick<Frame, 'nodes' | 'links'>;
+
+/** The nodes that the packets of `root` reach over these links, and the links that they cross whole. */
+function findReached(root: NodeId, used: readonly LinkId[], { nodes, links }: Network): ReadonlySet<LinkId> {
+  const down = new Set(nodes.flatMap(({ spec, up }) => (up ? [] : [spec.id])));
+  const wanted = new Set(used);
+  const exits = new Map<NodeId, { readonly link: LinkId; readonly to: NodeId }[]>();
+  for (const { spec, state } of links.filter((link) => wanted.has(link.spec.id))) {
+    for (const side of [0, 1] as const) {
+      const [from, to] = [spec.ends[side], spec.ends[1 - side]!];
+      if (state.cut[side] === null && !down.has(to)) {
+        exits.set(from, [...(exits.get(from) ?? []), { link: spec.id, to }]);
+      }
+    }
+  }
+  const [reached, crossed] = [new Set([root]), new Set<LinkId>()];
+  for (const node of reached) {
+    for (const { link, to } of exits.get(node) ?? []) {
+      reached.add(to);
+      crossed.add(link);
+    }
+  }
+  return crossed;
+}
+
+/** The links of a router's tree that lie at or beyond a failure of which it does not know yet. */
+export function brokenTreeLinks({ panels, ...network }: Frame): readonly LinkId[] {
+  const tree = panels.flatMap((each) => each.panels).find((panel) => panel.kind === 'tree');
+  if (!tree) return [];
+  const reached = findReached(tree.root, tree.links, network);
+  return tree.links.filter((link) => !reached.has(link));
+}
+
+export function routeLooks(story: RouteStory, event: number, network: Network): ReadonlyMap<LinkId, RouteLook> {
+  const past = story.paths.filter((each) => each.event <= event);
+  const last: Path | null = past.findLast(({ path }) => path)?.path ?? story.before;
+  const links = last?.links ?? [];
+  const reached = findReached(story.from, links, network);
+  return new Map([
+    ...(story.before?.links ?? []).map((link) => [link, 'old'] as const),
+    ...links.map((link) => [link, reached.has(link) ? 'taken' : 'broken'] as const),
+  ]);
+}
+
+/** More routers are only counted. */
+const NAMED_MAX = 3;
+
+/** What is wrong with the routes at an event; null if nothing is. */
+export function routingBadge(rerouting: Rerouting, action: Intervention, event: number): Sentence | null {
+  const { neighbours, mendedAt, severed } = rerouting;
+  const nodes = neighbours.flatMap(({ node, noticesAt }) => (event < (noticesAt ?? Infinity) ? [node] : []));
+  const isBroken = severed > 0 || event < (mendedAt?.event ?? -1);
+  if (!isBroken) return null;
+  if (nodes.length === 0) return { key: 'consequence.still-broken', args: {} };
+  if (nodes.length > NAMED_MAX) return { key: 'consequence.unnoticed.many', args: { count: nodes.length } };
+  const fault = 'node' in action ? 'crash' : 'cut';
+  return nodes.length === 2
+    ? { key: `consequence.unnoticed.${fault}.both`, args: { a: nodes[0]!, b: nodes[1]! } }
+    : { key: `consequence.unnoticed.${fault}`, args: { nodes } };
+}

@@ -1,0 +1,122 @@
+/** A fault's consequence in words: what was lost and for how long, and what is different now. */
+import type { Consequence, Path, Rerouting } from '../../../workers/core/model/consequence.ts';
+import type { HeadlineUnit, RunOutage } from '../../../workers/core/model/headline.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
+import { isWell } from '../../../workers/core/model/work/state.ts';
+import { formatCount } from '../../base/i18n/format.ts';
+import { isolated } from '../../base/i18n/isolate.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
+import { translate } from '../../base/i18n/text.ts';
+import { brokenLine } from '../../run/checks/violations.ts';
+import type { Sentence } from '../../run/interventions/sentences.ts';
+import { formatAmount } from '../charts/amounts.ts';
+import { outageCounts, shortInstant } from '../headline/state.ts';
+
+/** The sentences of the first line, and of the line below it. */
+export type Summary = { readonly main: readonly Sentence[]; readonly more: readonly Sentence[] };
+
+/** A median delay is told where it has changed by this factor. */
+const DELAY_FACTOR = 1.25;
+/** Of a longer path, the middle is left out. */
+const PATH_MAX = 9;
+
+const formatSpan = (time: Nanoseconds): string => formatAmount(time, 'time');
+
+function pathText({ nodes }: Path, names: DisplayNames): string {
+  const labels = nodes.map((node) => isolated(names.node(node)));
+  return (labels.length > PATH_MAX ? [...labels.slice(0, 4), '…', ...labels.slice(-3)] : labels).join(' → ');
+}
+
+function tellOutage(outage: RunOutage, units: string, { followedUntil }: Consequence): Sentence {
+  const { from, to, failed, late, overdue } = outage;
+  const kind = failed + late + overdue === 0 ? 'leaderless' : 'outage';
+  const args = { units, counts: outageCounts(outage, translate) };
+  if (to !== null) return { key: `consequence.${kind}`, args: { ...args, span: formatSpan(to - from) } };
+  const lasting = { ...args, since: shortInstant(from), until: shortInstant(followedUntil ?? from) };
+  return { key: `consequence.${kind}.${followedUntil === null ? 'stays' : 'lasts'}`, args: lasting };
+}
+
+/** Null where no useful work was measured. */
+function tellWork(consequence: Consequence, unit: HeadlineUnit): Sentence | null {
+  const { outage, done, failed, state, fault, end } = consequence;
+  const units = translate(runtimeKey(`consequence.unit.${unit}`));
+  if (outage) return tellOutage(outage, units, consequence);
+  if (unit === 'packets' || done + failed === 0) return null;
+  const args = { units, span: formatSpan(end.time - fault.time), done: formatCount(done), failed: formatCount(failed) };
+  if (failed > 0) return { key: 'consequence.strays', args };
+  return { key: isWell(state) ? 'consequence.unharmed' : 'consequence.backlog', args };
+}
+
+function tellRouteLoss({ example, mended, severed }: Rerouting): Sentence | null {
+  if (!example) return { key: 'consequence.routes.unchanged', args: {} };
+  const { from, to, before, paths, lostFor } = example;
+  if (!before || !paths.at(-1)?.path) return null;
+  if (lostFor > 0) return { key: 'consequence.route.lost', args: { from, to, span: formatSpan(lostFor) } };
+  return mended + severed === 0 ? { key: 'consequence.routes.unharmed', args: {} } : null;
+}
+
+function tellRoute({ example }: Rerouting, names: DisplayNames): Sentence | null {
+  if (!example) return null;
+  const { from, to, before, paths, lostFor } = example;
+  const path = paths.at(-1)?.path;
+  if (!path) return { key: 'consequence.route.severed', args: { from, to } };
+  const args = { from, to, hops: pathText(path, names), span: formatSpan(lostFor) };
+  if (!before) return { key: 'consequence.route.reached', args };
+  return { key: path.links.join() === before.links.join() ? 'consequence.route.same' : 'consequence.route.new', args };
+}
+
+function countRoutes({ routes, mended, severed, isSample, mendedAt }: Rerouting, fault: Nanoseconds): Sentence[] {
+  const all = isSample ? translate('consequence.routes.sample', { count: routes }) : routes;
+  const span = formatSpan((mendedAt?.time ?? fault) - fault);
+  return [
+    ...(mended > 0 ? [{ key: 'consequence.routes.mended', args: { count: mended, all, span } } as const] : []),
+    ...(severed > 0 ? [{ key: 'consequence.routes.severed', args: { count: severed, all } } as const] : []),
+  ];
+}
+
+function tellLeader({ leader }: Consequence): Sentence | null {
+  if (!leader?.after) return null;
+  const args = { node: leader.after, peer: leader.before };
+  if (leader.before === null) return { key: 'consequence.leader', args };
+  return { key: leader.before === leader.after ? 'consequence.leader.same' : 'consequence.leader.new', args };
+}
+
+function tellDelay({ delay: { before, after }, outage }: Consequence, unit: HeadlineUnit): Sentence | null {
+  if (unit === 'packets' || before === null || after === null || outage?.to === null) return null;
+  if (Math.max(before, after) <= DELAY_FACTOR * Math.min(before, after)) return null;
+  const args = { before: formatSpan(before * MILLISECOND), after: formatSpan(after * MILLISECOND) };
+  return { key: 'consequence.delay', args };
+}
+
+function tellPackets({ failed }: Consequence, unit: HeadlineUnit): Sentence {
+  if (unit !== 'packets') return { key: 'consequence.no-work', args: {} };
+  return { key: failed > 0 ? 'consequence.packets' : 'consequence.packets.none', args: { count: failed } };
+}
+
+/** What is wrong, or else the key event, each with its time. */
+function tellEvent({ violation, keyEvent }: Consequence, keyLine: Sentence | null): readonly Sentence[] {
+  const [time, line] = violation ? [violation.time, brokenLine(violation)] : [keyEvent?.time ?? 0, keyLine];
+  return line ? [{ key: 'consequence.at', args: { time: shortInstant(time) } }, line] : [];
+}
+
+/** @param keyLine what the caption says of the consequence's key event */
+export function summarise(
+  consequence: Consequence,
+  unit: HeadlineUnit,
+  names: DisplayNames,
+  keyLine: Sentence | null,
+): Summary {
+  const { rerouting, fault } = consequence;
+  const [work, leader] = [tellWork(consequence, unit), tellLeader(consequence)];
+  const [loss, route] = rerouting ? [tellRouteLoss(rerouting), tellRoute(rerouting, names)] : [null, null];
+  const withoutWork = rerouting ? [loss, route] : [leader ? null : tellPackets(consequence, unit)];
+  const main = [...(work ? [work, rerouting?.carriesTraffic ? route : null] : withoutWork), leader];
+  const more = [
+    ...(work && rerouting?.example && !rerouting.carriesTraffic ? [loss, route] : []),
+    tellDelay(consequence, unit),
+    ...(rerouting ? countRoutes(rerouting, fault.time) : []),
+    ...tellEvent(consequence, leader || rerouting?.carriesTraffic ? null : keyLine),
+  ];
+  return { main: main.filter((each) => each !== null), more: more.filter((each) => each !== null) };
+}

@@ -1,0 +1,130 @@
+/**
+ * The speed "Auto": the scenario's own speed while messages of the shown layers are under way, quick through time in
+ * which only timers run, and from a fault to its result within a few seconds. It moves the playhead, never the run.
+ */
+import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
+import { isPacketShown, isStep } from '../frames/hidden.ts';
+import type { FollowedFault } from '../state/types.ts';
+import { planHurry, runTimeAt, wallTimeAt } from './hurry.ts';
+import { EVEN_INTERVAL, STILL_INTERVAL } from './motion.ts';
+import type { PaceStep } from './pace.ts';
+import type { TapePlayer } from './player.ts';
+import type { Played } from './playing.ts';
+import type { Screen } from './screen.ts';
+
+/** Time between two steps without a message under way takes at most this long (ms). */
+const IDLE_LONGEST = 1500;
+/** From a fault to its result (ms), and the least that is left of it where the result took long to compute. */
+const HURRY = 4000;
+const HURRY_SHORTEST = 1500;
+/** Where chunks come more slowly than they are played, the playhead jumps once it is this far behind (ms). */
+const LAG_MAX = 300;
+/** A tab that was hidden for longer (ms) goes on where it was left. */
+const ABSENCE = 2000;
+/** At the speed "even", a result this few events away is reached event by event. */
+const FEW_EVENTS = 200;
+
+type Ahead = { readonly run: Screen; readonly followed: FollowedFault };
+
+const pauses = ({ isOwn, isOvertaken }: FollowedFault): boolean => isOwn && !isOvertaken;
+
+/** Of the faults whose result is still to come, the one whose result comes last. */
+function findAhead(runs: readonly Screen[]): Ahead | undefined {
+  return runs
+    .flatMap((run): Ahead[] => {
+      const { followed } = run.store.getState();
+      const { event } = run.playhead;
+      const isAhead = followed?.branch === run.branch && followed.fault.event <= event && event < followed.end.event;
+      return isAhead ? [{ run, followed }] : [];
+    })
+    .toSorted((a, b) => b.followed.end.time - a.followed.end.time)[0];
+}
+
+/** The time between the shown steps before and after the playhead; null while a shown message is under way. */
+function findIdleTime(run: Screen): { readonly from: Nanoseconds; readonly to: Nanoseconds } | null {
+  const { branch, chunks, playhead, store } = run;
+  const state = store.getState();
+  if (branch === null || run.frame()?.flights.some((flight) => isPacketShown(flight, state.hidden))) return null;
+  const stepTime = (from: number, direction: 1 | -1): Nanoseconds | null => {
+    const { event, found } = chunks.find(branch, (each, chunk) => isStep(chunk, each.event, state), from, direction);
+    return direction === 1 && !found
+      ? chunks.timeAfter(branch, event - 1)
+      : chunks.timeOf(branch, found ? event : event + 1);
+  };
+  return { from: stepTime(playhead.event + 1, -1) ?? playhead.time, to: stepTime(playhead.event, 1) ?? Infinity };
+}
+
+export class AutoSpeed {
+  readonly #player: TapePlayer;
+  /** Where in its plan the playhead should be (ms), as of which frame, and where it has jumped to get there. */
+  #due: { readonly wallTime: number; readonly at: number; readonly played: Played; jumpedTo?: number } | null = null;
+
+  constructor(player: TapePlayer) {
+    this.#player = player;
+  }
+
+  /** @returns how far this frame plays; null where the playhead jumps instead */
+  pace(runs: readonly Screen[], played: Played, own: PaceStep): PaceStep | null {
+    const ahead = findAhead(runs);
+    for (const run of runs) run.pausesAt = null;
+    if (ahead && pauses(ahead.followed)) ahead.run.pausesAt = ahead.followed.end.event;
+    if (!ahead) this.#due = null;
+    const step = ahead ? this.#hurry(ahead, played, own) : skipIdleTime(runs, own);
+    const skips = step === null || (step.speed !== 'even' && (own.speed === 'even' || step.speed > 2 * own.speed));
+    for (const { store } of runs) if (store.getState().skips !== skips) store.setState({ skips });
+    return step;
+  }
+
+  #hurry({ run, followed }: Ahead, played: Played, own: PaceStep): PaceStep | null {
+    const { fault, end, isOwn, isOvertaken, delayedBy } = followed;
+    const duration = isOvertaken ? HURRY_SHORTEST : Math.max(HURRY_SHORTEST, HURRY - delayedBy);
+    const events = end.event - fault.event;
+    if (own.speed === 'even' && !isOwn) return own;
+    if (end.time === fault.time || (own.speed === 'even' && events <= FEW_EVENTS && !own.still)) {
+      const quicker = Math.max(1, (events * EVEN_INTERVAL) / duration);
+      return isOwn ? { ...own, speed: 'even', elapsed: own.elapsed * quicker } : own;
+    }
+    const plan = planHurry(followed, own.speed === 'even' ? 0 : own.speed, duration, !isOwn);
+    const { time } = run.playhead;
+    const here = wallTimeAt(plan, time);
+    const last = this.#due;
+    const goesOn = isOwn && last && (last.played === played || last.jumpedTo === time) && played.at - last.at < ABSENCE;
+    const wallTime = goesOn ? Math.max(here, last.wallTime) + played.at - last.at : here + own.elapsed;
+    this.#due = { wallTime, at: played.at, played };
+    const target = runTimeAt(plan, wallTime) ?? end.time + 1;
+    if (wallTime - here > (own.still ? STILL_INTERVAL : LAG_MAX) && this.#jump({ run, followed }, target)) return null;
+    const elapsed = Math.max(1, own.elapsed);
+    return { ...own, elapsed, speed: Math.max(0, target - time) / MILLISECOND / elapsed };
+  }
+
+  /** Never past a violation, at which playing stops. @returns whether it has jumped */
+  #jump({ run, followed }: Ahead, target: Nanoseconds): boolean {
+    const { end, violation } = followed;
+    const { event, time } = run.playhead;
+    const wrong = [violation, ...(run.store.getState().index?.violations ?? [])].find(
+      (each) => each && each.event > event,
+    );
+    const to = Math.floor(Math.min(target, (wrong?.time ?? Infinity) - 1));
+    if (to <= time) return false;
+    const { playback } = this.#player;
+    if (to >= end.time) {
+      if (pauses(followed)) playback.pause();
+      playback.goTo(new Map([[run, { branch: run.branch!, ...end }]]));
+    } else {
+      this.#due!.jumpedTo = to;
+      playback.seekTime(to);
+    }
+    return true;
+  }
+}
+
+function skipIdleTime(runs: readonly Screen[], own: PaceStep): PaceStep {
+  if (own.speed === 'even' || own.elapsed === 0) return own;
+  const idle = runs.map(findIdleTime).filter((each) => each !== null);
+  const to = Math.min(...idle.map((each) => each.to));
+  if (idle.length < runs.length || to === Infinity) return own;
+  const quick = (to - Math.max(...idle.map(({ from }) => from))) / IDLE_LONGEST;
+  // The messages of the next step are not hurried.
+  const upToStep = (to - runs[0]!.playhead.time) / own.elapsed;
+  return { ...own, speed: Math.max(own.speed, Math.min(quick, upToStep) / MILLISECOND) };
+}

@@ -1,0 +1,59 @@
+/** Keeps the consequence of the last fault before the playhead in a session's state, and lets "Auto" play by it. */
+import { hasConsequence } from '../../../workers/core/model/consequence.ts';
+import type { Mark } from '../../../workers/service/contract.ts';
+import { AutoSpeed } from '../playback/auto-speed.ts';
+import { isPlayingLesson } from '../state/lesson.ts';
+import type { SessionState } from '../state/types.ts';
+import type { OpenSession } from './session.ts';
+
+function isFault({ event, applied = false, do: action }: Mark, until: number): boolean {
+  return event <= until && applied && action !== undefined && hasConsequence(action);
+}
+
+/** The last cut, crash or repair up to an event. Those of one instant are one, which begins with the first. */
+function findFaults(marks: readonly Mark[], event: number): readonly Mark[] {
+  const faults = marks.filter((mark) => isFault(mark, event));
+  return faults.filter(({ time }) => time === faults.at(-1)!.time);
+}
+
+/** A lesson and a built-in scenario tell their faults at their own speed, until the user has added one. */
+function isOwnStory(state: SessionState, event: number): boolean {
+  const { revision, interventions } = state.info.scenario;
+  const isAdded = (mark: Mark): boolean => isFault(mark, event) && !interventions.some(({ id }) => id === mark.id);
+  return !isPlayingLesson(state) && (revision === undefined || state.index!.marks.some(isAdded));
+}
+
+/** @returns an end to it */
+export function followFaults({ player, store, simulator }: OpenSession): () => void {
+  let asked = '';
+  const update = (): void => {
+    const state = store.getState();
+    const { index, branch, info, stoppedAt } = state;
+    const isKnown = index?.branch === branch && player.screen.branch === branch && stoppedAt === null;
+    const faults = isKnown ? findFaults(index.marks, player.playhead.event) : [];
+    const [first] = faults;
+    const question = first ? `${info.run} ${branch} ${first.event}` : '';
+    if (question === asked) return;
+    asked = question;
+    if (state.followed) store.setState({ followed: null });
+    if (!first) return;
+    const askedAt = performance.now();
+    simulator.consequence(info.run, branch, first.event).then(
+      (consequence) => {
+        if (!consequence || asked !== question) return;
+        const delayedBy = state.playing ? performance.now() - askedAt : 0;
+        const isOwn = isOwnStory(state, faults.at(-1)!.event);
+        store.setState({ followed: { ...consequence, branch, action: first.do!, isOwn, delayedBy } });
+      },
+      // That the worker died is told elsewhere.
+      () => {},
+    );
+  };
+  player.screen.auto = new AutoSpeed(player);
+  update();
+  const stops = [player.onFrame(update), store.subscribe(update)];
+  return () => {
+    asked = '';
+    for (const stop of stops) stop();
+  };
+}

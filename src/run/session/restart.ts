@@ -1,0 +1,35 @@
+/** Opens a run again in a new worker, after its worker has died. */
+import type { BranchInfo, RunInfo } from '../../../workers/service/contract.ts';
+import { factsOf, findBranch } from '../state/branches.ts';
+import { openRun } from '../state/source.ts';
+import type { OpenSession } from './session.ts';
+
+/** What was opened stands with the first branch: another one may be a run of something else. */
+export function openedBranches({ run: _run, branches, recorded: _recorded, ...facts }: RunInfo): BranchInfo[] {
+  const [first, ...others] = branches;
+  return first ? [{ ...first, facts }, ...others] : [];
+}
+
+/** The branches are numbered as they are made, so they get the numbers that they had. */
+export async function reopenRun({ client, simulator, source, store, player }: OpenSession): Promise<void> {
+  await client.restart();
+  const { branches, branch, stoppedAt } = store.getState();
+  const opened = await openRun(simulator, source);
+  if (!opened.ok) return store.setState({ problem: opened.problem });
+  const info = opened.value;
+  const made = openedBranches(info);
+  for (const { parent, edit, branch: number } of branches) {
+    if (parent === null || edit === null || findBranch(made, number)) continue;
+    const answer = await simulator.branch(info.run, parent, edit);
+    if (answer.ok) made.push(answer.value);
+  }
+  player.screen.chunks.reopen(info.run);
+  store.setState({
+    // The same object, or an editor would take it for another scenario and drop what has been typed.
+    info: { ...info, ...factsOf(made, branch), scenario: store.getState().info.scenario },
+    branches: made,
+    stoppedAt: null,
+    problem: null,
+  });
+  player.goTo(branch, stoppedAt ?? player.playhead.event, null);
+}

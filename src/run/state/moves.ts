@@ -1,0 +1,37 @@
+/** Nodes that were moved by hand. A move makes no branch, so undo finds its place by the branch in which it was made. */
+import type { BranchId } from '../../../workers/service/contract.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { Session, SessionState } from './types.ts';
+
+type Point = { readonly x: number; readonly y: number };
+
+/** `other`: where undo puts the node, or where redo does if the move `isUndone`. */
+export type Move = {
+  readonly node: NodeId;
+  readonly branch: BranchId;
+  readonly at: Point;
+  readonly other: Point;
+  readonly isUndone: boolean;
+};
+
+/** The move that undo or redo would turn to, if that comes before any branch. */
+export function nextMove({ moves = [], branch }: SessionState, way: 'undo' | 'redo'): Move | undefined {
+  const move = way === 'undo' ? moves.findLast(({ isUndone }) => !isUndone) : moves.find(({ isUndone }) => isUndone);
+  return move?.branch === branch ? move : undefined;
+}
+
+export function recordMove({ store }: Session, node: NodeId, from: Point, to: Point): void {
+  if (from.x === to.x && from.y === to.y) return;
+  const { moves = [], branch } = store.getState();
+  const done = moves.filter(({ isUndone }) => !isUndone);
+  store.setState({ moves: [...done, { node, branch, at: to, other: from, isUndone: false }] });
+}
+
+/** The stage follows the changed move. @returns whether there was one */
+export function turnMove({ store }: Session, way: 'undo' | 'redo'): boolean {
+  const move = nextMove(store.getState(), way);
+  if (!move) return false;
+  const turned = { ...move, at: move.other, other: move.at, isUndone: !move.isUndone };
+  store.setState(({ moves = [] }) => ({ moves: moves.map((each) => (each === move ? turned : each)) }));
+  return true;
+}

@@ -1,0 +1,139 @@
+/** Runs on from a fault until its result is known, and sums it up. Knows no protocol. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import { hasConsequence, type Consequence, type Place } from '../../core/model/consequence.ts';
+import type { RunOutage, WorkReport } from '../../core/model/headline.ts';
+import { layersOf } from '../../core/model/presentation/layers.ts';
+import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { joinOutages } from '../../core/model/work/reading.ts';
+import type { Steps, Tape } from '../../core/tape/tape.ts';
+import { News } from './news.ts';
+import { RouteFollower } from './rerouting.ts';
+
+/** Somebody waits for the answer: a busy run is followed for so many events, and summed up as it stands then. */
+const EVENTS_MAX = 60_000;
+const PAUSE_EVENTS = 16;
+/** The work is read again when the time since the fault has grown by this share. */
+const READING_STEP = 1 / 12;
+/** A unit that hangs shows within this many of its limits. */
+const LIMITS_AWAITED = 3;
+
+type Reading = Place & { readonly work: WorkReport };
+
+type Observers = { readonly news: News; readonly routes: RouteFollower };
+
+function readWork(kernel: Kernel): Reading {
+  const { world, folds } = kernel;
+  return { event: world.event - 1, time: world.time, work: folds.report(world, kernel.readingTime())! };
+}
+
+/** The outages that end after the fault, as one. */
+function outageSince({ work }: Reading, fault: Nanoseconds): RunOutage | null {
+  const outages = work.outages.filter(({ to }) => to === null || to > fault);
+  return outages.length === 0 ? null : outages.reduce(joinOutages);
+}
+
+/** The nodes at which the next intervention happens. */
+function nodesAtFault({ setup, world, worldView }: Kernel): readonly NodeId[] {
+  const action = setup.interventions[world.intervention]!.do;
+  const isHit = ({ id, ends }: (typeof worldView.links)[number]): boolean =>
+    ('link' in action && action.link === id) ||
+    ('node' in action && ends.some((end) => end === action.node)) ||
+    (action.kind === 'heal' && action.links.includes(id)) ||
+    (action.kind === 'partition' && action.cuts.some(({ link }) => link === id));
+  return [...new Set(worldView.links.filter(isHit).flatMap(({ ends }) => ends))];
+}
+
+function nextFaultTime({ setup }: Kernel, fault: Place): Nanoseconds {
+  const next = setup.interventions.find(({ at, do: action }) => at.time > fault.time && hasConsequence(action));
+  return next?.at.time ?? Infinity;
+}
+
+/** Connections and routes serve the layers above them, and are told of otherwise. */
+function subjectLayers({ setup }: Kernel, routing: ReadonlySet<string>): readonly string[] {
+  const layers = layersOf(setup.scenario).filter((layer) => !routing.has(layer));
+  const isCarrier = (layer: string): boolean =>
+    setup.registry.some(({ protocol, view }) => protocol.name === layer && view.holds);
+  return layers.filter((layer, at) => at === 0 || !isCarrier(layer));
+}
+
+/** Runs until all has been quiet for a while, another fault comes, or the time or the events are used up. */
+function* follow(kernel: Kernel, fault: Place, { news, routes }: Observers): Steps<readonly Reading[]> {
+  const { world, setup, folds } = kernel;
+  const { horizon } = setup.scenario;
+  const limit = Math.min(nextFaultTime(kernel, fault) - 1, Math.max(horizon, fault.time + horizon / 2));
+  const readings: Reading[] = [];
+  let due = fault.time + 1;
+  for (let event; world.event - fault.event < EVENTS_MAX && (event = kernel.step(limit));) {
+    routes.see(event, news.see(event));
+    if (event.event % PAUSE_EVENTS === 0) yield;
+    // The work is read once an instant, and before a long pause.
+    if (event.time < due && kernel.nextTime! < 2 * event.time - fault.time) continue;
+    if (kernel.nextTime === event.time) continue;
+    const reading = readWork(kernel);
+    readings.push(reading);
+    due = event.time + Math.max(MILLISECOND, READING_STEP * (event.time - fault.time));
+    const outage = outageSince(reading, fault.time);
+    const { overdueAfter, pending } = reading.work.headline;
+    const hanging = pending > 0 ? LIMITS_AWAITED * (overdueAfter ?? 0) : 0;
+    const patience = Math.max(world.settling, 2 * folds.subject.window, hanging);
+    const quiet = event.time - Math.max(fault.time, news.lastTime, outage?.to ?? 0);
+    if (quiet > patience && outage?.to !== null && !routes.isBroken) break;
+  }
+  return [...readings, readWork(kernel)];
+}
+
+/**
+ * The first reading that shows the result: the outage as it ends up, and the last change, which in a run with traffic
+ * has had a window's time to show in the figures.
+ */
+function findResult(readings: readonly Reading[], fault: Place, changedAt: Nanoseconds, window: Nanoseconds): Reading {
+  const last = readings.at(-1)!;
+  const final = outageSince(last, fault.time);
+  const shownAt = Math.max(fault.time, changedAt, final?.to ?? final?.from ?? 0) + window;
+  const showsResult = (reading: Reading): boolean =>
+    reading.time >= shownAt && outageSince(reading, fault.time)?.to === final?.to;
+  return readings.find(showsResult) ?? last;
+}
+
+function findLeader({ work }: Reading): NodeId | null {
+  return work.headline.agreement?.value ?? null;
+}
+
+/**
+ * @param event the number of the intervention's event; other faults of that instant count as part of it
+ * @returns null if the tape ends earlier
+ */
+export function* findConsequence(tape: Tape, event: number): Steps<Consequence | null> {
+  const kernel = yield* tape.kernelAt(event);
+  const time = kernel?.nextTime ?? null;
+  if (!kernel || time === null) return null;
+  const { world, folds } = kernel;
+  const fault = { event, time };
+  const before = { ...fault, work: folds.report(world, time)! };
+  const news = new News(tape.setup.registry);
+  const routes = new RouteFollower(kernel, nodesAtFault(kernel));
+  const readings = yield* follow(kernel, fault, { news, routes });
+  const hasTraffic = folds.subject.unit !== 'packets' && readings.at(-1)!.work.headline.recent.offered > 0;
+  const result = findResult(readings, fault, news.lastTime, hasTraffic ? folds.subject.window : 0);
+  const end = { event: result.event, time: result.time };
+  const [was, is] = [before.work.headline, result.work.headline];
+  const wrong = [...world.violations, ...world.losses].filter((each) => each.event >= event && each.event <= end.event);
+  const [outage, rerouting] = [outageSince(result, time), routes.read(end)];
+  return {
+    fault,
+    end,
+    followedUntil: kernel.nextTime === null ? null : world.time,
+    isOvertaken: !outage && nextFaultTime(kernel, fault) < end.time + folds.subject.window,
+    waits: news.waits(time, end.event),
+    outage,
+    state: is.state,
+    done: is.done - was.done,
+    failed: Math.max(0, is.failed - was.failed),
+    delay: { before: was.recent.delayP50Ms, after: is.recent.delayP50Ms },
+    leader: is.agreement?.on === 'leader' ? { before: findLeader(before), after: findLeader(result) } : null,
+    rerouting,
+    keyEvent: news.weightiest(end.event, subjectLayers(kernel, rerouting ? routes.protocols : new Set())),
+    violation: wrong.toSorted((a, b) => a.event - b.event)[0] ?? null,
+  };
+}

@@ -1,0 +1,61 @@
+/** Tells the events after a fault that bring something new from those that a run repeats, and finds the waits between. */
+import type { Wait } from '../../core/model/consequence.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import { joinNames, lookUp } from '../../core/util/names.ts';
+
+/** Lighter notes are what a protocol does all the time. */
+const NEWS_WEIGHT = 50;
+/** A pause is a wait if it takes this share of the time from the fault to the last news. */
+const WAIT_SHARE = 1 / 8;
+
+/** News: a node's routes change, it is told of a link, or it writes a weighty note that it has not written before. */
+export class News {
+  readonly #registry: Registry;
+  readonly #written = new Set<string>();
+  readonly #events: { readonly event: TapeEvent; readonly weight: number }[] = [];
+
+  constructor(registry: Registry) {
+    this.#registry = registry;
+  }
+
+  get lastTime(): Nanoseconds {
+    return this.#events.at(-1)?.event.time ?? 0;
+  }
+
+  /** @returns the weight of the event's heaviest note */
+  see(event: TapeEvent): number {
+    let [heaviest, isNews] = [0, event.input.kind === 'link'];
+    for (const effect of event.effects) {
+      if (effect.kind === 'routes' && effect.changed > 0) isNews = true;
+      if (effect.kind !== 'note') continue;
+      const { notes } = this.#registry.find(({ protocol }) => protocol.name === event.process)!.view;
+      const weight = lookUp(notes, effect.key)?.weight ?? 0;
+      heaviest = Math.max(heaviest, weight);
+      if (weight < NEWS_WEIGHT) continue;
+      const name = joinNames([event.node!, effect.key]);
+      isNews ||= !this.#written.has(name);
+      this.#written.add(name);
+    }
+    if (isNews) this.#events.push({ event, weight: heaviest });
+    return heaviest;
+  }
+
+  /** The weightiest news of these layers up to an event, the last of equals. */
+  weightiest(until: number, layers: readonly string[]): TapeEvent | null {
+    const known = this.#events.filter(
+      ({ event, weight }) => event.event <= until && weight >= NEWS_WEIGHT && layers.includes(event.process!),
+    );
+    return known.toSorted((a, b) => a.weight - b.weight).at(-1)?.event ?? null;
+  }
+
+  /** The waits between a time and an event. */
+  waits(start: Nanoseconds, until: number): readonly Wait[] {
+    const events = this.#events.flatMap(({ event }) => (event.event <= until ? [event] : []));
+    const shortest = WAIT_SHARE * ((events.at(-1)?.time ?? start) - start);
+    return events
+      .map((event, at) => ({ from: events[at - 1]?.time ?? start, until: event }))
+      .filter((wait) => wait.until.time - wait.from > shortest);
+  }
+}

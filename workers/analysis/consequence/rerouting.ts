@@ -1,0 +1,143 @@
+/** Follows the forwarding tables after a fault, so that a network without any traffic can tell what it would lose. */
+import { seedKey } from '../../core/kernel/draws.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import { wayOf } from '../../core/kernel/network.ts';
+import { findLink, findNode } from '../../core/kernel/world.ts';
+import type { Path, Place, Rerouting, RouteStory } from '../../core/model/consequence.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
+
+/** The routes between all of so many nodes are followed. Of a larger network, as many are picked. */
+const NODES_MAX = 32;
+/** A note of this weight at a link's end shows that the router has noticed. */
+const NOTICE_WEIGHT = 60;
+
+type Followed = Pick<RouteStory, 'from' | 'to' | 'before'> & { readonly paths: RouteStory['paths'][number][] };
+
+const pathNow = ({ paths }: Pick<RouteStory, 'paths'>): Path | null => paths.at(-1)?.path ?? null;
+
+function isSamePath(a: Path | null, b: Path | null): boolean {
+  return a?.links.join('\n') === b?.links.join('\n');
+}
+
+export class RouteFollower {
+  /** The protocols that have changed routes. */
+  readonly protocols = new Set<string>();
+  readonly #kernel: Kernel;
+  readonly #intact: readonly LinkSpec[];
+  readonly #routes: readonly Followed[];
+  readonly #isSample: boolean;
+  readonly #stream: { readonly from: NodeId; readonly to: NodeId } | undefined;
+  readonly #noticed = new Map<NodeId, number | null>();
+
+  /**
+   * @param kernel stands before the fault
+   * @param near the nodes at which the fault happens
+   */
+  constructor(kernel: Kernel, near: readonly NodeId[]) {
+    const { world, worldView, folds } = kernel;
+    this.#kernel = kernel;
+    this.#intact = worldView.links.filter((link) => this.#isIntact(link));
+    this.#stream = folds.chartReading(world, worldView).streams?.[0];
+    const all = worldView.nodes;
+    const spread = all.filter((_node, at) => at % Math.ceil(all.length / NODES_MAX) === 0);
+    const ends = this.#stream ? [this.#stream.from, this.#stream.to] : [];
+    const nodes = [...new Set([...ends, ...near.slice(0, NODES_MAX), ...spread])];
+    this.#isSample = nodes.length < all.length;
+    this.#routes = nodes.flatMap((from) =>
+      nodes.flatMap((to) => (from === to ? [] : [{ from, to, before: this.#path(from, to), paths: [] }])),
+    );
+  }
+
+  /** Whether a route has no path that had one before the fault. */
+  get isBroken(): boolean {
+    return this.#routes.some((route) => route.before && !pathNow(route));
+  }
+
+  /** @param weight of the event's heaviest note */
+  see({ event, time, node, process, input, effects }: TapeEvent, weight: number): void {
+    const changesNetwork = input.kind === 'intervention' || input.kind === 'exit';
+    const changesRoutes = effects.some((effect) => effect.kind === 'routes' && effect.changed > 0);
+    if (changesNetwork) this.#findNeighbours();
+    if (changesRoutes) this.protocols.add(process!);
+    const notices = changesRoutes || input.kind === 'link' || (input.kind === 'timer' && weight >= NOTICE_WEIGHT);
+    if (notices && process !== null && this.#noticed.get(node!) === null) this.#noticed.set(node!, event);
+    if (!changesNetwork && !changesRoutes) return;
+    for (const route of this.#routes) {
+      const was = pathNow(route);
+      if (changesRoutes && was && !was.nodes.includes(node!)) continue;
+      const path = this.#path(route.from, route.to);
+      if (route.paths.length === 0 || !isSamePath(was, path)) route.paths.push({ event, time, path });
+    }
+  }
+
+  /** @returns null where fewer than two nodes have forwarding tables */
+  read(end: Place): Rerouting | null {
+    const stories = this.#routes
+      .filter(({ from, to }) => this.#isRouter(from) && this.#isRouter(to))
+      .map((route) => tellStory(route, end))
+      .filter((story) => story.before ?? pathNow(story));
+    if (stories.length === 0) return null;
+    const mended = stories.filter((story) => story.before && pathNow(story) && story.lostFor > 0);
+    const mendings = mended.map(({ paths }) => paths[paths.findLastIndex(({ path }) => !path) + 1]!);
+    const last = mendings.toSorted((a, b) => b.event - a.event)[0];
+    const example = this.#chooseExample(stories);
+    return {
+      example,
+      carriesTraffic: example !== null && this.#carriesTraffic(example),
+      routes: stories.length,
+      mended: mended.length,
+      severed: stories.filter((story) => !pathNow(story)).length,
+      isSample: this.#isSample,
+      mendedAt: last ? { event: last.event, time: last.time } : null,
+      neighbours: [...this.#noticed].map(([node, noticesAt]) => ({ node, noticesAt })),
+    };
+  }
+
+  /** The route of the scenario's own traffic if that has changed, or else the one that has fared worst. */
+  #chooseExample(stories: readonly RouteStory[]): RouteStory | null {
+    const changed = stories.filter((story) => story.lostFor > 0 || !isSamePath(story.before, pathNow(story)));
+    const own = changed.find((story) => this.#carriesTraffic(story));
+    return own ?? changed.toSorted((a, b) => b.lostFor - a.lostFor)[0] ?? null;
+  }
+
+  #carriesTraffic({ from, to }: RouteStory): boolean {
+    return from === this.#stream?.from && to === this.#stream.to;
+  }
+
+  #findNeighbours(): void {
+    const failed = this.#intact.filter((link) => !this.#isIntact(link));
+    for (const node of failed.flatMap(({ ends }) => ends)) {
+      if (this.#isRouter(node) && !this.#noticed.has(node)) this.#noticed.set(node, null);
+    }
+  }
+
+  #isIntact({ id, ends }: LinkSpec): boolean {
+    return ends.every((end) => this.#kernel.worldView.isLinkUsable(id, end));
+  }
+
+  #isRouter(id: NodeId): boolean {
+    const { world } = this.#kernel;
+    const node = world.nodes[findNode(world, id)];
+    return node !== undefined && node.up && node.routes !== null;
+  }
+
+  #path(from: NodeId, to: NodeId): Path | null {
+    const { world, setup } = this.#kernel;
+    const flow = { source: findNode(world, from), destination: findNode(world, to) };
+    const links = this.#isRouter(from) && flow.destination >= 0 ? wayOf(world, seedKey(setup.seed), flow) : null;
+    if (!links) return null;
+    const nodes = [from];
+    for (const link of links) {
+      const [a, b] = world.links[findLink(world, link)]!.spec.ends;
+      nodes.push(nodes.at(-1) === a ? b : a);
+    }
+    return { nodes, links };
+  }
+}
+
+function tellStory(route: Followed, end: Place): RouteStory {
+  const paths = route.paths.filter(({ event }) => event <= end.event);
+  const lostFor = paths.reduce((sum, { path, time }, at) => sum + (path ? 0 : (paths[at + 1] ?? end).time - time), 0);
+  return { ...route, paths, lostFor };
+}

@@ -1,0 +1,89 @@
+/** What follows from a cut, a crash or a repair, up to the event at which its result is known. */
+import type { TapeEvent } from './event.ts';
+import type { RunOutage } from './headline.ts';
+import type { Intervention } from './intervention.ts';
+import type { Violation } from './invariant.ts';
+import type { Nanoseconds } from './time.ts';
+import type { LinkId, NodeId } from './topology.ts';
+import type { WorkState } from './work/state.ts';
+
+const FAULTS_AND_REPAIRS: readonly Intervention['kind'][] = [
+  'cut',
+  'partition',
+  'crash',
+  'stop',
+  'remove-link',
+  'remove-node',
+  'restore',
+  'heal',
+  'restart',
+  'add-link',
+];
+
+export function hasConsequence({ kind }: Intervention): boolean {
+  return FAULTS_AND_REPAIRS.includes(kind);
+}
+
+export type Place = { readonly event: number; readonly time: Nanoseconds };
+
+/** A time in which nothing new happens, and the event that ends it. */
+export type Wait = { readonly from: Nanoseconds; readonly until: TapeEvent };
+
+/** The nodes from a source to its destination, and the links between them. */
+export type Path = { readonly nodes: readonly NodeId[]; readonly links: readonly LinkId[] };
+
+/** What has become of the traffic from one node to another. A path is null where packets do not arrive. */
+export type RouteStory = {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly before: Path | null;
+  /** The path after the fault, and after each change. */
+  readonly paths: readonly (Place & { readonly path: Path | null })[];
+  /** For how long packets did not arrive. */
+  readonly lostFor: Nanoseconds;
+};
+
+export type Rerouting = {
+  /** The route that tells most; null if none has changed. */
+  readonly example: RouteStory | null;
+  /** Whether the example is the route of the scenario's own traffic. */
+  readonly carriesTraffic: boolean;
+  /**
+   * Routes between routers that are up: all that were looked at, those that were broken for a time, and those that have
+   * no path any more. In a large network they are a `sample`.
+   */
+  readonly routes: number;
+  readonly mended: number;
+  readonly severed: number;
+  readonly isSample: boolean;
+  /** The event that mends the last broken route; null if none is mended. */
+  readonly mendedAt: Place | null;
+  /** The ends of the links that have failed, and the event at which each notices; null: it has not by the end. */
+  readonly neighbours: readonly { readonly node: NodeId; readonly noticesAt: number | null }[];
+};
+
+/** All figures are those at `end`. */
+export type Consequence = {
+  readonly fault: Place;
+  readonly end: Place;
+  /** An outage that lasts at the end lasts at least until this time; null: for ever, since nothing more happens. */
+  readonly followedUntil: Nanoseconds | null;
+  /** Another fault comes before anything can be said of this one. */
+  readonly isOvertaken: boolean;
+  readonly waits: readonly Wait[];
+  /** The outages between fault and end, as one. */
+  readonly outage: RunOutage | null;
+  readonly state: WorkState;
+  /** The units of useful work, or else the protocol's packets, since the fault. */
+  readonly done: number;
+  readonly failed: number;
+  /** The median delay of the trailing window (ms). */
+  readonly delay: { readonly before: number | null; readonly after: number | null };
+  readonly leader: { readonly before: NodeId | null; readonly after: NodeId | null } | null;
+  /** Null where nothing is routed. */
+  readonly rerouting: Rerouting | null;
+  /** The event with the weightiest new note, of the layers above routing and connections if there are any. */
+  readonly keyEvent: TapeEvent | null;
+  /** The first violation or allowed loss after the fault. */
+  readonly violation: Violation | null;
+};

@@ -1,0 +1,28 @@
+import type { Mark } from '../contract/types.ts';
+import type { Setup } from '../kernel/world.ts';
+import type { TapeEvent } from '../model/event.ts';
+
+/** Changes of routes share a mark for this part of the horizon, unless another mark comes between them. */
+const ROUTES_MARK_SHARE = 1 / 100;
+
+/** The mark that an event gets on the timeline, if any. It follows from the marks before it, which a branch shares. */
+export function markEvent(happened: TapeEvent, before: readonly Mark[], { scenario, registry }: Setup): Mark | null {
+  const { event, time, node, process, input, effects } = happened;
+  if (input.kind === 'intervention') {
+    const { intervention, applied } = input;
+    return { kind: 'intervention', event, time, id: intervention.id, do: intervention.do, applied };
+  }
+  for (const effect of effects) {
+    if (effect.kind === 'routes' && effect.changed > 0) {
+      const last = before.at(-1);
+      const isMarked = last?.kind === 'routes' && time - last.time < ROUTES_MARK_SHARE * scenario.horizon;
+      return isMarked ? null : { kind: 'routes', event, time, id: node! };
+    }
+    if (effect.kind !== 'note') continue;
+    const leads = registry.find(({ protocol }) => protocol.name === process)?.view.notes[effect.key]?.leads;
+    if (leads && before.findLast(({ kind }) => kind === 'new-leader')?.id !== node) {
+      return { kind: 'new-leader', event, time, id: node! };
+    }
+  }
+  return null;
+}
