@@ -160,3 +160,21 @@ test('text with errors names each at its line and outlasts a reload; mended, it 
   await editor(page).fill('regions: { eu: 3, us: 2, ap: 2 }\nlinks: { between: { latency: 20ms } }\nrun: raft\n');
   await expect(node(page, 'ap2')).toBeVisible(WORK);
 });
+
+test('clicks give a balancer three backends and two groups of clients, and Compare names its settings', async ({
+  page,
+}) => {
+  await begin(page);
+  await add(page, 'Clients', 'clients');
+  await add(page, 'Load balancer', 'balancer');
+  for (const name of ['service', 'service2', 'service3']) await add(page, 'Service', name);
+  await add(page, 'Clients', 'clients2');
+  await button(page, 'Text').click();
+  await settle(page);
+  await expect(editor(page)).toContainText('calls: [service, service2, service3]');
+  await expect(editor(page)).toContainText('clients2: { is: clients, calls: balancer }');
+  await button(page, 'More').click();
+  await page.getByRole('menuitem', { name: /^Compare/ }).click();
+  await page.getByRole('menuitem', { name: 'Policy of balancer: Earliest deadline first (Envoy)' }).click();
+  await expect(page.getByRole('group', { name: 'Run B' })).toContainText('Earliest deadline first', WORK);
+});

@@ -8,8 +8,7 @@ import { useSettings } from '../controls/useSettings.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
 import { setByHand } from '../settings/live-changes.ts';
-import { describeParameter } from '../settings/groups.ts';
-import { nameOf, valueName } from '../settings/names.ts';
+import { labelChange } from '../settings/labels.ts';
 import type { Session } from '../../run/state/types.ts';
 import { valuesOf } from '../../run/settings/compared.ts';
 
@@ -56,13 +55,12 @@ function otherValues(
 ): readonly MenuItem[] {
   return scenario.parameters.flatMap((parameter) => {
     const { name, type, list, choices = [] } = parameter;
-    const shown = describeParameter(scenario, parameter);
     const values: readonly (boolean | string)[] = list ? [] : type === 'boolean' ? [true, false] : choices;
     return values
       .filter((value) => value !== now[name])
       .map((value): MenuItem => ({
         id: `${name}:${String(value)}`,
-        name: text('beside.value', { setting: nameOf(shown, text), value: valueName(shown, value, text) }),
+        name: text('beside.value', labelChange(scenario, parameter, value)),
         onSelect: () => compare({ [name]: value }),
       }));
   });

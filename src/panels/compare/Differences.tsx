@@ -3,8 +3,7 @@ import { actionText, valueText } from '../../run/interventions/sentences.ts';
 import { usePolicy } from '../controls/usePolicyName.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { describeParameter } from '../settings/groups.ts';
-import { nameOf, valueName } from '../settings/names.ts';
+import { labelChange } from '../settings/labels.ts';
 import type { Session } from '../../run/state/types.ts';
 import { differencesOf, differingParameters } from '../../run/settings/compared.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
@@ -57,14 +56,12 @@ function DifferingSettings({ session, other }: Props): ReactNode {
 
 /** Of runs that no policy names. */
 function DifferingParameters({ session, other }: Props): ReactNode {
-  const text = useText();
   const name = useRunName(session);
   const { scenario } = session.store.getState().info;
   const own = currentValues(session);
   return differingParameters(scenario, [own, currentValues(other)]).map((parameter) => {
-    const shown = describeParameter(scenario, parameter);
-    const setting = shortly(nameOf(shown, text));
-    const value = shortly(valueName(shown, own[parameter.name] ?? null, text));
+    const label = labelChange(scenario, parameter, own[parameter.name] ?? null);
+    const [setting, value] = [shortly(label.setting), shortly(label.value)];
     const isInName = [value, `${setting} ${value}`, `${setting}=${value}`].some(
       (way) => way.toLowerCase() === name.toLowerCase(),
     );

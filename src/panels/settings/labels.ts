@@ -1,20 +1,21 @@
 /** Any setting that `--set` takes, as the inspector shows it: a label, under the component that has the setting. */
 import { LINKS } from '../../../workers/core/model/parameter.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
+import type { Json } from '../../../workers/core/util/json.ts';
 import { capital } from '../../base/i18n/format.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
 import { partsOf } from '../../stage/editor/system/document.ts';
-import { kindName, settingName } from '../../stage/editor/system/names.ts';
+import { choiceLabel, kindName, settingName } from '../../stage/editor/system/names.ts';
 import { describeParameter } from './groups.ts';
-import { isNamed, nameOf } from './names.ts';
+import { isNamed, nameOf, valueName } from './names.ts';
 
 /** `component` is null for a setting of the whole run. */
 export type SettingLabel = { readonly component: string | null; readonly label: string };
 
 type Labelled = Pick<Scenario, 'parameters' | 'processes' | 'source'>;
 
-type PartSetting = { readonly part: string; readonly kind: string; readonly label: string };
+type PartSetting = { readonly part: string; readonly kind: string; readonly key: string; readonly label: string };
 
 /** Both a part's name and a setting's key may have dots. */
 function partSettingOf({ source }: Labelled, name: string): PartSetting | undefined {
@@ -23,7 +24,8 @@ function partSettingOf({ source }: Labelled, name: string): PartSetting | undefi
     .toSorted(([a], [b]) => b.length - a.length);
   if (!found) return undefined;
   const [part, { is }] = found;
-  return { part, kind: typeof is === 'string' ? kindName(is) : '', label: settingName(name.slice(part.length + 1)) };
+  const key = name.slice(part.length + 1);
+  return { part, kind: typeof is === 'string' ? kindName(is) : '', key, label: settingName(key) };
 }
 
 function labelInLinks(name: string): SettingLabel | undefined {
@@ -66,4 +68,17 @@ export function fullLabelOf(scenario: Labelled, parameter: Parameter): string {
   const { label } = labelOf(scenario, parameter);
   const owner = partSettingOf(scenario, parameter.name)?.part ?? labelInLinks(parameter.name)?.component;
   return owner ? translate('setting-label.full', { owner, label }) : label;
+}
+
+/** A setting and one of its values in words, as a comparison names them. */
+export function labelChange(
+  scenario: Labelled,
+  parameter: Parameter,
+  value: Json,
+): { readonly setting: string; readonly value: string } {
+  const shown = describeParameter(scenario, parameter);
+  const inPart = partSettingOf(scenario, parameter.name);
+  const worded = valueName(shown, value, translate);
+  if (inPart) return { setting: translate('setting-label.of-part', inPart), value: choiceLabel(inPart.key, worded) };
+  return { setting: isNamed(shown) ? nameOf(shown, translate) : labelOf(scenario, parameter).label, value: worded };
 }

@@ -5,8 +5,7 @@ import { hasText, type Translate } from '../../base/i18n/text.ts';
 import { knownByIdentifiers, namingControl } from '../../run/settings/catalogue.ts';
 import { differingParameters } from '../../run/settings/compared.ts';
 import { showSetting } from '../controls/values.ts';
-import { describeParameter } from './groups.ts';
-import { nameOf, valueName } from './names.ts';
+import { labelChange } from './labels.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 
@@ -39,20 +38,21 @@ export function runName(scenario: Scenario, values: readonly [JsonObject, JsonOb
 
 /** The ways to name a run by a parameter's value, the best first. */
 function namesOf(scenario: Scenario, parameter: Parameter, value: Json, text: Translate): readonly string[] {
-  const shown = describeParameter(scenario, parameter);
+  const label = labelChange(scenario, parameter, value);
   const typed = showSetting(parameter, value) || '""';
   const assignment = `${parameter.name}=${typed}`;
   const abbreviated = `${parameter.name.slice(0, Math.max(STEM, LONGEST - 2 - typed.length))}…=${typed}`;
   const last = abbreviated.length < assignment.length ? abbreviated : assignment;
   const setting = `setting.${parameter.sets[0]?.config}`;
   const shortKey = [`${setting}.${typed}.short`, `${setting}.short`].find(hasText);
-  const worded = shortly(valueName(shown, value, text)) || '–';
-  const inWords = `${shortly(nameOf(shown, text))} ${worded}`;
+  const worded = shortly(label.value) || '–';
+  const inWords = `${shortly(label.setting)} ${worded}`;
   if (shortKey !== undefined) return [text(shortKey, { value: typed }), assignment, last];
   if (parameter.sets.some(({ protocol }) => knownByIdentifiers.has(protocol))) {
     return [assignment, parameter.choices ? typed : inWords, last];
   }
   // A choice in words speaks for itself; a number needs the name of its setting.
   if (parameter.choices && /\p{L}/u.test(worded)) return [appearanceOf(worded) ? protocolName(worded) : worded];
-  return [inWords, assignment, last];
+  // The identifier of a part's setting is made up, so the value alone says more.
+  return scenario.source?.document['parts'] ? [inWords, worded] : [inWords, assignment, last];
 }

@@ -33,6 +33,7 @@ export const texts = {
   'rules.off_one': '{count} rule off',
   'rules.off_other': '{count} rules off',
   'setting-label.part': '{part} ({kind})',
+  'setting-label.of-part': '{label} of {part}',
   'setting-label.full': '{owner}: {label}',
   'setting-label.links.detection': 'Failure detection time',
   'setting-label.links.shape': 'Topology',

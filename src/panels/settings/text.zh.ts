@@ -28,6 +28,7 @@ export const texts = {
   'rules.what': '关闭一条规则，看看它为什么必要。',
   'rules.off_other': '已关闭 {count} 条规则',
   'setting-label.part': '{part}（{kind}）',
+  'setting-label.of-part': '{part} 的{label}',
   'setting-label.full': '{owner}：{label}',
   'setting-label.links.detection': '故障检测时间',
   'setting-label.links.shape': '拓扑',

@@ -8,8 +8,7 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
-import { describeParameter } from '../settings/groups.ts';
-import { nameOf, valueName } from '../settings/names.ts';
+import { labelChange } from '../settings/labels.ts';
 import type { Session } from '../../run/state/types.ts';
 import { describeStep } from './reasons.ts';
 
@@ -78,10 +77,7 @@ function nameOfChange(session: Session, change: Change, text: Translate): string
   const { scenario } = session.store.getState().info;
   if (change.kind === 'without') return text('why.without', { action: actionText(change.do, sessionNames(session)) });
   const parameter = scenario.parameters.find(({ name }) => name === change.name);
-  const shown = parameter && describeParameter(scenario, parameter);
-  return shown
-    ? text('beside.value', { setting: nameOf(shown, text), value: valueName(shown, change.value, text) })
-    : change.name;
+  return parameter ? text('beside.value', labelChange(scenario, parameter, change.value)) : change.name;
 }
 
 /** @returns null until all have been played */

@@ -1,11 +1,12 @@
 import type { DragEvent, ReactNode } from 'react';
 import { useText } from '../../../base/i18n/text.ts';
 import {
+  arrowBetween,
+  connectAsMeant,
   connected,
   freeName,
   inRegions,
   isTaken,
-  partsOf,
   regionsOf,
   regionsOfPart,
   withRegion,
@@ -23,20 +24,24 @@ export const DRAGGED_PART = 'application/x-netsplit-part';
 
 /**
  * Adds a part or a region, and selects it. A part is put into a region, or behind a part.
- * @param target asked when the edits before this one are done
+ * @param dropped what the part was dropped on; absent for a click, which means the selection
  */
-export function add(editing: Editing, kind: string, target: () => string | undefined): void {
+export function add(editing: Editing, kind: string, dropped?: { readonly on: string | undefined }): void {
   editing.change((document, { kinds }) => {
-    const at = target();
+    // The selection is read when the edits before this one are done.
+    const at = dropped ? dropped.on : editing.store.getState().selected.at(-1);
     const name = freeName(kind, (each) => isTaken(document, each));
     editing.select([name]);
     if (kind === REGION) return withRegion(document, name);
     const added = withValue(document, ['parts', name], { is: kind });
-    if (at === undefined) return added;
-    if (regionsOf(document).includes(at)) return inRegions(added, name, [at]);
-    if (!partsOf(document).has(at)) return added;
-    const regions = regionsOfPart(document, at).slice(0, 1);
-    return connected(regions.length > 0 ? inRegions(added, name, regions) : added, at, name, kinds);
+    const regions = at === undefined ? [] : regionsOf(document).includes(at) ? [at] : regionsOfPart(document, at);
+    const placed = regions.length > 0 ? inRegions(added, name, regions.slice(0, 1)) : added;
+    if (!dropped) return connectAsMeant(placed, name, at, kinds);
+    if (at === undefined) return placed;
+    // Nothing leads to clients: dropped on a part, they call it.
+    return arrowBetween(placed, at, name, kinds)
+      ? connected(placed, at, name, kinds)
+      : connected(placed, name, at, kinds);
   });
 }
 
@@ -52,7 +57,7 @@ export function Palette({ editing, kinds }: { readonly editing: Editing; readonl
           draggable
           aria-label={text('system.add', { kind: kindName(kind) })}
           onDragStart={(event: DragEvent) => event.dataTransfer.setData(DRAGGED_KIND, kind)}
-          onClick={() => add(editing, kind, () => editing.store.getState().selected.at(-1))}
+          onClick={() => add(editing, kind)}
         >
           <PartIcon kind={kind} />
           {kindName(kind)}

@@ -8,7 +8,7 @@ import { translate, useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
 import { TypedField, type ParseResult } from '../../../base/ui/TypedField.tsx';
 import { freeName, listOf, objectOf, withValue } from './document.ts';
-import { settingName } from './names.ts';
+import { choiceLabel, settingName } from './names.ts';
 import { isRange, shownValue, typedValue } from './values.ts';
 
 /** Undefined takes a value away, so that its default holds. */
@@ -69,7 +69,9 @@ function Field({ shape, id, name, value, change }: FieldProps<Range>): ReactNode
     return (
       <select className="field" aria-label={name} value={shown} onChange={({ target }) => change(target.value)}>
         {[...new Set([...shape.choices, shown])].map((choice) => (
-          <option key={choice}>{choice}</option>
+          <option key={choice} value={choice}>
+            {choiceLabel(id, choice)}
+          </option>
         ))}
       </select>
     );

@@ -54,7 +54,7 @@ function dropOn(editing: Editing, target: string | undefined): (event: DragEvent
     if (!kind && !dragged) return;
     event.preventDefault();
     event.stopPropagation();
-    if (kind) return add(editing, kind, () => target);
+    if (kind) return add(editing, kind, { on: target });
     const [name, left]: [string, string | null] = JSON.parse(dragged!);
     editing.change((document, { kinds }) => {
       if (target !== undefined && partsOf(document).has(target)) return connected(document, name, target, kinds);

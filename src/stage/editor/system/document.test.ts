@@ -1,5 +1,15 @@
 import { expect, test } from 'vitest';
-import { connected, inRegions, renamed, without, withRegion, type Kinds } from './document.ts';
+import type { JsonObject } from '../../../../workers/core/util/json.ts';
+import {
+  connectAsMeant,
+  connected,
+  withValue,
+  inRegions,
+  renamed,
+  without,
+  withRegion,
+  type Kinds,
+} from './document.ts';
 import { layoutOf } from './layout.ts';
 import { typedValue } from './values.ts';
 
@@ -40,6 +50,31 @@ test('what is removed leaves no arrow and no member behind', () => {
 test('an arrow from a broker is its consumer’s, and no arrow is drawn twice', () => {
   expect(connected(shop, 'log', 'web', kinds)).toMatchObject({ parts: { web: { consumes: 'log' } } });
   expect(connected(shop, 'api', 'log', kinds)).toEqual(shop);
+});
+
+/** Clicks kinds in the palette; each new part is then the selected one. */
+function click(...clicked: readonly string[]): JsonObject {
+  const palette: Kinds = [
+    { name: 'clients', settings: {}, arrows: { calls: ['balancer', 'service'] } },
+    { name: 'balancer', settings: {}, arrows: { calls: ['service'] } },
+    { name: 'service', settings: {}, arrows: { calls: ['balancer', 'service'] } },
+  ];
+  return clicked.reduce<JsonObject>(
+    (before, is, at) => connectAsMeant(withValue(before, ['parts', `p${at}`], { is }), `p${at}`, `p${at - 1}`, palette),
+    {},
+  );
+}
+
+test('services after a balancer are its backends, and without a balancer a chain', () => {
+  expect(click('balancer', 'service', 'service', 'service')).toMatchObject({
+    parts: { p0: { calls: ['p1', 'p2', 'p3'] } },
+  });
+  expect(click('clients', 'service', 'service')).toMatchObject({ parts: { p0: { calls: 'p1' }, p1: { calls: 'p2' } } });
+});
+
+test('clients join the entry, whatever is selected', () => {
+  expect(click('clients', 'balancer', 'service', 'clients')).toMatchObject({ parts: { p3: { calls: 'p1' } } });
+  expect(click('balancer', 'service', 'clients')).toMatchObject({ parts: { p2: { calls: 'p0' } } });
 });
 
 test('a part that moves leaves its old region, and a second region is far away', () => {

@@ -81,6 +81,45 @@ export function connected(document: JsonObject, from: string, to: string, kinds:
   return withEnds(document, arrow, (ends) => (ends.map(partOfEnd).includes(arrow.end) ? ends : [...ends, arrow.end]));
 }
 
+/** The part whose arrows can lead only to this part's kind, and lead to this part: a backend's balancer. */
+function findBalancer(document: JsonObject, name: string, kinds: Kinds): string | undefined {
+  return arrowsOf(document, kinds).find(
+    ({ part, kind, end }) => partOfEnd(end) === name && kindOf(document, part, kinds)?.arrows[kind]?.length === 1,
+  )?.part;
+}
+
+/** A further source of requests sends where the first of its kind does; the first one, to a part that nothing calls. */
+function joinEntry(document: JsonObject, name: string, kinds: Kinds): JsonObject {
+  const parts = partsOf(document);
+  const kind = kindOf(document, name, kinds);
+  const keys = Object.keys(kind?.arrows ?? {});
+  const first = [...parts.values()].find((part) => part['is'] === kind?.name && keys.some((key) => key in part));
+  if (first) return keys.reduce((changed, key) => withSetting(changed, name, key, first[key]), document);
+  const reached = arrowsOf(document, kinds).map((arrow) =>
+    arrow.kind === 'consumes' ? arrow.part : partOfEnd(arrow.end),
+  );
+  const entry = [...parts.keys()].find((part) => !reached.includes(part) && arrowBetween(document, name, part, kinds));
+  return entry === undefined ? document : connected(document, name, entry, kinds);
+}
+
+/**
+ * Connects a part that was added by a click. Clients join the entry, a backend after a backend joins its balancer, and
+ * any other part stands behind the selected one.
+ */
+export function connectAsMeant(
+  document: JsonObject,
+  name: string,
+  selected: string | undefined,
+  kinds: Kinds,
+): JsonObject {
+  const kind = kindOf(document, name, kinds);
+  const targets = kinds.flatMap(({ arrows: { calls = [], publishes = [] } }) => [...calls, ...publishes]);
+  if (kind?.arrows['calls'] && !targets.includes(kind.name)) return joinEntry(document, name, kinds);
+  if (selected === undefined) return document;
+  const balancer = kindOf(document, selected, kinds) === kind ? findBalancer(document, selected, kinds) : undefined;
+  return connected(document, balancer ?? selected, name, kinds);
+}
+
 export function regionsOf(document: JsonObject): readonly string[] {
   const named = [...partsOf(document).values()].flatMap((part) => namesOf(part['region']));
   return [...new Set([...Object.keys(objectOf(document['regions'])), ...named])];
