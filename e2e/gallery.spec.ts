@@ -17,7 +17,7 @@ test('the brand leads from a scenario to the gallery, and a card from there to i
   await expect(page).toHaveTitle(`${findTitle('routing-abilene')} · Netsplit`);
 });
 
-/** The cards of the featured scenarios, and the titles of all others. */
+/** The cards, and the variants under them. */
 const titles = (page: Page): Locator => page.getByRole('region', { name: 'All scenarios' }).getByRole('link');
 
 test('each scenario is one link, named by its title', async ({ page }) => {
@@ -91,7 +91,7 @@ test('an address of nothing says so, and the way to the gallery is there', async
 
 test('the title is a short menu of the scenario’s neighbours and the recent runs', async ({ page }) => {
   await openScenario(page, 'raft-election');
-  await button(page, 'Step forward').click();
+  await node(page, 'S1').click();
   await openScenario(page, 'routing-abilene');
   await button(page, findTitle('routing-abilene')).click();
   await expect(page.getByRole('menuitemradio', { name: findTitle('routing-abilene') })).toBeChecked();

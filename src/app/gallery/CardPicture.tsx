@@ -4,6 +4,7 @@ import type { Simulator } from '../../../workers/service/contract.ts';
 import { useInView } from '../../base/util/useInView.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import { usePoster } from './posters.ts';
+import { ResultFigures } from './ResultFigures.tsx';
 import { Thumbnail } from './Thumbnail.tsx';
 
 type Props = { readonly simulator: Simulator; readonly of: Scenario | RecentRun };
@@ -19,6 +20,7 @@ export function CardPicture({ simulator, of: subject }: Props): ReactNode {
   return (
     <div ref={box} className="thumb">
       {wasSeen ? <Thumbnail scenario={scenario} poster={poster} /> : null}
+      {poster ? <ResultFigures poster={poster} /> : null}
     </div>
   );
 }

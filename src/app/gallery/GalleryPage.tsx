@@ -14,13 +14,13 @@ import type { RecentRun } from '../../run/persistence/types.ts';
 import { Brand, LanguageButton, ThemeButton } from '../shell/Choices.tsx';
 import { guideAddress } from '../routing/help.ts';
 import { NewerPage } from '../shell/NewerPage.tsx';
-import { LessonCards, NextLesson } from './LessonCards.tsx';
+import { LessonCards } from './LessonCards.tsx';
 import { MakeYourOwn } from './MakeYourOwn.tsx';
 import { KeptNotice, Recent } from './Recent.tsx';
-import { ScenarioCards } from './ScenarioCards.tsx';
+import { FamilyCards, ScenarioCards } from './ScenarioCards.tsx';
 import { SearchField } from './SearchField.tsx';
 import { pathOf, StartHere } from './StartHere.tsx';
-import { featuredOf, Index, Topics, type Chosen } from './Topics.tsx';
+import { Topics, type Chosen } from './Topics.tsx';
 import { useKeptRuns } from './useKeptRuns.ts';
 import './gallery.css';
 
@@ -47,11 +47,10 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
   const [query, setQuery] = useState('');
   const kept = useKeptRuns(simulator);
   const recent = kept.runs ?? noRuns;
-  const { scenarios, path, featured } = useMemo(
+  const { scenarios, path } = useMemo(
     () => ({
       scenarios: families.flatMap((family) => family.scenarios),
       path: pathOf(families),
-      featured: featuredOf(families),
     }),
     [families],
   );
@@ -87,18 +86,23 @@ export function GalleryPage({ simulator }: { readonly simulator: Simulator }): R
           <>
             <KeptNotice kept={kept} />
             <LessonCards course={course} scenarios={scenarios} simulator={simulator} recent={recent} />
-            <StartHere path={path} simulator={simulator} recent={recent}>
-              <NextLesson course={course} recent={recent} />
-            </StartHere>
+            <StartHere path={path} simulator={simulator} recent={recent} />
             <MakeYourOwn />
             <Recent kept={kept} simulator={simulator} />
             {isLoaded ? (
               <div className="browse">
                 <Topics families={families} chosen={chosen} choose={setChosen} />
                 <section aria-label={text('gallery.all')}>
-                  <ChosenHeading chosen={chosen} />
-                  <ScenarioCards scenarios={chosen?.scenarios ?? featured} simulator={simulator} recent={recent} />
-                  {chosen ? null : <Index families={families} except={featured} />}
+                  {chosen ? (
+                    <>
+                      <ChosenHeading chosen={chosen} />
+                      <ScenarioCards scenarios={chosen.scenarios} simulator={simulator} recent={recent} />
+                    </>
+                  ) : (
+                    families.map((family) => (
+                      <FamilyCards key={family.id} family={family} simulator={simulator} recent={recent} />
+                    ))
+                  )}
                 </section>
               </div>
             ) : (
@@ -131,8 +135,7 @@ function GalleryBar({ children }: { readonly children: ReactNode }): ReactNode {
   );
 }
 
-function ChosenHeading({ chosen }: { readonly chosen: Chosen | null }): ReactNode {
-  const text = useText();
+function ChosenHeading({ chosen }: { readonly chosen: Chosen }): ReactNode {
   const language = useLanguage();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -140,7 +143,7 @@ function ChosenHeading({ chosen }: { readonly chosen: Chosen | null }): ReactNod
   }, [chosen]);
   return (
     <h2 ref={heading}>
-      {chosen ? chosen.name[language] : text('gallery.featured')} <span>{chosen?.lead?.[language]}</span>
+      {chosen.name[language]} <span>{chosen.lead?.[language]}</span>
     </h2>
   );
 }

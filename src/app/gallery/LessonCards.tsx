@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { CourseLesson, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
-import { lessonHash } from '../../run/persistence/route.ts';
+import { COURSE_HASH, lessonHash, useHash } from '../../run/persistence/route.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import type { Simulator } from '../../../workers/service/contract.ts';
 import { useLanguage, useText, type Translate } from '../../base/i18n/text.ts';
+import { classes } from '../../stage/scene/classes.ts';
 import { CardPicture } from './CardPicture.tsx';
 
 type Props = {
@@ -25,7 +26,7 @@ function progressIn(lesson: CourseLesson, recent: readonly RecentRun[]): LessonP
 }
 
 /** Leads to the first lesson that has not been finished. */
-export function NextLesson({ course, recent }: Pick<Props, 'course' | 'recent'>): ReactNode {
+function NextLesson({ course, recent }: Pick<Props, 'course' | 'recent'>): ReactNode {
   const text = useText();
   const index = course.findIndex((lesson) => !progressIn(lesson, recent)?.finished);
   const lesson = course[index];
@@ -36,16 +37,20 @@ export function NextLesson({ course, recent }: Pick<Props, 'course' | 'recent'>)
   ) : null;
 }
 
-/** The course, with how far each lesson has been taken in this browser. */
+/** The course, with how far each lesson has been taken in this browser. At its own address, all lessons are in view. */
 export function LessonCards({ course, scenarios, simulator, recent }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
+  const expanded = useHash() === COURSE_HASH;
   if (course.length === 0) return null;
   return (
-    <section className="starts" aria-labelledby="course">
-      <h2 id="course">
-        {text('gallery.course')} <span>{text('gallery.course.lead')}</span>
-      </h2>
+    <section className={classes('starts course', { expanded })} aria-labelledby="course">
+      <header>
+        <h2 id="course">
+          {text('gallery.course')} <span>{text('gallery.course.lead')}</span>
+        </h2>
+        <NextLesson course={course} recent={recent} />
+      </header>
       <ul>
         {course.map((lesson) => {
           const scenario = scenarios.find(({ id }) => id === lesson.scenario);

@@ -27,10 +27,9 @@ type Props = {
   readonly path: readonly PathStep[];
   readonly simulator: Simulator;
   readonly recent: readonly RecentRun[];
-  readonly children: ReactNode;
 };
 
-export function StartHere({ path, simulator, recent, children }: Props): ReactNode {
+export function StartHere({ path, simulator, recent }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const isVisited = ({ scenario }: PathStep): boolean => recent.some(({ hash }) => hash === scenarioHash(scenario.id));
@@ -41,7 +40,6 @@ export function StartHere({ path, simulator, recent, children }: Props): ReactNo
         <h2 id="path">
           {text('gallery.path')} <span>{text('gallery.path.lead')}</span>
         </h2>
-        {children}
         <Continue last={recent[0]} first={path[0]?.scenario} />
       </header>
       <ol>

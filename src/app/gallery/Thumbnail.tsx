@@ -9,7 +9,7 @@ import { drawLand } from '../../stage/paint/land.ts';
 import { layOut, type Layout } from '../../stage/layout/layout.ts';
 import { lanesOfScenario, LaneThumbnail } from './LaneThumbnail.tsx';
 import { RegionAreas } from './RegionAreas.tsx';
-import type { Poster } from './posters.ts';
+import { looksAlike, type Poster } from './posters.ts';
 import { resultThumbnail } from './ResultThumbnail.tsx';
 import { SequenceThumbnail } from './SequenceThumbnail.tsx';
 
@@ -34,7 +34,8 @@ export function Thumbnail({ scenario, poster }: Props): ReactNode {
     () => lanesOfScenario({ topology, processes }, { width: WIDTH, height: HEIGHT }),
     [topology, processes],
   );
-  const result = poster?.result && resultThumbnail(poster.result, { width: WIDTH, height: HEIGHT });
+  const result =
+    poster?.result && looksAlike(scenario) && resultThumbnail(poster.result, { width: WIDTH, height: HEIGHT });
   if (result) return result;
   // A chain has no shape to show.
   const isChain = topology.links.length < topology.nodes.length && (!scene || topology.nodes.length === 2);
@@ -62,6 +63,7 @@ function NetworkThumbnail({ scenario, poster }: Props): ReactNode {
   };
   const states = new Map(poster?.links.map((link) => [link.spec.id, link]));
   const frames = new Map(poster?.nodes.map((node) => [node.spec.id, node]));
+  const route = poster?.result?.route?.links;
   const discs = poster?.nodes.some(({ processes }) => discOf(processes)) ?? false;
   return (
     <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
@@ -72,6 +74,10 @@ function NetworkThumbnail({ scenario, poster }: Props): ReactNode {
       <path
         className="net"
         d={links.map(({ id, ends }) => line(at(ends[0]), at(ends[1]), cutAt(states.get(id)))).join('')}
+      />
+      <path
+        className="net route"
+        d={links.flatMap(({ id, ends }) => (route?.includes(id) ? line(at(ends[0]), at(ends[1]), null) : [])).join('')}
       />
       {poster?.flights.map((packet) => (
         <Packet key={packet.packet} packet={packet} time={poster.time} at={at} />

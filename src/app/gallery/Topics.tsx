@@ -4,7 +4,6 @@ import type { InEachLanguage } from '../../../workers/core/model/presentation/la
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { scenariosOf } from '../../../workers/io/scenarios/search.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
-import { scenarioHash } from '../../run/persistence/route.ts';
 
 /** A family or a topic whose scenarios are shown. */
 export type Chosen = {
@@ -12,14 +11,6 @@ export type Chosen = {
   readonly lead?: InEachLanguage;
   readonly scenarios: readonly Scenario[];
 };
-
-/** The introductory scenario of each topic that the path for beginners leaves out. */
-export function featuredOf(families: readonly Family[]): readonly Scenario[] {
-  const introductions = families.flatMap((family) =>
-    (family.topics ?? []).filter(({ listed, step }) => listed && !step).map((topic) => scenariosOf(topic, family)[0]!),
-  );
-  return [...new Set(introductions)];
-}
 
 type Props = {
   readonly families: readonly Family[];
@@ -56,31 +47,5 @@ export function Topics({ families, chosen, choose }: Props): ReactNode {
         </div>
       ))}
     </nav>
-  );
-}
-
-/** The titles of all scenarios that have no card. */
-export function Index({
-  families,
-  except,
-}: Pick<Props, 'families'> & { readonly except: readonly Scenario[] }): ReactNode {
-  const language = useLanguage();
-  return (
-    <div className="index">
-      {families.map((family) => (
-        <div key={family.id}>
-          <h3>{family.name[language]}</h3>
-          <ul>
-            {family.scenarios
-              .filter((scenario) => !except.includes(scenario))
-              .map(({ id, text: words }) => (
-                <li key={id}>
-                  <a href={scenarioHash(id)}>{words[language].title}</a>
-                </li>
-              ))}
-          </ul>
-        </div>
-      ))}
-    </div>
   );
 }

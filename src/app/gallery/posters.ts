@@ -1,6 +1,6 @@
 /**
- * The pictures of the gallery: a scenario's own run, a moment after the one at which it opens; of a recent run, where
- * it was left. Where all scenarios of a protocol would look alike, the picture is a result of the run.
+ * The pictures of the gallery: a scenario's own run once its story has played out; of a recent run, where it was left.
+ * Where all scenarios of a protocol would look alike, the picture is a chart of the run.
  */
 import { useEffect, useMemo, useState } from 'react';
 import type {
@@ -19,10 +19,7 @@ import { SECOND } from '../../../workers/core/model/time.ts';
 import { appearanceOf, kindsIn, loadAppearances } from '../../base/protocols/appearance.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 
-/**
- * What a person has watched of a scenario when its picture is taken (s); steps, where every event takes the same time.
- */
-const WATCHED = 0.7;
+/** Where every event takes the same time, the picture is taken so many steps after the opening. */
 const STEPS = 40;
 /** One picture needs hardly any of the tape behind it (bytes). */
 const KEYFRAME_BUDGET = 8_000_000;
@@ -33,7 +30,12 @@ const EVENTS_MAX = 100_000;
 const KEPT = 60;
 
 /** A moment of a run; of a network with few nodes also the packets of its story. */
-export type Poster = Opening & { readonly packets?: readonly PacketInFlight[]; readonly result?: Measures | null };
+export type Poster = Opening & {
+  readonly packets?: readonly PacketInFlight[];
+  readonly result?: Measures | null;
+  /** The result of the second run, where the scenario compares two. */
+  readonly beside?: Measures | null;
+};
 
 /** A network of at most so many nodes is pictured by the packets of so many events. */
 const FEW_NODES = 3;
@@ -77,7 +79,7 @@ const RESULT_AFTER = 1.6;
 const RESULT_TIME_MIN = 2 * SECOND;
 
 /** Frames are drawn empty, and a chain or a full mesh has no shape of its own. */
-function looksAlike({ topology, processes }: Scenario): boolean {
+export function looksAlike({ topology, processes }: Scenario): boolean {
   const { nodes, links } = topology;
   const hasShape = links.length >= nodes.length && 2 * links.length < nodes.length * (nodes.length - 1);
   const kinds = [...kindsIn({ topology, processes }).values()];
@@ -86,29 +88,44 @@ function looksAlike({ topology, processes }: Scenario): boolean {
   );
 }
 
-async function resultOf(simulator: Simulator, { run, scenario, charts, activity }: RunInfo): Promise<Measures | null> {
-  if (!(charts || activity) || !looksAlike(scenario)) return null;
-  const { opening, interventions, horizon } = scenario;
+function resultTime({ opening, interventions, horizon }: Scenario): number {
   const last = Math.max(opening.time, ...interventions.map(({ at }) => at.time));
-  const time = Math.min(horizon, Math.max(RESULT_TIME_MIN, Math.round(last * RESULT_AFTER)));
-  const result = await simulator.measure(run, 0, await simulator.locate(run, 0, time));
-  const prefersCharts = scenario.processes.some(({ protocol }) => appearanceOf(protocol)?.opensAtCharts);
-  return result && prefersCharts ? { ...result, activity: [] } : result;
+  return Math.min(horizon, Math.max(RESULT_TIME_MIN, Math.round(last * RESULT_AFTER)));
 }
 
-function posterOfScenario({ id, opening, horizon }: Scenario): Shot {
+async function measureResult(simulator: Simulator, { run, scenario, subject }: RunInfo): Promise<Measures | null> {
+  const result = await simulator.measure(run, 0, await simulator.locate(run, 0, resultTime(scenario)));
+  const prefersCharts = scenario.processes.some(({ protocol }) => appearanceOf(protocol)?.opensAtCharts);
+  // The delay of a protocol's own packets is no result: routes that oscillate for ever deliver them all.
+  return (
+    result && { ...result, ...(prefersCharts && { activity: [] }), ...(subject?.unit === 'packets' && { work: null }) }
+  );
+}
+
+async function measureBeside(simulator: Simulator, { id, opening }: Scenario): Promise<Measures | null> {
+  if (!opening.beside) return null;
+  const opened = await simulator.open({ scenario: id, set: opening.beside, keyframeBudget: KEYFRAME_BUDGET });
+  if (!opened.ok) return null;
+  const result = await measureResult(simulator, opened.value);
+  await simulator.close(opened.value.run);
+  return result;
+}
+
+function posterOfScenario(scenario: Scenario): Shot {
+  const { id, opening } = scenario;
   const isEven = opening.speed === 'even';
-  const time = opening.time + (opening.speed === 'even' ? 0 : Math.round(WATCHED * opening.speed * SECOND));
+  const time = isEven ? opening.time : resultTime(scenario);
   return {
     name: id,
     async take(simulator) {
       const opened = await simulator.open({ scenario: id, keyframeBudget: KEYFRAME_BUDGET });
       const picture = await pictureOf(simulator, opened, async (info) => ({
         branch: 0,
-        result: await resultOf(simulator, info),
-        event: (await simulator.locate(info.run, 0, Math.min(horizon, time))) + (isEven ? STEPS : 0),
+        result: await measureResult(simulator, info),
+        event: (await simulator.locate(info.run, 0, time)) + (isEven ? STEPS : 0),
       }));
-      return picture && { ...picture, time: isEven ? picture.time : Math.max(picture.time, time) };
+      const beside = await measureBeside(simulator, scenario);
+      return picture && { ...picture, beside, time: Math.max(picture.time, time) };
     },
   };
 }

@@ -65,3 +65,12 @@ export const topics: readonly Topic[] = [
     listed: true,
   },
 ];
+
+export const variants = [
+  ['algorithm-vector-clocks', 'algorithm-lamport-clocks', 'algorithm-chandy-lamport'],
+  ['algorithm-bully', 'algorithm-ring-election', 'algorithm-ricart-agrawala'],
+  ['algorithm-flooding', 'algorithm-echo', 'algorithm-bellman-ford'],
+  ['algorithm-go-back-n', 'algorithm-selective-repeat'],
+  ['algorithm-quorums', 'algorithm-chain-replication', 'algorithm-pbft'],
+  ['algorithm-crdt-set', 'algorithm-crdt-counter'],
+];

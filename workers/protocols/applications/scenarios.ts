@@ -1,5 +1,5 @@
 import type { Family } from '../../core/model/presentation/family.ts';
-import { topics } from './topics.ts';
+import { topics, variants } from './topics.ts';
 import { damagedPieces, lastCopy, manyPeers } from './scenarios/file-sharing.ts';
 import { fleetBroker, sensorFleet } from './scenarios/fleet.ts';
 import { layers } from './scenarios/layers.ts';
@@ -9,6 +9,7 @@ import { lostWrite, ownWrites, semiSynchronous } from './scenarios/replication.t
 export const family: Family = {
   id: 'application',
   topics,
+  variants,
   order: 9,
   name: { en: 'Applications', zh: '应用' },
   question: { en: 'The database said “saved”. Where is my order?', zh: '数据库说“已保存”，我的订单去哪了？' },

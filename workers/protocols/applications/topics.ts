@@ -50,3 +50,10 @@ export const topics: readonly Topic[] = [
     scenarios: ['application-layers'],
   },
 ];
+
+export const variants = [
+  ['application-lost-write', 'application-semi-synchronous', 'application-own-writes'],
+  ['application-two-primaries', 'application-siblings', 'application-fast-clock'],
+  ['application-file-sharing', 'application-last-copy', 'application-damaged-pieces'],
+  ['application-sensor-fleet', 'application-fleet-broker'],
+];

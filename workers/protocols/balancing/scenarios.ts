@@ -1,5 +1,5 @@
 import type { Family } from '../../core/model/presentation/family.ts';
-import { topics } from './topics.ts';
+import { topics, variants } from './topics.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { autoscaling } from './scenarios/autoscaling.ts';
 import { balance } from './scenarios/balance.ts';
@@ -36,6 +36,7 @@ export const balancingScenarios: readonly Scenario[] = [
 export const family: Family = {
   id: 'balance',
   topics,
+  variants,
   order: 2,
   name: { en: 'Load balancing', zh: '负载均衡' },
   question: { en: 'Who gets the next request?', zh: '下一个请求给谁？' },

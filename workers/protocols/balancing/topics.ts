@@ -73,3 +73,11 @@ export const topics: readonly Topic[] = [
     scenarios: ['balance-herd'],
   },
 ];
+
+export const variants = [
+  ['balance-unequal', 'balance-two-choices', 'balance-herd', 'balance-closed-loop'],
+  ['balance-round-robin', 'balance-weighted', 'balance-turns', 'balance'],
+  ['balance-losing-a-server'],
+  ['balance-retry-storm', 'balance-black-hole', 'balance-health-flapping'],
+  ['balance-autoscaling', 'balance-slow-start'],
+];

@@ -1,5 +1,5 @@
 import type { Family } from '../../core/model/presentation/family.ts';
-import { topics } from './topics.ts';
+import { topics, variants } from './topics.ts';
 import { kafkaScenarios } from './scenarios/kafka.ts';
 import { lastWill } from './scenarios/mqtt/last-will.ts';
 import { mqttPipeline } from './scenarios/mqtt/pipeline.ts';
@@ -28,6 +28,7 @@ import { workQueue } from './scenarios/rabbitmq/work-queue.ts';
 export const family: Family = {
   id: 'broker',
   topics,
+  variants,
   order: 6,
   name: { en: 'Message brokers', zh: '消息中间件' },
   question: { en: 'A consumer dies. Who gets its messages?', zh: '消费者崩溃后，它的消息由谁处理？' },

@@ -77,3 +77,24 @@ export const topics: readonly Topic[] = [
     scenarios: ['broker-prefetch', 'broker-full-queue', 'broker-slow-subscriber'],
   },
 ];
+
+export const variants = [
+  ['broker-partitions', 'broker-lag', 'broker-replay', 'broker-compaction', 'broker-topics'],
+  [
+    'broker-dead-consumer',
+    'broker-rebalance',
+    'broker-static-membership',
+    'broker-consumer-protocol',
+    'broker-same-job',
+  ],
+  ['broker-dead-leader', 'broker-unclean-election', 'broker-controllers', 'broker-kafka-rolling-restart'],
+  ['broker-exactly-once', 'broker-pipeline'],
+  ['broker-work-queue', 'broker-prefetch', 'broker-poison', 'broker-rabbitmq-pipeline', 'broker-rabbitmq-rpc'],
+  ['broker-topic-exchange', 'broker-unroutable', 'broker-rabbitmq-vhosts'],
+  ['broker-full-queue', 'broker-expiry', 'broker-rabbitmq-memory-alarm'],
+  ['broker-restart', 'broker-quorum-queue', 'broker-rabbitmq-home-node', 'broker-rabbitmq-rolling-restart'],
+  ['broker-sensors', 'broker-shared-subscription', 'broker-mqtt-pipeline'],
+  ['broker-last-will', 'broker-retained', 'broker-session', 'broker-mqtt-shutdown'],
+  ['broker-slow-subscriber', 'broker-slow-joiner', 'broker-zeromq-pipeline', 'broker-zeromq-linger'],
+  ['broker-stuck-request', 'broker-dealer'],
+];

@@ -14,3 +14,8 @@ export const topics: readonly Topic[] = [
     listed: true,
   },
 ];
+
+export const variants = [
+  ['commit-two-phase', 'commit-refused', 'commit-blocked', 'commit-count'],
+  ['commit-three-phase', 'commit-backup', 'commit-split'],
+];

@@ -1,5 +1,5 @@
 import type { Family } from '../../core/model/presentation/family.ts';
-import { topics } from './topics.ts';
+import { topics, variants } from './topics.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { backbone } from './scenarios/backbone.ts';
 import { chaos } from './scenarios/chaos.ts';
@@ -42,6 +42,7 @@ export const consensusScenarios: readonly Scenario[] = [
 export const family: Family = {
   id: 'raft',
   topics,
+  variants,
   order: 3,
   name: { en: 'Raft', zh: 'Raft 共识' },
   question: { en: 'Who is the leader, and which entries are committed?', zh: '谁是领导者，哪些日志已提交？' },

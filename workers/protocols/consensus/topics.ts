@@ -54,3 +54,12 @@ export const topics: readonly Topic[] = [
     scenarios: ['raft-small'],
   },
 ];
+
+export const variants = [
+  ['raft-wrong-side', 'raft-leader-crash', 'raft-backbone'],
+  ['raft-election', 'raft-split-vote', 'raft-disruptive', 'raft-prevote', 'raft-transfer'],
+  ['raft-figure-8', 'raft-figure-7', 'raft-snapshot'],
+  ['raft-membership', 'raft-joint', 'raft-bug-2015'],
+  ['raft-lease', 'raft-retry', 'raft-lease-chaos'],
+  ['raft-chaos', 'raft-small'],
+];

@@ -1,5 +1,5 @@
 import type { Family } from '../../core/model/presentation/family.ts';
-import { topics } from './topics.ts';
+import { topics, variants } from './topics.ts';
 import { falseSuspicion } from './scenarios/false-suspicion.ts';
 import { gossipChaos } from './scenarios/gossip-chaos.ts';
 import { consulStop, zookeeperStop } from './scenarios/graceful-stop.ts';
@@ -13,6 +13,7 @@ import { zookeeperScenarios } from './scenarios/zookeeper.ts';
 export const family: Family = {
   id: 'coordination',
   topics,
+  variants,
   order: 8,
   name: { en: 'Coordination', zh: '协调' },
   question: { en: 'Who is alive, and who holds the lock?', zh: '谁还活着，锁在谁手里？' },

@@ -55,3 +55,16 @@ export const topics: readonly Topic[] = [
     scenarios: ['coordination-old-read', 'coordination-old-leader', 'coordination-split-registry'],
   },
 ];
+
+export const variants = [
+  [
+    'coordination-lock',
+    'coordination-herd',
+    'coordination-session',
+    'coordination-fencing',
+    'coordination-zookeeper-stop',
+  ],
+  ['coordination-leader', 'coordination-old-read', 'coordination-old-leader'],
+  ['coordination-rumours', 'coordination-false-suspicion', 'coordination-leave-or-die', 'coordination-gossip-chaos'],
+  ['coordination-service-gone', 'coordination-split-registry', 'coordination-lock-delay', 'coordination-consul-leave'],
+];

@@ -8,3 +8,5 @@ export const topics: readonly Topic[] = [
     listed: true,
   },
 ];
+
+export const variants = [['maelstrom-broadcast', 'maelstrom-lost-message', 'maelstrom-tree']];

@@ -1,5 +1,5 @@
 import type { Family } from '../../core/model/presentation/family.ts';
-import { topics } from './topics.ts';
+import { topics, variants } from './topics.ts';
 import { cancellation, deadline } from './scenarios/web/calls.ts';
 import { chunks } from './scenarios/web/chunks.ts';
 import { eavesdropper } from './scenarios/web/eavesdropper.ts';
@@ -22,6 +22,7 @@ import { fittingWindow } from './scenarios/tcp/window.ts';
 export const family: Family = {
   id: 'message',
   topics,
+  variants,
   order: 5,
   name: { en: 'Messaging', zh: '消息' },
   question: { en: 'Did it arrive? Only once?', zh: '消息到了吗？只到了一次吗？' },

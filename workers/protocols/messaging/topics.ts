@@ -124,3 +124,20 @@ export const topics: readonly Topic[] = [
     scenarios: ['message-go-away'],
   },
 ];
+
+export const variants = [
+  ['message-wait-or-send', 'message-receipt', 'message-end-to-end', 'message-encodings'],
+  ['message-slow-subscriber', 'message-delivery', 'message-causal-order'],
+  ['message-broadcast', 'message-storm'],
+  [
+    'message-socket',
+    'message-hello',
+    'message-slow-start',
+    'message-window',
+    'message-raft-over-tcp',
+    'message-refused',
+  ],
+  ['message-phases', 'message-post', 'message-chunks', 'message-eavesdropper'],
+  ['message-page-load', 'message-over-udp', 'message-pipelining', 'message-flow-control', 'message-go-away'],
+  ['message-deadline', 'message-cancellation', 'message-stream'],
+];

@@ -30,3 +30,10 @@ export const topics: readonly Topic[] = [
     scenarios: ['paxos-two-proposers', 'paxos-back-off'],
   },
 ];
+
+export const variants = [
+  ['paxos-round', 'paxos-memory', 'paxos-learner', 'paxos-count'],
+  ['paxos-two-proposers', 'paxos-back-off', 'paxos-distinguished'],
+  ['paxos-multi', 'paxos-gap', 'paxos-failover', 'paxos-beside-raft', 'paxos-chaos'],
+  ['paxos-view-change', 'paxos-amnesia', 'paxos-view-chaos'],
+];

@@ -1,5 +1,5 @@
 import type { Family } from '../../core/model/presentation/family.ts';
-import { topics } from './topics.ts';
+import { topics, variants } from './topics.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { abilene } from './scenarios/abilene.ts';
 import { arpanet } from './scenarios/arpanet.ts';
@@ -54,6 +54,7 @@ export const routingScenarios: readonly Scenario[] = [
 export const family: Family = {
   id: 'routing',
   topics,
+  variants,
   order: 1,
   name: { en: 'Routing', zh: '路由' },
   question: { en: 'Which path do packets take when a link fails?', zh: '一条链路断了，该走哪条路？' },

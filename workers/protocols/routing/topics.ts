@@ -80,3 +80,13 @@ export const topics: readonly Topic[] = [
     scenarios: ['routing-two-cuts'],
   },
 ];
+
+export const variants = [
+  ['routing-abilene', 'routing-two-ways', 'routing-nsfnet', 'routing-europe', 'routing-two-cuts'],
+  ['routing-textbook'],
+  ['routing-ring', 'routing-flapping-link', 'routing-lost-hello', 'routing-maintenance'],
+  ['routing-count-to-infinity', 'routing-loop-of-three', 'routing-bad-news', 'routing-ospf-and-rip'],
+  ['routing-policies-never-settle', 'routing-policies-agree', 'routing-policies-two-outcomes', 'routing-leak'],
+  ['routing-equal-paths', 'routing-grid', 'routing-fat-tree'],
+  ['routing-two-areas', 'routing-designated-router'],
+];

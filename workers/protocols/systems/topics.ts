@@ -36,3 +36,9 @@ export const topics: readonly Topic[] = [
     scenarios: ['system-raft-regions', 'system-connection-pool'],
   },
 ];
+
+export const variants = [
+  ['system-checkout', 'system-chain-or-queue'],
+  ['system-metastable', 'system-retry-amplification', 'system-cache-stampede'],
+  ['system-fan-out', 'system-connection-pool', 'system-raft-regions'],
+];

@@ -16,6 +16,11 @@ export type Family = {
   readonly question: InEachLanguage;
   /** The names by which its scenarios are found. */
   readonly topics?: readonly Topic[];
-  /** The scenarios, in the order of the gallery. */
+  /**
+   * The ids of scenarios that share a card of the gallery, the most instructive first, both among the cards and on each.
+   * A scenario that is not listed has a card of its own after these.
+   */
+  readonly variants?: readonly (readonly string[])[];
+  /** The scenarios, in the order of lists and menus. */
   readonly scenarios: readonly Scenario[];
 };

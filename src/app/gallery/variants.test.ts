@@ -1,0 +1,10 @@
+import { expect, test } from 'vitest';
+import { loadFamilies } from '../../base/protocols/scenarios.ts';
+import { groupVariants } from './variants.ts';
+
+test.for(await loadFamilies())('$id: each scenario stands on one card, and each variant exists', (family) => {
+  const ids = family.scenarios.map(({ id }) => id);
+  const shown = groupVariants(family).flatMap((card) => card.map(({ id }) => id));
+  expect(shown.toSorted()).toEqual(ids.toSorted());
+  expect(ids).toEqual(expect.arrayContaining(family.variants?.flat() ?? []));
+});
