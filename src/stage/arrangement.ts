@@ -6,7 +6,7 @@ import { loadDeferredTexts } from '../base/i18n/text.ts';
 import { lazyImport, importWithRetry } from '../base/util/lazy-import.ts';
 import type { Frame } from '../run/state/types.ts';
 import type { Camera } from './paint/camera.ts';
-import { BOXED_MAX, detailFor, LABELLED_MAX } from './layout/detail.ts';
+import { BOXED_MAX, detailFor, LABELLED_MAX, ROOMY_WIDTH } from './layout/detail.ts';
 import { anyOverlap, type Point, type Size } from './layout/geometry.ts';
 import { insetsOf, isCramped } from './paint/insets.ts';
 import { giveKinds, kindsOf, type Kinds } from './scene/kinds.ts';
@@ -25,6 +25,8 @@ import { project, identity, type Transform, svgTransform } from './layout/transf
 const PORTION = 60;
 /** Each portion has all marks before it looked at again: there are no more than so many. */
 const PORTIONS_MAX = 40;
+/** On an upright phone a map is drawn so much taller, so that its nodes stand apart. */
+const STRETCH = 1.8;
 /** New nodes stand this far from their neighbours (layout units). */
 const BESIDE = 60;
 /** A small network is not blown up beyond this many px a layout unit. */
@@ -171,7 +173,8 @@ export class Arrangement {
         nodes,
         links,
         ({ positions, places }) => {
-          for (const [id, point] of positions) sheet.positions.set(id, point);
+          sheet.stretch = places && this.size.height > this.size.width && this.size.width < ROOMY_WIDTH ? STRETCH : 1;
+          for (const [id, { x, y }] of positions) sheet.positions.set(id, { x, y: y * sheet.stretch });
           sheet.restore();
           sheet.places = places;
           this.takeUp(new Scene(nodes, links, sheet.positions), true);
@@ -329,7 +332,7 @@ export class Arrangement {
       this.scene.detail = 'compact';
       this.scene.place(transform);
     }
-    this.parts.layers.land.setAttribute('transform', svgTransform(transform));
+    this.parts.layers.land.setAttribute('transform', `${svgTransform(transform)} scale(1 ${this.parts.sheet.stretch})`);
   }
 
   /** Labels give way before they leave the stage, and before one node covers another that no person has put there. */

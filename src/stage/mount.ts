@@ -168,6 +168,7 @@ const SHOWN = [
   'playing',
   'branch',
   'hidden',
+  'calm',
 ] as const satisfies readonly (keyof SessionState)[];
 
 /** Draws each frame, and again whenever something else that is shown has changed. @returns an end to it */

@@ -179,6 +179,7 @@ export class StagePicture {
       lanes,
       search,
       outlineChanged: this.reducedMotion.matches,
+      prefersNames: state.calm,
       showsLatency: !lanes && showsLatency(state.info.scenario),
     });
     if (this.appearance.apart && !this.cuts) {

@@ -12,7 +12,7 @@ export const BOXED_MAX = 80;
 /** Beyond this many packets in flight, links show density instead of glyphs. */
 export const GLYPHS_MAX = 400;
 /** Below this width (px) there is no room for names beside boxes. */
-const ROOMY_WIDTH = 560;
+export const ROOMY_WIDTH = 560;
 
 /** A stage that is lower than this for each node has no room for large ones (px). */
 const HEIGHT_EACH = 36;

@@ -46,7 +46,8 @@ export class AccessibleNames {
     const distance = this.appearance.search?.distance(id) ?? this.appearance.distanceTo(id);
     const badge = node.outline === 'disc' ? undefined : this.appearance.badgeOf(id);
     const value = String(distance ?? badge ?? '');
-    const text = node.inside ? (name === undefined || name === label ? '' : name) : label;
+    const alone = (this.appearance.attention.prefersNames && name) || label;
+    const text = node.inside ? (name === undefined || name === label ? '' : name) : alone;
     const isShort = distance === undefined && value.length <= SHORT_BADGE;
     // Beside a label, the 0 of the root would read as a part of it.
     const shown = detail === 'compact' && !isShort && (distance === 0 || !this.appearance.isLookedAt(id)) ? '' : value;

@@ -28,6 +28,8 @@ export type Attention = {
   readonly outlineChanged: boolean;
   /** In a network that somebody has drawn or written, links say their latency. */
   readonly showsLatency?: boolean;
+  /** On the first screen, a node with room for one word has its name, which the caption uses, and not its label. */
+  readonly prefersNames?: boolean | undefined;
 };
 
 type Tree = Extract<Panel, { kind: 'tree' }>;

@@ -8,6 +8,8 @@ export type Sheet = {
   readonly positions: Map<NodeId, Point>;
   /** The places that its map was made for; null where it has none. */
   places: readonly GeographicPosition[] | null;
+  /** How much taller than true the map is drawn. */
+  stretch: number;
   /** The lanes that were laid out for a stage; they follow its size as long as nobody has moved anything. */
   lanes: LaneLayout | null;
   moved: boolean;
@@ -36,6 +38,7 @@ export function sheetOf(session: Session): Sheet {
   const sheet: Sheet = {
     positions,
     places: null,
+    stretch: 1,
     lanes: null,
     moved: Object.keys(store.getState().positions).length > 0,
     restore() {
