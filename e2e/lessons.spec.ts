@@ -1,7 +1,7 @@
 // Lessons: taken, made, handed in and graded.
 import { execFileSync } from 'node:child_process';
 import type { Locator, Page } from 'playwright/test';
-import { button, goTo, link, node, openScenario, reload, settle, visit, WORK } from './support/person.ts';
+import { button, goTo, link, node, now, openScenario, reload, settle, visit, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const press = (within: Locator, name: string): Promise<void> =>
@@ -25,10 +25,13 @@ test(
     await press(lesson, 'Go to step 4 of the lesson');
     await expect(lesson).toContainText('Cut one link');
     await settle(page);
+    const cutAt = (await now(page)).time;
     await link(page, 'A–C').focus();
     await page.keyboard.press('x');
     await settle(page);
     await expect(lesson.getByRole('status')).toHaveText('Done.');
+    // By then the stage shows the goal: routes have been computed again, which takes 50 ms.
+    expect((await now(page)).time - cutAt).toBeGreaterThan(50_000_000);
     await reload(page);
     await expect(lesson.getByRole('status')).toHaveText('Done.');
     await press(lesson, 'Leave the lesson');

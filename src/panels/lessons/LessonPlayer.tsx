@@ -1,9 +1,12 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { textIn, type LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
+import { textIn, type LessonAction, type LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
+import { actionText } from '../../run/interventions/sentences.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { isSameAttempt } from './branches.ts';
 import { lessonHash } from '../../run/persistence/route.ts';
 import { noProgress } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -61,6 +64,7 @@ function Step({ session, loaded, progress }: StepProps): ReactNode {
         {task ? <span className="turn">{text('lesson.your-turn')} </span> : null}
         <Words session={session} text={says} slots={planned.slots} />
       </p>
+      <RunChanges session={session} loaded={loaded} progress={progress} />
       {planned.problem ? <p className="lessonnote">{problemText(planned.problem)}</p> : null}
       {question && planned.answer ? (
         <QuestionPanel session={session} question={question} planned={planned} chosen={response?.choice} />
@@ -71,6 +75,31 @@ function Step({ session, loaded, progress }: StepProps): ReactNode {
       {step === loaded.plan.length - 1 ? <Score session={session} loaded={loaded} responses={responses} /> : null}
     </>
   );
+}
+
+/** A step that does something to the run, or that leaves the learner's attempt behind, says so. */
+function RunChanges({ session, loaded, progress: { step, responses } }: StepProps): ReactNode {
+  const text = useText();
+  const { steps } = loaded.lesson;
+  const list = (actions: readonly LessonAction[]): readonly string[] =>
+    actions.map((action) =>
+      action.kind === 'drop-message' || action.kind === 'drop'
+        ? text('lesson.changes.drop')
+        : actionText(action, sessionNames(session)),
+    );
+  const solution = loaded.plan[step - 1]?.solution;
+  const response = responses.find((each) => each.step === step - 1);
+  const attempt = response?.attempt ?? response?.failedAttempt;
+  const isLeft = solution && attempt && !isSameAttempt(attempt, { interventions: solution });
+  const own = steps[step]!.task ? [] : (steps[step]!.do ?? []);
+  const said = [
+    isLeft && solution.length === 0 && text('lesson.changes.original'),
+    isLeft &&
+      solution.length > 0 &&
+      text('lesson.changes.solution', { actions: list(solution.map((each) => each.do)) }),
+    own.length > 0 && text('lesson.changes.step', { actions: list(own) }),
+  ].filter(Boolean);
+  return said.length > 0 ? <p className="lessonnote">{said.join(' ')}</p> : null;
 }
 
 function Navigation({ session, loaded, progress, exit }: StepProps): ReactNode {

@@ -1,6 +1,6 @@
-import { useId, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { PlannedStep } from '../../../workers/service/contract.ts';
+import type { Place, PlannedStep } from '../../../workers/service/contract.ts';
 import type { Permission, Task } from '../../../workers/core/model/presentation/lesson.ts';
 import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
@@ -23,7 +23,7 @@ import { actionName, verdictText } from './Words.tsx';
 import '../settings/settings.css';
 
 /** The way to a task's goal is passed in this time (ms). */
-const PASSING = 3_000;
+const PASSING = 2_400;
 
 type Props = { readonly session: Session; readonly task: Task; readonly planned: PlannedStep };
 
@@ -35,24 +35,15 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
   const done = isJudging ? null : verdict?.done;
   const hasSolution = task.solution !== undefined || (planned.solution?.length ?? 0) > 0;
   const row = useRef<HTMLDivElement>(null);
-  const watch = (): void => {
-    session.player.pause();
-    if (done) session.player.passTo(done.event, done.at.time, PASSING);
-  };
+  const isShown = useGoalShown(session, done ?? null);
   return (
     <>
       {planned.settings?.length ? (
         <Settings session={session} task={task} planned={planned} onJudged={() => bringIntoView(row.current)} />
       ) : null}
       <div ref={row} className="lessonrow">
-        <Status session={session} task={task} planned={planned} wasDone={wasDone} />
+        <Status session={session} task={task} planned={planned} wasDone={wasDone} isShown={isShown} />
         {done ? null : <Tools session={session} allow={task.allow} />}
-        {done ? (
-          <button type="button" className="btn" onClick={watch}>
-            <Icon name="play" size={14} />
-            {text('lesson.reveal')}
-          </button>
-        ) : null}
         {verdict ? (
           <button type="button" className="btn" onClick={() => void controller.restart()}>
             {text('lesson.again')}
@@ -70,12 +61,32 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
   );
 }
 
-function Status({ session, task, planned, wasDone }: Props & { readonly wasDone: boolean }): ReactNode {
+/** Plays on to the place where the goal is reached. @returns whether the stage has come there */
+function useGoalShown({ player }: Session, goal: Place | null): boolean {
+  const [shown, setShown] = useState<Place | null>(null);
+  useEffect(() => {
+    if (!goal) return undefined;
+    const look = (): void => {
+      if (player.playhead.event >= goal.event) setShown(goal);
+    };
+    if (player.playhead.event < goal.event) player.passTo(goal.event, goal.at.time, PASSING);
+    const stops = [player.onFrame(look), player.inNextFrame(look)];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, [player, goal]);
+  return goal !== null && shown === goal;
+}
+
+type StatusProps = Props & { readonly wasDone: boolean; readonly isShown: boolean };
+
+function Status({ session, task, planned, wasDone, isShown }: StatusProps): ReactNode {
   const text = useText();
   const { verdict, isJudging, solution } = useStore(lessonController(session).store);
   const branch = useStore(session.store, (state) => state.branch);
   if (isJudging) return <output>{text('lesson.judging')}</output>;
   if (verdict?.done === null) return <output>{verdictText(verdict.why, session, planned)}</output>;
+  if (verdict && !isShown) return <output>{text('lesson.watch')}</output>;
   if (verdict && branch === solution) return <output>{text('lesson.shown')}</output>;
   if (verdict || wasDone) return <output data-done>{text('lesson.done')}</output>;
   return <output>{toolsText(task.allow, text)}</output>;

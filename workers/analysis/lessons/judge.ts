@@ -1,7 +1,8 @@
 /** Whether an attempt solves a task. The page, "Break it" and `netsplit grade` all judge here. */
 import type { Place, TaskStart, Verdict } from '../../core/contract/types.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
-import type { Attempt, Permission, Task } from '../../core/model/presentation/lesson.ts';
+import type { Attempt, Fact, Permission, Task } from '../../core/model/presentation/lesson.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { codeOf } from '../../core/model/scenario.ts';
 import type { Steps } from '../../core/tape/tape.ts';
@@ -84,7 +85,25 @@ function* reach(run: LessonRun, task: Task, start: TaskStart, attempt: Attempt):
   if (isReached) return placeOf(kernel);
   if (kernel.halt) throw new InputError('lesson.halted');
   if (!watch.allHold(goal)) throw watch.shortfall(goal, deadline);
-  return placeOf(kernel, Math.max(deadline, kernel.world.time));
+  const place = placeOf(kernel, Math.max(deadline, kernel.world.time));
+  if (waitsForEnd && task.deadline === undefined) yield* checkLasting(kernel, watch, goal, attempt);
+  return place;
+}
+
+/**
+ * "Never" and "for good" must outlast the learner's last action, so the run goes on for as long as after any other.
+ * Metrics are figures of the run up to its deadline.
+ * @throws InputError where the goal is lost again
+ */
+function* checkLasting(kernel: Kernel, watch: FactWatch, goal: readonly Fact[], attempt: Attempt): Steps<void> {
+  const lasting = goal.filter(({ kind }) => kind !== 'metric');
+  if (lasting.length === 0) return;
+  const last = Math.max(0, ...attempt.interventions.map(({ at }) => at.time));
+  yield* runUntil(kernel, deadlineAfter(last, kernel.setup.scenario), (event) => {
+    watch.see(event);
+    return false;
+  });
+  if (!watch.allHold(lasting)) throw new InputError('lesson.not-lasting');
 }
 
 /** Runs the task's scenario from its beginning with the attempt: nothing else that a learner sends has any effect. */

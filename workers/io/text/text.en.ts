@@ -420,6 +420,7 @@ const plain = {
   'lesson.not-reached': 'The goal is not reached.',
   'lesson.metric-missed': 'The goal is not reached: {metric} is {value} after {deadline}.',
   'lesson.check-failed': 'The goal is not reached: the check “{check}” fails.',
+  'lesson.not-lasting': 'The goal holds only for a moment: when the run goes on, it is lost again.',
   'lesson.halted': 'The run stops with an error before the goal is reached.',
   'lesson.early': 'The run was changed before the task begins.',
   'lesson.action': 'This task does not allow the action “{action}”.',

@@ -374,6 +374,7 @@ const plain: Plain = {
   'lesson.not-reached': '还没有达成目标。',
   'lesson.metric-missed': '还没有达成目标：运行到 {deadline} 时，{metric} 为 {value}。',
   'lesson.check-failed': '还没有达成目标：检查项“{check}”没有通过。',
+  'lesson.not-lasting': '目标只是暂时达成：继续运行下去，它就不再成立了。',
   'lesson.halted': '目标达成之前，运行因出错而停止。',
   'lesson.early': '任务开始之前的运行被改动了。',
   'lesson.action': '这个任务不允许“{action}”。',

@@ -86,8 +86,8 @@ export const whoseRequest: CourseLesson = {
     {
       when: { note: 'balance.pick', slots: { target: 'S3' }, after: 3 * MILLISECOND },
       says: {
-        en: 'Now the other two take turns. In short: round-robin gives each server the same number of requests. Health checks remove a dead server, but only after some requests have failed.',
-        zh: '现在由另外两台轮流。小结：轮询给每台服务器同样多的请求；健康检查能摘除坏掉的服务器，但在那之前总有一些请求会失败。',
+        en: 'Now the other two take turns. In short: round-robin gives each server the same number of requests. Health checks remove a dead server, but requests that reach it before then fail.',
+        zh: '现在由另外两台轮流。小结：轮询给每台服务器同样多的请求；健康检查能摘除坏掉的服务器，但在那之前分给它的请求都会失败。',
       },
     },
   ],

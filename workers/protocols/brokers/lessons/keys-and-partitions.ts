@@ -43,8 +43,8 @@ export const keysAndPartitions: CourseLesson = {
         ],
         reveal: { note: 'kafka.append', slots: { key: 'ada' } },
         explains: {
-          en: 'The partition is computed from the key alone, so the orders of one customer stay in sequence.',
-          zh: '分区只由键算出来，所以同一位顾客的订单总在同一个分区里，顺序不会乱。',
+          en: 'The partition is computed from the key and the number of partitions, so the orders of one customer stay in sequence.',
+          zh: '分区由键和分区数算出来，所以同一位顾客的订单总在同一个分区里，顺序不会乱。',
         },
       },
     },

@@ -1,7 +1,7 @@
 import type { CourseLesson } from '../../../core/model/presentation/lesson.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
-/** Ongaro and Ousterhout (2014), sections 5.3 and 5.4.1. */
+/** Ongaro and Ousterhout (2014), sections 5.3, 5.4.1 and 5.4.2. */
 export const whatSurvives: CourseLesson = {
   id: 'what-survives',
   scenario: 'raft-leader-crash',
@@ -10,8 +10,8 @@ export const whatSurvives: CourseLesson = {
     {
       when: { note: 'raft.propose', after: 8 * MILLISECOND },
       says: {
-        en: 'In Raft, each server keeps a log: the clients’ requests in order, one entry each. The leader {node} has added entry {index}. The others do not have it yet.',
-        zh: '在 Raft 里，每台服务器都有一份“日志”，按顺序记录客户端的请求，一个请求一个“条目”。领导者 {node} 写入了第 {index} 个条目，其他服务器还没有。',
+        en: 'In Raft, each server keeps a log: the clients’ requests in order, one entry each. A leader is elected for a term. The leader {node} has added entry {index}. The others do not have it yet.',
+        zh: '在 Raft 里，每台服务器都有一份“日志”，按顺序记录客户端的请求，一个请求一个“条目”。每位领导者有自己的“任期”。领导者 {node} 写入了第 {index} 个条目，其他服务器还没有。',
       },
     },
     {
@@ -24,8 +24,8 @@ export const whatSurvives: CourseLesson = {
     {
       when: { note: 'raft.commit', facts: [{ kind: 'number', name: 'commitIndex', from: 2 }] },
       says: {
-        en: '{count} of {servers} servers have entry {index} now, more than half. Such an entry is committed: the client may be told that it is safe.',
-        zh: '{servers} 台服务器中有 {count} 台有了第 {index} 个条目，超过半数。这样的条目就是“已提交”的，可以告诉客户端写入成功了。',
+        en: '{count} of {servers} servers have entry {index} now, more than half, and this leader added it in its current term. Such an entry is committed: the client may be told that it is safe.',
+        zh: '{servers} 台服务器中有 {count} 台有了第 {index} 个条目，超过半数，而且它是领导者在当前任期添加的。这样的条目就是“已提交”的，可以告诉客户端写入成功了。',
       },
     },
     {
@@ -72,15 +72,15 @@ export const whatSurvives: CourseLesson = {
     },
     {
       says: {
-        en: 'A majority has the entry, and a winner needs a majority of votes. So the new leader {node} must have it.',
-        zh: '过半服务器有这个条目，当选又需要过半的票，所以新的领导者 {node} 一定有它。',
+        en: 'A majority has the entry, nobody has one of a later term, and a winner needs a majority of votes. So the new leader {node} must have it.',
+        zh: '过半服务器有这个条目，谁也没有任期更新的条目，当选又需要过半的票，所以新的领导者 {node} 一定有它。',
       },
     },
     {
       when: { note: 'raft.commit' },
       says: {
-        en: '{node} continues the old leader’s log. In short: Raft commits an entry once a majority has it, and no majority elects a server that lacks it. So a committed entry is never lost.',
-        zh: '{node} 接着旧领导者的日志继续写。小结：条目复制到多数派才算提交，而缺少它的服务器得不到多数派的票，所以已提交的条目不会丢。',
+        en: '{node} continues the old leader’s log. In short: once a majority has an entry of the leader’s current term, it is committed with all before it, and never lost. For an entry of an older term, a majority alone is not enough.',
+        zh: '{node} 接着旧领导者的日志继续写。小结：当前任期的条目复制到多数派，就连同它之前的条目一起提交，再也不会丢。旧任期的条目光有多数派还不够。',
       },
     },
   ],

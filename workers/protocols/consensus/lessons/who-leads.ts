@@ -87,7 +87,8 @@ export const whoLeads: CourseLesson = {
       task: {
         goal: [
           { kind: 'roles', role: 'leader', to: 0 },
-          { kind: 'notes', note: 'raft.leader', to: 0 },
+          // One more leader may be elected between the two crashes.
+          { kind: 'notes', note: 'raft.leader', to: 1 },
         ],
         allow: [{ kind: 'action', action: 'crash', max: 2 }],
       },

@@ -41,12 +41,16 @@ export const whoseLock: CourseLesson = {
     },
     {
       says: {
-        en: 'The znodes are ephemeral: they vanish when their session ends. With one crash, make ZooKeeper take the lock away from its holder.',
-        zh: '这些 znode 是“临时”的：会话一结束就消失。让一个节点崩溃，使 ZooKeeper 收回持有者手里的锁。',
+        en: 'The znodes are ephemeral: they vanish when their session ends. With one crash, make ZooKeeper take the lock away from B, who holds it now.',
+        zh: '这些 znode 是“临时”的：会话一结束就消失。让一个节点崩溃，使 ZooKeeper 收回 B 手里的锁。',
       },
       do: [{ kind: 'crash', node: 'B' }],
       task: {
-        goal: [{ kind: 'notes', note: 'zookeeper.expired', slots: { client: 'B' }, from: 1 }],
+        goal: [
+          { kind: 'notes', note: 'zookeeper.expired', slots: { client: 'B' }, from: 1 },
+          // A B that has released the lock by itself has none to lose.
+          { kind: 'notes', note: 'zookeeper.unlock', slots: { node: 'B' }, to: 0 },
+        ],
         allow: [{ kind: 'action', action: 'crash', max: 1 }],
       },
     },

@@ -86,8 +86,8 @@ export const didItArrive: CourseLesson = {
     {
       when: { note: 'patterns.acknowledged' },
       says: {
-        en: 'In short: a sender cannot tell a lost message from a lost acknowledgement. With retries and discarded duplicates, each message is still handled exactly once.',
-        zh: '小结：发送方分不清丢的是消息还是确认。没有确认就重试，重复的就丢弃，每条消息就能恰好处理一次。',
+        en: 'In short: a sender cannot tell a lost message from a lost acknowledgement. With retries and discarded duplicates, each message is still handled exactly once, as long as one copy arrives and the receiver remembers the numbers.',
+        zh: '小结：发送方分不清丢的是消息还是确认。没有确认就重试，重复的就丢弃，只要有一份送到，接收方又记得编号，每条消息就恰好处理一次。',
       },
     },
   ],

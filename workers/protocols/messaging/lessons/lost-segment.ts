@@ -73,8 +73,8 @@ export const lostSegment: CourseLesson = {
     {
       when: { note: 'tcp.closed', slots: { node: 'S' } },
       says: {
-        en: 'In short: TCP numbers its bytes and resends what is not acknowledged. Duplicate ACKs reveal a loss within one round trip. If nothing follows the lost segment, only the much slower timeout does.',
-        zh: '小结：TCP 给字节编号，没被确认的就重传。靠重复确认，一个往返就能发现丢包；如果丢的报文段后面再没有数据，就只能等慢得多的超时。',
+        en: 'In short: TCP numbers its bytes and resends what is not acknowledged. Duplicate ACKs reveal a loss within one round trip. If too few segments follow the lost one, only the much slower timeout does.',
+        zh: '小结：TCP 给字节编号，没被确认的就重传。靠重复确认，一个往返就能发现丢包；如果丢的报文段后面数据太少，就只能等慢得多的超时。',
       },
     },
   ],

@@ -52,8 +52,8 @@ export const slowSubscriber: CourseLesson = {
     {
       when: { at: { time: 0, done: 0, order: 0 } },
       says: {
-        en: 'Let the shop publish at least 95 orders in 2 s, and let print lose none. Orders wait in a subscriber’s queue; what does not fit in is lost.',
-        zh: '让商店在 2 秒内至少发布 95 个订单，而且 print 一个也不丢。订单在订阅者的队列里排队，放不下的会丢失。',
+        en: 'Let the shop publish at least 95 orders in 2 s, and let print lose none in that time. Orders wait in a subscriber’s queue; what does not fit in is lost.',
+        zh: '让商店在 2 秒内至少发布 95 个订单，而且这段时间里 print 一个也不丢。订单在订阅者的队列里排队，放不下的会丢失。',
       },
       task: {
         goal: [

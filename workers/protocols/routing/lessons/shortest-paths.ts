@@ -34,8 +34,8 @@ export const shortestPaths: CourseLesson = {
         ],
         reveal: { note: 'dijkstra.settle' },
         explains: {
-          en: 'The nearest one, {node}. Any other path to it would pass a node that is already further away.',
-          zh: '最近的那个，{node}。换任何一条路都得先经过更远的节点，不可能更短。',
+          en: 'The nearest one, {node}. Any other path to it would pass a node that is already further away, and no cost is negative.',
+          zh: '最近的那个，{node}。换任何一条路都得先经过更远的节点，而代价不会是负数，所以不可能更短。',
         },
       },
     },

@@ -1,0 +1,94 @@
+// Each task of the course against a lazy learner: any one action, at once or at the last moment, and settings of 0.
+import { expect, test } from 'vitest';
+import type { PlannedStep } from '../../core/contract/types.ts';
+import type { Intervention } from '../../core/model/intervention.ts';
+import type { Attempt, CourseLesson, Permission, Task } from '../../core/model/presentation/lesson.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { finish } from '../../dev/testing/small.ts';
+import { course } from '../../protocols/course.ts';
+import { catalog, registry } from '../../protocols/registry.ts';
+import { judgeTask, type Judging } from './judge.ts';
+import { deadlineAfter } from './moments.ts';
+import { planLesson } from './plan.ts';
+
+/** The lazy attempts that solve a task, by lesson and step. Each is a true solution. */
+const SOLUTIONS: { readonly [lesson: string]: { readonly [step: number]: readonly string[] } } = {
+  'shortest-paths': { 6: ['cut u-x', 'cut u-x midway', 'cut u-x late', 'cut x-y', 'cut x-y midway', 'cut x-y late'] },
+  'which-way': { 4: ['cut A-C', 'cut A-C midway', 'cut C-B', 'cut C-B midway'] },
+  'whose-request': { 6: ['crash S2', 'crash S2 midway', 'cut LB-S2', 'cut LB-S2 midway'] },
+  'who-leads': { 6: ['crash S4', 'crash S4 midway'] },
+  'what-survives': { 4: ['crash S1', 'crash S1 midway'] },
+  'one-value': { 4: ['crash S1'] },
+  'all-or-nothing': { 3: ['crash TM'] },
+  'keys-and-partitions': { 5: ['stop c2', 'stop c2 midway'] },
+  'whose-lock': { 4: ['crash B'] },
+};
+
+async function rehearse(lesson: CourseLesson) {
+  const scenario = (await catalog.scenario(lesson.scenario))!;
+  const judging: Judging = { scenario, registry, catalog, perform: async (work) => finish(work) };
+  const plan = finish(planLesson(judging, lesson));
+  const solves = async (step: number, attempt: Attempt): Promise<boolean> =>
+    (await judgeTask(judging, lesson.steps[step]!.task!, plan[step]!, attempt)).done !== null;
+  return { scenario, plan, solves };
+}
+
+function attemptWith(...actions: readonly (readonly [Nanoseconds, Intervention])[]): Attempt {
+  return {
+    interventions: actions.map(([time, action], order) => ({
+      id: `i${order}`,
+      at: { time, done: 0, order },
+      do: action,
+    })),
+  };
+}
+
+function actionsAllowed(permission: Permission, { topology }: Scenario): (readonly [string, Intervention])[] {
+  if (permission.kind !== 'action') return [];
+  const kind = permission.action;
+  if (kind === 'cut') return topology.links.map(({ id }) => [`cut ${id}`, { kind, link: id }]);
+  return kind === 'crash' || kind === 'stop'
+    ? topology.nodes.map(({ id }) => [`${kind} ${id}`, { kind, node: id }])
+    : [];
+}
+
+function lazyAttempts({ allow = [], deadline }: Task, planned: PlannedStep, scenario: Scenario): Map<string, Attempt> {
+  const end = deadline ?? deadlineAfter(planned.at.time, scenario);
+  const attempts = new Map<string, Attempt>([['nothing', { interventions: [] }]]);
+  for (const [name, action] of allow.flatMap((permission) => actionsAllowed(permission, scenario))) {
+    attempts.set(name, { interventions: [{ id: 'i', at: planned.at, do: action }] });
+    attempts.set(`${name} midway`, attemptWith([Math.round((planned.at.time + end) / 2), action]));
+    attempts.set(`${name} late`, attemptWith([end - MILLISECOND, action]));
+  }
+  for (const { name, type, list } of planned.settings ?? []) {
+    const value = type === 'boolean' ? false : 0;
+    if (type !== 'text')
+      attempts.set(`${name} = ${value}`, { interventions: [], set: { [name]: list ? [value] : value } });
+  }
+  return attempts;
+}
+
+test.each(course.map((lesson) => [lesson.id, lesson] as const))(
+  '%s passes only true solutions',
+  async (id, lesson) => {
+    const { scenario, plan, solves } = await rehearse(lesson);
+    const passed: { [step: number]: string[] } = {};
+    for (const [step, { task }] of lesson.steps.entries()) {
+      for (const [name, attempt] of task ? lazyAttempts(task, plan[step]!, scenario) : []) {
+        if (await solves(step, attempt)) (passed[step + 1] ??= []).push(name);
+      }
+    }
+    expect(passed).toEqual(SOLUTIONS[id] ?? {});
+  },
+  120_000,
+);
+
+test('"for good" takes a lost majority, however late, and also with an election in between', async () => {
+  const { solves } = await rehearse(course.find(({ id }) => id === 'who-leads')!);
+  const crash = (seconds: number, node: string) => [seconds * SECOND, { kind: 'crash', node }] as const;
+  for (const node of ['S1', 'S2', 'S3', 'S5']) expect(await solves(8, attemptWith(crash(5.875, node)))).toBe(false);
+  expect(await solves(8, attemptWith(crash(5.75, 'S5'), crash(5.875, 'S2')))).toBe(true);
+  const leaderThenNext = ['S1', 'S3', 'S5'].map((next) => solves(8, attemptWith(crash(2, 'S2'), crash(4, next))));
+  expect(await Promise.all(leaderThenNext)).toContain(true);
+});
