@@ -46,6 +46,7 @@ test('dragging a router moves it on the sheet and leaves the run as it is', asyn
   await expect.poll(async () => (await placeOfNode(node(page, 'DNVR'))).x).toBeGreaterThan(at.x + 80);
   expect(await now(page)).toEqual(before);
   expect(await digests(page)).toEqual(digest);
+  await button(page, /^Undo.*Move DNVR/).click();
   await expect(button(page, 'Undo')).toBeDisabled();
 });
 

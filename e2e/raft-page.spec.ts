@@ -136,6 +136,9 @@ test('by keyboard: ⇧P splits, steps go on and back, H on a cut link and undo h
   expect((await now(page)).event).toBe(far.event - 1);
   await page.keyboard.press('[');
   await settle(page);
+  await expect(caption(page)).toContainText(/leader/);
+  await page.keyboard.press('[');
+  await settle(page);
   expect((await now(page)).event).toBe(before.event + 1);
   await expect(cutLinks(page)).toHaveCount(6);
   await page.keyboard.press('Control+z');

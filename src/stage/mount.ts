@@ -7,7 +7,7 @@ import type { StageDescription } from './scene/description.ts';
 import { mountFocus } from './input/focus.ts';
 import type { Point, Size } from './layout/geometry.ts';
 import { buildLayers } from './paint/layers.ts';
-import { contextOf } from './input/make-context.ts';
+import type { contextOf } from './input/make-context.ts';
 import type { StageMenu } from './input/menu.ts';
 import type { VersionSpread } from './scene/version-spread.ts';
 import { painterOf } from './paint/painter.ts';
@@ -36,8 +36,8 @@ export type MountedStage = {
   keyed(size: Size): void;
   /** Where everything is drawn. */
   readonly scene: Scene;
-  /** What the gestures and keys of the stage may use. */
-  readonly context: StageContext;
+  /** What the gestures and keys of the stage may use. They bring the code that makes it. */
+  connect(makeContext: typeof contextOf): StageContext;
   destroy(): void;
 };
 
@@ -50,7 +50,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   const picture = new StagePicture({
     root,
     layers,
-    heal: (group) => context.heal(group.key),
+    heal: (group) => context?.heal(group.key),
     redraw,
     described: options.described,
   });
@@ -80,7 +80,8 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     redraw,
   );
   const closing = new AbortController();
-  const context = contextOf({
+  let context: StageContext | undefined;
+  const parts = {
     session,
     root,
     closed: closing.signal,
@@ -91,12 +92,12 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     focus,
     redraw,
     openMenu: options.openMenu,
-  });
+  };
 
   root.setAttribute('role', 'group');
   root.setAttribute('aria-label', translate('stage.network'));
   viewport.resize();
-  loadAhead(context, picture);
+  loadAhead(parts);
   const stops = [
     () => closing.abort(),
     painter.stop,
@@ -110,7 +111,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
 
   return {
     redraw,
-    context,
+    connect: (makeContext) => (context ??= makeContext(parts)),
     fit: () => arrangement.fit(),
     agreement: () => picture.news.agreement(),
     preview(list) {
@@ -140,7 +141,7 @@ function entranceOf(scene: Scene, frame: Frame | null, before: NodeId | null): N
 }
 
 /** Whoever lays a hand on the network may cut it: what that needs is there before it is seen. */
-function loadAhead({ root, session: { store }, closed }: StageContext, picture: StagePicture): void {
+function loadAhead({ root, session: { store }, closed, picture }: Parameters<typeof contextOf>[0]): void {
   const loadTools = (): void => {
     picture.loadCuts();
     // Only ahead of time: whoever needs it asks for it.

@@ -55,7 +55,7 @@ type Props = {
   readonly session: Session;
   readonly deferredUi: Pick<
     typeof DeferredUi,
-    'mountGestures' | 'mountKeyboard' | 'StageChips' | 'StageKey' | 'BrokenRoutes' | 'StageTools'
+    'mountInput' | 'StageChips' | 'StageKey' | 'BrokenRoutes' | 'StageTools'
   >;
   /** Stands before the chips. */
   readonly children?: ReactNode;
@@ -64,7 +64,7 @@ type Props = {
 /** The network of a run, and the few controls over it. The drawing itself is made outside React. */
 export function Stage({
   session,
-  deferredUi: { mountGestures, mountKeyboard, StageChips, StageKey, BrokenRoutes, StageTools },
+  deferredUi: { mountInput, StageChips, StageKey, BrokenRoutes, StageTools },
   children,
 }: Props): ReactNode {
   const language = useLanguage();
@@ -94,8 +94,7 @@ export function Stage({
       mounted.destroy();
     };
   }, [session]);
-  useEffect(() => (stage.current ? mountGestures(stage.current.context) : undefined), [session, mountGestures]);
-  useEffect(() => (stage.current ? mountKeyboard(stage.current.context) : undefined), [session, mountKeyboard]);
+  useEffect(() => (stage.current ? mountInput(stage.current) : undefined), [session, mountInput]);
   useEffect(() => stage.current?.keyed(key), [session, key]);
   useEffect(() => {
     if (language) stage.current?.redraw();
