@@ -63,8 +63,8 @@ function lazyAttempts({ allow = [], deadline }: Task, planned: PlannedStep, scen
   }
   for (const { name, type, list } of planned.settings ?? []) {
     const value = type === 'boolean' ? false : 0;
-    if (type !== 'text')
-      attempts.set(`${name} = ${value}`, { interventions: [], set: { [name]: list ? [value] : value } });
+    const set = { [name]: list ? [value] : value };
+    if (type !== 'text') attempts.set(`${name} = ${value}`, { interventions: [], set });
   }
   return attempts;
 }
