@@ -179,7 +179,7 @@ export class StagePicture {
       lanes,
       search,
       outlineChanged: this.reducedMotion.matches,
-      prefersNames: state.calm,
+      prefersNames: state.calm && state.branch === 0,
       showsLatency: !lanes && showsLatency(state.info.scenario),
     });
     if (this.appearance.apart && !this.cuts) {

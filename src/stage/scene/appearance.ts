@@ -28,7 +28,7 @@ export type Attention = {
   readonly outlineChanged: boolean;
   /** In a network that somebody has drawn or written, links say their latency. */
   readonly showsLatency?: boolean;
-  /** On the first screen, a node with room for one word has its name, which the caption uses, and not its label. */
+  /** The first caption uses names, so a node with room for one word shows its name until somebody acts. */
   readonly prefersNames?: boolean | undefined;
 };
 
