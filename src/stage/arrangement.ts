@@ -5,10 +5,10 @@ import type { Search } from '../../workers/core/model/presentation/view.ts';
 import { loadDeferredTexts } from '../base/i18n/text.ts';
 import { lazyImport, importWithRetry } from '../base/util/lazy-import.ts';
 import type { Frame } from '../run/state/types.ts';
-import type { Camera } from './paint/camera.ts';
 import { BOXED_MAX, detailFor, LABELLED_MAX, ROOMY_WIDTH } from './layout/detail.ts';
+import type { Camera, Insets } from './paint/camera.ts';
 import { anyOverlap, type Point, type Size } from './layout/geometry.ts';
-import { insetsOf, isCramped } from './paint/insets.ts';
+import { hasRegions, insetsOf, isCramped, isCrowdedMesh } from './paint/insets.ts';
 import { giveKinds, kindsOf, type Kinds } from './scene/kinds.ts';
 import type * as LanesModule from './lanes/mount-lanes.ts';
 import type { Layers } from './paint/layers.ts';
@@ -29,8 +29,8 @@ const PORTIONS_MAX = 40;
 const STRETCH = 1.8;
 /** New nodes stand this far from their neighbours (layout units). */
 const BESIDE = 60;
-/** A small network is not blown up beyond this many px a layout unit. */
-const CLOSEST = 3;
+/** A small network is not blown up beyond this many px a layout unit. One that is being drawn leaves room for more. */
+const CLOSEST = { given: 5, drawn: 3 };
 /** Marks just beyond the edge count as seen (px). */
 const EDGE = 20;
 
@@ -294,7 +294,7 @@ export class Arrangement {
     const { nodes = [] } = this.parts.frame() ?? {};
     const changed = nodes.filter((node, at) => node !== this.outlined[at]);
     this.outlined = nodes;
-    return giveKinds(this.scene, changed, this.known, this.parts.chunk());
+    return giveKinds(this.scene, changed, this.known, this.parts.chunk(), this.parts.scenario());
   }
 
   /**
@@ -372,11 +372,27 @@ export class Arrangement {
       this.parts.camera().rest();
       return;
     }
+    const insets = insetsOf(this.scene, this.size, this.search);
+    if (!sheet.moved && !sheet.places && (hasRegions(this.scene) || isCrowdedMesh(this.scene))) this.fillStage(insets);
     this.parts.camera().fit(
       nodes.map((node) => node.home),
-      insetsOf(this.scene, this.size, this.search),
-      nodes.length > LABELLED_MAX ? Infinity : CLOSEST,
+      insets,
+      nodes.length > LABELLED_MAX ? Infinity : this.parts.scenario().runs ? CLOSEST.drawn : CLOSEST.given,
     );
+  }
+
+  /** Gives the layout the proportions of the stage: regions and many labels need all its room, on a phone as on a low stage. */
+  private fillStage({ top, right, bottom, left }: Insets): void {
+    const { nodes } = this.scene;
+    const extent = (axis: 'x' | 'y'): number =>
+      Math.max(...nodes.map(({ home }) => home[axis])) - Math.min(...nodes.map(({ home }) => home[axis]));
+    const factor = ((this.size.width - left - right) / (this.size.height - top - bottom)) * (extent('y') / extent('x'));
+    if (!(factor > 0 && factor < Infinity)) return;
+    for (const node of nodes) {
+      node.home = { x: node.home.x * factor, y: node.home.y };
+      this.parts.sheet.positions.set(node.spec.id, node.home);
+    }
+    this.parts.sheet.fillsStage = true;
   }
 
   /** Shows some nodes, not too near. */

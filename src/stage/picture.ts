@@ -180,6 +180,7 @@ export class StagePicture {
       search,
       outlineChanged: this.reducedMotion.matches,
       prefersNames: state.calm && state.branch === 0,
+      isPaused: !state.playing,
       showsLatency: !lanes && showsLatency(state.info.scenario),
     });
     if (this.appearance.apart && !this.cuts) {

@@ -15,15 +15,16 @@ describe('detail', () => {
   test.each([
     [24, 1000, 'full'],
     [24, 390, 'compact'],
-    [25, 1000, 'small'],
+    [25, 1000, 'compact'],
+    [33, 1000, 'small'],
     [80, 1000, 'small'],
     [81, 1000, 'dot'],
   ] as const)('%i nodes on %i px are drawn %s', (nodes, width, detail) => {
     expect(detailFor(nodes, width)).toBe(detail);
   });
 
-  test('over 24 nodes, labels show only where somebody looks', () => {
-    expect([detailFor(24, 1000), detailFor(25, 1000)].map(labelsAll)).toEqual([true, false]);
+  test('over 32 nodes, labels show only where somebody looks', () => {
+    expect([detailFor(32, 1000), detailFor(33, 1000)].map(labelsAll)).toEqual([true, false]);
   });
 });
 

@@ -137,7 +137,7 @@ function drawLed(
   if (committed !== undefined && below > 0 && shown.length > 0) {
     const left = leftOf(shown.filter(({ offset }) => isDone(offset)).length) - GAP / 2;
     const line = { left, right: leftOf(shown.length) - GAP, middle: middle + (height + LINE) / 2 + 1, height: LINE };
-    drawLag(group.append('g').attr('class', 'lag'), committed, length, line);
+    drawLag(group.append('g').attr('class', 'lag'), committed, length, line, row.left - PAD);
   }
   shown.forEach(({ text, state, offset }, at) => {
     const left = leftOf(at);
@@ -157,8 +157,8 @@ function drawLed(
   });
 }
 
-/** A triangle at the committed offset, and a bracket from there to the end of the log. */
-function drawLag(group: Group, committed: number, end: number, { left, right, middle }: Row): void {
+/** A triangle at the committed offset, and a bracket from there to the end of the log. Words end at `edge`. */
+function drawLag(group: Group, committed: number, end: number, { left, right, middle }: Row, edge: number): void {
   const write = (text: string, x: number, anchor: string) =>
     group
       .append('text')
@@ -170,7 +170,8 @@ function drawLag(group: Group, committed: number, end: number, { left, right, mi
     .append('path')
     .attr('class', 'committed')
     .attr('d', `M${left} ${middle - 6}l4.5 7h-9z`);
-  write(translate('stage.log.committed', { offset: committed }), left - 8, 'end');
+  const words = translate('stage.log.committed', { offset: committed });
+  write(left - 8 - textWidth(words, LETTERS) < edge ? String(committed) : words, left - 8, 'end');
   if (committed >= end) return;
   const lag = translate('stage.log.lag', { lag: end - committed });
   const [centre, half] = [(left + 8 + right) / 2, textWidth(lag, LETTERS, true) / 2 + GAP];

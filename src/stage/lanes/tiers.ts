@@ -33,7 +33,8 @@ export function planTiers(
   const tiers = tiersOf(nodes, isFrame);
   if (tiers.length < 2) return null;
   const isDown = rows !== 'thumbnail' && size.width < NARROW;
-  const ground = rows === 'thumbnail' ? thumbnail : isDown ? narrow : wide;
+  const margins = rows === 'thumbnail' ? thumbnail : isDown ? narrow : wide;
+  const ground = { ...margins, top: margins.top + roomForRegionName(nodes) };
   const [width, height] = [size.width - 2 * ground.edge, size.height - ground.top - ground.bottom];
   const [along, across] = isDown ? [height, width] : [width, height];
   const bands = divideIntoBands(nodes, across, rows === 'thumbnail' ? REGION_GAP / 3 : REGION_GAP);
@@ -74,11 +75,15 @@ export function planTiers(
     // Without places links are straight: lanes lead from left to right.
     places: new Map(isDown ? [] : tiers.flatMap((tier, place) => tier.nodes.map((id) => [id, place] as const))),
     pitch: { circle: discs, diamond: discs, box: Infinity, frame: closest },
-    narrow: ground !== wide,
+    narrow: margins !== wide,
     boxHalfWidth: ground.disc / 2,
     reach: gap,
     words: { left: ground.edge, top: ground.top, middle: ground.top + height / 2 },
   };
+}
+
+function roomForRegionName(nodes: readonly NodeSpec[]): number {
+  return nodes.some(({ region }) => region !== undefined) ? 0.7 * REGION_GAP : 0;
 }
 
 /** A stripe along the flow. `pitch` is the room of each node in its fullest tier (px). */

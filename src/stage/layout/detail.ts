@@ -6,7 +6,9 @@
 export type Detail = 'full' | 'compact' | 'small' | 'dot';
 
 /** Beyond this many nodes, labels show on hover, focus and selection. */
-export const LABELLED_MAX = 24;
+export const LABELLED_MAX = 32;
+/** Beyond this many nodes, labels stand beside them. */
+const LARGE_MAX = 24;
 /** Beyond this many nodes, they are dots. */
 export const BOXED_MAX = 80;
 /** Beyond this many packets in flight, links show density instead of glyphs. */
@@ -21,11 +23,11 @@ const HEIGHT_EACH = 36;
 export function detailFor(nodes: number, width: number, height = Infinity): Detail {
   if (nodes > BOXED_MAX) return 'dot';
   if (nodes > LABELLED_MAX) return 'small';
-  return width < ROOMY_WIDTH || height < nodes * HEIGHT_EACH ? 'compact' : 'full';
+  return nodes > LARGE_MAX || width < ROOMY_WIDTH || height < nodes * HEIGHT_EACH ? 'compact' : 'full';
 }
 
 /** From this height (px), a narrow stage has room for words above and below its nodes. */
-const TALL_HEIGHT = 380;
+export const TALL_HEIGHT = 380;
 
 /** The detail of the words on a stage. A narrow one that is tall writes values, logs and costs beside small nodes. */
 export function wordDetailFor(detail: Detail, width: number, height: number): Detail {

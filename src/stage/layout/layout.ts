@@ -153,17 +153,19 @@ function scatter(nodes: readonly NodeSpec[]): Body[] {
   });
 }
 
-/** Of a network this small both starts are tried, which takes a few milliseconds. */
+/** Of a network this small all starts are tried, which takes a few milliseconds. */
 const TRIED_NODES = 40;
 
-/** Forces only pull a tangle tight, so the start decides: the one that comes to rest with fewer crossings. */
+/** Forces only pull a tangle tight, so the start decides: the one that comes to rest with the fewest crossings. */
 function startOf(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[] {
   if (nodes.length > TRIED_NODES) return unfolded(nodes, links);
   const crossingsFrom = (start: Body[]): number => {
     forces(start, links).tick(300);
     return crossingsOf(start, links);
   };
-  return crossingsFrom(circle(nodes, links)) < crossingsFrom(scatter(nodes)) ? circle(nodes, links) : scatter(nodes);
+  const starts = [scatter, circle, unfolded];
+  const crossings = starts.map((start) => crossingsFrom(start(nodes, links)));
+  return starts[crossings.indexOf(Math.min(...crossings))]!(nodes, links);
 }
 
 /** Length of a link at rest (layout units). */

@@ -1,5 +1,6 @@
 import type { Insets } from './camera.ts';
 import { SOME, type Lanes, type Scene } from '../scene/scene.ts';
+import { LABELLED_MAX, TALL_HEIGHT } from '../layout/detail.ts';
 import type { Size } from '../layout/geometry.ts';
 import type { SearchView } from '../scene/search-view.ts';
 
@@ -22,9 +23,20 @@ export function isCramped({ width, height }: Size): boolean {
   return height < SHORT_HEIGHT && width < 4 * BLOCK_ROOM;
 }
 
+export function hasRegions({ nodes }: Scene): boolean {
+  return nodes.some(({ spec }) => spec.region !== undefined);
+}
+
+/** Whether many nodes, each linked to each, stand on an oval with their labels around it. */
+export function isCrowdedMesh({ nodes: { length }, links }: Scene): boolean {
+  return length > SOME && length <= LABELLED_MAX && 2 * links.length === length * (length - 1);
+}
+
 /** Where nothing stands beside nodes but a word. */
 function tightInsets({ width, height }: Size, hasDiscs: boolean): Insets {
   if (!hasDiscs) return { top: 68, right: 30, bottom: 46, left: 26 };
+  // Each of two runs side by side has its name above its chips, and a key of two lines.
+  if (height >= TALL_HEIGHT) return { top: 112, right: 56, bottom: 76, left: 56 };
   // On a phone the tools are as large as a finger, and a disc in the corner stands below them.
   return width < ROOMY_WIDTH && height >= PHONE_HEIGHT
     ? { top: 88, right: 44, bottom: 54, left: 44 }
@@ -51,9 +63,28 @@ export function insetsOf(scene: Scene, size: Size, search: SearchView | null): I
       ? { top: 76, right: 44, bottom: 40, left: 44 }
       : { top: short ? 66 : 110, right: 110, bottom: short ? 100 : 130, left: 110 };
   }
+  if (hasRegions(scene)) return regionInsets(size);
+  if (narrow && isCrowdedMesh(scene)) return { top: 80, right: 48, bottom: 30, left: 48 };
+  return plainInsets(scene, size);
+}
+
+/** A region's name stands above its nodes. */
+function regionInsets({ width, height }: Size): Insets {
+  const narrow = width < ROOMY_WIDTH;
+  const side = narrow ? 38 : Math.min(BLOCK_ROOM + 30, width / 5);
+  return { top: height < PHONE_HEIGHT ? 72 : narrow ? 108 : 122, right: side, bottom: narrow ? 44 : 64, left: side };
+}
+
+function plainInsets(scene: Scene, size: Size): Insets {
+  const short = size.height < SHORT_HEIGHT;
   const discs = scene.nodes.filter(({ kind }) => kind.outline === 'disc');
-  if (narrow || isCramped(size)) return tightInsets(size, discs.length > 0);
-  if (size.height < LOW_HEIGHT) return { top: 46, right: BLOCK_ROOM + 14, bottom: 64, left: BLOCK_ROOM + 14 };
+  // Among tags, the discs of a small stage are as small as these.
+  const hasLargeDiscs = discs.length > 0 && !scene.nodes.some(({ kind }) => kind.outline === 'tag');
+  if (size.width < ROOMY_WIDTH || isCramped(size)) return tightInsets(size, hasLargeDiscs);
+  if (size.height < LOW_HEIGHT) {
+    const [top, bottom] = hasLargeDiscs ? [72, 50] : [58, 54];
+    return { top, right: BLOCK_ROOM + 14, bottom, left: BLOCK_ROOM + 14 };
+  }
   const clients = scene.nodes.toSorted((a, b) => a.home.x - b.home.x)[0]?.kind.end;
   // On half a stage the blocks go above and below their discs, rather than press these together.
   const side = Math.min(BLOCK_ROOM, size.width / 5);

@@ -1,16 +1,9 @@
 import { defaultDirection, type LinkDirection, type NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll, wordDetailFor } from '../layout/detail.ts';
-import {
-  chords,
-  lengthOf,
-  overlap,
-  pointAt,
-  textWidth,
-  type Box,
-  type Point,
-  type LabelOffset,
-} from '../layout/geometry.ts';
+import { chords, lengthOf, pointAt, textWidth, type Box, type Point, type LabelOffset } from '../layout/geometry.ts';
 import { placeBeside, placeOn, type Obstacles } from './labels.ts';
+import { coveredBy } from './layers.ts';
+import { isLegible, shortenAll } from './shortening.ts';
 import { crackScale, type LinkText } from './links.ts';
 import { costText } from '../scene/link-appearance.ts';
 import type { Appearance } from '../scene/appearance.ts';
@@ -31,6 +24,8 @@ const PRICED_ALWAYS = 10;
 export type Labels = {
   readonly words: ReadonlyMap<NodeId, NodeWords>;
   readonly places: ReadonlyMap<NodeId, LabelOffset & { readonly box?: Box }>;
+  /** How often the words of a node had to be shortened to find room. */
+  readonly shortened: ReadonlyMap<NodeId, number>;
   readonly costs: readonly LinkText[];
   /** What is taken: nodes, texts, cracks. */
   readonly obstacles: Obstacles;
@@ -55,16 +50,14 @@ export function labelPlacer(
   return (scene, version, size, taken, cracked) => {
     const words = new Map<NodeId, NodeWords>();
     const detail = scene.lanes ? scene.detail : wordDetailFor(scene.detail, size.width, size.height);
-    for (const node of labelsAll(scene.detail)
-      ? scene.nodes
-      : appearance.lookedAt.flatMap((id) => scene.node(id) ?? [])) {
+    for (const node of labelsAll(scene.detail) ? scene.nodes : appearance.named.flatMap((id) => scene.node(id) ?? [])) {
       const said = spoken.of(node, detail);
       if (said) words.set(node.spec.id, said);
     }
     const roomy = detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
     const priced = roomy && scene.links.length <= PRICED_MAX ? pricesOf(scene, appearance) : [];
-    const nextKey = `${version}|${appearance.selectedNode ?? ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${Object.values(measureBlock(text, block)).join()}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
-    if (lettering && nextKey === key) return { ...lettering, words };
+    const nextKey = `${version}|${appearance.selectedNode ?? ''}|${lettering?.shortened.size ? appearance.named.join() : ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${Object.values(measureBlock(text, block)).join()}:${Math.ceil(measureBlock(text, { ...block, isTight: true }).width / 14)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
+    if (lettering && nextKey === key) return { ...lettering, words: shortenAll(scene, words, lettering.shortened) };
     key = nextKey;
     lettering = write(scene, appearance, words, priced, { ...size, taken: [...taken, ...cracked] });
     return lettering;
@@ -123,45 +116,77 @@ function write(
     ...cracks(scene, appearance),
     ...room.taken,
   ];
-  const spoken = scene.nodes.flatMap((node) => {
-    const said = words.get(node.spec.id);
-    return said ? [{ node, said }] : [];
-  });
-  const beside = placeBeside(
-    // The ring of the selected node needs room as well.
-    spoken.map(({ node, said }) => ({
-      node: appearance.selectedNode === node.spec.id ? padded(node.box, 5) : node.box,
-      width: textWidth(`${said.text} `, 12) + textWidth(said.value, 12, true),
-      block: said.block && { ...measureBlock(said.text, said.block), outward: outward(node, scene) },
-    })),
-    { boxes, segments, ...room },
+  const place = (first: readonly string[]) =>
+    placeWords(scene, words, first, appearance.selectedNode, { boxes, segments, ...room });
+  const usual = place([]);
+  const isNameMissing = appearance.named.some(
+    (id) => words.has(id) && !scene.node(id)!.inside && !usual.places.has(id),
   );
-  const taken = [...boxes, ...beside.map((place) => place.box)];
+  const { places, shortened } = isNameMissing ? place(appearance.named) : usual;
+  const written = [...places.values()].map(({ box }) => box);
   const size = scene.faces?.costSize ?? COST_SIZE;
-  const costs = placeOn(
-    priced.map(({ link, text }) => ({ curve: link.curve, length: lengthOf(link.curve), width: textWidth(text, size) })),
-    // A cost stands on its own link: only nodes and other words are in its way.
-    { boxes: taken, segments: [], ...room },
+  const spots = placeOn(
+    priced.map(({ link, text }) => ({
+      curve: link.curve,
+      length: lengthOf(link.curve),
+      width: textWidth(text, size),
+      // On another link a cost would be read as that link's.
+      others: scene.links.filter((other) => other !== link).flatMap(segmentsOf),
+    })),
+    { boxes: [...boxes, ...written], segments: [], ...room },
+  );
+  // A cost without room is left out: the link's name and the inspector have it.
+  const costs = priced.flatMap((price, at) =>
+    isLegible(spots[at]!, scene, [...written, ...spots.slice(0, at)], room)
+      ? [{ ...price, size, place: spots[at]! }]
+      : [],
   );
   return {
-    words,
-    places: new Map(spoken.flatMap(({ node }, at) => (beside[at] ? [[node.spec.id, beside[at]]] : []))),
-    costs: priced.flatMap((price, at) =>
-      costs[at] && isClear(costs[at], scene) ? [{ ...price, size, place: costs[at] }] : [],
-    ),
-    obstacles: { boxes: [...taken, ...costs], segments, ...room },
+    words: shortenAll(scene, words, shortened),
+    places,
+    shortened,
+    costs,
+    obstacles: { boxes: [...boxes, ...written, ...costs.map((cost) => cost.place)], segments, ...room },
   };
 }
 
-/** A cost of which a node would cover more than this part is left out: the link's name and the inspector have it. */
-const COVERED_MAX = 0.35;
+/** After so many rounds all words that can be shortened have been. */
+const ROUNDS_MAX = 8;
 
-function isClear(text: Box, { nodes }: Scene): boolean {
-  return nodes.every(
-    ({ box, round, disc }) =>
-      overlap(text, round ? { ...box, halfWidth: disc, halfHeight: disc } : box) <=
-      COVERED_MAX * 4 * text.halfWidth * text.halfHeight,
-  );
+/**
+ * Places the words beside their nodes, and again with shorter ones as long as some lie on a node or on other words.
+ * @param first nodes that choose before the others, as the selected one does, and keep their labels in any case
+ */
+function placeWords(
+  scene: Scene,
+  words: ReadonlyMap<NodeId, NodeWords>,
+  first: readonly string[],
+  selected: NodeId | null,
+  obstacles: Obstacles,
+) {
+  const shortened = new Map<NodeId, number>();
+  const rank = (id: NodeId): number => Number(id === selected || first.includes(id));
+  for (let round = 1; ; round++) {
+    const spoken = [...shortenAll(scene, words, shortened)].toSorted(([a], [b]) => rank(b) - rank(a));
+    const beside = placeBeside(
+      spoken.map(([id, { text, value, block }]) => ({
+        node: padded(scene.node(id)!.box, id === selected ? 5 : 0),
+        width: textWidth(`${text} `, 12) + textWidth(value, 12, true),
+        block: block && { ...measureBlock(text, block), outward: outward(scene.node(id)!, scene) },
+      })),
+      obstacles,
+    );
+    const written = beside.map(({ box }) => box);
+    const crowded = spoken.filter(([id, { block, value }], at) => {
+      if (first.includes(id) && !scene.node(id)!.inside && value === '') return false;
+      const others = [...written.slice(0, at), ...(block?.table ? coveredBy(obstacles, scene.detail) : [])];
+      return !isLegible(written[at]!, scene, others, obstacles);
+    });
+    if (crowded.length === 0 || round === ROUNDS_MAX) {
+      return { places: new Map(spoken.map(([id], at) => [id, beside[at]!])), shortened };
+    }
+    for (const [id] of crowded) shortened.set(id, (shortened.get(id) ?? 0) + 1);
+  }
 }
 
 /** Who has messages in places at its right keeps them clear of its label (px). */
@@ -179,7 +204,7 @@ function outward(node: NodeMark, { nodes }: Scene): 'left' | 'right' {
   return node.box.x < middle ? 'left' : 'right';
 }
 
-/** Only nodes that somebody looks at have words: above them, over whatever is there. */
+/** Only nodes that are looked at, or take part in the step, have words: above them, over whatever is there. */
 function writeFew(
   scene: Scene,
   words: ReadonlyMap<NodeId, NodeWords>,
@@ -200,6 +225,7 @@ function writeFew(
   return {
     words,
     places,
+    shortened: new Map(),
     costs: [],
     obstacles: { boxes: [...room.taken], segments: [], width: room.width, height: room.height },
   };

@@ -23,14 +23,14 @@ const BASELINE = 4;
 /** How bad a rectangle is as a place for text: what it covers, and how far it leaves the stage. */
 function badness(box: Box, { boxes, segments, width, height }: Obstacles): number {
   let bad = 0;
-  for (const other of boxes) bad += overlap(box, other) * 0.4;
+  for (const other of boxes) bad += overlap(box, other) * 0.8;
   for (const [a, b] of segments) bad += lengthInside(box, a, b);
   const outside =
     Math.max(0, box.halfWidth - box.x) +
     Math.max(0, box.x + box.halfWidth - width) +
     Math.max(0, box.halfHeight - box.y) +
     Math.max(0, box.y + box.halfHeight - height);
-  return bad + outside * 8;
+  return bad + outside * 24;
 }
 
 type Candidate = LabelOffset & { readonly box: Box };
@@ -61,6 +61,8 @@ function candidatesBeside(node: Box, textWidth: number): readonly Candidate[] {
     at(right, BASELINE - node.halfHeight, 'start'),
     at(-corner, down, 'end'),
     at(-corner, up, 'end'),
+    at(-right, BASELINE + node.halfHeight, 'end'),
+    at(-right, BASELINE - node.halfHeight, 'end'),
   ];
 }
 
@@ -113,14 +115,19 @@ export function placeBeside(
   });
 }
 
-/** Finds each text a place on its curve, near the middle; where the curve is too short for it, beside. */
+/** Finds each text a place on its curve, near the middle; where the curve is too short for it, beside. `others` are the other curves. */
 export function placeOn(
-  texts: readonly { readonly curve: Curve; readonly length: number; readonly width: number }[],
+  texts: readonly {
+    readonly curve: Curve;
+    readonly length: number;
+    readonly width: number;
+    readonly others: Obstacles['segments'];
+  }[],
   obstacles: Obstacles,
 ): readonly Box[] {
   const boxes = [...obstacles.boxes];
-  return texts.map(({ curve, length, width }) => {
-    const room = length > width + 24 ? 0 : 13;
+  return texts.map(({ curve, length, width, others }) => {
+    const room = length > width + 12 ? 0 : 13;
     const spots = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73].flatMap((fraction) => {
       const point = pointAt(curve, fraction);
       const boxAt = (dx: number, dy: number): Box => ({
@@ -129,10 +136,12 @@ export function placeOn(
         halfWidth: width / 2 + 2,
         halfHeight: LINE / 2,
       });
-      if (room === 0) return [boxAt(0, 0)];
+      // On a link near the edge, a long text moves inwards.
+      const inwards = Math.max(0, width / 2 + 2 - point.x) - Math.max(0, point.x + width / 2 + 2 - obstacles.width);
+      if (room === 0) return [boxAt(Math.abs(inwards) < width / 2 ? inwards : 0, 0)];
       return [boxAt(-width / 2 - room, 0), boxAt(width / 2 + room, 0), boxAt(0, -room), boxAt(0, room)];
     });
-    const place = best(spots, (box) => box, { ...obstacles, boxes });
+    const place = best(spots, (box) => box, { ...obstacles, boxes, segments: others });
     boxes.push(place);
     return place;
   });

@@ -201,8 +201,6 @@ function diamond(radius: number): string {
 /** Discs from these radii on have room for larger letters, and for a second line (px). */
 const LARGE = 30;
 const MIDDLE = 20;
-/** Longer labels are written small where the disc is. */
-const LETTERS = 3;
 
 /** In a box the label stands at its beginning; from this height on in normal letters (px). */
 const BOX_LABEL = { beside: 11, besideNarrow: 7, wide: 70, high: 20, low: 11.5 };
@@ -230,7 +228,8 @@ function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark
       .text(spec.label);
     return;
   }
-  const size = disc >= LARGE ? 'large' : disc >= MIDDLE && spec.label.length <= LETTERS ? 'middle' : 'little';
+  const fits = (letters: number): boolean => textWidth(spec.label, letters, true) <= 2 * disc - 6;
+  const size = disc >= LARGE && fits(17) ? 'large' : disc >= MIDDLE && fits(14) ? 'middle' : 'little';
   const twoLines = badge !== '' && disc >= MIDDLE;
   group
     .append('text')

@@ -61,7 +61,7 @@ export class AccessibleNames {
   private inLane(node: NodeMark, at: NodeAt | undefined, detail: Detail): NodeWords | null {
     const { id, label } = node.spec;
     const text =
-      node.inside || (label.length <= SHORT_LABEL && node.disc < CROWDED && !this.appearance.isLookedAt(id))
+      node.inside || (label.length <= SHORT_LABEL && node.disc < CROWDED && !this.appearance.named.includes(id))
         ? ''
         : label;
     // Who has queues has them beside it, with what is said of them.

@@ -30,6 +30,8 @@ export type Attention = {
   readonly showsLatency?: boolean;
   /** The first caption uses names, so a node with room for one word shows its name until somebody acts. */
   readonly prefersNames?: boolean | undefined;
+  /** The playhead stands still, so there is time to find the nodes that a caption names. */
+  readonly isPaused?: boolean;
 };
 
 type Tree = Extract<Panel, { kind: 'tree' }>;
@@ -184,6 +186,17 @@ export class Appearance {
   get lookedAt(): readonly string[] {
     const { selection, focus, hover } = this.attention;
     return [selection, hover, focus].flatMap((each) => (each ? [each.id] : []));
+  }
+
+  /** The ids that have a label even where there is no room for all: what is looked at, and the nodes of a paused step. */
+  get named(): readonly string[] {
+    const event = this.attention.isPaused ? this.frame?.current : null;
+    if (!event) return this.lookedAt;
+    const slots = event.effects.flatMap((effect) => (effect.kind === 'note' ? Object.values(effect.args) : []));
+    const ids = [event.node, event.input.kind === 'receive' ? event.input.from : null, ...slots];
+    return [
+      ...new Set([...this.lookedAt, ...ids.flatMap((id) => (typeof id === 'string' && this.nodeAt(id) ? id : []))]),
+    ];
   }
 
   isLookedAt(id: NodeId): boolean {

@@ -1,12 +1,15 @@
 /** The lines beside a disc: its role, its log or its table, and a few words. Sizes only; `paint/block.ts` draws them. */
 import type { Strip, TableColumn } from '../../../workers/core/model/presentation/view.ts';
 import { textWidth } from '../layout/geometry.ts';
+import { layOutStrip } from './strip.ts';
 
 /** What stands below the name of a node's role. The table's headings are translated. */
 export type Block = {
   readonly strip: Strip | null;
   readonly table: readonly TableColumn[] | null;
   readonly says: string;
+  /** Where room is scarce, the block takes only the width of what it holds just now. */
+  readonly isTight?: true;
 };
 
 /** `lower`: how far the block's middle lies below its node's, when it stands beside it (px). */
@@ -21,8 +24,10 @@ export function measureColumn({ heading, value }: TableColumn): number {
   return Math.ceil(Math.max(26, textWidth(heading, 11) + 8, textWidth(value, 14, true) + 10));
 }
 
-export function measureBlock(role: string, { table, says }: Block): BlockSize {
-  if (!table) return { ...USUAL, width: Math.max(USUAL.width, textWidth(says, 12)) };
+export function measureBlock(role: string, { strip, table, says, isTight }: Block): BlockSize {
+  const last = isTight && strip ? layOutStrip(strip).at(-1) : undefined;
+  const least = isTight ? Math.max(textWidth(role, 13), last ? last.x + last.width : 0) : USUAL.width;
+  if (!table) return { ...USUAL, width: Math.max(least, textWidth(says, 12)) };
   const columns = table.reduce((sum, column) => sum + measureColumn(column), 0);
   const lines = [role, says].filter((line) => line !== '').length;
   const height = lines * ROW.words + (table.some(({ heading }) => heading !== '') ? ROW.heading : 0) + ROW.cell;

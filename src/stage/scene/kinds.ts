@@ -9,6 +9,13 @@ import type { Scene } from './scene.ts';
 
 export type Kinds = ReadonlyMap<NodeId, NodeKind>;
 
+/** The layers of a machine start one after the other, and the lowest alone would make it look like a router. */
+function hasStarted({ spec, processes }: NodeAt, scenario: Scenario): boolean {
+  if (processes.length !== 1) return processes.length > 0;
+  const highest = scenario.processes.findLast(({ nodes }) => nodes === 'all' || nodes.includes(spec.id))?.protocol;
+  return highest === undefined || highest === processes[0]!.process;
+}
+
 /**
  * What each node is, by what runs on it, or is to run on it, or starts in what is loaded: that may be its lowest layer
  * alone.
@@ -23,27 +30,31 @@ export function kindsOf(nodes: readonly NodeAt[], known: Kinds, chunk: EventChun
   const planned = kindsIn(scenario);
   return new Map(
     nodes.flatMap((at): [NodeId, NodeKind][] => {
-      const kind =
-        at.processes.length > 0
-          ? kindOfNode(at.processes)
-          : (known.get(at.spec.id) ?? planned.get(at.spec.id) ?? starting.get(at.spec.id));
+      const kind = hasStarted(at, scenario)
+        ? kindOfNode(at.processes)
+        : (known.get(at.spec.id) ?? planned.get(at.spec.id) ?? starting.get(at.spec.id));
       return kind ? [[at.spec.id, kind]] : [];
     }),
   );
 }
 
 /** Gives the marks of these nodes their kinds. @returns whether one of them has got another. */
-export function giveKinds(scene: Scene, nodes: readonly NodeAt[], known: Kinds, chunk: EventChunk | null): boolean {
+export function giveKinds(
+  scene: Scene,
+  nodes: readonly NodeAt[],
+  known: Kinds,
+  chunk: EventChunk | null,
+  scenario: Scenario,
+): boolean {
   let changed = false;
   for (const at of nodes) {
     const mark = scene.node(at.spec.id);
     // A machine that is down, or has not started yet, looks like what it will be.
-    const kind =
-      at.processes.length > 0
-        ? kindOfNode(at.processes)
-        : mark?.kind === plainNode
-          ? (known.get(at.spec.id) ?? firstKind(chunk))
-          : mark?.kind;
+    const kind = hasStarted(at, scenario)
+      ? kindOfNode(at.processes)
+      : mark?.kind === plainNode
+        ? (known.get(at.spec.id) ?? firstKind(chunk))
+        : mark?.kind;
     if (!mark || !kind || mark.kind === kind) continue;
     mark.kind = kind;
     changed = true;

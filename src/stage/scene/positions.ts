@@ -13,6 +13,8 @@ export type Sheet = {
   /** The lanes that were laid out for a stage; they follow its size as long as nobody has moved anything. */
   lanes: LaneLayout | null;
   moved: boolean;
+  /** The layout has been given the proportions of a stage. */
+  fillsStage: boolean;
   /** Puts nodes that have been laid out back to where a person had put them. */
   restore(): void;
   /**
@@ -40,6 +42,7 @@ export function sheetOf(session: Session): Sheet {
     places: null,
     stretch: 1,
     lanes: null,
+    fillsStage: false,
     moved: Object.keys(store.getState().positions).length > 0,
     restore() {
       for (const [node, [x, y]] of Object.entries(store.getState().positions)) positions.set(node, { x, y });
@@ -50,8 +53,8 @@ export function sheetOf(session: Session): Sheet {
     },
     put(node, place) {
       sheet.carry(node, place);
-      // Lanes are laid out for the size of a stage: where one node of them was moved, all stay as they are.
-      const placed = sheet.lanes ? [...positions] : [[node, place] as const];
+      // Lanes and regions are laid out for the size of a stage: where one node of them was moved, all stay as they are.
+      const placed = sheet.lanes || sheet.fillsStage ? [...positions] : [[node, place] as const];
       store.setState((state) => ({
         positions: {
           ...state.positions,

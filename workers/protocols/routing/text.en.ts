@@ -1,5 +1,6 @@
 /** What all routing protocols show alike. */
 export const texts = {
+  'word.next-hop': 'next hop',
   'routing.node.router': 'router',
   'routing.panel.forwarding': 'Forwarding table',
   'routing.panel.forwarding.changed': 'changed: {changed}',

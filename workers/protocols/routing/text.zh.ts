@@ -1,5 +1,6 @@
 /** 各路由协议共用的文字。 */
 export const texts = {
+  'word.next-hop': '下一跳',
   'routing.node.router': '路由器',
   'routing.panel.forwarding': '转发表',
   'routing.panel.forwarding.changed': '{changed} 条路由有变化',

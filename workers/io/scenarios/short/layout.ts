@@ -22,25 +22,27 @@ function inColumns({ nodes }: System): readonly (readonly [NodeId, DrawingPositi
   });
 }
 
-/** The place of the `at`-th of so many around an oval that begins at the left. One alone stands in the middle. */
-function onOval(at: number, count: number, halfWidth: number, halfHeight: number, turn = 0): DrawingPosition {
-  const angle = turn + (2 * Math.PI * at) / count;
-  return count === 1 ? { x: 0, y: 0 } : { x: -halfWidth * Math.cos(angle), y: -halfHeight * Math.sin(angle) };
-}
+/** So many regions stand side by side; more take two rows. */
+const ABREAST_MAX = 4;
 
-/** Each region is a small ring, and the regions stand on an oval. Whole numbers, so that every JavaScript engine gives the same. */
+/** Each region is a ring. Whole numbers, so that every JavaScript engine gives the same. */
 function inRings({ nodes, regions }: Names): readonly (readonly [NodeId, DrawingPosition])[] {
   const names = [...new Set(nodes.map(({ id }) => regions.get(id)))];
-  const groups = names.map((region) => nodes.filter(({ id }) => regions.get(id) === region));
-  const radius = (Math.max(3, ...groups.map(({ length }) => length)) * ROW) / 5;
-  const reach = radius * Math.max(2, 0.62 * groups.length);
-  return groups.flatMap((members, place) => {
-    const middle = onOval(place, groups.length, 1.9 * reach, reach);
-    // A pair stands askew, so that neither hides the other's links.
-    const turn = members.length === 2 ? 0.5 * Math.sign(middle.y + 0.1) : Math.PI;
+  const abreast = names.length > ABREAST_MAX ? Math.ceil(names.length / 2) : names.length;
+  return names.flatMap((region, place) => {
+    const members = nodes.filter(({ id }) => regions.get(id) === region);
+    const [column, row] = [place % abreast, Math.floor(place / abreast)];
+    // The links between the outer regions pass above and below a lower ring.
+    const height = column === 0 || column === abreast - 1 ? 2 * ROW : 1.1 * ROW;
+    const turn = members.length === 2 ? 0.42 * Math.PI : Math.PI;
     return members.map(({ id }, at) => {
-      const { x, y } = onOval(at, members.length, radius, radius, turn);
-      return [id, { x: Math.round(middle.x + x + 0.1) + 0, y: Math.round(middle.y + y + 0.1) + 0 }] as const;
+      const angle = turn + (2 * Math.PI * at) / members.length;
+      const [x, y] = members.length === 1 ? [0, 0] : [Math.cos(angle), Math.sin(angle)];
+      const drawn = {
+        x: Math.round((3.6 * column + x) * ROW + 0.1) + 0,
+        y: Math.round(7 * row * ROW - y * height + 0.1) + 0,
+      };
+      return [id, drawn] as const;
     });
   });
 }

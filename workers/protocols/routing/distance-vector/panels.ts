@@ -21,6 +21,9 @@ export const distanceVectorView: ProtocolView<State, Message> = {
     return {
       glyph: 'router',
       badge: distance === Infinity ? '∞' : String(distance),
+      arrows: [
+        { name: 'next-hop', to: tableGet(state.entries, state.destination)?.ways.map(({ node }) => node) ?? [] },
+      ],
       numbers: distance === Infinity ? numbers : { ...numbers, distance },
     };
   },

@@ -77,11 +77,12 @@ export const pathVectorView: ProtocolView<State, Message> = {
   ...pathVectorAppearance,
   project(state) {
     const badge = badgeOf(state);
+    const path = tableGet(state.choices, state.destination)?.path ?? [];
     return {
       glyph: 'network',
       numbers: { routes: state.routes.size, sessions: state.neighbours.filter(({ open }) => open).length },
       ...relationsOf(state),
-      ...(badge !== null && { badge }),
+      ...(badge !== null && { badge, arrows: [{ name: 'next-hop', to: path.slice(1, 2) }] }),
     };
   },
   panels: (state) => [waysPanel(state)],

@@ -1,0 +1,55 @@
+/** Words give way where there is no room for them. The inspector and the node's accessible name keep all of them. */
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { overlap, type Box, type Size } from '../layout/geometry.ts';
+import type { NodeWords } from '../scene/accessible-names.ts';
+import type { NodeMark, Scene } from '../scene/scene.ts';
+
+/** The box of a text has so much air around its letters (px). */
+const AIR = 2.5;
+
+/** Whether a text lies within the stage, and on no node and no other text. */
+export function isLegible(text: Box, { nodes }: Scene, others: readonly Box[], { width, height }: Size): boolean {
+  const { x, y } = text;
+  const letters = { x, y, halfWidth: text.halfWidth - AIR, halfHeight: text.halfHeight - AIR };
+  const isOn = ({ box, round, disc }: NodeMark): boolean =>
+    round
+      ? Math.hypot(
+          Math.max(0, Math.abs(box.x - x) - letters.halfWidth),
+          Math.max(0, Math.abs(box.y - y) - letters.halfHeight),
+        ) < disc
+      : overlap(letters, box) > 0;
+  // The words of a node that the camera has left behind go with it.
+  const isCutOff = (middle: number, half: number, end: number): boolean =>
+    Math.min(Math.abs(middle), Math.abs(end - middle)) < half;
+  return (
+    !isCutOff(x, letters.halfWidth, width) &&
+    !isCutOff(y, letters.halfHeight, height) &&
+    !nodes.some(isOn) &&
+    others.every((other) => overlap(letters, other) === 0)
+  );
+}
+
+/** A label that is not written in its node goes last. */
+function shorten({ inside }: NodeMark, { text, value, block }: NodeWords): NodeWords | null {
+  if (block && !block.isTight && !block.table) return { text, value, block: { ...block, isTight: true } };
+  if (!inside && value) return { text, value: '', block: null };
+  if (block) return text === '' ? null : { text, value, block: null };
+  return text && value ? { text: '', value, block } : null;
+}
+
+/** @param times how often the words of each node are shortened */
+export function shortenAll(
+  scene: Scene,
+  words: ReadonlyMap<NodeId, NodeWords>,
+  times: ReadonlyMap<NodeId, number>,
+): ReadonlyMap<NodeId, NodeWords> {
+  const all = new Map(words);
+  for (const [id, count] of times) {
+    for (let done = 0; done < count && all.has(id); done++) {
+      const shorter = shorten(scene.node(id)!, all.get(id)!);
+      if (shorter) all.set(id, shorter);
+      else all.delete(id);
+    }
+  }
+  return all;
+}

@@ -1,0 +1,173 @@
+// The picture of every built-in scenario, from the scene's own geometry: no browser draws it.
+import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { Kernel } from '../../workers/core/kernel/kernel.ts';
+import type { TapeEvent } from '../../workers/core/model/event.ts';
+import type { Scenario } from '../../workers/core/model/scenario.ts';
+import { testedScenarios } from '../../workers/dev/testing/scenarios.ts';
+import { setupOf } from '../../workers/dev/testing/small.ts';
+import { registry } from '../../workers/protocols/registry.ts';
+import { loadProtocols } from '../base/i18n/text.ts';
+import type { Frame } from '../run/state/types.ts';
+import { Arrangement } from './arrangement.ts';
+import { distance, overlap, type Box, type Size } from './layout/geometry.ts';
+import { findAreas } from './overlays/regions/areas.ts';
+import { createCamera } from './paint/camera.ts';
+import { labelPlacer } from './paint/label-placer.ts';
+import { coveredBy, type Layers } from './paint/layers.ts';
+import { Appearance } from './scene/appearance.ts';
+import type { NodeMark } from './scene/scene.ts';
+import { layOutStrip } from './scene/strip.ts';
+import { frameOf, linkAt } from './testing/network.ts';
+
+/** The stage in a window of 1440 × 900 beside an inspector, the same above a drawer, and in one of 390 × 844. */
+const stages: readonly Size[] = [
+  { width: 1076, height: 644 },
+  { width: 1076, height: 390 },
+  { width: 378, height: 300 },
+];
+/** The events after which the picture is taken, if the run has so many. */
+const MOMENTS = [100, 1500];
+
+beforeAll(() => loadProtocols(testedScenarios.flatMap(({ processes }) => processes.map(({ protocol }) => protocol))));
+
+function takeFrames(scenario: Scenario) {
+  const kernel = new Kernel(setupOf(scenario, registry, scenario.interventions));
+  const world = kernel.worldView;
+  let [count, current]: [number, TapeEvent | null] = [0, null];
+  return MOMENTS.map((moment) => {
+    for (; count < moment; count++) current = kernel.step(scenario.horizon) ?? current;
+    const nodes = scenario.topology.nodes.map((spec) => ({
+      spec,
+      up: world.isUp(spec.id),
+      processes: [...new Set(scenario.processes.map(({ protocol }) => protocol))].flatMap((process) => {
+        const state = world.state(spec.id, process);
+        const { view } = registry.find(({ protocol }) => protocol.name === process)!;
+        return state === undefined ? [] : [{ process, state, view: view.project(state) }];
+      }),
+    }));
+    return {
+      ...frameOf(
+        [],
+        scenario.topology.links.map((link) => linkAt(link)),
+        world.time,
+      ),
+      nodes,
+      current,
+    };
+  });
+}
+
+/** D3 draws nothing into a missing element. */
+const noLayers = {
+  all: { style: {} },
+  land: { setAttribute() {}, hasAttribute: () => true },
+  links: null,
+  nodes: null,
+};
+
+async function arrange(scenario: Scenario, frame: Frame, size: Size) {
+  const camera = createCamera(size, { moving() {}, moved() {} });
+  const sheet = { positions: new Map(), places: null, stretch: 1, lanes: null, moved: false, fillsStage: false };
+  let complete = (): void => {};
+  const completed = new Promise<void>((resolve) => (complete = resolve));
+  const arrangement = new Arrangement({
+    sheet: { ...sheet, restore() {}, carry() {}, put() {} },
+    layers: noLayers as object as Layers,
+    camera: () => camera,
+    frame: () => frame,
+    chunk: () => null,
+    scenario: () => scenario,
+    join() {},
+    redraw() {},
+    complete,
+  });
+  arrangement.size = size;
+  arrangement.follow(frame);
+  await Promise.all([completed, vi.dynamicImportSettled()]);
+  arrangement.fit();
+  arrangement.place();
+  const { scene, lanes, search } = arrangement;
+  const appearance = new Appearance();
+  lanes?.update(frame, scene);
+  appearance.update(frame, { ...appearance.attention, lanes, search, isPaused: true });
+  const covered = [...coveredBy(size, scene.detail), ...(lanes?.covered(scene) ?? [])];
+  return { scene, named: appearance.named, labels: labelPlacer(appearance)(scene, 0, size, covered, []) };
+}
+
+/** A box without the air around its letters, and a disc as the square within it. */
+const inner = (box: Box, by: number): Box => ({
+  ...box,
+  halfWidth: box.halfWidth - by,
+  halfHeight: box.halfHeight - by,
+});
+const bodyOf = ({ box, round, disc }: NodeMark): Box =>
+  round ? { ...box, halfWidth: 0.7 * disc, halfHeight: 0.7 * disc } : inner(box, 1);
+
+function findOverlaps({ scene, labels }: Awaited<ReturnType<typeof arrange>>): readonly string[] {
+  const marks = [
+    ...scene.nodes.map((node) => ({ name: node.spec.id, box: bodyOf(node) })),
+    ...[...labels.places].flatMap(([id, { box }]) => (box ? [{ name: `the words of ${id}`, box: inner(box, 3) }] : [])),
+    ...labels.costs.map(({ link, place }) => ({ name: `the cost of ${link.spec.id}`, box: inner(place, 3) })),
+  ];
+  const discs = scene.nodes.filter(({ round, outline }) => round && outline !== 'diamond');
+  return [
+    ...marks.flatMap((a, at) =>
+      marks.slice(at + 1).flatMap((b) => (overlap(a.box, b.box) > 0 ? `${b.name} on ${a.name}` : [])),
+    ),
+    ...discs.flatMap((a, at) =>
+      discs
+        .slice(at + 1)
+        .flatMap((b) => (distance(a.box, b.box) < a.disc + b.disc ? `${b.spec.id} touches ${a.spec.id}` : [])),
+    ),
+  ];
+}
+
+describe.each(testedScenarios.map((scenario) => [scenario.id, scenario] as const))('%s', (_id, scenario) => {
+  let frames: ReturnType<typeof takeFrames> = [];
+  const pictures: (Awaited<ReturnType<typeof arrange>> & { readonly stage: string })[] = [];
+  beforeAll(async () => {
+    frames = takeFrames(scenario);
+    for (const frame of frames) {
+      for (const size of stages) {
+        pictures.push({ ...(await arrange(scenario, frame, size)), stage: `${size.width}×${size.height}` });
+      }
+    }
+    return () => void ([frames, pictures.length] = [[], 0]);
+  });
+
+  test('every node is drawn, and no node or label lies on another', () => {
+    expect(pictures.map(({ scene }) => scene.nodes.length)).toEqual(pictures.map(() => scenario.topology.nodes.length));
+    expect(pictures.flatMap((picture) => findOverlaps(picture).map((found) => `${picture.stage}: ${found}`))).toEqual(
+      [],
+    );
+  });
+
+  test('each node that the step names has its label on the stage', () => {
+    const unnamed = pictures.flatMap(({ scene, labels, named, stage }) =>
+      named.flatMap((id) => {
+        const { inside, spec } = scene.node(id)!;
+        return inside || scene.faces?.sizeOf(scene.node(id)!) || labels.words.get(id)?.text === spec.label
+          ? []
+          : `${stage}: ${id}`;
+      }),
+    );
+    expect(unnamed).toEqual([]);
+  });
+
+  test('each region is an area of its own', () => {
+    const areas = pictures.flatMap(({ scene }) =>
+      findAreas(scene.nodes.map(({ spec: { id, region }, box }) => ({ id, region, box }))),
+    );
+    expect(areas.filter(({ box }) => box === null).map(({ region }) => region)).toEqual([]);
+  });
+
+  test('arrows lead to nodes, and a Raft log is underlined as far as its commit index', () => {
+    const processes = frames.flatMap(({ nodes }) => nodes.flatMap((node) => node.processes));
+    const targets = processes.flatMap(({ view }) => view.arrows ?? []).flatMap(({ to }) => to);
+    expect(scenario.topology.nodes.map(({ id }) => id)).toEqual(expect.arrayContaining(targets));
+    for (const { state, view } of processes.filter(({ process }) => process === 'raft')) {
+      const underlined = layOutStrip(view.strip!).findLast(({ isCommitted }) => isCommitted)?.last ?? 0;
+      expect(state).toMatchObject({ commitIndex: underlined });
+    }
+  });
+});
