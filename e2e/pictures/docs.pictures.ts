@@ -15,7 +15,7 @@ import {
 } from '../support/person.ts';
 import { expect, test } from '../support/test.ts';
 
-/** The pictures show no greeting. */
+/** The language is changed in the stored preferences. */
 const preferences = {
   version: 1,
   state: {
@@ -111,6 +111,12 @@ test('README: load balancing', async ({ page }) => {
 test('README: Kafka', async ({ page }) => {
   await openAlone(page, 'broker-partitions', '1 s');
   await animation(page, 'kafka', ['1 s', '1.4 s', '4']);
+});
+
+test('start', async ({ page }) => {
+  await visit(page, '?at=10.304s');
+  await expect(page.locator('[data-link][data-route="used"]')).toHaveCount(5);
+  await screenshot(page, 'start');
 });
 
 test('watch', async ({ page }) => {
