@@ -64,7 +64,7 @@ describe('a network without traffic', () => {
 
   test('tells what a repair brings back', () => {
     const restore = (link: string): Step => [90, { kind: 'restore', link }];
-    expect(follow(drawn(), [60, cut('d-e')], restore('d-e')).said).toMatch(/^After .+, \w reaches \w by /);
+    expect(follow(drawn(), [60, cut('d-e')], restore('d-e')).said).toMatch(/had no route, and was lost for .+ more\./);
     expect(follow(drawn(), [60, cut('a-b')], restore('a-b')).said).toBe('No route was broken. The route is now a → b.');
   });
 
@@ -75,6 +75,12 @@ describe('a network without traffic', () => {
     expect(translate(key, args)).toBe('a and b have not noticed the cut yet');
     expect(waits[0]!.until.time - fault.time).toBeGreaterThan(10 * SECOND);
     expect(badgeAt(end.event)).toBeNull();
+  });
+
+  test('is not soothing where the cut comes before the first routes', () => {
+    const { rerouting, fault, said } = follow(drawn(), [0.01, cut('a-b')]);
+    expect(routingBadge(rerouting!, cut('a-b'), fault.event)).not.toBeNull();
+    expect(said).toMatch(/had no route, and was lost for .+ more\. The route is now /);
   });
 
   test('has a mark where its routes change', () => {

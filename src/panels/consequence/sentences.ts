@@ -62,7 +62,7 @@ function tellRoute({ example }: Rerouting, names: DisplayNames): Sentence | null
   const path = paths.at(-1)?.path;
   if (!path) return { key: 'consequence.route.severed', args: { from, to } };
   const args = { from, to, hops: pathText(path, names), span: formatSpan(lostFor) };
-  if (!before) return { key: 'consequence.route.reached', args };
+  if (!before) return { key: lostFor > 0 ? 'consequence.route.reached' : 'consequence.route.new', args };
   return { key: path.links.join() === before.links.join() ? 'consequence.route.same' : 'consequence.route.new', args };
 }
 

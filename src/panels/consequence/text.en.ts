@@ -31,7 +31,8 @@ export const texts = {
   'consequence.route.lost': 'Traffic from <n>{from}</n> to <n>{to}</n> was lost for <b>{span}</b>.',
   'consequence.route.new': 'The route is now <b>{hops}</b>.',
   'consequence.route.same': 'The route is again <b>{hops}</b>.',
-  'consequence.route.reached': 'After <b>{span}</b>, <n>{from}</n> reaches <n>{to}</n> by <b>{hops}</b>.',
+  'consequence.route.reached':
+    'Traffic from <n>{from}</n> to <n>{to}</n> had no route, and was lost for <b>{span}</b> more. The route is now <b>{hops}</b>.',
   'consequence.route.severed': 'All traffic from <n>{from}</n> to <n>{to}</n> is still lost: no route works.',
   'consequence.routes.unchanged': 'No route between the running routers broke or changed.',
   'consequence.routes.unharmed': 'No route was broken.',

@@ -29,7 +29,8 @@ export const texts = {
   'consequence.route.lost': '从 <n>{from}</n> 到 <n>{to}</n> 的流量中断了 <b>{span}</b>。',
   'consequence.route.new': '现在改走 <b>{hops}</b>。',
   'consequence.route.same': '现在又走 <b>{hops}</b>。',
-  'consequence.route.reached': '<b>{span}</b> 之后，<n>{from}</n> 能到达 <n>{to}</n> 了，走 <b>{hops}</b>。',
+  'consequence.route.reached':
+    '从 <n>{from}</n> 到 <n>{to}</n> 本来就没有路由，流量又中断了 <b>{span}</b>。现在走 <b>{hops}</b>。',
   'consequence.route.severed': '从 <n>{from}</n> 到 <n>{to}</n> 的流量仍然全部丢失：没有走得通的路由。',
   'consequence.routes.unchanged': '仍在运行的路由器之间，没有路由中断或改变。',
   'consequence.routes.unharmed': '没有路由中断过。',

@@ -78,7 +78,7 @@ export class RouteFollower {
       .map((route) => tellStory(route, end))
       .filter((story) => story.before ?? pathNow(story));
     if (stories.length === 0) return null;
-    const mended = stories.filter((story) => story.before && pathNow(story) && story.lostFor > 0);
+    const mended = stories.filter((story) => pathNow(story) && story.lostFor > 0);
     const mendings = mended.map(({ paths }) => paths[paths.findLastIndex(({ path }) => !path) + 1]!);
     const last = mendings.toSorted((a, b) => b.event - a.event)[0];
     const example = this.#chooseExample(stories);
