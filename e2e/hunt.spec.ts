@@ -56,7 +56,7 @@ test(
     await dialog.getByRole('switch', { name: 'A promise tells what was accepted' }).click();
     await dialog.getByRole('button', { name: 'Start' }).click();
     await expect(dialog.locator('.huntfound')).toContainText(
-      /^A check fails after 10 steps.*Nobody learns of two chosen values/,
+      /^A check fails after 10 steps.*Two values were chosen/,
       WORK,
     );
     await expect(dialog.getByRole('button', { name: 'Open this run' })).toBeFocused();

@@ -1,7 +1,7 @@
 // The button under a scenario's first sentence does what the sentence suggests.
 import type { Page } from 'playwright/test';
 import { expect, test } from './support/test.ts';
-import { button, link, openScenario, untilIdle } from './support/person.ts';
+import { button, link, openScenario, untilIdle, WORK } from './support/person.ts';
 
 const suggestion = (page: Page) => page.locator('.caption .suggestion');
 
@@ -16,4 +16,18 @@ test('the first scenario’s button cuts the link and plays on; Undo takes it ba
   await untilIdle(page);
   await expect(link(page, 'DNVR–KSCY')).toHaveAccessibleName(/, up/);
   await expect(suggestion(page)).toBeVisible();
+});
+
+test('a button turns a rule off, and the badge names what has happened', async ({ page }) => {
+  await openScenario(page, 'algorithm-pbft');
+  await button(page, 'Run without this rule').click();
+  await expect(page.locator('.chip.bad')).toHaveText('Honest nodes committed different values', WORK);
+});
+
+test('of two runs a button changes only the one that it names', async ({ page }) => {
+  await openScenario(page, 'message-encodings');
+  await expect(suggestion(page)).toHaveAccessibleName(/MessagePack in B$/);
+  await suggestion(page).click();
+  await expect(page.getByRole('button', { name: /: MessagePack$/ })).toHaveCount(1);
+  await expect(page.getByRole('button', { name: /: JSON$/ })).toHaveCount(1);
 });

@@ -13,7 +13,7 @@ test('with the Figure 8 rule switched off, the page shows where a committed entr
   await expect(page.getByText('1 rule off', { exact: true })).toBeVisible(WORK);
   await settle(page);
   await page.keyboard.press('End');
-  await button(page, 'A leader has every committed entry').click();
+  await button(page, 'A leader lacks a committed entry').click();
   await settle(page);
   await button(page, 'Go to the first wrong step').click();
   await settle(page);

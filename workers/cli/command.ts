@@ -61,6 +61,7 @@ export const examples: { readonly [command: string]: readonly string[] } = {
     'maelstrom test --challenge 3d --bin node.wasm',
     'maelstrom test --challenge 3c --bin node.js --seeds 1..100 --shrink --out failure.json',
   ],
+  try: ['try raft-disruptive', 'try my-scenario.yaml --json'],
   replay: ['replay failure.json'],
   grade: ['grade week-6.lesson.json results/*.json --csv marks.csv', 'grade who-leads ada.result.json --json'],
   check: ['check tape.jsonl'],
@@ -258,6 +259,15 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .action(async (recording: string, options: { readonly json?: true }) => {
       const { replay } = await import('./commands/replay.ts');
       finished(await replay(recording, options, terminal, catalog));
+    });
+  command(
+    'try <scenario>',
+    'does what a scenario suggests, and says whether the expected result comes, with the suggestion and without',
+  )
+    .option('--json', 'print one JSON document')
+    .action(async (scenario: string, options: { readonly json?: true }) => {
+      const { trySuggestion } = await import('./commands/try.ts');
+      finished(await trySuggestion(scenario, options, terminal, catalog));
     });
   command(
     'grade <lesson> <recordings...>',

@@ -3,9 +3,12 @@ import type { ProtocolDefinition } from './algorithms/own/interface.ts';
 import type { FamilyLoader } from './catalog.ts';
 
 /** An algorithm that is written with the public interface. */
-async function example<State, Message>(loading: Promise<{ readonly default: ProtocolDefinition<State, Message> }>) {
+async function example<State, Message>(
+  loading: Promise<{ readonly default: ProtocolDefinition<State, Message> }>,
+  behaviour?: number,
+) {
   const [{ builtinOf }, module] = await Promise.all([import('./algorithms/own/builtin.ts'), loading]);
-  return builtinOf(module);
+  return builtinOf(module, behaviour);
 }
 
 export const familyLoaders: readonly FamilyLoader[] = [
@@ -110,7 +113,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
       flooding: () => example(import('./algorithms/examples/flooding.ts')),
       echo: () => example(import('./algorithms/examples/echo.ts')),
       'ring-election': () => example(import('./algorithms/examples/ring-election.ts')),
-      bully: () => example(import('./algorithms/examples/bully.ts')),
+      bully: () => example(import('./algorithms/examples/bully.ts'), 2),
       'lamport-clocks': () => example(import('./algorithms/examples/lamport-clocks.ts')),
       'vector-clocks': () => example(import('./algorithms/examples/vector-clocks.ts')),
       'ricart-agrawala': () => example(import('./algorithms/examples/ricart-agrawala.ts')),

@@ -100,3 +100,11 @@ test('in the grid most destinations have two next hops', () => {
   const doubled = tableKeys(routes).filter((to) => tableGet(routes, to)!.next.length === 2);
   expect(doubled).toEqual(['r22', 'r23', 'r24', 'r32', 'r33', 'r34', 'r42', 'r43', 'r44']);
 });
+
+test('routes that oscillate have no time of convergence, until a cut lets them settle', () => {
+  const scenario = named('routing-policies-never-settle');
+  const times = [SECOND, 100 * SECOND].map((until) => metric(run(scenario, until), 'convergenceTimeMs'));
+  expect(times).toEqual([null, null]);
+  const mended = run(scenario, 100 * SECOND, [at(60 * SECOND, { kind: 'cut', link: '1-3' })]);
+  expect(metric(mended, 'convergenceTimeMs')).toBeLessThan(30_000);
+});

@@ -2,6 +2,7 @@
 // text on.
 import { describe, expect, test } from 'vitest';
 import { filesUnder, isTest } from '../dev/testing/sources.ts';
+import { applySettings } from '../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from './registry.ts';
 
 type Texts = { readonly [key: string]: string };
@@ -175,5 +176,72 @@ describe('there are words for', () => {
       ]),
     );
     expect(keys.filter((key) => !has(key))).toEqual([]);
+  });
+});
+
+test('every check says what has happened where it fails', () => {
+  const names = registry.flatMap(({ invariants }) => invariants.map(({ name }) => name));
+  expect(names.filter((name) => !has(`invariant.${name}.violated`))).toEqual([]);
+});
+
+describe('what a title names is in the run', () => {
+  const protocolsByName: { readonly [name: string]: readonly string[] } = {
+    OSPF: ['link-state'],
+    RIP: ['distance-vector'],
+    BGP: ['path-vector'],
+    Dijkstra: ['dijkstra'],
+    Raft: ['raft'],
+    'Multi-Paxos': ['multi-paxos'],
+    Paxos: ['paxos', 'multi-paxos'],
+    Viewstamped: ['viewstamped'],
+    TCP: ['tcp'],
+    TLS: ['tls'],
+    QUIC: ['quic'],
+    HTTP: ['http'],
+    gRPC: ['grpc', 'calls'],
+    Kafka: ['kafka'],
+    RabbitMQ: ['rabbitmq'],
+    MQTT: ['mqtt'],
+    ZeroMQ: ['zeromq'],
+    ZooKeeper: ['zookeeper'],
+    Consul: ['consul'],
+    Gossip: ['gossip'],
+    BitTorrent: ['bittorrent'],
+    Maelstrom: ['maelstrom'],
+  };
+  const cases = builtinScenarios.map((scenario) => {
+    const { beside } = scenario.opening;
+    const runs = beside ? [scenario, applySettings(scenario, { set: beside }, registry)] : [scenario];
+    return { id: scenario.id, text: scenario.text, runs };
+  });
+
+  test('a protocol', () => {
+    const absent = cases.flatMap(({ id, text, runs }) => {
+      const running = runs.flatMap(({ processes }) => processes.map(({ protocol }) => protocol));
+      return Object.entries(protocolsByName)
+        .filter(([name]) => `${text.en.title} ${text.zh.title}`.includes(name))
+        .filter(([, protocols]) => !protocols.some((protocol) => running.includes(protocol)))
+        .map(([name]) => `${id}: ${name}`);
+    });
+    expect(absent).toEqual([]);
+  });
+
+  /** "Weighted round-robin" names no plain round-robin: a name may be part of that of a choice in use. */
+  test.each([
+    ['en', english],
+    ['zh', chinese],
+  ] as const)('a choice of a setting, in the subject before the colon (%s)', (language, texts) => {
+    const absent = cases.flatMap(({ id, text, runs }) => {
+      const subject = text[language].title.split(/[:：]/)[0]!.toLowerCase();
+      return runs[0]!.parameters.flatMap(({ name, choices = [] }) => {
+        const nameOf = (choice: unknown) => texts[`setting.${name}.${String(choice)}`]?.toLowerCase() ?? '';
+        const used = runs.map(({ parameters }) => nameOf(parameters.find((each) => each.name === name)?.default));
+        const named = choices.map(nameOf).filter((choice) => choice !== '' && subject.includes(choice));
+        return named
+          .filter((choice) => !used.some((each) => each.includes(choice)))
+          .map((choice) => `${id}: ${choice}`);
+      });
+    });
+    expect(absent).toEqual([]);
   });
 });

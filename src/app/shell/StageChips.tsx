@@ -1,7 +1,7 @@
 import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { invariantText } from '../../run/checks/violations.ts';
+import { violationText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -89,7 +89,7 @@ function Checks({ session, agreement }: Props): ReactNode {
       {broken.slice(0, BROKEN_NAMED).map((invariant, at) => (
         <button key={invariant} type="button" className="chip bad" onClick={openChecks}>
           <Icon name="close" size={13} />
-          <span>{invariantText(invariant, text)}</span>
+          <span>{violationText(invariant, text)}</span>
           {at === BROKEN_NAMED - 1 && broken.length > BROKEN_NAMED ? (
             <em>{text('stage.chip.more', { count: broken.length - BROKEN_NAMED })}</em>
           ) : null}

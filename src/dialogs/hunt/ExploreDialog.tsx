@@ -1,10 +1,9 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Allowance } from '../../../workers/core/model/scenario.ts';
-import { invariantLine, invariantText } from '../../run/checks/violations.ts';
+import { violationText, invariantText } from '../../run/checks/violations.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
-import { Text } from '../../base/i18n/Text.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { explore, unexplored, type ExploreState } from './explorer.ts';
@@ -176,15 +175,12 @@ function Found({ state: { phase, explored, found } }: { readonly state: ExploreS
   const text = useText();
   const violation = explored?.violations[0];
   if (!violation) return null;
-  const line = invariantLine(violation.invariant);
   return (
     <div className="huntfound">
       <p>
         <b>{text('explore.found', { count: violation.depth })}</b>
       </p>
-      <p>
-        <Text id={line.key} args={line.args} />
-      </p>
+      <p>{violationText(violation.invariant, text)}</p>
       {phase === 'over' ? <p className="muted">{text(found ? 'explore.told' : 'explore.untold')}</p> : null}
     </div>
   );

@@ -2,10 +2,9 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Counterexample, HuntRequest } from '../../../workers/service/contract.ts';
 import { faultKinds, usualFaults, type FaultKind } from '../../../workers/core/model/fault.ts';
-import { invariantLine } from '../../run/checks/violations.ts';
+import { violationText } from '../../run/checks/violations.ts';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { Text } from '../../base/i18n/Text.tsx';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import type { Session } from '../../run/state/types.ts';
@@ -133,7 +132,6 @@ function Found({ state, found }: { readonly state: HuntState; readonly found: Co
   const text = useText();
   const { failure, phase } = state;
   if (!failure) return null;
-  const line = invariantLine(failure.invariant);
   const { interventions, events, scenario } = found.recording;
   const own = scenario.interventions.length;
   return (
@@ -141,9 +139,7 @@ function Found({ state, found }: { readonly state: HuntState; readonly found: Co
       <p>
         <b>{text('hunt.found', { seed: failure.seed, time: formatInstant(found.time) })}</b>
       </p>
-      <p>
-        <Text id={line.key} args={line.args} />
-      </p>
+      <p>{violationText(failure.invariant, text)}</p>
       <output className="muted">
         {text('hunt.size', { count: interventions.length - own, events: formatCount(events) })}{' '}
         {phase === 'shrinking' ? text('hunt.shrinking') : ''}

@@ -96,6 +96,7 @@ export const texts = {
   'caption.challenges.answer': 'Can it be done?',
 
   'invariant.unnamed': '{name}',
+  'invariant.violated': 'Violated: {name}',
   'invariant.broken': 'The check <b>{name}</b> fails at this step.',
 } as const;
 

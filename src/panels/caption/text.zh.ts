@@ -93,5 +93,6 @@ export const texts = {
   'caption.challenges.answer': '做得到吗？',
 
   'invariant.unnamed': '{name}',
+  'invariant.violated': '不成立：{name}',
   'invariant.broken': '检查项 <b>{name}</b> 在这一步不再成立。',
 } as const;

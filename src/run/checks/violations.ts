@@ -22,6 +22,12 @@ export function invariantText(name: string, text: Translate): string {
   return text(key, args);
 }
 
+/** What has happened where a check has failed: a rule's own name would say the opposite. */
+export function violationText(name: string, text: Translate): string {
+  const key = `invariant.${name}.violated`;
+  return hasText(key) ? text(key) : text('invariant.violated', { name: invariantText(name, text) });
+}
+
 /** The nodes that a violation is about: those that its sentence names. */
 export function culpritsOf({ args }: Violation, nodes: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
   const named = Object.values(args).flatMap((value) => (Array.isArray(value) ? value : [value]));

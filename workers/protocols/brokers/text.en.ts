@@ -111,9 +111,11 @@ export const texts = {
   'broker.node.consumer': 'consumer',
   'broker.node.program': 'program',
   'invariant.broker.once': 'No message is handled twice where the broker rules that out',
+  'invariant.broker.once.violated': 'A message was handled twice',
   'invariant.broker.once.broken':
     '<n>{node}</n> has handled message {number} from <n>{origin}</n>, which {group} had handled before.',
   'invariant.broker.kept': 'A message that was confirmed is not lost where the broker promises to keep it',
+  'invariant.broker.kept.violated': 'A confirmed message was lost',
   'invariant.broker.kept.broken':
     'Message {number} from <n>{origin}</n> for {group} was confirmed, but <n>{node}</n> has lost it.',
   'metric.messagesPublished': 'Messages published',
@@ -126,6 +128,7 @@ export const texts = {
   'metric.messagesStored': 'Messages stored',
   'metric.messagesOffline': 'Stored only on nodes that are down',
   'invariant.broker.accounted': 'Every message is accounted for: no message vanishes without a cause',
+  'invariant.broker.accounted.violated': 'A message vanished',
   'invariant.broker.accounted.broken':
     'Message {number} from <n>{origin}</n> is on no node, disk or connection, and nothing explains its loss.',
   'setting.group.workload': 'Workload',

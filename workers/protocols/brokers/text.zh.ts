@@ -98,8 +98,10 @@ export const texts = {
   'broker.node.consumer': '消费者',
   'broker.node.program': '程序',
   'invariant.broker.once': '承诺只处理一次的消息不会重复处理',
+  'invariant.broker.once.violated': '消息被处理了两次',
   'invariant.broker.once.broken': '<n>{node}</n> 处理了 <n>{origin}</n> 的消息 {number}，而 {group} 之前已经处理过它。',
   'invariant.broker.kept': 'broker 承诺保存的消息，确认之后不会丢失',
+  'invariant.broker.kept.violated': '已确认的消息丢失了',
   'invariant.broker.kept.broken': '<n>{origin}</n> 发往 {group} 的消息 {number} 已得到确认，<n>{node}</n> 却把它丢了。',
   'metric.messagesPublished': '已发布的消息',
   'metric.messagesConfirmed': '已确认的消息',
@@ -111,6 +113,7 @@ export const texts = {
   'metric.messagesStored': '已存储的消息',
   'metric.messagesOffline': '只存在于宕机节点上的消息',
   'invariant.broker.accounted': '每条消息都有下落，不会无故消失',
+  'invariant.broker.accounted.violated': '有消息无故消失',
   'invariant.broker.accounted.broken':
     '<n>{origin}</n> 的消息 {number} 不在任何节点、磁盘或连接中，也找不到丢失的原因。',
   'setting.group.workload': '工作负载',

@@ -55,6 +55,7 @@ export default defineProtocol<State, Message>({
       en: 'Each distance is the first link’s cost and the rest',
       zh: '每个距离都等于第一跳开销加上余下的距离',
     },
+    'each distance is the first link’s cost and the rest.violated': { en: 'A distance is wrong', zh: '有距离算错了' },
     poisonedReverse: { en: 'Poisoned reverse', zh: '毒性逆转' },
   },
   scenario: {
@@ -64,9 +65,10 @@ export default defineProtocol<State, Message>({
       zh: '200 ms 时链路 x–y 的开销从 4 涨到 60。y 相信 z 的旧距离 5，z 又相信 y 的新距离，两者来回加了 44 次，z 才改走自己那条开销为 50 的链路。',
     },
     try: {
-      en: 'Turn on poisonedReverse in the settings. How many exchanges are left?',
-      zh: '在设置里打开 poisonedReverse（毒性逆转）。还要交换几次？',
+      en: 'Turn on poisoned reverse. How many exchanges are left?',
+      zh: '打开毒性逆转。还要交换几次？',
     },
+    suggestion: { set: { 'bellman-ford.poisonedReverse': true }, expect: ['algorithmMessages < 0.5 * before'] },
     nodes: ['x', 'y', 'z'],
     links: {
       latency: '20ms',

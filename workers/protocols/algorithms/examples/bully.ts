@@ -2,19 +2,28 @@
 import { defineProtocol, type Self } from '../own/interface.ts';
 
 type State = { readonly id: string; readonly leader: string | null; readonly electing: boolean };
-type Message = 'Election' | 'Answer' | 'Coordinator' | 'Heartbeat';
+type Message = 'Election' | 'Answer' | 'Halt' | 'Coordinator' | 'Heartbeat';
 
 const rank = ({ peers }: Self, id: string): number => peers.indexOf(id);
 
 function elect(self: Self<Message>): State {
   for (const peer of self.peers) if (rank(self, peer) > rank(self, self.id)) self.send(peer, 'Election');
   self.clearTimer('silence');
+  self.clearTimer('heartbeat');
   self.setTimer('answers', self.config['timeout']);
   return { id: self.id, leader: null, electing: true };
 }
 
 function tellOthers(self: Self<Message>, message: Message): void {
   for (const peer of self.peers) if (peer !== self.id) self.send(peer, message, undefined, message === 'Heartbeat');
+}
+
+/** A lower node may still lead, as after a restart of this one: it has to step down before this one takes over. */
+function haltLower(self: Self<Message>, state: State): State {
+  self.note('halts');
+  for (const peer of self.peers) if (rank(self, peer) < rank(self, self.id)) self.send(peer, 'Halt');
+  self.setTimer('halted', self.config['timeout']);
+  return state;
 }
 
 export default defineProtocol<State, Message>({
@@ -24,19 +33,20 @@ export default defineProtocol<State, Message>({
   receive(self, state, from, message) {
     if (message === 'Election') {
       self.send(from, 'Answer');
-      return state.electing ? state : elect(self);
+      return state.electing || state.leader === self.id ? state : elect(self);
     }
     if (rank(self, from) < rank(self, self.id)) return state.electing ? state : elect(self);
-    if (message === 'Answer' && (!state.electing || self.bug('ignores-answers'))) return state;
-    self.clearTimer('answers');
-    self.clearTimer('heartbeat');
+    const isPending = message === 'Answer' || message === 'Halt';
+    if ((message === 'Answer' && !state.electing) || (isPending && self.bug('ignores-answers'))) return state;
+    for (const timer of ['answers', 'halted', 'heartbeat']) self.clearTimer(timer);
     self.setTimer('silence', 3 * self.config['timeout'], true);
-    return message === 'Answer' ? state : { ...state, leader: from, electing: false };
+    return { ...state, leader: isPending ? null : from, electing: isPending };
   },
   expire(self, state, timer) {
     if (timer === 'silence') return elect(self);
-    if (timer === 'answers') self.note('won');
-    tellOthers(self, timer === 'answers' ? 'Coordinator' : 'Heartbeat');
+    if (timer === 'answers') return haltLower(self, state);
+    if (timer === 'halted') self.note('won');
+    tellOthers(self, timer === 'halted' ? 'Coordinator' : 'Heartbeat');
     self.setTimer('heartbeat', self.config['timeout'], true);
     return { ...state, leader: self.id, electing: false };
   },
@@ -45,26 +55,37 @@ export default defineProtocol<State, Message>({
   invariants: { 'one leader': (states) => Object.values(states).filter(({ id, leader }) => leader === id).length <= 1 },
   bugs: {
     'ignores-answers': {
-      en: 'A node that a higher one has answered gives up',
-      zh: '收到更大编号节点的应答后，节点要退出竞选',
+      en: 'A node that a higher one has answered or halted gives up',
+      zh: '收到更大编号节点的应答或叫停后，节点要退出竞选',
     },
   },
   texts: {
     follows: { en: 'follows', zh: '跟随' },
+    halts: {
+      en: 'No higher node has answered, so {node} halts the lower ones.',
+      zh: '没有编号更大的节点应答，{node} 让编号更小的节点都停下。',
+    },
     won: {
-      en: 'No higher node has answered, so {node} declares itself the leader.',
-      zh: '没有编号更大的节点应答，{node} 宣布自己是领导者。',
+      en: 'The lower nodes have had time to halt, so {node} declares itself the leader.',
+      zh: '编号更小的节点已有足够时间停下，{node} 宣布自己是领导者。',
     },
     'one leader': { en: 'One leader', zh: '只有一个领导者' },
+    'one leader.violated': { en: 'More than one leader', zh: '领导者不止一个' },
     timeout: { en: 'Timeout', zh: '超时' },
   },
   scenario: {
     title: { en: 'Bully election: the highest node that is alive wins', zh: 'Bully 选举：活着的节点里编号最大的获胜' },
     watch: {
-      en: 'A node that misses the leader challenges all higher nodes, and wins if none answers in time. n5 crashes at 1 s, and n4 takes over.',
-      zh: '发现领导者失联的节点向所有编号更大的节点发起选举，超时无人应答就自己当选。n5 在 1 s 时崩溃，n4 接任。',
+      en: 'A node that misses the leader challenges all higher nodes, and if none answers in time, halts the lower ones and leads. n5 crashes at 1 s, and n4 takes over.',
+      zh: '发现领导者失联的节点向所有编号更大的节点发起选举，超时无人应答，就叫停编号更小的节点，自己当选。n5 在 1 s 时崩溃，n4 接任。',
     },
     try: { en: 'Partition the network in two. How many leaders are there?', zh: '把网络分成两半。会有几个领导者？' },
+    suggestion: {
+      label: { en: 'Cut n1 and n2 off', zh: '隔开 n1 和 n2' },
+      at: '2s',
+      do: [{ partition: ['n1', 'n2'] }],
+      expect: [{ kind: 'check', invariant: 'one leader', violated: true }],
+    },
     nodes: 5,
     links: { latency: '20ms' },
     events: [{ at: '1s', crash: 'n5' }],

@@ -71,6 +71,10 @@ export default defineProtocol<State, Message>({
       en: 'A confirmed write is on every server',
       zh: '已确认的写入存在于每台服务器上',
     },
+    'a confirmed write is on every server.violated': {
+      en: 'A server lacks a confirmed write',
+      zh: '有服务器缺少已确认的写入',
+    },
     writes: { en: 'Writes', zh: '写入次数' },
   },
   scenario: {
@@ -82,6 +86,11 @@ export default defineProtocol<State, Message>({
     try: {
       en: 'Restart s2. Why must a real chain copy its data to a server before that joins?',
       zh: '重启 s2。真实系统为什么要先给它补齐数据，才让它回到链上？',
+    },
+    suggestion: {
+      at: '800ms',
+      do: [{ restart: 's2' }],
+      expect: [{ kind: 'check', invariant: 'a confirmed write is on every server', violated: true }],
     },
     nodes: ['client', 's1', 's2', 's3', 's4'],
     links: { latency: '20ms' },

@@ -78,6 +78,7 @@ export default defineProtocol<State, Message>({
       zh: '{from} 转来的 {amount} 在快照时还在途中，{node} 把它计入快照。',
     },
     'the snapshot has all the money': { en: 'The snapshot has all the money', zh: '快照里的钱一分不少' },
+    'the snapshot has all the money.violated': { en: 'The snapshot’s sum is wrong', zh: '快照里的钱数不对' },
   },
   scenario: {
     title: { en: 'Chandy–Lamport: a snapshot while money moves', zh: 'Chandy–Lamport：转账不停，照样拍快照' },
@@ -86,8 +87,12 @@ export default defineProtocol<State, Message>({
       zh: '三家银行各有 100，不停地互相转账。每条通道上的标记把消息分成快照之前和之后；各家余额加上在途的金额，正好是 300。',
     },
     try: {
-      en: 'Turn on the bug ignores-channels: how much money is missing?',
-      zh: '打开缺陷开关 ignores-channels：少了多少钱？',
+      en: 'Leave what is under way out of the snapshot: how much money is missing?',
+      zh: '快照不记录途中的转账：会少多少钱？',
+    },
+    suggestion: {
+      bugs: ['ignores-channels'],
+      expect: [{ kind: 'check', invariant: 'the snapshot has all the money', violated: true }],
     },
     nodes: 3,
     links: { latency: '40ms' },

@@ -86,6 +86,10 @@ export default defineProtocol<State, Message>({
       en: 'No node lies between a key and its owner',
       zh: '键与负责它的节点之间没有别的节点',
     },
+    'no node lies between a key and its owner.violated': {
+      en: 'A key went to the wrong node',
+      zh: '键交给了错误的节点',
+    },
     keys: { en: 'Keys', zh: '要查找的键' },
   },
   scenario: {
@@ -97,6 +101,11 @@ export default defineProtocol<State, Message>({
     try: {
       en: 'Select N8 and read its fingers. Which way does key 24 take?',
       zh: '选中 N8，看看它的指针表。查找键 24 会走哪条路？',
+    },
+    suggestion: {
+      at: '1s',
+      select: 'N8',
+      expect: [{ kind: 'check', invariant: 'no node lies between a key and its owner', violated: false }],
     },
     nodes: ['N1', 'N8', 'N14', 'N21', 'N32', 'N38', 'N42', 'N48', 'N51', 'N56'],
     links: { shape: 'ring', latency: '10ms' },

@@ -65,6 +65,7 @@ export default defineProtocol<State, Message>({
       zh: '{node} 不问任何人就减一，读到 {value}。',
     },
     'all replicas count every change': { en: 'All replicas count every change', zh: '每个副本都计入了所有修改' },
+    'all replicas count every change.violated': { en: 'A replica miscounts', zh: '有副本计数不对' },
     changes: { en: 'Changes', zh: '每个节点的修改次数' },
   },
   scenario: {
@@ -76,7 +77,14 @@ export default defineProtocol<State, Message>({
       en: 'Each node counts only its own changes, and merges by the maximum of each entry. n1 is cut off from 100 ms to 1 s, and nothing is lost or counted twice.',
       zh: '每个节点只记录自己的增减，合并时逐项取最大值。n1 在 100 ms 到 1 s 之间与其他节点断开，但没有一次修改丢失或重复。',
     },
-    try: { en: 'Turn on the bug overwrites: which changes are lost?', zh: '打开缺陷开关 overwrites：哪些修改丢了？' },
+    try: {
+      en: 'Let a replica overwrite its entries instead of taking the maximum: which changes are lost?',
+      zh: '让副本直接覆盖各项，而不是取最大值：哪些修改丢了？',
+    },
+    suggestion: {
+      bugs: ['overwrites'],
+      expect: [{ kind: 'check', invariant: 'all replicas count every change', violated: true }],
+    },
     nodes: 3,
     links: { latency: '20ms' },
     events: [

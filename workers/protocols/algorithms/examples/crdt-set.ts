@@ -56,6 +56,7 @@ export default defineProtocol<State, Message>({
       zh: '{node} 删除 {item}，但只删除自己见过的那几次添加。',
     },
     'all replicas have the same items': { en: 'All replicas have the same items', zh: '所有副本的元素相同' },
+    'all replicas have the same items.violated': { en: 'Replicas have different items', zh: '各副本的元素不同' },
     changes: { en: 'Changes', zh: '每个节点的修改次数' },
   },
   scenario: {
@@ -64,14 +65,18 @@ export default defineProtocol<State, Message>({
       zh: 'CRDT 集合：分区两边同时修改购物清单',
     },
     watch: {
-      en: 'A removal cancels only the additions that it has seen. If one side removes milk while the other adds it, milk stays, and all replicas agree on that.',
-      zh: '删除只抵消它见过的添加。一边删掉 milk、另一边同时添加 milk，结果 milk 会保留，而且所有副本的结论一致。',
+      en: 'A removal cancels only the additions that it has seen. n1 adds milk while it is cut off, and n3 removes milk later. So milk stays, and all replicas agree on that.',
+      zh: '删除只抵消它见过的添加。n1 在断开期间添加 milk，随后 n3 删除 milk。结果 milk 保留下来，而且所有副本的结论一致。',
     },
     try: {
-      en: 'Turn on the bug no-tombstones: which replica keeps an item that was removed?',
-      zh: '打开缺陷开关 no-tombstones：哪个副本还留着已经删掉的元素？',
+      en: 'Stop passing removals on: which replica keeps an item that was removed?',
+      zh: '不再把删除传给其他副本：哪个副本还留着已经删掉的元素？',
     },
-    seed: 2,
+    suggestion: {
+      bugs: ['no-tombstones'],
+      expect: [{ kind: 'check', invariant: 'all replicas have the same items', violated: true }],
+    },
+    seed: 53,
     nodes: 3,
     links: { latency: '20ms' },
     events: [

@@ -48,6 +48,7 @@ export default defineProtocol<State, Message>({
       zh: '{node} 收齐了所有邻居的回音：网络共有 {size} 个节点。',
     },
     'the root finishes last': { en: 'The root finishes last', zh: '根节点最后结束' },
+    'the root finishes last.violated': { en: 'The root finished too early', zh: '根节点结束得太早' },
   },
   scenario: {
     title: { en: 'Echo algorithm: a wave counts the nodes', zh: '回声算法：用一次波动数清节点' },
@@ -55,7 +56,14 @@ export default defineProtocol<State, Message>({
       en: 'Explorers spread from n1, and each node takes the first sender as its parent. When a node has heard from all neighbours, it echoes the size of its subtree.',
       zh: '探测消息从 n1 向外扩散，每个节点把第一个发送者当作父节点。收齐所有邻居的消息后，它把自己子树的大小回报给父节点。',
     },
-    try: { en: 'Turn on the bug impatient: what does n1 count?', zh: '打开缺陷开关 impatient：n1 会数出几个节点？' },
+    try: {
+      en: 'Let a node echo before it has heard from all its neighbours: what does n1 count?',
+      zh: '让节点不等所有邻居答复就回声：n1 会数出几个？',
+    },
+    suggestion: {
+      bugs: ['impatient'],
+      expect: [{ kind: 'check', invariant: 'the root finishes last', violated: true }],
+    },
     nodes: 9,
     links: { shape: 'grid', latency: '20ms', jitter: '30ms' },
   },

@@ -2,6 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { Kernel } from '../../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
+import type { Intervention } from '../../../core/model/intervention.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import { happens } from '../../shared/scenarios/builder.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { registryWith } from '../../../io/code/sources.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
@@ -29,8 +32,12 @@ function runOf(scenario: Scenario, protocols = registry) {
       ? [{ from: input.from, to: node, time, message: input.message as Fields }]
       : [],
   );
+  const notes = events.flatMap(({ effects }) =>
+    effects.flatMap((effect): Fields[] => (effect.kind === 'note' && effect.key === 'own.note' ? [effect.args] : [])),
+  );
   return {
     messages,
+    notes,
     violations: kernel.world.violations,
     state: (node: string) => kernel.worldView.state(node, name) as Fields,
   };
@@ -150,4 +157,37 @@ test('PBFT commits at all honest nodes if a backup lies, and at two if the prima
 
 test('a quorum of more replicas than there are breaks a check', () => {
   expect(JSON.stringify(example('quorums', { set: { W: 4 } }).violations)).toContain('R and W are at most N');
+});
+
+const scenarioNamed = (name: string): Scenario => family.scenarios.find(({ id }) => id === `algorithm-${name}`)!;
+
+function withEvent(name: string, time: number, action: Intervention) {
+  const scenario = scenarioNamed(name);
+  return runOf({ ...scenario, interventions: [...scenario.interventions, happens('more', time, action)] });
+}
+
+test('the highest node halts the leader before it takes over again (Garcia-Molina)', () => {
+  const { violations, state } = withEvent('bully', 2 * SECOND, { kind: 'restart', node: 'n5' });
+  expect(violations).toEqual([]);
+  expect(['n1', 'n4', 'n5'].map((node) => state(node)['leader'])).toEqual(['n5', 'n5', 'n5']);
+});
+
+test('two vectors are called concurrent only where each has a larger entry', () => {
+  const { notes } = withEvent('vector-clocks', 0, { kind: 'set-link', link: 'n1-n2', set: { latency: 0.4 * SECOND } });
+  const orders = notes.map(({ key, en }) => {
+    const [theirs, own] = en.match(/\[.*?\]/g).map((vector: string) => JSON.parse(vector));
+    const isLarger = (a: number[], b: number[]) => a.some((count, at) => count > b[at]!);
+    return `${key} ${isLarger(own, theirs)} ${isLarger(theirs, own)}`;
+  });
+  expect(new Set(orders)).toEqual(new Set(['after false true', 'before true false', 'concurrent true true']));
+});
+
+test('milk stays in the set, although the last change to it is a removal on the other side', () => {
+  const { notes, state } = runOf(scenarioNamed('crdt-set'));
+  const changes = notes.filter(({ en }) => en.includes('milk')).map(({ node, key }) => `${node} ${key}`);
+  expect([changes.findLast((change) => change.startsWith('n1')), changes.at(-1)]).toEqual(['n1 adds', 'n3 removes']);
+  const { added, removed } = state('n3');
+  expect(added.filter((tag: string) => tag.startsWith('milk') && !removed.includes(tag))).toEqual([
+    expect.stringMatching(/^milk n1/),
+  ]);
 });

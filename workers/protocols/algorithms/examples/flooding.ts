@@ -33,7 +33,9 @@ export default defineProtocol<State, 'Flood'>({
       zh: '{node} 已经有这条消息，丢弃 {from} 发来的副本。',
     },
     'each node forwards once': { en: 'Each node forwards once', zh: '每个节点只转发一次' },
+    'each node forwards once.violated': { en: 'A node forwarded twice', zh: '有节点转发了两次' },
     'all have the message': { en: 'All have the message', zh: '所有节点都收到消息' },
+    'all have the message.violated': { en: 'A node lacks the message', zh: '有节点没收到消息' },
   },
   scenario: {
     title: { en: 'Flooding: tell every neighbour, once', zh: '洪泛：告诉每个邻居，只说一次' },
@@ -44,6 +46,11 @@ export default defineProtocol<State, 'Flood'>({
     try: {
       en: 'Cut a link while the message spreads. Does every node still get it?',
       zh: '在消息扩散时切断一条链路。每个节点还收得到吗？',
+    },
+    suggestion: {
+      at: '30ms',
+      do: [{ cut: 'n2-n5' }],
+      expect: [{ kind: 'check', invariant: 'all have the message', violated: false }, 'failed >= 1'],
     },
     nodes: 9,
     links: { shape: 'grid', latency: '20ms', jitter: '30ms' },

@@ -62,6 +62,10 @@ export default defineProtocol<State, Message>({
       en: 'Packets are delivered in order, each once',
       zh: '分组按序交付，不重不漏',
     },
+    'packets are delivered in order, each once.violated': {
+      en: 'Packets were skipped or repeated',
+      zh: '数据包有遗漏或重复',
+    },
     window: { en: 'Window', zh: '窗口' },
     packets: { en: 'Packets', zh: '分组数' },
     timeout: { en: 'Timeout', zh: '超时' },
@@ -76,6 +80,7 @@ export default defineProtocol<State, Message>({
       en: 'Set the window to 8. Compare the messages sent with those of selective repeat.',
       zh: '把窗口设为 8，再和选择重传比较发送的消息数。',
     },
+    suggestion: { set: { 'go-back-n.window': 8 }, expect: ['algorithmMessages > before'] },
     nodes: [
       { id: 'A', drawn: { x: 0, y: 0 } },
       { id: 'B', drawn: { x: 500, y: 0 } },

@@ -49,6 +49,10 @@ export default defineProtocol<State, Message>({
       en: 'A message is received after it was sent',
       zh: '消息的接收晚于发送',
     },
+    'a message is received after it was sent.violated': {
+      en: 'A receipt is numbered before its sending',
+      zh: '接收的编号排在了发送之前',
+    },
     events: { en: 'Events', zh: '每个节点的事件数' },
   },
   scenario: {
@@ -58,8 +62,12 @@ export default defineProtocol<State, Message>({
       zh: '每发生一个事件，节点的时钟加一；收到消息时，时钟要拨到消息的时间戳之后。不过时间戳更小并不代表有因果关系：互不相干的事件也有先后编号。',
     },
     try: {
-      en: 'Turn on the bug no-maximum: find a message that arrives before it was sent.',
-      zh: '打开缺陷开关 no-maximum：找一条“还没发出就已到达”的消息。',
+      en: 'Let a receiver ignore the sender’s clock: find a message that seems to arrive before it was sent.',
+      zh: '让接收方不理会发送方的时钟：找出一条看上去还没发出就已到达的消息。',
+    },
+    suggestion: {
+      bugs: ['no-maximum'],
+      expect: [{ kind: 'check', invariant: 'a message is received after it was sent', violated: true }],
     },
     nodes: 3,
     links: { latency: '10ms' },

@@ -81,6 +81,10 @@ export default defineProtocol<State, Message>({
       zh: '{node} 收到 {quorum} 个对 {value} 的提交，开始执行。',
     },
     'honest nodes commit the same value': { en: 'Honest nodes commit the same value', zh: '诚实节点提交相同的值' },
+    'honest nodes commit the same value.violated': {
+      en: 'Honest nodes committed different values',
+      zh: '诚实节点提交了不同的值',
+    },
     liar: { en: 'The node that lies', zh: '说谎的节点' },
   },
   scenario: {
@@ -90,8 +94,12 @@ export default defineProtocol<State, Message>({
       zh: '主节点 n1 向 n2 提议 A，向 n3 和 n4 提议 B。一个值要两轮都拿到四票中的三票，所以只有 B 能提交，n2 什么也不提交。',
     },
     try: {
-      en: 'Turn on the bug small-quorum: what do n2 and n3 commit?',
-      zh: '打开缺陷开关 small-quorum：n2 和 n3 各提交了什么？',
+      en: 'Make do with a smaller quorum: what do n2 and n3 commit?',
+      zh: '改用更小的法定人数：n2 和 n3 各提交了什么？',
+    },
+    suggestion: {
+      bugs: ['small-quorum'],
+      expect: [{ kind: 'check', invariant: 'honest nodes commit the same value', violated: true }],
     },
     nodes: 4,
     links: { latency: '20ms', jitter: '30ms' },

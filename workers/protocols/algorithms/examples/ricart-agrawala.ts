@@ -76,7 +76,9 @@ export default defineProtocol<State, Message>({
       zh: '{node} 让 {from} 等待：自己的请求（{own}）排在对方的请求（{theirs}）之前。',
     },
     'mutual exclusion': { en: 'Mutual exclusion', zh: '互斥' },
+    'mutual exclusion.violated': { en: 'Two nodes in the critical section', zh: '两个节点同时进入临界区' },
     'nobody waits for ever': { en: 'Nobody waits for ever', zh: '没有节点一直等待' },
+    'nobody waits for ever.violated': { en: 'A node waits for ever', zh: '有节点永远等下去' },
     entries: { en: 'Entries', zh: '每个节点进入的次数' },
   },
   scenario: {
@@ -86,6 +88,11 @@ export default defineProtocol<State, Message>({
       zh: '节点收齐其他所有节点的回复后才进入临界区。手上有更早请求的节点会扣下回复，等自己用完再发。',
     },
     try: { en: 'Crash any node. Can anybody still enter?', zh: '让任意一个节点崩溃。还有谁能进入临界区？' },
+    suggestion: {
+      at: '10ms',
+      do: [{ crash: 'n3' }],
+      expect: [{ kind: 'check', invariant: 'nobody waits for ever', violated: true }],
+    },
     nodes: 3,
     links: { latency: '20ms' },
   },

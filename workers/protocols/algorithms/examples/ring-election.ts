@@ -45,7 +45,9 @@ export default defineProtocol<State, Message>({
       zh: '{id} 比自己的编号小，{node} 把它丢弃。',
     },
     'one leader': { en: 'One leader', zh: '只有一个领导者' },
+    'one leader.violated': { en: 'More than one leader', zh: '领导者不止一个' },
     'all know the leader': { en: 'All know the leader', zh: '所有节点都知道领导者' },
+    'all know the leader.violated': { en: 'A node does not know the leader', zh: '有节点不知道领导者是谁' },
   },
   scenario: {
     title: { en: 'Ring election: the highest id goes all the way round', zh: '环形选举：只有最大的编号能绕完一圈' },
@@ -56,6 +58,11 @@ export default defineProtocol<State, Message>({
     try: {
       en: 'Crash a node before the second round. Who learns the result?',
       zh: '在第二圈之前让一个节点崩溃。谁还能知道结果？',
+    },
+    suggestion: {
+      at: '110ms',
+      do: [{ crash: 'n3' }],
+      expect: [{ kind: 'check', invariant: 'all know the leader', violated: true }],
     },
     nodes: 6,
     links: { shape: 'ring', latency: '20ms' },

@@ -81,6 +81,10 @@ export default defineProtocol<State, Message>({
       en: 'Packets are delivered in order, each once',
       zh: '分组按序交付，不重不漏',
     },
+    'packets are delivered in order, each once.violated': {
+      en: 'Packets were skipped or repeated',
+      zh: '数据包有遗漏或重复',
+    },
     window: { en: 'Window', zh: '窗口' },
     packets: { en: 'Packets', zh: '分组数' },
     timeout: { en: 'Timeout', zh: '超时' },
@@ -94,6 +98,11 @@ export default defineProtocol<State, Message>({
     try: {
       en: 'Drop the first packet of a window. What waits at the receiver?',
       zh: '丢掉窗口里的第一个分组。接收方缓存了哪些分组？',
+    },
+    suggestion: {
+      at: '1ms',
+      do: [{ 'drop-message': 'Data' }],
+      expect: ['failed > before', { kind: 'check', violated: false }],
     },
     nodes: [
       { id: 'A', drawn: { x: 0, y: 0 } },

@@ -42,7 +42,7 @@ export default defineProtocol<State, Message>({
       self,
       own.map((count, at) => (isHeeded(at) ? Math.max(count, theirs[at] ?? 0) : count)),
     );
-    self.note(covers(theirs, own) ? 'after' : 'concurrent', { from, own, theirs });
+    self.note(covers(theirs, own) ? 'after' : covers(own, theirs) ? 'before' : 'concurrent', { from, own, theirs });
     return { ...state, clock, last: theirs };
   },
   table: ({ nodes, clock }) => Object.fromEntries(nodes.map((node, at) => [node, clock[at]])),
@@ -56,6 +56,10 @@ export default defineProtocol<State, Message>({
       en: '{from} sent {theirs} after {node}’s last event, {own}: no entry is smaller.',
       zh: '{from} 发出的 {theirs} 晚于 {node} 的上一个事件 {own}：没有哪一项更小。',
     },
+    before: {
+      en: '{from} sent {theirs} before {node}’s last event, {own}: no entry is larger.',
+      zh: '{from} 发出的 {theirs} 早于 {node} 的上一个事件 {own}：没有哪一项更大。',
+    },
     concurrent: {
       en: '{from}’s {theirs} and {node}’s {own} are concurrent: each has a larger entry.',
       zh: '{from} 的 {theirs} 与 {node} 的 {own} 并发：各有一项比对方大。',
@@ -63,6 +67,10 @@ export default defineProtocol<State, Message>({
     'a receiver knows all that the sender knew': {
       en: 'A receiver knows all that the sender knew',
       zh: '发送方知道的，接收方也都知道',
+    },
+    'a receiver knows all that the sender knew.violated': {
+      en: 'A receiver lost what the sender knew',
+      zh: '发送方知道的，接收方却不知道',
     },
     events: { en: 'Events', zh: '每个节点的事件数' },
   },
@@ -73,8 +81,12 @@ export default defineProtocol<State, Message>({
       zh: '节点给自己的事件计数，收到消息时逐项取较大值。一个事件是另一个事件的原因，当且仅当它的向量没有哪一项更大。',
     },
     try: {
-      en: 'Turn on the bug only-the-sender: which knowledge is lost?',
-      zh: '打开缺陷开关 only-the-sender：哪些信息丢了？',
+      en: 'Let a receiver take only the sender’s own entry: which knowledge is lost?',
+      zh: '让接收方只取发送方自己的那一项：哪些信息丢了？',
+    },
+    suggestion: {
+      bugs: ['only-the-sender'],
+      expect: [{ kind: 'check', invariant: 'a receiver knows all that the sender knew', violated: true }],
     },
     nodes: 3,
     links: { latency: '10ms' },

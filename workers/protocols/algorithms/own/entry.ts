@@ -39,6 +39,7 @@ function textsIn(language: 'en' | 'zh', program: Program): { readonly [key: stri
   return Object.fromEntries([
     ...[...invariants, ...eventually].flatMap((key) => [
       [`invariant.${key}`, titleOf(key)],
+      ...(texts.has(`${key}.violated`) ? [[`invariant.${key}.violated`, titleOf(`${key}.violated`)]] : []),
       [
         `invariant.${key}.broken`,
         language === 'en' ? `“${titleOf(key)}” does not hold. {reason}` : `“${titleOf(key)}”不成立。{reason}`,

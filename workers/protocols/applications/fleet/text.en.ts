@@ -38,13 +38,16 @@ export const texts = {
   'fleet.chart.alarms': 'Delivery time of the latest alarm',
   'fleet.chart.deadline': 'deadline',
   'invariant.fleet.in-time': 'Alarms arrive in time',
+  'invariant.fleet.in-time.violated': 'An alarm was late',
   'invariant.fleet.in-time.broken':
     'The alarm from sensor {device} at gateway <n>{from}</n> took {took} ms; the deadline is {deadline} ms.',
   'invariant.fleet.in-time.lost_one': '{count} alarm late',
   'invariant.fleet.in-time.lost_other': '{count} alarms late',
   'invariant.fleet.once': 'Each batch is stored once',
+  'invariant.fleet.once.violated': 'A batch was stored twice',
   'invariant.fleet.once.broken': '<n>{node}</n> has written batch {number} from <n>{from}</n> twice.',
   'invariant.fleet.kept': 'A gateway keeps readings until the log has them',
+  'invariant.fleet.kept.violated': 'A gateway gave up unstored readings',
   'invariant.fleet.kept.broken':
     '<n>{node}</n> has discarded {count} {count:reading|readings} that the log has not stored.',
   'metric.readingsStored': 'Readings stored',

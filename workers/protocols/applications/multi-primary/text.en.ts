@@ -54,16 +54,19 @@ export const texts = {
   'multi-primary.field.server': 'changes the cart on',
   'multi-primary.chart.apart': 'Changes not yet replicated',
   'invariant.multi-primary.kept': 'What was put into the cart stays there',
+  'invariant.multi-primary.kept.violated': 'A saved item was lost',
   'invariant.multi-primary.kept.broken':
     'Item {item} is lost: <n>{client}</n> was told that it was saved and nobody removed it, but the cart written on <n>{by}</n> lacks it.',
   'invariant.multi-primary.kept.lost_one': '{count} saved item lost',
   'invariant.multi-primary.kept.lost_other': '{count} saved items lost',
   'invariant.multi-primary.removed': 'A removed item stays removed',
+  'invariant.multi-primary.removed.violated': 'A removed item is back',
   'invariant.multi-primary.removed.broken':
     'Item {item} is back: <n>{client}</n> was told that it was removed, but the cart written on <n>{by}</n> still has it.',
   'invariant.multi-primary.removed.lost_one': '{count} removed item is back',
   'invariant.multi-primary.removed.lost_other': '{count} removed items are back',
   'invariant.multi-primary.same-state': 'Databases that know the same changes have the same cart',
+  'invariant.multi-primary.same-state.violated': 'The same changes gave different carts',
   'invariant.multi-primary.same-state.broken':
     '<n>{node}</n> and <n>{other}</n> have seen the same changes, but have different carts.',
   'metric.changesSaved': 'Changes saved',

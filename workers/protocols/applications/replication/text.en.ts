@@ -98,18 +98,22 @@ export const texts = {
   'replication.chart.slowest-read': 'The slowest read took {slowest} ms',
   'replication.chart.stale': 'Stale reads: {stale} of {reads}',
   'invariant.replication.kept': 'What was saved stays saved',
+  'invariant.replication.kept.violated': 'A saved write was lost',
   'invariant.replication.kept.broken':
     'Write {number} from <n>{client}</n> is lost: <n>{client}</n> was told that it was saved, but the new primary <n>{node}</n> does not have it.',
   'invariant.replication.kept.lost_one': '{count} saved write lost',
   'invariant.replication.kept.lost_other': '{count} saved writes lost',
   'invariant.replication.same-log': 'Servers have the same entry at the same index',
+  'invariant.replication.same-log.violated': 'Logs differ at an index',
   'invariant.replication.same-log.broken': '<n>{node}</n> and <n>{other}</n> have different entries at index {index}.',
   'invariant.replication.own-writes': 'A client reads its own writes',
+  'invariant.replication.own-writes.violated': 'A client missed its own write',
   'invariant.replication.own-writes.broken':
     '<n>{node}</n> wrote {number}, but then read the stale value {value} from <n>{from}</n>.',
   'invariant.replication.own-writes.lost_one': '{count} old value read',
   'invariant.replication.own-writes.lost_other': '{count} old values read',
   'invariant.replication.in-time': 'Writes are confirmed in time',
+  'invariant.replication.in-time.violated': 'A write was late',
   'invariant.replication.in-time.broken':
     'Write {number} of <n>{node}</n> took {took} ms to confirm; the deadline is {deadline} ms.',
   'invariant.replication.in-time.lost_one': '{count} write late',

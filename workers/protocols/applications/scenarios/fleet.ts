@@ -3,7 +3,7 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { mqttSettings } from '../../brokers/public.ts';
 import { tcpSettings } from '../../messaging/public.ts';
-import { happens, parametersFor, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { happens, parametersFor, scenarioOf, violates } from '../../shared/scenarios/builder.ts';
 import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import { fleetSettings } from '../fleet/settings.ts';
 
@@ -19,15 +19,16 @@ export const sensorFleet = scenarioOf(
         title: 'IoT batching: an alarm among 3,000 sensors',
         watch:
           'Each gateway batches the readings of 1,000 sensors. An alarm must reach the log within a second, but waits for its batch. From 10 s to 20 s the gateway “port” is cut off, and its full buffer drops readings.',
-        try: 'In the settings, turn on “alarms do not wait for a batch”. Which alarms are still late, and why?',
+        try: 'Turn on “alarms do not wait for a batch”. Which alarms are still late, and why?',
       },
       zh: {
         title: '物联网批量上报：三千个传感器里的一次告警',
         watch:
           '每个网关接收一千个传感器的读数，分批写入日志。警报必须在一秒内送达，却要等所在的批次一起发送。10 s 到 20 s 之间网关 port 断线：缓冲区渐满，最旧的读数被丢弃。',
-        try: '在设置里打开“警报不等批次”。哪些警报仍然迟到？为什么？',
+        try: '打开“警报不等批次”。哪些警报仍然迟到？为什么？',
       },
     },
+    suggestion: { set: { alarmsFirst: true }, expect: ['alarmsLate < 0.5 * before', 'alarmsLate >= 1'] },
     topology: { nodes: nodesOf([...gateways, 'log']), links: gateways.map((gateway) => link(gateway, 'log', mobile)) },
     processes: [{ protocol: 'fleet', nodes: 'all', config: { gateways, log: 'log', buffer: 600 } }],
     parameters: parametersFor('fleet', [
@@ -70,6 +71,7 @@ export const fleetBroker = scenarioOf(
         try: '等左上角出现“警报迟到”后点击它，沿着原因经过 broker 和 TCP，一直追到断线。',
       },
     },
+    suggestion: { at: 17.5 * SECOND, open: 'checks', expect: [violates('fleet.in-time')] },
     topology: {
       nodes: nodesOf([...gateways, 'broker', 'log']),
       links: [

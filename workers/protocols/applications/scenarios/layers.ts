@@ -4,7 +4,7 @@ import { mqttSettings } from '../../brokers/public.ts';
 import { tcpSettings } from '../../messaging/public.ts';
 import { linkStateSettings } from '../../routing/public.ts';
 import { abileneTopology } from '../../shared/scenarios/abilene.ts';
-import { happens, scenarioOf } from '../../shared/scenarios/builder.ts';
+import { happens, scenarioOf, violates } from '../../shared/scenarios/builder.ts';
 import { city, link } from '../../shared/scenarios/topology.ts';
 import { replicationSettings } from '../replication/settings.ts';
 
@@ -39,6 +39,7 @@ export const layers = scenarioOf(
         try: '等左上角出现“写入迟到”后点击它，沿着原因逐层往下，一直追到光纤。',
       },
     },
+    suggestion: { at: 14.5 * SECOND, open: 'checks', expect: [violates('replication.in-time')] },
     topology: {
       nodes: [...abileneTopology.nodes, ...hosts.map(([host]) => host)],
       links: [...abileneTopology.links, ...hosts.map(([{ id }, router]) => inHouse(id, router))],

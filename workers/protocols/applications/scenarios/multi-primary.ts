@@ -2,7 +2,7 @@
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens, parametersFor, scenarioOf, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
+import { happens, parametersFor, scenarioOf, violates, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
 import { link, nodesOf } from '../../shared/scenarios/topology.ts';
 import { multiPrimarySettings } from '../multi-primary/settings.ts';
 
@@ -50,14 +50,18 @@ export const twoPrimaries = multiPrimaryScenario({
       title: 'Multi-primary: two databases, one cart',
       watch:
         'Mia and Leo share a shopping cart, and each changes it in the database nearby. A cut separates the databases, and both keep accepting writes. Afterwards the later timestamp wins, and the other cart’s changes are lost.',
-      try: 'When “items lost” appears at the top left, click it to trace the loss back to the cut.',
+      try: 'When “saved items lost” appears at the top left, click it to trace the loss back to the cut. Then merge the carts item by item: nothing is lost.',
     },
     zh: {
       title: '多主复制：两个库，一个购物车',
       watch:
         'Mia 和 Leo 共用一个购物车，各自在附近的数据库里修改。两个数据库断开后，两边照常写入。恢复后以时间戳较晚的购物车为准，另一边的修改就丢了。',
-      try: '等左上角提示有商品丢失后，点击这条提示，一步步追溯到那次切断。',
+      try: '左上角提示商品丢失时，点击它，一路追溯到断线。再改为逐项合并购物车：就不会丢了。',
     },
+  },
+  suggestion: {
+    set: { resolution: 'set' },
+    expect: [{ kind: 'check', invariant: 'multi-primary.kept', violated: false }],
   },
   interventions: split,
   opening: { time: 1900 * MILLISECOND, speed: 0.2 },
@@ -79,6 +83,7 @@ export const whoMerges = multiPrimaryScenario({
       try: '等 A 中显示“删掉的商品又出现”后点击这条提示，看看哪个数据库错过了删除。',
     },
   },
+  suggestion: { at: 5 * SECOND, open: 'checks', expect: [violates('multi-primary.removed')] },
   config: { resolution: 'siblings' },
   interventions: split,
   opening: { time: 3500 * MILLISECOND, speed: 0.2, beside: { resolution: 'set' } },
@@ -91,14 +96,18 @@ export const fastClock = multiPrimaryScenario({
       title: 'Last write wins: a fast clock discards writes',
       watch:
         'The later timestamp wins, and the clock of the database “west” is two seconds ahead. Mia’s changes on “east” are confirmed as saved but discarded, because their timestamps look older.',
-      try: 'In the settings, resolve conflicts by vector clocks: they do not depend on the time of day, so nothing is lost.',
+      try: 'Resolve conflicts by vector clocks: they do not depend on the time of day, so nothing is lost.',
     },
     zh: {
       title: '最后写入胜出：偏快的时钟吞掉写入',
       watch:
         '冲突时以时间戳较晚的为准，而 west 的时钟被拨快了两秒。Mia 在 east 上的修改都显示“已保存”，却因为时间戳显得更旧而被丢弃。',
-      try: '在设置里改用向量时钟解决冲突：它不依赖物理时间，所以不会丢失修改。',
+      try: '改用向量时钟解决冲突：它不依赖物理时间，所以不会丢失修改。',
     },
+  },
+  suggestion: {
+    set: { resolution: 'siblings' },
+    expect: [{ kind: 'check', invariant: 'multi-primary.kept', violated: false }],
   },
   interventions: [
     happens('the clock of west is set', 2300 * MILLISECOND, { kind: 'set-clock', node: 'west', offset: 2 * SECOND }),

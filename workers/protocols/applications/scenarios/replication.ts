@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
-import { happens, parametersFor, scenarioOf, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
+import { happens, parametersFor, scenarioOf, violates, type ScenarioBasics } from '../../shared/scenarios/builder.ts';
 import { link, placed } from '../../shared/scenarios/topology.ts';
 import { replicationSettings } from '../replication/settings.ts';
 
@@ -77,14 +77,18 @@ export const lostWrite = replicationScenario({
       title: 'Async replication: a confirmed write is lost',
       watch:
         'db1 tells the shop “saved” before any replica has the write. Then a cut separates db1 from the others, db2 takes over, and what only db1 has is lost.',
-      try: 'When “writes lost” appears at the top left, click it to trace the loss back to the cut.',
+      try: 'When “saved writes lost” appears at the top left, click it to trace the loss back to the cut. Then let db1 wait for a replica: nothing is lost.',
     },
     zh: {
       title: '异步复制：已确认的写入丢了',
       watch:
         'db1 还没等副本收到，就告诉 shop“已保存”。随后 db1 与其他节点断开，db2 接管，只存在于 db1 上的写入就丢了。',
-      try: '等左上角出现“写入丢失”后点击它，一步步追溯到那次切断。',
+      try: '左上角提示写入丢失时，点击它，一路追溯到断线。再让 db1 等一个副本确认：就不会丢了。',
     },
+  },
+  suggestion: {
+    set: { mode: 'semi-synchronous' },
+    expect: [{ kind: 'check', invariant: 'replication.kept', violated: false }],
   },
   parameters: ['mode', 'fallback', 'misses', 'rewind'],
   interventions: away,
@@ -98,15 +102,16 @@ export const semiSynchronous = replicationScenario({
       title: 'Semi-sync replication: how long to wait?',
       watch:
         'The primary confirms a write when one replica has it. In A it waits for ever: after the cut the shop gets no answer, and nothing is lost. In B it gives up after 400 ms, confirms alone, and loses writes.',
-      try: 'Set the mode to “asynchronous” in A: the shop never waits for a replica, and more writes are lost.',
+      try: 'Make A asynchronous: the shop never waits for a replica, and now A loses writes too.',
     },
     zh: {
       title: '半同步复制：等从库要等多久？',
       watch:
         '有一个副本收到写入后，主库才确认。A 中主库一直等：切断后 shop 得不到答复，但不会丢失写入。B 中主库等 400 ms 就放弃，直接确认，结果丢了写入。',
-      try: '把 A 的模式改成“异步”：shop 不必等待副本，但丢失的写入更多。',
+      try: '把 A 改为异步：shop 不再等副本，这下 A 也会丢写入。',
     },
   },
+  suggestion: { in: 'A', set: { mode: 'asynchronous' }, expect: [violates('replication.kept')] },
   config: { mode: 'semi-synchronous', fallback: 0 },
   parameters: ['mode', 'fallback', 'misses', 'rewind'],
   interventions: away,
@@ -129,6 +134,7 @@ export const ownWrites = replicationScenario({
       try: '改为从主库读：读到的是最新值，但副本无法再分担读负载。',
     },
   },
+  suggestion: { set: { readFrom: 'primary' }, expect: ['staleReads = 0'] },
   config: { readFrom: 'replica', applying: 30 * MILLISECOND },
   parameters: ['readFrom', 'ownWrites', 'applying', 'mode'],
   horizon: 4 * SECOND,

@@ -131,17 +131,22 @@ export const texts = {
   'balance.field.done': 'answered',
   'balance.field.failed': 'failed',
   'invariant.balance.conservation': 'No request goes uncounted: arrived = done + dropped + in the system',
+  'invariant.balance.conservation.violated': 'A request went uncounted',
   'invariant.balance.conservation.broken':
     'The requests do not add up: {arrived} arrived, {done} done, {dropped} dropped, {inSystem} in the system.',
   'invariant.balance.active-counts': 'A balancer’s count of requests under way at each server is correct',
+  'invariant.balance.active-counts.violated': 'A balancer miscounted its requests',
   'invariant.balance.active-counts.broken':
     '<n>{node}</n> counts {active} {active:request|requests} under way at the server with index {server}, but there are {counted}.',
   'invariant.balance.retry-budget': 'Retries stay within their budget',
+  'invariant.balance.retry-budget.violated': 'Retries exceeded their budget',
   'invariant.balance.retry-budget.broken': '<n>{node}</n> has {retries} retries under way; {allowed} are allowed.',
   'invariant.balance.outlier-ejected': 'A server that keeps failing is ejected, unless too many would be out',
+  'invariant.balance.outlier-ejected.violated': 'A failing server was not ejected',
   'invariant.balance.outlier-ejected.broken':
     '<n>{node}</n> goes on sending to <n>{target}</n> after {errors} {errors:error|errors} in a row; the limit is {limit}.',
   'invariant.balance.ring-monotone': 'On a ring, a key moves only away from a server that left or to one that joined',
+  'invariant.balance.ring-monotone.violated': 'A key moved without need',
   'invariant.balance.ring-monotone.broken':
     '<n>{node}</n> moved the key {key} to <n>{target}</n> (index {server}), although its previous server (index {was}) was still available.',
   'metric.requestsArrived': 'Requests arrived',
@@ -176,12 +181,15 @@ export const texts = {
   'balance.line.in-flight': 'under way',
   'balance.warning.overloaded': '<n>{node}</n> gets {gets}/s, serves {serves}/s',
   'invariant.balance.littles-law': 'Little’s law holds on every window: L = λW',
+  'invariant.balance.littles-law.violated': 'Little’s law failed',
   'invariant.balance.littles-law.broken':
     'Over {requests} requests in {seconds} s, the mean number in the system was L = {inSystem}, but λW = {product}.',
   'invariant.balance.weighted-counts': 'A weighted round-robin gives each server its exact share over a cycle',
+  'invariant.balance.weighted-counts.violated': 'A server missed its share',
   'invariant.balance.weighted-counts.broken':
     '<n>{node}</n> chose <n>{target}</n> {counted} {counted:time|times} in a cycle of {picks}; by its weight it should be {expected}.',
   'invariant.balance.maglev-steady': 'Maglev moves few keys beyond those that have to move',
+  'invariant.balance.maglev-steady.violated': 'Maglev moved too many keys',
   'invariant.balance.maglev-steady.broken':
     '<n>{node}</n> has moved {moved} of {keys} keys between servers that were neither added nor removed, the last one to <n>{target}</n>.',
   'balance.pick.both': 'Request <b>{request}</b> from <n>{client}</n> has reached <n>{node}</n>.',

@@ -121,17 +121,22 @@ export const texts = {
   'balance.field.done': '已应答',
   'balance.field.failed': '失败',
   'invariant.balance.conservation': '请求不会凭空消失：到达 = 完成 + 丢弃 + 系统内',
+  'invariant.balance.conservation.violated': '有请求没有计入',
   'invariant.balance.conservation.broken':
     '请求数对不上：到达 {arrived} 个，完成 {done} 个，丢弃 {dropped} 个，系统内 {inSystem} 个。',
   'invariant.balance.active-counts': '负载均衡器的计数与各服务器实际进行中的请求一致',
+  'invariant.balance.active-counts.violated': '均衡器数错了进行中的请求',
   'invariant.balance.active-counts.broken':
     '<n>{node}</n> 认为下标为 {server} 的服务器上有 {active} 个进行中的请求，实际有 {counted} 个。',
   'invariant.balance.retry-budget': '重试不超出预算',
+  'invariant.balance.retry-budget.violated': '重试超出了预算',
   'invariant.balance.retry-budget.broken': '<n>{node}</n> 有 {retries} 个重试在进行，只允许 {allowed} 个。',
   'invariant.balance.outlier-ejected': '一直出错的服务器会被驱逐，除非驱逐的太多',
+  'invariant.balance.outlier-ejected.violated': '连续出错的服务器没有被驱逐',
   'invariant.balance.outlier-ejected.broken':
     '<n>{target}</n> 连续出错 {errors} 次，<n>{node}</n> 仍向它发送请求；上限是 {limit} 次。',
   'invariant.balance.ring-monotone': '在哈希环上，只有服务器离开或新来时，键才会移动',
+  'invariant.balance.ring-monotone.violated': '有键被无故迁移',
   'invariant.balance.ring-monotone.broken':
     '<n>{node}</n> 把键 {key} 改发给 <n>{target}</n>（下标 {server}），而它原来的服务器（下标 {was}）仍然可用。',
   'metric.requestsArrived': '到达的请求',
@@ -166,12 +171,15 @@ export const texts = {
   'balance.line.in-flight': '进行中',
   'balance.warning.overloaded': '<n>{node}</n> 收到 {gets}/s，能处理 {serves}/s',
   'invariant.balance.littles-law': '利特尔法则在每个时间窗口上都成立：L = λW',
+  'invariant.balance.littles-law.violated': '利特尔定律不成立',
   'invariant.balance.littles-law.broken':
     '{seconds} s 内的 {requests} 个请求：系统内的平均请求数 L = {inSystem}，但 λW = {product}。',
   'invariant.balance.weighted-counts': '加权轮询在一个周期内分给每台服务器的份额，恰好符合权重',
+  'invariant.balance.weighted-counts.violated': '有服务器没分到应得的份额',
   'invariant.balance.weighted-counts.broken':
     '<n>{node}</n> 在 {picks} 次选择的一个周期里选了 <n>{target}</n> {counted} 次；按权重应为 {expected} 次。',
   'invariant.balance.maglev-steady': '除了必须移动的键，Maglev 只移动极少数键',
+  'invariant.balance.maglev-steady.violated': 'Maglev 迁移的键过多',
   'invariant.balance.maglev-steady.broken':
     '{keys} 个键中有 {moved} 个被 <n>{node}</n> 在一直可用的服务器之间迁移，最后一个迁到了 <n>{target}</n>。',
   'balance.pick.both': '<n>{client}</n> 的第 <b>{request}</b> 个请求到了 <n>{node}</n>。',

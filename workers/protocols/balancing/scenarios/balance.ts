@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
 /** Any policy, step by step. */
@@ -8,13 +9,18 @@ export const balance = balanceScenario({
     en: {
       title: 'Load balancing: how each server is picked',
       watch: 'LB chooses a server for each request; the caption shows the arithmetic of its choice.',
-      try: 'Choose Smooth weighted round-robin at the top, then click S1 and set its weight to 5: its five turns are spread over each cycle, as in nginx.',
+      try: 'Give S1 a weight of 5, with smooth weighted round-robin: its five turns are spread over each cycle, as in nginx.',
     },
     zh: {
       title: '负载均衡：每一次怎样选服务器',
       watch: 'LB 为每个请求选择一台服务器，说明文字会给出计算过程。',
-      try: '在上方选平滑加权轮询，再点 S1，把它的权重设为 5：和 nginx 一样，S1 在每个周期里被选中五次，且分散开来。',
+      try: '改用平滑加权轮询，把 S1 的权重设为 5：和 nginx 一样，它的五次机会分散在每个周期里。',
     },
+  },
+  suggestion: {
+    label: { en: 'Give S1 a weight of 5', zh: '把 S1 的权重设为 5' },
+    set: { policy: 'smooth-wrr', weights: [5, 1, 1] },
+    expect: [noted('balance.pick', { target: 'S1' }, { from: 40 })],
   },
   servers: 3,
   config: { policy: 'round-robin', requests: 60, rate: 100, keys: 20, tableSize: 251, serviceMean: 20 * MILLISECOND },

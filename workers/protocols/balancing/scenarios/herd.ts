@@ -6,18 +6,19 @@ export const herd = balanceScenario({
   id: 'balance-herd',
   text: {
     en: {
-      title: 'Least connections: stale counts cause a herd',
+      title: 'Shortest queue: stale counts cause a herd',
       watch:
         'Four balancers learn the queue lengths every half second. In run A they all pick the queue that was shortest then. In run B each picks two servers at random and takes the one where it has fewer requests under way.',
-      try: 'Click a balancer (a diamond) in A and set Health check interval to 20 ms: with recent queue lengths the herd effect disappears.',
+      try: 'Let the balancers of A ask every 20 ms: with recent queue lengths the herd effect disappears.',
     },
     zh: {
-      title: '最少连接：过期的计数引发羊群效应',
+      title: '最短队列：过期的计数引发羊群效应',
       watch:
         '四台均衡器每半秒才获知一次队列长度。运行 A 里，它们全都选当时最短的队列。运行 B 里，它们各自随机抽两台，选自己在其上未完成请求较少的一台。',
-      try: '点 A 的任一均衡器（菱形），把健康检查间隔设为 20 ms：队列长度及时更新，羊群效应就消失了。',
+      try: '让 A 的均衡器每 20 ms 询问一次：队列长度够新，羊群效应就消失了。',
     },
   },
+  suggestion: { in: 'A', set: { healthInterval: 20 * MILLISECOND }, expect: ['waitMeanMs < 0.3 * before'] },
   clients: 4,
   balancers: 4,
   servers: 4,

@@ -19,6 +19,7 @@ export const losingAServer = balanceScenario({
       try: '在崩溃之前把 B 的策略设为 Maglev：迁移的键几乎和哈希环一样少。',
     },
   },
+  suggestion: { in: 'B', set: { policy: 'maglev' }, expect: ['keysMoved < 0.4 * before'] },
   clients: 3,
   servers: 5,
   config: {

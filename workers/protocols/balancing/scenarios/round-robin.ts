@@ -9,13 +9,18 @@ export const roundRobin = balanceScenario({
       title: 'Round-robin: servers take turns',
       watch:
         'The servers take turns, counted from 0: i = (i + 1) mod 3. Servers and requests are all alike, so no request waits long.',
-      try: 'Click S3 and make it slower: it still gets a third of the requests, and its queue grows.',
+      try: 'Make S3 slower: it still gets a third of the requests, and its queue grows.',
     },
     zh: {
       title: '轮询：服务器轮流接请求',
       watch: '每台服务器依次得到请求，从 0 数起：i = (i + 1) mod 3。服务器都一样，请求也一样，所以请求都不会久等。',
-      try: '点 S3，把它调慢：它仍分到三分之一的请求，队列越来越长。',
+      try: '把 S3 调慢：它仍然分到三分之一的请求，队列越排越长。',
     },
+  },
+  suggestion: {
+    label: { en: 'Halve the speed of S3', zh: '把 S3 的速度减半' },
+    set: { speeds: [1, 1, 0.5] },
+    expect: ['fairnessOfRequests > 0.99', 'state = falling-behind'],
   },
   clients: 1,
   servers: 3,

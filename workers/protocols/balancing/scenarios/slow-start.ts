@@ -10,15 +10,16 @@ export const slowStart = balanceScenario({
       title: 'Server warm-up: the weight rises slowly',
       watch:
         'S2 crashes at 1 s and restarts at 2 s, eight times slower until it has warmed up. Its weight rises from 10% to 100% over 3 s, so it is not overloaded.',
-      try: 'Go back to 1.9 s, click LB and set Slow start to 0: S2 gets its full share at once, and its queue takes seconds to clear.',
+      try: 'Turn slow start off: S2 gets its full share at once, and its queue takes seconds to clear.',
     },
     zh: {
       title: '服务器预热：权重逐渐升高',
       watch:
         'S2 在 1 s 崩溃，2 s 时重启，预热之初处理耗时是平时的八倍。它的权重在 3 s 内从 10% 升到 100%，所以不会过载。',
-      try: '回到 1.9 s，点 LB，把慢启动时长设为 0：S2 立刻得到全部份额，积压的请求要几秒才能处理完。',
+      try: '关掉慢启动：S2 立刻分到全部份额，队列要好几秒才能排空。',
     },
   },
+  suggestion: { set: { slowStart: 0 }, expect: ['latencyP90Ms > 2 * before'] },
   clients: 3,
   servers: 3,
   config: {

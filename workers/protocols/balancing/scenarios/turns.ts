@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { balanceScenario } from './build.ts';
 
 /** So slow that each request can be followed with the finger, and with health checks, so that a server may go. */
@@ -9,14 +10,15 @@ export const turns = balanceScenario({
       title: 'Load balancing: one request at a time',
       watch:
         'Five requests a second reach the load balancer LB, which gives them to S1, S2 and S3 in turn. It also checks the health of each server every 300 ms.',
-      try: 'Select S2 and crash it. How many requests does LB still send there before it notices?',
+      try: 'Crash S2. How many requests does LB still send there before it notices?',
     },
     zh: {
       title: '负载均衡：一次看一个请求',
       watch: '每秒有五个请求到达负载均衡器 LB，它依次交给 S1、S2、S3，并每隔 300 ms 对各服务器做一次健康检查。',
-      try: '选中 S2，让它崩溃。LB 发现之前，还会往那里发几个请求？',
+      try: '让 S2 崩溃。LB 察觉之前，还会往那里发几个请求？',
     },
   },
+  suggestion: { do: [{ kind: 'crash', node: 'S2' }], expect: [noted('balance.down', { target: 'S2' }), 'failed >= 1'] },
   clients: 1,
   servers: 3,
   config: {

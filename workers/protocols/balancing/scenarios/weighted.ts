@@ -18,6 +18,7 @@ export const weighted = balanceScenario({
       try: '把 B 的策略设为最早截止期优先，也就是 Envoy 的规则：权重是整数时，它和 IPVS 一样把请求连续发给同一台。',
     },
   },
+  suggestion: { in: 'B', set: { policy: 'edf' }, expect: ['waitMeanMs > 3 * before'] },
   clients: 1,
   servers: 7,
   config: {

@@ -198,17 +198,22 @@ export const texts = {
   'metric.consumerLag': 'Lag of the consumers',
   'rule.aborted-read': 'Messages of aborted transactions are left out',
   'invariant.kafka.confirmed': 'What all in-sync replicas have confirmed is not lost when a leader dies',
+  'invariant.kafka.confirmed.violated': 'A confirmed message was lost',
   'invariant.kafka.confirmed.broken': '<n>{node}</n> leads {partition} and lacks offset {offset}, which was confirmed.',
   'invariant.kafka.high-watermark': 'What a consumer has read stays in the log',
+  'invariant.kafka.high-watermark.violated': 'A message that was read left the log',
   'invariant.kafka.high-watermark.broken':
     '<n>{node}</n> leads {partition} and lacks offset {offset}, which a consumer has read.',
   'invariant.kafka.order': 'A producer’s messages appear in a partition in order, each once',
+  'invariant.kafka.order.violated': 'Messages were reordered or repeated',
   'invariant.kafka.order.broken':
     'Message {number} from <n>{origin}</n> is a duplicate or out of order: it follows message {before}, at offset {offset} of {partition}.',
   'invariant.kafka.same-log': 'Replicas of a partition hold the same messages at the same offsets',
+  'invariant.kafka.same-log.violated': 'Replicas differ at an offset',
   'invariant.kafka.same-log.broken':
     '<n>{node}</n> and its leader <n>{leader}</n> hold different messages at offset {offset} of {partition}.',
   'invariant.kafka.once': 'With transactions, each input message produces its output once',
+  'invariant.kafka.once.violated': 'An output is missing or repeated',
   'invariant.kafka.once.broken': '<n>{node}</n> has read the output for message {number} from <n>{origin}</n> twice.',
   'setting.auto.offset.reset': 'where a group without an offset begins (auto.offset.reset)',
   'setting.enable.auto.commit': 'automatic commits; otherwise after each poll (enable.auto.commit)',

@@ -89,9 +89,11 @@ export const texts = {
   'ask.field.text': 'text',
   'ask.field.filter': 'topic filter',
   'invariant.mqtt.order': 'A program’s messages reach each subscriber in their order',
+  'invariant.mqtt.order.violated': 'Messages arrived out of order',
   'invariant.mqtt.order.broken':
     '<n>{node}</n> got message {number} from <n>{origin}</n> after message {newest}, which was published later.',
   'invariant.mqtt.leave': 'No last will is published after a DISCONNECT',
+  'invariant.mqtt.leave.violated': 'A last will followed a DISCONNECT',
   'invariant.mqtt.leave.broken': 'The last will of <n>{node}</n> was published, though it had sent DISCONNECT.',
   'rule.mqtt-no-redelivery': 'After a disconnection, what was not acknowledged is sent again',
   'rule.mqtt-identifier-kept': 'A QoS 2 message is discarded once it has been delivered',

@@ -97,11 +97,14 @@ export const texts = {
   'rabbitmq.field.delivered': 'messages here',
   'rabbitmq.field.handled': 'handled',
   'invariant.rabbitmq.requeued-first': 'A requeued message is delivered before those that came after it',
+  'invariant.rabbitmq.requeued-first.violated': 'A requeued message was overtaken',
   'invariant.rabbitmq.requeued-first.broken':
     '<n>{node}</n> delivered message {number} of {group} before the requeued message {before}.',
   'invariant.rabbitmq.one-copy': 'A queue gets one copy of a message, however many bindings match',
+  'invariant.rabbitmq.one-copy.violated': 'A queue got a message twice',
   'invariant.rabbitmq.one-copy.broken': '<n>{node}</n> put message {number} from <n>{origin}</n> into {group} twice.',
   'invariant.rabbitmq.prefetch': 'No consumer has more unacknowledged messages than its prefetch allows',
+  'invariant.rabbitmq.prefetch.violated': 'The prefetch was exceeded',
   'invariant.rabbitmq.prefetch.broken':
     '<n>{to}</n> holds {held} unacknowledged messages from {group}; its prefetch is {prefetch}.',
   'rule.unacknowledged-forgotten': 'Unacknowledged messages of a closed channel are requeued',

@@ -27,6 +27,7 @@ const slowReader = zeromqScenario({
       try: '把模式改成 PUSH/PULL：现在不再丢弃，但每张图片只发给其中一方。',
     },
   },
+  suggestion: { set: { pattern: 'PUSH/PULL' }, expect: ['messagesLost = 0', 'messagesHandled = 200'] },
   producers: ['camera'],
   consumers: ['recorder', 'phone'],
   config: {
@@ -61,6 +62,7 @@ const slowJoiner = zeromqScenario({
       try: '把第一条消息推迟到 100 ms。现在还缺消息吗？',
     },
   },
+  suggestion: { set: { publishFrom: 100 * MILLISECOND }, expect: ['messagesLost = 0'] },
   producers: ['ticker'],
   consumers: ['all', 'tea'],
   config: {
@@ -105,6 +107,7 @@ const stuck = zeromqScenario({
       try: '把模式改成 DEALER/ROUTER：它不必等到应答就能继续。',
     },
   },
+  suggestion: { set: { pattern: 'DEALER/ROUTER' }, expect: ['messagesHandled > 3 * before'] },
   config: { pattern: 'REQ/REP', binds: 'consumers', publishRate: 5, messages: 40, handling: [100 * MILLISECOND] },
   opening: { time: 2.15 * SECOND, speed: 0.05, select: 'shop' },
 });
@@ -125,6 +128,11 @@ const unstuck = zeromqScenario({
         '商店用 DEALER 套接字轮流请求两个服务器，不等应答。s2 崩溃时，它正在处理的请求丢了。之后每两个请求就有一个在商店等 s2 恢复，其余的都得到应答。',
       try: '让 s2 晚些重启，或者不重启，数一数有多少发给它的请求积压在 shop。',
     },
+  },
+  suggestion: {
+    label: { en: 'Never restart s2', zh: '不再重启 s2' },
+    without: ['restart'],
+    expect: ['messagesHandled < 0.8 * before'],
   },
   config: { pattern: 'DEALER/ROUTER', binds: 'consumers', publishRate: 5, messages: 40, handling: [100 * MILLISECOND] },
   opening: { time: 2.15 * SECOND, speed: 0.05, select: 'shop' },
@@ -148,6 +156,11 @@ const meshed = brokerScenario({
         '任务源 source 把任务轮流推给两个工作进程，它们再把结果推给汇总端 sink。w2 很慢，却照样分到一半任务。4 s 时它被正常停止，只做完手头的任务。套接字里排队的任务全部丢失，两端都不知情。',
       try: '让 w2 和 w1 一样快。sink 现在能收到多少个结果？',
     },
+  },
+  suggestion: {
+    label: { en: 'Make w2 as fast as w1', zh: '让 w2 和 w1 一样快' },
+    set: { handling: [150 * MILLISECOND, 150 * MILLISECOND, 50 * MILLISECOND] },
+    expect: ['messagesLost < 0.5 * before'],
   },
   system: 'ZeroMQ',
   protocol: 'zeromq',
@@ -194,6 +207,7 @@ const linger = zeromqScenario({
       try: '把 LINGER 设为默认值 -1：job 会一直等到收集器启动。再试试 1000 ms。',
     },
   },
+  suggestion: { set: { LINGER: -1 }, expect: ['messagesLost = 0'] },
   producers: ['job'],
   consumers: ['collector'],
   config: { binds: 'consumers', publishRate: 6, messages: 10, connectFrom: [4 * SECOND], LINGER: 0 },

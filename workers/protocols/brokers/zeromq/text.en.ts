@@ -58,10 +58,13 @@ export const texts = {
   'zeromq.column.waiting': 'waiting',
   'zeromq.column.message': 'message',
   'invariant.zeromq.lockstep': 'A REQ sends no request before the last one is answered',
+  'invariant.zeromq.lockstep.violated': 'A REQ sent before its answer came',
   'invariant.zeromq.lockstep.broken': '<n>{node}</n> sent request {number} before the previous one was answered.',
   'invariant.zeromq.waits': 'PUSH, REQ and DEALER drop nothing when their peers have no room',
+  'invariant.zeromq.waits.violated': 'A socket dropped instead of waiting',
   'invariant.zeromq.waits.broken': '<n>{node}</n> dropped message {number} instead of waiting.',
   'invariant.zeromq.filter': 'Subscribers get only messages that match their subscriptions',
+  'invariant.zeromq.filter.violated': 'A subscriber got an unwanted message',
   'invariant.zeromq.filter.broken':
     '<n>{node}</n> got message {number}, although none of its subscriptions matches “{key}”.',
   'rule.zeromq-no-lockstep': 'A REQ waits for its answer',

@@ -1,5 +1,5 @@
-import { MILLISECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { happens, noted, violates } from '../../shared/scenarios/builder.ts';
 import { meshOf } from '../../shared/scenarios/topology.ts';
 import { commitOn, commitScenario, oneAboveThree } from './build.ts';
 
@@ -18,6 +18,11 @@ export const twoPhase = commitScenario({
       try: '让一个资源管理器在投票前崩溃：其他的必须撤销各自的部分。再让一个在投票后崩溃，看看它恢复后怎么做。',
     },
   },
+  suggestion: {
+    at: 30 * MILLISECOND,
+    do: [{ kind: 'crash', node: 'R3' }],
+    expect: [noted('commit.aborted', {}, { from: 2 })],
+  },
   processes: commitOn(),
 });
 
@@ -31,15 +36,16 @@ export const refused = commitScenario({
       title: 'Two-phase commit: one no aborts all',
       watch:
         'Every manager has 25 ms for its part. R3 needs 40 ms, so it gives up and votes no. TM aborts, and the two that had voted yes undo their part.',
-      try: 'In the settings, set “longest time for its work” to 50 ms: now all vote yes. Which is decided sooner, a commit or an abort?',
+      try: 'Set “longest time for its work” to 50 ms: now all vote yes. Which is decided sooner, a commit or an abort?',
     },
     zh: {
       title: '两阶段提交：一票否决',
       watch:
         '每个资源管理器有 25 ms 完成自己的部分。R3 需要 40 ms，于是放弃并投反对票。TM 中止事务，另外两个投过赞成票的要撤销各自的部分。',
-      try: '在设置里把“工作的最长时间”改成 50 ms。这样就会全体赞成。提交和中止，哪个更早决定？',
+      try: '把“工作的最长时间”改成 50 ms。这样就会全体赞成。提交和中止，哪个更早决定？',
     },
   },
+  suggestion: { set: { patience: 50 * MILLISECOND }, expect: [noted('commit.commit')] },
   processes: [
     ...commitOn(limit).map((spec) => ({ ...spec, nodes: ['TM', 'R1', 'R2'] })),
     ...commitOn({ ...limit, work: 40 * MILLISECOND }).map((spec) => ({ ...spec, nodes: ['R3'] })),
@@ -66,6 +72,11 @@ export const blocked = commitScenario({
       try: '继续播放，直到资源管理器被阻塞，再重启 TM：它会怎样决定？',
     },
   },
+  suggestion: {
+    at: 0.5 * SECOND,
+    do: [{ kind: 'restart', node: 'TM' }],
+    expect: [noted('commit.aborted', {}, { from: 3 })],
+  },
   processes: commitOn(),
   interventions: [crash],
   opening: { time: 48 * MILLISECOND, speed: 0.05, select: 'R1' },
@@ -87,6 +98,12 @@ export const threePhase = commitScenario({
       try: '继续播放，直到资源管理器超时：A 里 R1 接替 TM 并中止事务，B 里它们被阻塞。再重启 TM，解除 B 里的阻塞。',
     },
   },
+  suggestion: {
+    in: 'B',
+    at: SECOND,
+    do: [{ kind: 'restart', node: 'TM' }],
+    expect: [noted('commit.aborted', {}, { from: 3 })],
+  },
   processes: commitOn({ phases: 3 }),
   interventions: [crash],
   opening: { time: 48 * MILLISECOND, speed: 0.05, select: 'R1', beside: { phases: 2 } },
@@ -104,14 +121,15 @@ export const backup = commitScenario({
       title: 'Three-phase commit: a backup coordinator takes over',
       watch:
         'TM crashes while it sends the pre-commit, and only R3 gets it. R1 takes over as backup coordinator, hears of the pre-commit from R3, and has everybody commit.',
-      try: 'Play it once. Then go back and crash R3 as well, just after the pre-commit has reached it: what do the other two decide?',
+      try: 'Play it once. Then crash R3 as well, just after the pre-commit has reached it: what do the other two decide?',
     },
     zh: {
       title: '三阶段提交：备用协调者接手',
       watch: 'TM 在发送预提交的途中崩溃，只有 R3 收到。R1 作为后备协调者接手，从 R3 得知预提交，于是让所有节点提交。',
-      try: '先播放一遍。再退回来，在 R3 刚收到预提交时让它也崩溃：另外两个会怎样决定？',
+      try: '先播放一遍。再让 R3 在刚收到预提交时也崩溃：另外两个会怎样决定？',
     },
   },
+  suggestion: { at: 85 * MILLISECOND, do: [{ kind: 'crash', node: 'R3' }], expect: [noted('commit.alone-abort')] },
   topology: {
     ...oneAboveThree,
     links: oneAboveThree.links.map((link) => slowLinks.find(({ id }) => id === link.id) ?? link),
@@ -135,6 +153,12 @@ export const split = commitScenario({
       watch: '三阶段提交假定超时就意味着崩溃，但网络分区同样会导致超时。TM 刚刚向 R1、R2 和 R3 发出预提交。',
       try: '让一个资源管理器提交，另一个中止：在预提交到达 R3 之前，把它与其他所有节点断开，然后继续播放。',
     },
+  },
+  suggestion: {
+    label: { en: 'Cut R3 off', zh: '隔开 R3' },
+    at: 56 * MILLISECOND,
+    do: [{ kind: 'partition', cuts: ['TM-R3', 'R1-R3', 'R2-R3'].map((link) => ({ link })) }],
+    expect: [violates('commit.atomic')],
   },
   processes: commitOn({ phases: 3 }),
   opening: { time: 56 * MILLISECOND, speed: 0.02, select: 'R3', paused: true },

@@ -94,6 +94,7 @@ export const texts = {
   'kv.field.server': 'asks',
   'kv.field.requests': 'operations',
   'invariant.linearizability': 'Clients see one store: their operations are linearizable',
+  'invariant.linearizability.violated': 'Operations are not linearizable',
   'invariant.linearizability.broken':
     '<n>{client}</n> got a result that no valid order of the operations on {key} explains: <b>{text}</b>. Possible values: {values}.',
   'metric.operationsOk': 'Operations answered',

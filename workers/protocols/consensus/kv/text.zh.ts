@@ -77,6 +77,7 @@ export const texts = {
   'kv.field.server': '请求对象',
   'kv.field.requests': '操作数',
   'invariant.linearizability': '客户端看到的是同一份存储：它们的操作可线性化',
+  'invariant.linearizability.violated': '操作不满足线性一致性',
   'invariant.linearizability.broken':
     '<n>{client}</n> 得到的结果 <b>{text}</b> 无法用 {key} 上任何合法的操作顺序解释，此时可能的值是 {values}。',
   'metric.operationsOk': '得到答复的操作',

@@ -362,36 +362,47 @@ export const texts = {
   'raft.timer.heartbeat.next': '{node} sends a heartbeat',
 
   'invariant.raft.election-safety': 'At most one leader per term',
+  'invariant.raft.election-safety.violated': 'Two leaders in one term',
   'invariant.raft.election-safety.broken':
     '<n>{node}</n> was elected in term {term}, in which <n>{other}</n> had already been elected.',
   'invariant.raft.one-vote-a-term': 'One vote per server and term',
+  'invariant.raft.one-vote-a-term.violated': 'A server voted twice in a term',
   'invariant.raft.one-vote-a-term.broken':
     '<n>{node}</n> voted twice in term {term}: for <n>{first}</n>, and then for <n>{second}</n>.',
   'invariant.raft.term-monotonic': 'Terms never go back',
+  'invariant.raft.term-monotonic.violated': 'A term went back',
   'invariant.raft.term-monotonic.broken': '<n>{node}</n> went back from term {was} to term {term}.',
   'invariant.raft.commit-monotonic': 'A commit index never goes back, nor past the end of the log',
+  'invariant.raft.commit-monotonic.violated': 'A commit index went back, or past the log',
   'invariant.raft.commit-monotonic.broken': 'The commit index of <n>{node}</n> went back from {was} to {index}.',
   'invariant.raft.commit-monotonic.broken_beyond':
     'The commit index of <n>{node}</n> is {index}, but its log ends at {was}.',
   'invariant.raft.leader-append-only': 'A leader only appends to its log',
+  'invariant.raft.leader-append-only.violated': 'A leader overwrote its log',
   'invariant.raft.leader-append-only.broken':
     '<n>{node}</n> is the leader of term {term}, but deleted or overwrote its own entry {index}.',
   'invariant.raft.log-matching': 'Logs with the same entry are identical up to it',
+  'invariant.raft.log-matching.violated': 'Logs differ before a common entry',
   'invariant.raft.log-matching.broken':
     '<n>{node}</n> and <n>{other}</n> both have entry {index} of term {term}, but their logs differ at or before it.',
   'invariant.raft.leader-completeness': 'A leader has every committed entry',
+  'invariant.raft.leader-completeness.violated': 'A leader lacks a committed entry',
   'invariant.raft.leader-completeness.broken':
     '<n>{node}</n> is the leader of term {term}, but lacks the committed entry {index} of term {entryTerm}.',
   'invariant.raft.state-machine-safety': 'All servers apply the same entry at each index',
+  'invariant.raft.state-machine-safety.violated': 'Servers applied different entries',
   'invariant.raft.state-machine-safety.broken':
     'At index {index}, <n>{node}</n> applied an entry of term {term}, but <n>{other}</n> applied a different one, of term {otherTerm}.',
   'invariant.raft.commit-replicated': 'A committed entry is stored on a majority',
+  'invariant.raft.commit-replicated.violated': 'A committed entry is on no majority',
   'invariant.raft.commit-replicated.broken':
     '<n>{node}</n> committed entry {index}, which is stored on {holding} of {servers} servers; a majority is {majority}.',
   'invariant.raft.followers-catch-up': 'A follower that answers its leader catches up',
+  'invariant.raft.followers-catch-up.violated': 'A follower does not catch up',
   'invariant.raft.followers-catch-up.broken':
     '<n>{node}</n> has answered its leader <n>{leader}</n> {answers} times, but its log still matches only up to {index} of {lastIndex}.',
   'invariant.raft.lease-holds': 'No newer leader exists while a leader answers from its lease',
+  'invariant.raft.lease-holds.violated': 'A deposed leader used its lease',
   'invariant.raft.lease-holds.broken':
     '<n>{node}</n> answered a read under its lease from term {term}, although <n>{leader}</n> had been elected in term {newest}.',
 

@@ -284,34 +284,45 @@ export const texts = {
   'raft.timer.heartbeat.next': '{node} 发出心跳',
 
   'invariant.raft.election-safety': '每个任期最多一个领导者',
+  'invariant.raft.election-safety.violated': '同一任期有两个领导者',
   'invariant.raft.election-safety.broken': '<n>{node}</n> 在任期 {term} 当选，而 <n>{other}</n> 已在同一任期当选。',
   'invariant.raft.one-vote-a-term': '每台服务器每个任期只投一票',
+  'invariant.raft.one-vote-a-term.violated': '服务器在同一任期投了两次票',
   'invariant.raft.one-vote-a-term.broken':
     '<n>{node}</n> 在任期 {term} 投了两次票：先投给 <n>{first}</n>，又投给 <n>{second}</n>。',
   'invariant.raft.term-monotonic': '任期从不倒退',
+  'invariant.raft.term-monotonic.violated': '任期倒退',
   'invariant.raft.term-monotonic.broken': '<n>{node}</n> 从任期 {was} 退回到了任期 {term}。',
   'invariant.raft.commit-monotonic': '提交索引从不倒退，也不超出日志',
+  'invariant.raft.commit-monotonic.violated': '提交索引倒退或越过日志末尾',
   'invariant.raft.commit-monotonic.broken': '<n>{node}</n> 的提交索引从 {was} 倒退到 {index}。',
   'invariant.raft.commit-monotonic.broken_beyond': '<n>{node}</n> 的提交索引是 {index}，但日志只到 {was}。',
   'invariant.raft.leader-append-only': '领导者对自己的日志只追加',
+  'invariant.raft.leader-append-only.violated': '领导者改写了自己的日志',
   'invariant.raft.leader-append-only.broken':
     '<n>{node}</n> 是任期 {term} 的领导者，却删除或覆盖了自己的条目 {index}。',
   'invariant.raft.log-matching': '两份日志若有同一条目，则此前完全相同',
+  'invariant.raft.log-matching.violated': '日志在共同条目之前不一致',
   'invariant.raft.log-matching.broken':
     '<n>{node}</n> 和 <n>{other}</n> 都有任期 {term} 的条目 {index}，但两份日志在此处或此前不一致。',
   'invariant.raft.leader-completeness': '领导者拥有所有已提交的条目',
+  'invariant.raft.leader-completeness.violated': '领导者缺少已提交的条目',
   'invariant.raft.leader-completeness.broken':
     '<n>{node}</n> 是任期 {term} 的领导者，却缺少已提交的条目 {index}（任期 {entryTerm}）。',
   'invariant.raft.state-machine-safety': '所有服务器在每个索引处应用的条目都相同',
+  'invariant.raft.state-machine-safety.violated': '各服务器应用了不同的条目',
   'invariant.raft.state-machine-safety.broken':
     '在索引 {index} 处，<n>{node}</n> 应用的条目属于任期 {term}，<n>{other}</n> 应用的却是另一条，属于任期 {otherTerm}。',
   'invariant.raft.commit-replicated': '已提交的条目都存于多数派',
+  'invariant.raft.commit-replicated.violated': '已提交的条目不在多数派上',
   'invariant.raft.commit-replicated.broken':
     '<n>{node}</n> 提交了条目 {index}，但 {servers} 台中只有 {holding} 台存有它，多数派是 {majority} 台。',
   'invariant.raft.followers-catch-up': '能回应领导者的跟随者总会追上进度',
+  'invariant.raft.followers-catch-up.violated': '跟随者追不上领导者',
   'invariant.raft.followers-catch-up.broken':
     '<n>{node}</n> 对领导者 <n>{leader}</n> 已答复 {answers} 次，日志却只同步到索引 {index}，而领导者已到 {lastIndex}。',
   'invariant.raft.lease-holds': '领导者凭租约答复读请求时，没有更新的领导者',
+  'invariant.raft.lease-holds.violated': '已被取代的领导者仍凭租约作答',
   'invariant.raft.lease-holds.broken':
     '<n>{node}</n> 凭任期 {term} 的租约答复了读请求，而 <n>{leader}</n> 已在任期 {newest} 当选。',
 

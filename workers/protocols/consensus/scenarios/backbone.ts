@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { abileneTopology } from '../../shared/scenarios/abilene.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { campaignAt, proposals, raftOn } from '../public.ts';
 import { raftScenario, timingParameters } from './build.ts';
 
@@ -29,6 +29,7 @@ export const backbone = raftScenario({
       try: '看看路由器重新计算路由之前丢失了哪些心跳。再把“初始 SPF 延迟”设为 1 s：这时会有服务器选举超时。',
     },
   },
+  suggestion: { set: { spfInitial: SECOND }, expect: [noted('raft.pre-election', {}, { from: 2 })] },
   topology: abileneTopology,
   processes: [{ protocol: 'link-state', nodes: 'all', config: {} }, raftOn(servers, { ...timing, preVote: true })],
   parameters: [...timingParameters, { maximum: 60 * SECOND, sets: [{ protocol: 'link-state', config: 'spfInitial' }] }],

@@ -32,6 +32,12 @@ export const chaos = raftScenario({
       try: '让领导者崩溃或切断链路，观察客户端重试。再用“找出错误…”，以随机故障测试一千个种子。',
     },
   },
+  suggestion: {
+    label: { en: 'Crash the leader', zh: '让领导者崩溃' },
+    at: SECOND,
+    do: [{ kind: 'crash', node: 'S4' }],
+    expect: ['operationRetries >= 1', { kind: 'check', invariant: 'linearizability', violated: false }],
+  },
   topology: {
     nodes: nodesOf([...servers, ...clients]),
     links: clientMesh(servers, clients, { latency: 2 * MILLISECOND, jitter: 3 * MILLISECOND }),

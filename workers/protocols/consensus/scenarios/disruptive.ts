@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { campaignAt, proposals, raftOn } from '../public.ts';
 import { raftParameters, raftScenario, timingParameters } from './build.ts';
@@ -30,14 +30,15 @@ export const disruptive = raftScenario({
       title: 'Raft: a returning server deposes the leader',
       watch:
         'S5 is cut off at 1 s, and each failed election raises its term. Its links are restored at 3 s: the higher term makes a healthy leader step down.',
-      try: 'Watch S1 step down although it can reach every server. Then turn PreVote on in the settings.',
+      try: 'Watch S1 step down although it can reach every server. Then turn PreVote on.',
     },
     zh: {
       title: 'Raft：重新连上的节点逼领导者下台',
       watch: '1 s 时 S5 被隔离，每次选举失败都让它的任期增加。3 s 时链路恢复，这个更高的任期使正常工作的领导者退位。',
-      try: '观察 S1 明明能联系所有服务器，却仍然退位。再到设置里打开预投票（PreVote）。',
+      try: '观察 S1 明明能联系所有服务器，却仍然退位。再打开预投票（PreVote）。',
     },
   },
+  suggestion: { set: { preVote: true }, expect: ['leaderElections = 1'] },
   processes: [raftOn(servers)],
   parameters: [...timingParameters, ...raftParameters('preVote', 'checkQuorum')],
   ...story,
@@ -59,6 +60,11 @@ export const preVote = raftScenario({
         'S5 在 3 s 之前被隔离。运行 A 启用了预投票（PreVote）：S5 先询问自己能否当选，再提高任期，恢复连接后不会扰乱集群。运行 B 里它迫使 S1 退位。',
       try: '在运行 A 中跟踪 S5 在 3 s 链路恢复后的过程：它的任期仍是 1，收到下一次心跳后就重新跟随 S1。',
     },
+  },
+  suggestion: {
+    at: 3 * SECOND,
+    select: 'S5',
+    expect: [noted('raft.concede', { node: 'S5', term: 1 }), 'leaderElections = 1'],
   },
   processes: [raftOn(servers, { preVote: true, checkQuorum: true })],
   parameters: [...timingParameters, ...raftParameters('preVote', 'checkQuorum')],

@@ -21,6 +21,12 @@ export const election = raftScenario({
       try: '单步走完选举，数一数选票。然后让领导者崩溃，看看接下来谁会当选。',
     },
   },
+  suggestion: {
+    label: { en: 'Crash the leader', zh: '让领导者崩溃' },
+    at: { note: 'raft.commit' },
+    do: [{ kind: 'crash', node: 'S4' }],
+    expect: ['leaderElections >= 2'],
+  },
   topology: { nodes: nodesOf(servers), links: meshOf(servers) },
   processes: [raftOn(servers)],
   parameters: [...timingParameters, ...raftParameters('preVote', 'checkQuorum', 'noOp')],

@@ -1,5 +1,6 @@
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { meshOf, nodesOf } from '../../shared/scenarios/topology.ts';
 import { campaignAt, proposals } from '../public.ts';
 import { raftParameters, raftScenario } from './build.ts';
@@ -36,15 +37,16 @@ export const figure7 = raftScenario({
       title: 'Raft: repairing divergent logs (figure 7)',
       watch:
         'Figure 7 of the Raft paper: L leads term 8. Followers a to f lack entries, have extra ones, or both. One new entry makes all logs equal.',
-      try: 'Open “Logs” in the drawer and step: each refusal moves the leader’s nextIndex back until the logs match. Then f’s conflicting entries are deleted.',
+      try: 'Open the logs and step: each refusal moves the leader’s nextIndex back until the logs match. Then f’s conflicting entries are deleted.',
     },
     zh: {
       title: 'Raft：修复不一致的日志（图 7）',
       watch:
         'Raft 论文的图 7：L 是任期 8 的领导者。跟随者 a 到 f 有的缺少条目，有的有多余条目，有的两者皆有。复制一条新条目后，所有日志变得一致。',
-      try: '打开抽屉里的“日志”并单步前进：每次拒绝都使领导者的 nextIndex 后退，直到两份日志匹配，随后 f 中冲突的条目被删除。',
+      try: '打开日志，单步前进：每被拒绝一次，领导者的 nextIndex 就往回退，直到日志吻合。随后 f 里冲突的条目被删除。',
     },
   },
+  suggestion: { open: 'logs', expect: [noted('raft.truncate', { node: 'f' })] },
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 20 * MILLISECOND, jitter: 0 }) },
   processes: logs.map(serverWith),
   parameters: [...raftParameters('conflictBackup')],

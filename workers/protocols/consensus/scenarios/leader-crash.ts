@@ -14,13 +14,20 @@ export const leaderCrash = raftScenario({
       title: 'Raft: the leader crashes',
       watch:
         'S1 crashes at 2.02 s while it is replicating entries. The others miss its heartbeats and elect a new leader. S1 comes back as a follower.',
-      try: 'Step back to before the crash and crash S1 yourself, a little earlier. Which entries survive?',
+      try: 'Crash S1 a little earlier, at 1.99 s. Which entries survive?',
     },
     zh: {
       title: 'Raft：领导者崩溃',
       watch: 'S1 在 2.02 s 崩溃，当时还有条目正在复制。其他服务器收不到心跳，选出了新的领导者；S1 重启后成为跟随者。',
-      try: '退回崩溃之前，亲自让 S1 提前一点崩溃。哪些条目保留了下来？',
+      try: '让 S1 早一点崩溃，在 1.99 s。哪些条目能保留下来？',
     },
+  },
+  suggestion: {
+    label: { en: 'Crash S1 earlier', zh: '让 S1 早一点崩溃' },
+    at: 1990 * MILLISECOND,
+    without: ['crash-1'],
+    do: [{ kind: 'crash', node: 'S1' }],
+    expect: ['entriesCommitted < before'],
   },
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 15 * MILLISECOND, jitter: 5 * MILLISECOND }) },
   processes: [raftOn(servers)],

@@ -1,5 +1,6 @@
 import type { WorkloadRequest } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { violates } from '../../shared/scenarios/builder.ts';
 import { clientMesh, clientsOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { clientParameters, kvOn, raftOn } from '../public.ts';
 import { raftParameters, raftScenario, timingParameters } from './build.ts';
@@ -41,14 +42,15 @@ export const leaseChaos = raftScenario({
       title: 'Raft leases: the leader keeps changing',
       watch:
         'The leader changes every half second. Each answers reads locally while its lease lasts, and no read may be stale.',
-      try: 'Turn off the rule that a server which has just heard from a leader does not vote (⋯). Then let “Find a bug…” look for a stale read.',
+      try: 'Turn off the rule that a server which has just heard from a leader does not vote. Then let “Find a bug…” look for a deposed leader that still answers reads.',
     },
     zh: {
       title: 'Raft 租约：领导者不断更换',
       watch: '每半秒换一次领导者。租约期内，领导者在本地直接答复读请求，但任何一次读取都不能返回旧值。',
-      try: '到设置（⋯）里关掉“刚收到过领导者消息的服务器不投票”这条规则，再用“找出错误…”查找读到旧值的情况。',
+      try: '关掉“刚收到过领导者消息的服务器不投票”这条规则，再用“找出错误…”查找已被取代却仍在答复读请求的领导者。',
     },
   },
+  suggestion: { bugs: ['promise-ends-with-term'], open: 'hunt', expect: [violates('raft.lease-holds')] },
   topology: {
     nodes: nodesOf([...servers, ...clients]),
     links: clientMesh(servers, clients, { latency: MILLISECOND, jitter: MILLISECOND }),

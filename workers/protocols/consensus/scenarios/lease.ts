@@ -1,4 +1,4 @@
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, violates } from '../../shared/scenarios/builder.ts';
 import { clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import type { Operation } from '../kv/state.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -43,15 +43,16 @@ export const lease = raftScenario({
       title: 'Raft leases: reads with a slow clock',
       watch:
         'S1 answers reads from its lease, but its clock runs at 30% speed. Cut off at 1 s, it must stop answering before S2 or S3 becomes leader.',
-      try: 'See that C1 gets no stale answer at 1.8 s. Then turn the rule about clock drift off in the settings (⋯), and C1 reads an old value.',
+      try: 'See that C1 gets no stale answer at 1.8 s. Then turn the rule about clock drift off, and C1 reads an old value.',
     },
     zh: {
       title: 'Raft 租约：时钟偏慢时的读取',
       watch:
         'S1 在租约期内直接答复读请求，但它的时钟只有正常速度的 30%。1 s 时它被隔离，必须在 S2 或 S3 当选之前停止答复。',
-      try: '确认 C1 在 1.8 s 没有读到旧值。再到设置（⋯）里关掉时钟漂移的规则，C1 就会读到旧值。',
+      try: '确认 C1 在 1.8 s 没有读到旧值。再关掉时钟漂移的规则，C1 就会读到旧值。',
     },
   },
+  suggestion: { bugs: ['lease-ignores-drift'], expect: [violates('linearizability')] },
   topology: {
     nodes: nodesOf(all).map((node) => (node.id === 'S1' ? { ...node, clock: { offset: 0, drift: SLOW } } : node)),
     links,

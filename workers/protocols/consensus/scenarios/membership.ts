@@ -1,5 +1,6 @@
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { noted, violates } from '../../shared/scenarios/builder.ts';
 import { meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { campaignAt, proposals } from '../public.ts';
 import type { Request } from '../raft/state.ts';
@@ -36,6 +37,7 @@ export const membership = raftScenario({
       try: '观察新配置写入日志时，多数派怎样从 2 台变成 3 台。S1 什么时候退位？为什么不能更早？',
     },
   },
+  suggestion: { at: 4 * SECOND, select: 'S1', expect: [noted('raft.removed', { node: 'S1' })] },
   topology,
   processes: started(['S1', 'S2', 'S3']),
   parameters: [...timingParameters, ...raftParameters('membership')],
@@ -67,6 +69,12 @@ export const joint = raftScenario({
       try: '在变更过程中隔离 S4 和 S5：仅凭旧的多数派，无法再作出任何决定。',
     },
   },
+  suggestion: {
+    label: { en: 'Cut S4 and S5 off', zh: '隔开 S4 和 S5' },
+    at: { note: 'raft.joint' },
+    do: [{ kind: 'partition', cuts: ['S1-S4', 'S2-S4', 'S3-S4', 'S1-S5', 'S2-S5', 'S3-S5'].map((link) => ({ link })) }],
+    expect: [noted('raft.commit', {}, { to: 0 })],
+  },
   topology,
   processes: started(['S1', 'S2', 'S3'], { membership: 'joint', preVote: true, checkQuorum: true }),
   parameters: timingParameters,
@@ -87,13 +95,18 @@ export const transfer = raftScenario({
       title: 'Raft: transferring leadership',
       watch:
         'At 2 s S1 is asked to hand leadership to S3. It brings S3’s log up to date, then tells S3 to start an election at once.',
-      try: 'Compare with a crash: step back to before 2 s, crash S1 instead, and measure how long there is no leader.',
+      try: 'Compare with a crash: crash S1 just before 2 s, and measure how long there is no leader.',
     },
     zh: {
       title: 'Raft：转移领导权',
       watch: '2 s 时 S1 被要求把领导权移交给 S3：它先让 S3 的日志追上，再通知 S3 立即发起选举。',
-      try: '与崩溃比较：回到 2 s 之前，改为让 S1 崩溃，测量有多长时间没有领导者。',
+      try: '和崩溃比一比：让 S1 在快到 2 s 时崩溃，量一量有多久没有领导者。',
     },
+  },
+  suggestion: {
+    at: 1990 * MILLISECOND,
+    do: [{ kind: 'crash', node: 'S1' }],
+    expect: [noted('raft.transfer', {}, { to: 0 }), 'leaderElections = 2'],
   },
   topology,
   processes: started(servers),
@@ -125,15 +138,16 @@ export const bug2015 = raftScenario({
       title: 'Raft: the membership bug of 2015',
       watch:
         'S1 adds S5 while the two are cut off from the rest. The new leader S2 is asked to remove S1. By a rule from 2015, it must first commit an entry of its own term.',
-      try: 'See S2 refuse at 1.6 s. Then turn that rule off in the settings (⋯): two disjoint majorities then decide independently.',
+      try: 'See S2 refuse at 1.6 s. Then turn that rule off: two disjoint majorities then decide independently.',
     },
     zh: {
       title: 'Raft：2015 年的成员变更缺陷',
       watch:
         'S1 和 S5 被隔离时，S1 把 S5 加入集群；其他服务器选出的 S2 又被要求移除 S1。按 2015 年补充的规则，S2 必须先提交一条本任期的条目。',
-      try: '观察 S2 在 1.6 s 拒绝请求。再到设置（⋯）里关掉这条规则：两个没有交集的多数派会各自作出决定。',
+      try: '观察 S2 在 1.6 s 拒绝请求。再关掉这条规则：两个没有交集的多数派会各自作出决定。',
     },
   },
+  suggestion: { bugs: ['change-before-own-commit'], expect: [violates('raft.leader-completeness')] },
   topology: { nodes: nodesOf(servers), links: story },
   processes: [
     {

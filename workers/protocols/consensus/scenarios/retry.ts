@@ -1,4 +1,4 @@
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, violates } from '../../shared/scenarios/builder.ts';
 import { clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import type { Operation } from '../kv/state.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -29,14 +29,15 @@ export const retry = raftScenario({
       title: 'Raft sessions: a retried request applies once',
       watch:
         'C1 changes x from 1 to 2, but the answer is lost at 1.52 s. C1 retries, and the store recognises the request by its session.',
-      try: 'Turn “client sessions” off in the settings: the retry finds 2, so C1 is told that its change failed, yet C2 reads the changed value.',
+      try: 'Turn “client sessions” off: the retry finds 2, so C1 is told that its change failed, yet C2 reads the changed value.',
     },
     zh: {
       title: 'Raft 会话：重试的请求只执行一次',
       watch: 'C1 把 x 从 1 改为 2，但答复在 1.52 s 丢失。C1 重试，存储根据会话识别出这是同一个请求。',
-      try: '在设置里关掉“客户端会话”：重试时 x 已经是 2，C1 得知修改失败，而 C2 读到的却是修改后的值。',
+      try: '关掉“客户端会话”：重试时 x 已经是 2，C1 得知修改失败，而 C2 读到的却是修改后的值。',
     },
   },
+  suggestion: { set: { sessions: false }, expect: [violates('linearizability')] },
   topology: { nodes: nodesOf([...servers, ...clients]), links: meshOf([...servers, ...clients]) },
   processes: [raftOn(servers, { stateMachine: 'kv' }), kvOn(servers, clients, work)],
   parameters: [

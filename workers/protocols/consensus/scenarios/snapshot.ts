@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { campaignAt, kvOn, raftOn } from '../public.ts';
 import { raftScenario, timingParameters } from './build.ts';
@@ -44,6 +44,12 @@ export const snapshot = raftScenario({
       watch: 'S3 从 0.5 s 到 4 s 停机。它缺少的条目此时已被压缩，领导者只能通过一条慢速链路分块发送快照。',
       try: '在 S1 的详情里观察 S3 的 nextIndex 落到日志起点之前。再在传输过程中隔离 S3，然后恢复它的链路。',
     },
+  },
+  suggestion: {
+    label: { en: 'Cut S3 off', zh: '隔开 S3' },
+    at: 4200 * MILLISECOND,
+    do: [{ kind: 'partition', cuts: ['S1-S3', 'S2-S3'].map((link) => ({ link })) }],
+    expect: [noted('raft.snapshot-installed', {}, { to: 0 })],
   },
   topology: { nodes: nodesOf([...servers, ...clients]), links: thin },
   processes: [

@@ -18,14 +18,19 @@ export const wrongSide = raftScenario({
       title: 'Raft: a leader on the wrong side of a partition',
       watch:
         'S1 leads and a client writes to it. From 6 s on, other clients write to S3, S4 and S5. Cut off with a minority, S1 still leads but commits nothing.',
-      try: 'Take the scissors and draw a line that separates S1 and S2 from the rest. See who is elected on the other side, then press “Restore” at the cut.',
+      try: 'Separate S1 and S2 from the rest. See who is elected on the other side, then press “Restore” at the cut.',
     },
     zh: {
       title: 'Raft：领导者被分到少数派一边',
       watch:
         'S1 是领导者，有客户端向它写入；6 s 起，其他客户端向 S3、S4 和 S5 写入。与少数派一起被隔离后，S1 仍是领导者，但无法提交任何条目。',
-      try: '拿起剪刀画一条线，把 S1 和 S2 与其余服务器隔开。看看另一侧选出了谁，再按切口处的“恢复”。',
+      try: '把 S1、S2 与其余服务器隔开。看另一边选出了谁，再在切口处点“恢复”。',
     },
+  },
+  suggestion: {
+    label: { en: 'Cut S1 and S2 off', zh: '隔开 S1 和 S2' },
+    do: [{ kind: 'partition', cuts: ['S1-S3', 'S1-S4', 'S1-S5', 'S2-S3', 'S2-S4', 'S2-S5'].map((link) => ({ link })) }],
+    expect: [{ kind: 'roles', role: 'leader', from: 2 }],
   },
   topology: {
     nodes: nodesOf(servers),

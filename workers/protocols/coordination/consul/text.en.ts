@@ -101,9 +101,11 @@ export const texts = {
   'ask.break-program': 'Break its program',
   'ask.repair-program': 'Repair its program',
   'invariant.consul.consistent': 'A consistent read sees every earlier write',
+  'invariant.consul.consistent.violated': 'A consistent read missed a write',
   'invariant.consul.consistent.broken':
     '<n>{node}</n> answered <n>{client}</n> with the state at index {index}, although entry {newest} had already been applied.',
   'invariant.consul.lock-delay': 'A lock is free only some time after its session has ended',
+  'invariant.consul.lock-delay.violated': 'A lock was free too early',
   'invariant.consul.lock-delay.broken':
     'Session {session} acquired {key} only {seconds} s after the previous holder’s session ended.',
   'rule.consul-trusts-the-leader': 'Before a consistent read the leader asks a majority',

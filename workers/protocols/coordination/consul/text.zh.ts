@@ -87,9 +87,11 @@ export const texts = {
   'ask.break-program': '让它的程序出故障',
   'ask.repair-program': '修好它的程序',
   'invariant.consul.consistent': '一致读能看到此前的所有写入',
+  'invariant.consul.consistent.violated': '一致性读漏掉了之前的写入',
   'invariant.consul.consistent.broken':
     '<n>{node}</n> 用日志索引 {index} 处的状态答复了 <n>{client}</n>，而第 {newest} 条日志此前已经应用。',
   'invariant.consul.lock-delay': '会话结束后，过一段时间锁才能再被获取',
+  'invariant.consul.lock-delay.violated': '锁释放得太早',
   'invariant.consul.lock-delay.broken': '上一个持有者的会话结束才 {seconds} s，会话 {session} 就拿到了 {key}。',
   'rule.consul-trusts-the-leader': '一致读之前，领导者先问多数派',
   'rule.consul-no-lock-delay': '会话结束后，它的锁要暂缓一段时间',

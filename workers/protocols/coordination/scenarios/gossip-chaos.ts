@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { gossipScenario } from './gossip-build.ts';
 
 /** Members in a hurry: soon after the last fault everybody must know again who is there. */
@@ -17,6 +18,19 @@ export const gossipChaos = gossipScenario({
         '六个成员每秒互相探测五次。可以让它们崩溃或断网，再恢复：最后一次故障过去半分钟后，所有成员对谁存活的判断必须一致。',
       try: '画一条线把集群切成两半，等两边都判定对方失效，再恢复链路。',
     },
+  },
+  suggestion: {
+    label: { en: 'Split the cluster', zh: '把集群分成两半' },
+    at: 2 * SECOND,
+    do: [
+      {
+        kind: 'partition',
+        cuts: ['m1-m4', 'm1-m5', 'm1-m6', 'm2-m4', 'm2-m5', 'm2-m6', 'm3-m4', 'm3-m5', 'm3-m6'].map((link) => ({
+          link,
+        })),
+      },
+    ],
+    expect: [noted('gossip.dead', {}, { from: 18 })],
   },
   members: 6,
   config: {

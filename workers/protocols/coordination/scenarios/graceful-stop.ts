@@ -1,5 +1,5 @@
 import { SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { registryScenario } from './consul-build.ts';
 import { zookeeperScenario } from './zookeeper-build.ts';
 
@@ -20,6 +20,7 @@ export const zookeeperStop = zookeeperScenario({
       try: '把会话超时调到 30 s。正常停止照样快，崩溃后锁被占住的时间却变成三倍。',
     },
   },
+  suggestion: { set: { sessionTimeout: 30 * SECOND }, expect: [noted('zookeeper.expired', { timeout: 30 })] },
   clients: ['A', 'B', 'C'],
   config: { recipe: 'lock', begins: [1.2 * SECOND, 1.6 * SECOND, 2 * SECOND] },
   parameters: ['sessionTimeout', 'tickTime'],
@@ -48,6 +49,7 @@ export const consulStop = registryScenario({
       try: '把 lock-delay 设为 0。崩溃之后锁仍被占住，直到 gossip 发现故障。',
     },
   },
+  suggestion: { set: { lockDelay: 0 }, expect: ['done < before'] },
   readers: ['app'],
   instances: ['db1', 'db2'],
   config: { lock: 'primary', check: 'ttl' },

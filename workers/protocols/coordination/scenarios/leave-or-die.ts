@@ -1,5 +1,5 @@
 import { SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { gossipScenario } from './gossip-build.ts';
 
 /** One member says that it goes, another one loses its power at the same moment. */
@@ -18,6 +18,11 @@ export const leaveOrDie = gossipScenario({
         '2 s 时，m2 离开，m6 断电。m2 主动通告，所有成员一秒内就知道。m6 则要等对它的探测失败、怀疑超时之后，才被判定失效。',
       try: '等 m6 被判定失效后重启它：它重新加入，并用更高的 incarnation 编号宣告自己存活。',
     },
+  },
+  suggestion: {
+    at: 15 * SECOND,
+    do: [{ kind: 'restart', node: 'm6' }],
+    expect: [noted('gossip.alive', { member: 'm6' })],
   },
   members: 8,
   parameters: ['probeInterval', 'suspicionMult', 'lifeguard', 'reconnectInterval', 'pushPullInterval'],

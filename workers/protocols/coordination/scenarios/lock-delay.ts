@@ -1,5 +1,5 @@
 import { SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { registryScenario } from './consul-build.ts';
 
 /** Two instances want to be the one that works; the one that has the lock loses its power. */
@@ -18,6 +18,15 @@ export const lockDelay = registryScenario({
         'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电。gossip 判定它失效后，会话结束；由于 lock-delay，db2 至少还要再等 5 s。',
       try: '等 db2 拿到锁后，重启 db1，再切断 db2 的所有链路。db2 要等连接超时才放手，所以有一段时间两者都认为自己持有锁。',
     },
+  },
+  suggestion: {
+    label: { en: 'Restart db1, cut db2 off', zh: '重启 db1，隔开 db2' },
+    at: 20 * SECOND,
+    do: [
+      { kind: 'restart', node: 'db1' },
+      { kind: 'partition', cuts: ['S1-db2', 'S2-db2', 'S3-db2', 'db1-db2'].map((link) => ({ link })) },
+    ],
+    expect: [noted('consul.lock', { node: 'db1' })],
   },
   readers: [],
   instances: ['db1', 'db2'],

@@ -1,4 +1,5 @@
 import { SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { zookeeperScenario } from './zookeeper-build.ts';
 
 /** Four programs want the same lock, one after the other. */
@@ -16,6 +17,11 @@ export const lock = zookeeperScenario({
       watch: '每个程序创建一个临时顺序节点，序号最小的持有锁。其余的只监视自己前面那个节点，所以每次释放只唤醒一个。',
       try: '让持有锁的程序崩溃。它的节点要等会话结束才消失，之后下一个才拿到锁。',
     },
+  },
+  suggestion: {
+    at: 5.5 * SECOND,
+    do: [{ kind: 'crash', node: 'A' }],
+    expect: ['sessionsExpired >= 1', noted('zookeeper.lock', { node: 'B' })],
   },
   clients: ['A', 'B', 'C', 'D'],
   storage: 'storage',

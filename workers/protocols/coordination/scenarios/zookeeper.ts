@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { lock } from './lock.ts';
 import { zookeeperScenario } from './zookeeper-build.ts';
 
@@ -13,14 +13,15 @@ const herd = zookeeperScenario({
       title: 'ZooKeeper: one lock wakes the whole herd',
       watch:
         'Every waiting program watches the whole queue. Each release notifies all of them, and all read the queue again, although only one can get the lock.',
-      try: 'Count the programs that a release wakes. Then, in the settings, let each watch only the one before it, and count again.',
+      try: 'Count the programs that a release wakes. Then let each watch only the one before it, and count again.',
     },
     zh: {
       title: 'ZooKeeper：一把锁引发惊群',
       watch: '排队的程序都监视整个队列。每次释放锁，所有程序都收到通知并重读队列，而能拿到锁的只有一个。',
-      try: '数一数一次释放唤醒了几个程序。再在设置里改成只监视前一个，重新数一遍。',
+      try: '数一数一次释放唤醒了几个程序。再改成只监视前一个，重新数一遍。',
     },
   },
+  suggestion: { set: { watches: 'before' }, expect: ['done < before'] },
   clients: ['A', 'B', 'C', 'D', 'E', 'F'],
   config: { recipe: 'lock', begins: [...begins, 2.8 * SECOND, 3.2 * SECOND], keeps: [4 * SECOND], watches: 'all' },
   parameters: ['watches', 'keeps', 'rests', 'sessionTimeout'],
@@ -43,6 +44,11 @@ const session = zookeeperScenario({
       watch: 'A 在 5 s 时持锁崩溃。ZooKeeper 无法区分崩溃和缓慢，所以 A 的节点要保留到会话过期，那时 B 才收到通知。',
       try: '缩短会话超时。锁会更早空出来，但网络一慢，正常运行的程序也会失去会话。',
     },
+  },
+  suggestion: {
+    set: { sessionTimeout: 4 * SECOND },
+    at: 5 * SECOND,
+    expect: [noted('zookeeper.expired', { ends: 8 })],
   },
   clients: ['A', 'B', 'C'],
   config: { recipe: 'lock', begins },
@@ -68,6 +74,11 @@ const leader = zookeeperScenario({
       try: '再让 ZooKeeper 服务器中的领导者崩溃。各程序选出的领导者不变，因为它们的会话仍然有效。',
     },
   },
+  suggestion: {
+    at: 18 * SECOND,
+    do: [{ kind: 'crash', node: 'S3' }],
+    expect: [noted('zookeeper.leads'), 'sessionsExpired = before'],
+  },
   clients: ['A', 'B', 'C'],
   config: { recipe: 'leader', path: '/election', begins },
   parameters: ['sessionTimeout', 'tickTime'],
@@ -84,14 +95,15 @@ const asleep = zookeeperScenario({
       title: 'ZooKeeper: a fencing token stops a paused holder',
       watch:
         'A pauses for 14 s while holding the lock. Its session expires and B gets the lock. When A resumes and writes, the storage rejects its outdated fencing token.',
-      try: 'In the settings, turn off “storage compares tokens”: A now overwrites B’s data, and the lock cannot prevent it.',
+      try: 'Turn off “storage compares tokens”: A now overwrites B’s data, and the lock cannot prevent it.',
     },
     zh: {
       title: 'ZooKeeper：fencing token 挡住停顿过的持锁者',
       watch: 'A 持锁停顿了 14 s，会话过期，锁归了 B。A 恢复后继续写入，存储因它的隔离令牌（fencing token）过旧而拒绝。',
-      try: '在设置里关掉令牌比较：这时 A 会覆盖 B 写的内容，单靠锁防不住。',
+      try: '关掉令牌比较：这时 A 会覆盖 B 写的内容，单靠锁防不住。',
     },
   },
+  suggestion: { set: { fencing: false }, expect: [noted('zookeeper.fenced', {}, { to: 0 })] },
   clients: ['A', 'B', 'C'],
   storage: 'storage',
   config: { recipe: 'lock', begins },
@@ -109,14 +121,18 @@ const oldRead = zookeeperScenario({
       title: 'ZooKeeper: stale reads from an observer',
       watch:
         'The writer increments a counter every second. The reader, 150 ms away, reads from the nearby observer O and gets stale values. From 6.5 s on it calls sync first and gets the latest one.',
-      try: 'Click “old values read” at the top left. Then compare how long a read takes with sync: the newest value has to come from far away.',
+      try: 'Click “old values read” at the top left. Then let the reader call sync from the start: no value is old, but each has to come from far away.',
     },
     zh: {
       title: 'ZooKeeper：从观察者读到旧数据',
       watch:
         'writer 每秒把计数器加一。reader 与它相隔 150 ms，从附近的观察者 O 读取，得到的是旧值。从 6.5 s 起，它先调用 sync，读到的就是最新值。',
-      try: '点左上角的“读到旧值”。再看加上 sync 后读一次要多久：最新值需要从远处传来。',
+      try: '点击左上角的“读到旧值”。再让 reader 从一开始就先调用 sync：不再有旧值，但每个值都得从远处取来。',
     },
+  },
+  suggestion: {
+    set: { sync: true },
+    expect: [{ kind: 'check', invariant: 'zookeeper.newest', violated: false }, 'delayMeanMs > before'],
   },
   clients: ['writer', 'reader'],
   observers: ['O'],
@@ -149,14 +165,19 @@ const oldLeader = zookeeperScenario({
       title: 'ZooKeeper: a deposed leader still answers',
       watch:
         'At 3 s the leader S3 is cut off. Its clock is slow, so it stays leader long after S2 is elected. From 6 s the reader can reach only S3, which refuses it: the reader has seen a later transaction.',
-      try: 'Select S3 and set the drift of its clock to 0. How soon does it notice that it has no followers?',
+      try: 'Let the clock of S3 run normally. How soon does it notice that it has no followers?',
     },
     zh: {
       title: 'ZooKeeper：旧领导者仍在应答',
       watch:
         '3 s 时，领导者 S3 被隔离。它的时钟走得慢，S2 当选很久之后它仍未退位。6 s 起 reader 只能连到 S3，却被拒绝，因为 reader 已见过较新的事务。',
-      try: '选中 S3，把它的时钟漂移设为 0。它多久才发现自己没有跟随者？',
+      try: '让 S3 的时钟恢复正常。它多久才发现自己没有跟随者？',
     },
+  },
+  suggestion: {
+    at: 9 * SECOND,
+    do: [{ kind: 'set-clock', node: 'S3', drift: 0 }],
+    expect: [noted('zookeeper.refuse', { node: 'S3', form: 'idle' })],
   },
   clients: ['writer', 'reader'],
   config: {

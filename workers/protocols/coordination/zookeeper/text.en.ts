@@ -228,24 +228,31 @@ export const texts = {
   'setting.fencing': 'storage checks fencing tokens',
   'setting.sync': 'sync before each read',
   'invariant.zookeeper.order': 'All servers deliver the same transactions in the same order',
+  'invariant.zookeeper.order.violated': 'Servers delivered different transactions',
   'invariant.zookeeper.order.broken':
     '<n>{node}</n> applied transaction {zxid} at the position where another server applied {other}.',
   'invariant.zookeeper.durable': 'What a server has acknowledged outlasts a crash',
+  'invariant.zookeeper.durable.violated': 'An acknowledged transaction was lost',
   'invariant.zookeeper.durable.broken':
     '<n>{node}</n> had acknowledged {zxid}, but after its crash its log ends at {last}.',
   'invariant.zookeeper.ephemeral': 'Ephemeral nodes end with their session',
+  'invariant.zookeeper.ephemeral.violated': 'An ephemeral node outlived its session',
   'invariant.zookeeper.ephemeral.broken':
     '<n>{node}</n> still has the ephemeral znode {path}, although its owner’s session has ended.',
   'invariant.zookeeper.lock': 'The lock goes to the lowest sequence number',
+  'invariant.zookeeper.lock.violated': 'The lock was taken out of turn',
   'invariant.zookeeper.lock.broken':
     '<n>{node}</n> took the lock with sequence number {token}, although {lower} is ahead of it in the queue.',
   'invariant.zookeeper.token': 'The storage accepts no old token',
+  'invariant.zookeeper.token.violated': 'The storage accepted an old token',
   'invariant.zookeeper.token.broken':
     '<n>{node}</n> accepted token {token} from <n>{client}</n> after it had seen the newer token {newest}.',
   'invariant.zookeeper.image': 'A program never sees an older tree than before',
+  'invariant.zookeeper.image.violated': 'A program saw an older tree',
   'invariant.zookeeper.image.broken':
     '<n>{node}</n> serves <n>{client}</n>, although the client has already seen a later transaction.',
   'invariant.zookeeper.newest': 'A read returns the latest write',
+  'invariant.zookeeper.newest.violated': 'An old value was read',
   'invariant.zookeeper.newest.broken':
     '<n>{node}</n> read the stale value {value} from <n>{from}</n>, although {newest} was already committed.',
   'invariant.zookeeper.newest.lost_one': '{count} old value read',

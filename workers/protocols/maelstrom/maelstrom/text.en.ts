@@ -89,10 +89,13 @@ export const texts = {
   'maelstrom.phase.over': 'over',
 
   'invariant.maelstrom.nodes-run': 'Every node starts and keeps running',
+  'invariant.maelstrom.nodes-run.violated': 'A node failed to start, or stopped',
   'invariant.maelstrom.nodes-run.broken': '<n>{node}</n> has failed.',
   'invariant.maelstrom.valid': 'Maelstrom’s checks',
+  'invariant.maelstrom.valid.violated': 'Maelstrom’s checks failed',
   'invariant.maelstrom.valid.broken': 'The history is not valid.',
   'invariant.maelstrom.strictly-valid': 'Stricter checks',
+  'invariant.maelstrom.strictly-valid.violated': 'The stricter checks failed',
   'invariant.maelstrom.strictly-valid.broken': 'The history fails a check that Maelstrom does not make.',
   'metric.serverMessages': 'Messages between servers',
   'metric.messagesPerOperation': 'Messages per operation',

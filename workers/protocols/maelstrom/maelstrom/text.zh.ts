@@ -83,10 +83,13 @@ export const texts = {
   'maelstrom.phase.over': '已结束',
 
   'invariant.maelstrom.nodes-run': '每个节点都能启动并持续运行',
+  'invariant.maelstrom.nodes-run.violated': '有节点没能启动或中途退出',
   'invariant.maelstrom.nodes-run.broken': '<n>{node}</n> 出错了。',
   'invariant.maelstrom.valid': 'Maelstrom 的检查',
+  'invariant.maelstrom.valid.violated': '未通过 Maelstrom 的检查',
   'invariant.maelstrom.valid.broken': '操作历史没有通过检查。',
   'invariant.maelstrom.strictly-valid': '更严格的检查',
+  'invariant.maelstrom.strictly-valid.violated': '未通过更严格的检查',
   'invariant.maelstrom.strictly-valid.broken': '操作历史没有通过一项 Maelstrom 不做的检查。',
   'metric.serverMessages': '服务器间的消息数',
   'metric.messagesPerOperation': '每次操作的消息数',

@@ -10,6 +10,10 @@ watch:
 try:
   en: Select a node that is cut off. Its list of unacknowledged messages grows, and empties after the heal.
   zh: 选中一个被隔开的节点：未确认的消息越积越多，网络恢复后又会清空。
+suggestion:
+  at: 3500ms
+  select: n0
+  expect: [{ kind: check, invariant: maelstrom.valid, violated: false }]
 run:
   maelstrom:
     workload: broadcast

@@ -8,8 +8,12 @@ watch:
     cut for one second. What it drops is never sent again, and a final read lacks it.
   zh: 这些节点对每个数字只转发一次，用来通过 Gossip Glomers 的挑战 3b 足够了。n1 到 n2 的链路断开一秒，期间丢掉的消息不会重发，最终读取时就少了。
 try:
-  en: Go to the broken check at the end, and ask “Why?”. The answer leads back to the cut.
-  zh: 跳到最后不成立的那项检查，问一句“为什么？”，答案会一路追到那次断链。
+  en: At the broken check at the end, “Why?” leads back to the cut. Then let the nodes repeat what is not acknowledged.
+  zh: 在结尾未通过的检查处问“为什么？”，会一路追溯到断线。再让节点重发未被确认的消息。
+suggestion:
+  label: { en: Let the nodes retry, zh: 让节点重试 }
+  set: { maelstrom.example: retry }
+  expect: [{ kind: check, invariant: maelstrom.valid, violated: false }]
 run:
   maelstrom:
     { workload: broadcast, example: flood, nodeCount: 3, timeLimit: 3s, rate: 5, latency: 100ms, topology: line }

@@ -8,8 +8,11 @@ watch:
     takes eight messages, one for each node that lacks it.
   zh: Gossip Glomers 的挑战 3d 和 3e 既数消息，也量延迟。九个节点连成树时，每次广播只要八条消息，其余节点每个正好收到一条。
 try:
-  en: In the settings, choose the topology grid, then total. How many messages does an operation take now?
-  zh: 在设置里把拓扑改成 grid，再改成 total。现在每次操作要多少条消息？
+  en: Choose the topology grid, then total. How many messages does an operation take now?
+  zh: 把拓扑改成 grid，再改成 total。现在每次操作要多少条消息？
+suggestion:
+  set: { maelstrom.topology: grid }
+  expect: [messagesPerOperation > 1.5 * before]
 run:
   maelstrom:
     { workload: broadcast, example: flood, nodeCount: 9, timeLimit: 10s, rate: 5, latency: 100ms, topology: tree4 }

@@ -59,8 +59,10 @@ export const texts = {
   'calls.field.vain': 'finished for nobody',
   'calls.activity': 'calls: {calls}',
   'invariant.calls.one-status': 'A call ends once',
+  'invariant.calls.one-status.violated': 'A call ended twice',
   'invariant.calls.one-status.broken': 'Call {call} of <n>{node}</n> ended a second time, with status {status}.',
   'invariant.calls.deadline-shrinks': 'The elapsed time is deducted before a deadline is passed on',
+  'invariant.calls.deadline-shrinks.violated': 'A deadline grew on its way',
   'invariant.calls.deadline-shrinks.broken':
     '<n>{node}</n> passed on a timeout of {timeout} ms, though {elapsed} of its {was} ms had elapsed.',
   'metric.callsOk': 'Calls answered',

@@ -53,8 +53,10 @@ export const texts = {
   'calls.field.vain': '白做的',
   'calls.activity': '调用：{calls}',
   'invariant.calls.one-status': '每次调用只结束一次',
+  'invariant.calls.one-status.violated': '调用结束了两次',
   'invariant.calls.one-status.broken': '<n>{node}</n> 的调用 {call} 又结束了一次，状态为 {status}。',
   'invariant.calls.deadline-shrinks': '向下传递的截止时间要扣除已过去的时间',
+  'invariant.calls.deadline-shrinks.violated': '截止时间在传递中被延长',
   'invariant.calls.deadline-shrinks.broken':
     '<n>{node}</n> 原有的 {was} ms 已用去 {elapsed} ms，传给下游的超时时间却是 {timeout} ms。',
   'metric.callsOk': '得到答复的调用',

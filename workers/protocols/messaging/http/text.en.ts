@@ -123,24 +123,30 @@ export const texts = {
   'http.activity.done': 'done in {took} ms',
   'http.chart.read': 'Readable bytes of each file',
   'invariant.http.in-order': 'Files arrive in order and whole',
+  'invariant.http.in-order.violated': 'A file arrived out of order or in part',
   'invariant.http.in-order.broken':
     '<n>{node}</n> read byte {from} of {path}, but byte {expected} should have come next.',
   'invariant.http.answers-in-turn': 'Responses come in the order of the requests',
+  'invariant.http.answers-in-turn.violated': 'Responses came out of order',
   'invariant.http.answers-in-turn.broken':
     '<n>{node}</n> received {path}, but the response for {expected} should have come first.',
   'invariant.http.whole': 'A chunked response ends with a chunk of length 0',
+  'invariant.http.whole.violated': 'A response ended without its last chunk',
   'invariant.http.whole.broken':
     '<n>{node}</n> treated {path} as complete after {read} {read:byte|bytes}, without a last chunk.',
   'invariant.http.window-respected': 'Nobody sends more than the windows allow',
+  'invariant.http.window-respected.violated': 'A window was exceeded',
   'invariant.http.window-respected.broken':
     'The data of {path} sent to <n>{node}</n> exceeded a flow-control window by {over} {over:byte|bytes}.',
   'invariant.http.answered-once': 'No request is answered by two servers',
+  'invariant.http.answered-once.violated': 'Two servers answered one request',
   'invariant.http.answered-once.broken':
     '<n>{node}</n> answers the request for {path}, which <n>{before}</n> has already answered.',
   'rule.answers-as-ready': 'HTTP/1.1 responses go in the order of the requests',
   'rule.short-chunk-ends': 'Only a chunk of length 0 ends a chunked body',
   'rule.flow-control-ignored': 'An HTTP/2 server sends no more than the windows allow',
   'invariant.http.ordered-once': 'An order that was posted once is stored once',
+  'invariant.http.ordered-once.violated': 'An order was stored twice',
   'invariant.http.ordered-once.broken': '<n>{node}</n> stored the same order a second time: {before} and {location}.',
   'rule.post-repeated': 'A POST is not retried automatically',
   'rule.all-asked-again': 'After a GOAWAY only requests above the last stream are sent again',

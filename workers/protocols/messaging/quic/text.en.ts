@@ -30,6 +30,7 @@ export const texts = {
   'quic.field.roundTrip': 'Round trip, smoothed (ms)',
   'quic.field.gaps': 'Streams with a gap',
   'invariant.quic.stream-in-order': 'Each stream is read in order',
+  'invariant.quic.stream-in-order.violated': 'A stream was read out of order',
   'invariant.quic.stream-in-order.broken':
     '<n>{node}</n> read byte {from} of stream {stream}, but byte {expected} should have come next.',
   'rule.stream-gap-ignored': 'Nothing beyond a gap in a stream is read',

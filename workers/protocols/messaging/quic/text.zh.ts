@@ -27,6 +27,7 @@ export const texts = {
   'quic.field.roundTrip': '平滑往返时间（ms）',
   'quic.field.gaps': '有缺口的流',
   'invariant.quic.stream-in-order': '每个流都按顺序读取',
+  'invariant.quic.stream-in-order.violated': '流被乱序读取',
   'invariant.quic.stream-in-order.broken':
     '<n>{node}</n> 读到了流 {stream} 的第 {from} 字节，而下一个应是第 {expected} 字节。',
   'rule.stream-gap-ignored': '缺口后面的内容不能读',

@@ -19,6 +19,7 @@ export const broadcast = patternsScenario({
       try: '在两边都切断链路 a–b。泛洪不受影响；生成树会丢失途中的消息，然后改走另一条路。',
     },
   },
+  suggestion: { do: [{ kind: 'cut', link: 'a-b' }], expect: ['messageCopies < before', 'reliability > 0.98'] },
   ...rings({ bandwidth: 10_000_000 }),
   config: {
     pattern: 'broadcast',

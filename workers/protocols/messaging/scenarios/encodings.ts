@@ -10,15 +10,16 @@ export const encodings = patternsScenario({
       title: 'Serialisation: four encodings of one reading',
       watch:
         'A sensor sends a hundred temperatures at a time, over a radio link of 125 kb/s. A writes them as JSON, B as CBOR. The data is the same, but B needs fewer bytes, so it is transmitted sooner.',
-      try: 'Click a message to see its fields beside its bytes. Then click “CBOR” above B and choose MessagePack: why is it even longer than JSON for these numbers?',
+      try: 'Click a message to see its fields beside its bytes. Then let B use MessagePack: why is it even longer than JSON for these numbers?',
     },
     zh: {
       title: '序列化：同一份数据的四种编码',
       watch:
         '传感器每次发一百个温度值，走的是 125 kb/s 的无线链路。A 写成 JSON，B 写成 CBOR。内容完全一样，但 B 的字节更少，所以更早发完。',
-      try: '点一条消息，对照它的字段和字节。再点 B 上方的“CBOR 编码”，换成 MessagePack：对这些数字，它为什么比 JSON 还长？',
+      try: '点击一条消息，对照看它的字段和字节。再让 B 改用 MessagePack：为什么对这些数字它比 JSON 还长？',
     },
   },
+  suggestion: { in: 'B', set: { encoding: 'messagepack' }, expect: ['messageDelayMeanMs > 35'] },
   nodes: placed(['sensor', 0, 0], ['base', 240, 0]),
   links: [link('sensor', 'base', { latency: 5 * MILLISECOND, bandwidth: 125_000 })],
   config: {

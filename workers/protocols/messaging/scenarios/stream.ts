@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { scenarioOf } from '../../shared/scenarios/builder.ts';
+import { noted, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { link, placed } from '../../shared/scenarios/topology.ts';
 import { grpcSettings } from '../grpc/settings.ts';
 import { tcpSettings } from '../tcp/settings.ts';
@@ -25,6 +25,7 @@ export const stream = scenarioOf(
         try: '把截止时间设为 0（不限时），看看 A 里的调用怎样结束。或者让 C 处理 10 条后取消：A 和 B 里 S 各多生成了多少条？',
       },
     },
+    suggestion: { set: { deadline: 0 }, expect: [noted('grpc.end', { status: 'OK' })] },
     topology: {
       nodes: placed(['C', 0, 0], ['S', 1, 0]),
       links: [link('C', 'S', { latency: 10 * MILLISECOND, bandwidth: 10_000_000 })],

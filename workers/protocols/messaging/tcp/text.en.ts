@@ -133,11 +133,14 @@ export const texts = {
   'tcp.timer.read.next': 'the program on {node} begins to read',
 
   'invariant.tcp.read-as-written': 'Programs read what was written: in order, once, unchanged',
+  'invariant.tcp.read-as-written.violated': 'What was read is not what was written',
   'invariant.tcp.read-as-written.broken': 'What <n>{node}</n> read differs from what <n>{peer}</n> wrote.',
   'invariant.tcp.acknowledged-arrived': 'Nothing is acknowledged that did not arrive',
+  'invariant.tcp.acknowledged-arrived.violated': 'Missing data was acknowledged',
   'invariant.tcp.acknowledged-arrived.broken':
     '<n>{node}</n> acknowledged all bytes before {ack}, but byte {missing} from <n>{peer}</n> has not arrived.',
   'invariant.tcp.window-respected': 'Nothing is sent for which the receiver has no room',
+  'invariant.tcp.window-respected.violated': 'The receiver’s window was exceeded',
   'invariant.tcp.window-respected.broken':
     '<n>{node}</n> sent byte {until}, but <n>{peer}</n> has room only for bytes before {room}.',
 

@@ -104,11 +104,14 @@ export const texts = {
   'tcp.timer.read.next': '{node} 上的程序开始读取',
 
   'invariant.tcp.read-as-written': '程序读到的就是写入的：按顺序、只一次、不改变',
+  'invariant.tcp.read-as-written.violated': '读到的与写入的不一致',
   'invariant.tcp.read-as-written.broken': '<n>{node}</n> 读到的内容与 <n>{peer}</n> 写入的不一致。',
   'invariant.tcp.acknowledged-arrived': '只确认已经到达的数据',
+  'invariant.tcp.acknowledged-arrived.violated': '确认了没有到达的数据',
   'invariant.tcp.acknowledged-arrived.broken':
     '<n>{node}</n> 确认了序号 {ack} 之前的全部字节，但 <n>{peer}</n> 发来的第 {missing} 字节还没有到。',
   'invariant.tcp.window-respected': '发送的数据不超出接收窗口',
+  'invariant.tcp.window-respected.violated': '超出了接收窗口',
   'invariant.tcp.window-respected.broken':
     '<n>{node}</n> 发送了第 {until} 字节，但 <n>{peer}</n> 的接收窗口只容得下第 {room} 字节之前的数据。',
 

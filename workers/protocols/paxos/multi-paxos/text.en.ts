@@ -63,9 +63,11 @@ export const texts = {
   'multi-paxos.field.chosen': 'Decided up to slot',
   'multi-paxos.field.last': 'Newest slot',
   'invariant.multi-paxos.slot-agreement': 'All servers apply the same command in each slot',
+  'invariant.multi-paxos.slot-agreement.violated': 'Servers applied different commands',
   'invariant.multi-paxos.slot-agreement.broken':
     '<n>{node}</n> and <n>{other}</n> applied different commands in slot {slot}.',
   'invariant.multi-paxos.ballot-owner': 'A ballot has one leader',
+  'invariant.multi-paxos.ballot-owner.violated': 'Two leaders in one ballot',
   'invariant.multi-paxos.ballot-owner.broken':
     '<n>{node}</n> leads with ballot {ballot}, which <n>{other}</n> has already used.',
   'metric.multiPaxosMessages': 'Messages sent by Multi-Paxos',

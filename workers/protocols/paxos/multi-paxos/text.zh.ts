@@ -56,8 +56,10 @@ export const texts = {
   'multi-paxos.field.chosen': '已决定到槽位',
   'multi-paxos.field.last': '最新槽位',
   'invariant.multi-paxos.slot-agreement': '所有服务器在每个槽位应用相同的命令',
+  'invariant.multi-paxos.slot-agreement.violated': '各服务器应用了不同的命令',
   'invariant.multi-paxos.slot-agreement.broken': '在槽位 {slot}，<n>{node}</n> 应用的命令与 <n>{other}</n> 不同。',
   'invariant.multi-paxos.ballot-owner': '每个轮次只有一个领导者',
+  'invariant.multi-paxos.ballot-owner.violated': '同一编号有两个领导者',
   'invariant.multi-paxos.ballot-owner.broken':
     '<n>{node}</n> 以第 {ballot} 轮担任领导者，而 <n>{other}</n> 已用过这一轮。',
   'metric.multiPaxosMessages': 'Multi-Paxos 发出的消息',

@@ -117,14 +117,18 @@ export const texts = {
     'The quorums of ballot {ballot} ({members}) and ballot {next} ({others}) do not overlap, so each can choose its own value.',
 
   'invariant.paxos.agreement': 'Nobody learns of two chosen values',
+  'invariant.paxos.agreement.violated': 'Two values were chosen',
   'invariant.paxos.agreement.broken':
     '<n>{node}</n> learned that <b>{value}</b> is chosen, but <n>{other}</n> learned <b>{otherValue}</b>.',
   'invariant.paxos.validity': 'Only proposed values are accepted',
+  'invariant.paxos.validity.violated': 'A value that nobody proposed was accepted',
   'invariant.paxos.validity.broken': '<n>{node}</n> accepted <b>{value}</b>, which nobody has proposed.',
   'invariant.paxos.promises-kept': 'Acceptors keep their promises',
+  'invariant.paxos.promises-kept.violated': 'An acceptor broke its promise',
   'invariant.paxos.promises-kept.broken':
     '<n>{node}</n> accepted a value in ballot {ballot}, after it had promised ballot {promised}.',
   'invariant.paxos.chosen-stays': 'A chosen value stays chosen',
+  'invariant.paxos.chosen-stays.violated': 'A chosen value was replaced',
   'invariant.paxos.chosen-stays.broken':
     '<n>{node}</n> accepted <b>{value}</b> in ballot {ballot}, but <b>{chosen}</b> had been chosen in ballot {before}.',
   'metric.paxosMessages': 'Messages sent',

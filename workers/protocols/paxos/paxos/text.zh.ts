@@ -106,13 +106,17 @@ export const texts = {
     '第 {ballot} 轮（{members}）和第 {next} 轮（{others}）的法定人数集合没有交集，两轮可能选定不同的值。',
 
   'invariant.paxos.agreement': '不会有两个选定的值',
+  'invariant.paxos.agreement.violated': '选定了两个值',
   'invariant.paxos.agreement.broken':
     '<n>{node}</n> 认为选定的是 <b>{value}</b>，<n>{other}</n> 认为是 <b>{otherValue}</b>。',
   'invariant.paxos.validity': '只接受有人提议过的值',
+  'invariant.paxos.validity.violated': '接受了没人提议的值',
   'invariant.paxos.validity.broken': '<n>{node}</n> 接受了 <b>{value}</b>，但没有人提议过它。',
   'invariant.paxos.promises-kept': '接受者信守承诺',
+  'invariant.paxos.promises-kept.violated': '接受者违背了承诺',
   'invariant.paxos.promises-kept.broken': '<n>{node}</n> 承诺第 {promised} 轮之后，又在第 {ballot} 轮接受了提案。',
   'invariant.paxos.chosen-stays': '选定的值不会改变',
+  'invariant.paxos.chosen-stays.violated': '已选定的值被取代',
   'invariant.paxos.chosen-stays.broken':
     '<n>{node}</n> 在第 {ballot} 轮接受了 <b>{value}</b>，但第 {before} 轮已选定 <b>{chosen}</b>。',
   'metric.paxosMessages': '发出的消息',

@@ -1,5 +1,6 @@
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
+import { violates } from '../../shared/scenarios/builder.ts';
 import { clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { paxosOn, paxosScenario } from './build.ts';
 
@@ -17,14 +18,15 @@ export const count: Scenario = paxosScenario({
       title: 'Paxos: model checking three servers',
       watch:
         'Three servers propose, accept and learn; two clients each propose a different value. The system is small enough to check every state it can reach.',
-      try: 'Open “Try every order” (⋯) and start it. Then turn off one of the first three rules: ten steps lead to a disagreement.',
+      try: 'Turn off the rule that an acceptor keeps its promise, and try every order: the shortest way to a disagreement is found.',
     },
     zh: {
       title: 'Paxos：对三个节点做模型检测',
       watch: '三台服务器都能提议、接受和学习；两个客户端各提议一个值。系统足够小，可以检查它能到达的每一个状态。',
-      try: '打开“穷举所有顺序”（⋯）并开始。再关掉前三条规则中的任意一条：十步就会出现分歧。',
+      try: '关掉“接受者信守承诺”这条规则，然后穷举所有顺序：会找到导致分歧的最短路径。',
     },
   },
+  suggestion: { bugs: ['no-promise'], open: 'explore', expect: [violates('paxos.agreement')] },
   topology: { nodes: nodesOf([...servers, ...clients]), links: meshOf([...servers, ...clients]) },
   processes: [paxosOn([...servers, ...clients], { acceptors: servers, clients, refusals: false, timeout: 0 })],
   parameters: [

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { defaultDirection } from '../../../core/model/topology.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } from './build.ts';
 
 const far = { ...defaultDirection, latency: 60 * MILLISECOND };
@@ -13,14 +13,20 @@ export const forgetful = paxosScenario({
       title: 'Paxos: what an acceptor must not forget',
       watch:
         'S3 and S4 have accepted “tea”. S4 crashes and restarts with its disk intact. Only S4’s promise then tells S2 about tea, so S2 has to propose tea.',
-      try: 'Play it once. Then go back, right-click or long-press S4 and choose “Crash, losing the disk”: now coffee is chosen as well.',
+      try: 'Play it once. Then let S4 lose its disk in the crash: now coffee is chosen as well.',
     },
     zh: {
       title: 'Paxos：接受者不能忘记什么',
       watch:
         'S3 和 S4 接受了“tea”，所以 tea 已被选定。S4 崩溃后重启，磁盘完好。接着 S2 询问 S4 和 S5，只从 S4 得知 tea，于是必须提议它。',
-      try: '先播放一遍。再退回来，右键点或长按 S4，选“崩溃并丢失磁盘”：这次 coffee 也会被选定。',
+      try: '先播放一遍。再让 S4 崩溃时丢掉磁盘：这下 coffee 也被选定了。',
     },
+  },
+  suggestion: {
+    at: 250 * MILLISECOND,
+    without: ['crash'],
+    do: [{ kind: 'crash', node: 'S4', disk: 'lost' }],
+    expect: [noted('paxos.chosen', { value: 'coffee' })],
   },
   topology: {
     ...twoAboveThree,
@@ -53,14 +59,23 @@ export const learner = paxosScenario({
       title: 'Paxos: a learner missed the decision',
       watch:
         'Tea is chosen while S2 and S5 are cut off. Nobody tells them later. When the links are back, S2 proposes “water”, and finds out that tea has been chosen.',
-      try: 'Before S2 proposes, select it and look at what it knows. Then propose a value of your own at S2: can any value other than tea be chosen?',
+      try: 'Before S2 proposes, select it and look at what it knows. Then let it propose another value: can any value other than tea be chosen?',
     },
     zh: {
       title: 'Paxos：学习者错过了决议',
       watch:
         'tea 被选定时，S2 和 S5 与其他节点断开，之后也没有收到通知。链路恢复后，S2 提议“water”，才发现 tea 早已被选定。',
-      try: '在 S2 提议之前选中它，看看它知道什么。然后在 S2 提议你自己的值：除了 tea，还有别的值能被选定吗？',
+      try: '在 S2 提议之前选中它，看它知道些什么。再让它提议另一个值：除了 tea，还有别的值能被选定吗？',
     },
+  },
+  suggestion: {
+    label: { en: 'Propose “juice” at S2', zh: '让 S2 提议 juice' },
+    at: 610 * MILLISECOND,
+    do: [{ kind: 'request', node: 'S2', process: 'paxos', request: { kind: 'propose', value: 'juice' } }],
+    expect: [
+      noted('paxos.prepare', { value: 'juice' }),
+      { kind: 'check', invariant: 'paxos.agreement', violated: false },
+    ],
   },
   topology: twoAboveThree,
   processes: twoProposers(),

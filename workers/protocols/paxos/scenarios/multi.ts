@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { WorkloadRequest } from '../../../core/model/scenario.ts';
 import { clientParameters, kvOn } from '../../consensus/public.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted, violates } from '../../shared/scenarios/builder.ts';
 import { clientMesh, clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { multiPaxosOn, paxosScenario, timingOf } from './build.ts';
 
@@ -34,6 +34,11 @@ export const multi = paxosScenario({
       try: '数一数第一条和第二条命令各用了多少消息。然后让 S1 崩溃：下一个领导者首先要做什么？',
     },
   },
+  suggestion: {
+    at: 300 * MILLISECOND,
+    do: [{ kind: 'crash', node: 'S1' }],
+    expect: [noted('multi-paxos.campaign'), 'ballotsWon >= 2'],
+  },
   topology: { nodes: nodesOf(servers), links: meshOf(servers) },
   processes: [multiPaxosOn(servers)],
   workload: [campaign, ...Array.from({ length: 20 }, (_item, at) => proposes(80 + 50 * at, 'S1', `x ← ${at + 1}`))],
@@ -58,6 +63,14 @@ export const gap = paxosScenario({
         '第一条命令的 Accept 全部丢失，第二条正常到达，随后 S1 崩溃。新的领导者发现槽位 2 有值而槽位 1 没有，于是用空操作填补空缺。',
       try: '重启 S1。它在槽位 1 里会看到什么命令，它自己的那条又怎样了？',
     },
+  },
+  suggestion: {
+    at: 400 * MILLISECOND,
+    do: [{ kind: 'restart', node: 'S1' }],
+    expect: [
+      noted('multi-paxos.recover', { node: 'S1' }),
+      { kind: 'check', invariant: 'multi-paxos.slot-agreement', violated: false },
+    ],
   },
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { jitter: 0 }) },
   processes: [multiPaxosOn(servers)],
@@ -118,15 +131,16 @@ export const failover = paxosScenario({
       title: 'Multi-Paxos: the leader is cut off',
       watch:
         'C1 reads, C2 writes. At 1 s the leader S1 is cut off together with C1, and the others elect a new one. S1 still acts as leader, but no majority answers it, so C1 waits.',
-      try: 'In the settings, turn off the rule that a leader asks whether it still leads: C1 now reads stale values.',
+      try: 'Turn off the rule that a leader asks whether it still leads: C1 now reads stale values.',
     },
     zh: {
       title: 'Multi-Paxos：领导者被隔离',
       watch:
         'C1 读，C2 写。1 s 时，领导者 S1 连同 C1 被隔离，其余服务器选出新的领导者。S1 仍认为自己是领导者，却得不到多数派的答复，C1 只能等待。',
-      try: '在设置里关掉“领导者在答复读请求之前确认自己仍在领导”：C1 就会读到旧值。',
+      try: '关掉“领导者在答复读请求之前确认自己仍在领导”：C1 就会读到旧值。',
     },
   },
+  suggestion: { bugs: ['read-unconfirmed'], expect: [violates('linearizability')] },
   topology: {
     nodes: [...failoverPlaces].map(([id, [x, y]]) => ({ id, label: id, drawn: { x, y } })),
     links: clientMesh(three, two, { jitter: 0 }),
@@ -164,6 +178,12 @@ export const chaos = paxosScenario({
         '三个客户端读写两个键，数据由 Multi-Paxos 复制到五台服务器。无论哪些服务器或链路出故障，客户端看到的数据都必须一致。',
       try: '让领导者崩溃，看客户端要等多久。然后打开 Raft 的“Raft：故障下依然线性一致的存储”，做同样的事。',
     },
+  },
+  suggestion: {
+    label: { en: 'Crash the leader', zh: '让领导者崩溃' },
+    at: SECOND,
+    do: [{ kind: 'crash', node: 'S2' }],
+    expect: ['operationGapMaxMs > 2 * before', { kind: 'check', invariant: 'linearizability', violated: false }],
   },
   topology: {
     nodes: nodesOf([...cluster, ...clients]),
@@ -204,6 +224,7 @@ export const besideRaft = paxosScenario({
       try: '播放到崩溃之后，再看“比较”页：消息数、字节数和没有领导者的时长。',
     },
   },
+  suggestion: { at: 3 * SECOND, open: 'charts', expect: ['leaderElections = 2'] },
   topology: {
     nodes: nodesOf([...cluster, ...clients]),
     links: clientMesh(cluster, clients, { latency: 5 * MILLISECOND, jitter: 0 }),

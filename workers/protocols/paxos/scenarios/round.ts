@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } from './build.ts';
 
 /** One proposer has its value chosen; a later one finds it, and has to propose it too. */
@@ -17,6 +18,11 @@ export const round = paxosScenario({
         'S1 想提议“tea”：它先收集承诺，再请求接受者接受这个值。多数派接受后，tea 就被选定。后来 S2 想提议“coffee”，但结果已无法改变。',
       try: '单步看完这一轮。然后在 S1 通知其他节点之前让它崩溃，看看 S2 会提议哪个值。',
     },
+  },
+  suggestion: {
+    at: 160 * MILLISECOND,
+    do: [{ kind: 'crash', node: 'S1' }],
+    expect: [noted('paxos.adopt', { node: 'S2' })],
   },
   topology: twoAboveThree,
   processes: twoProposers(),

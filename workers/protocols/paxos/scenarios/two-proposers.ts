@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { paxosScenario, retryParameters, twoAboveThree, twoProposers, wants } from './build.ts';
 
 const workload = [wants(SECOND, 'S1', 'tea'), wants(1070 * MILLISECOND, 'S2', 'coffee')];
@@ -20,6 +21,7 @@ export const twoProposersNoDecision = paxosScenario({
       try: '让一个提议者崩溃，或推迟它发给 S4 的 Prepare：另一个就能让值被选定。',
     },
   },
+  suggestion: { do: [{ kind: 'crash', node: 'S2' }], expect: [noted('paxos.chosen', { node: 'S1' })] },
   topology: twoAboveThree,
   processes: twoProposers(),
   workload,
@@ -36,15 +38,16 @@ export const backOff = paxosScenario({
       title: 'Paxos: random back-off ends the livelock',
       watch:
         'The proposers begin as in “Paxos: two proposers livelock”. But here a proposer that is refused waits a random time before its next ballot, so that the other one can finish.',
-      try: 'Run it with other seeds: how long does the decision take? Then set the longest back-off to 0.',
+      try: 'Run it with other seeds: how long does the decision take in A? B, without back-off, never decides.',
     },
     zh: {
       title: 'Paxos：随机退避打破活锁',
       watch:
         '开局与“Paxos：两个提议者陷入活锁”相同。但这里被拒绝的一方会随机等待一段时间再发起下一轮，让另一方有机会完成。',
-      try: '换几个种子运行：要多久才能选定？然后把“首次被拒后的最长等待”设为 0。',
+      try: '换几个种子运行：A 要多久才能作出决定？B 没有退避，永远定不下来。',
     },
   },
+  suggestion: { seed: 2, expect: ['firstChosenMs != before'] },
   topology: twoAboveThree,
   processes: twoProposers({ backoff: 100 * MILLISECOND }),
   workload,
@@ -68,6 +71,11 @@ export const distinguished = paxosScenario({
       watch: 'S2 把收到的请求转交给 S1，只有 S1 提议。没有竞争，一轮就够了。这就是实际系统要选举领导者的原因。',
       try: '在 S1 完成之前让它崩溃：这时就没有节点提议了。再重启它：还有节点记得“tea”吗？',
     },
+  },
+  suggestion: {
+    at: 1050 * MILLISECOND,
+    do: [{ kind: 'crash', node: 'S1' }],
+    expect: [noted('paxos.chosen', {}, { to: 0 })],
   },
   topology: twoAboveThree,
   processes: twoProposers({ distinguished: 'S1' }),

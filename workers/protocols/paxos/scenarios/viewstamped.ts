@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { WorkloadRequest } from '../../../core/model/scenario.ts';
 import { clientParameters, kvOn } from '../../consensus/public.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { clientMesh, clientsOf, meshOf, nodesOf, serversOf } from '../../shared/scenarios/topology.ts';
 import { paxosScenario, timingOf, viewstampedOn } from './build.ts';
 
@@ -23,6 +23,11 @@ export const viewChange = paxosScenario({
         '视图 1 的主副本 S1 崩溃了。主副本由视图编号决定，所以接下来是 S2：多数副本要同意进入视图 2，并把日志交给 S2。',
       try: '在 S2 开始它的视图之前，让它也崩溃。接下来轮到谁？然后重启 S1：它得到的是哪份日志？',
     },
+  },
+  suggestion: {
+    at: 1100 * MILLISECOND,
+    do: [{ kind: 'crash', node: 'S2' }],
+    expect: [noted('viewstamped.leader', { node: 'S3' })],
   },
   topology: { nodes: nodesOf([...group, ...clients]), links: clientMesh(group, clients) },
   processes: [
@@ -69,6 +74,11 @@ export const amnesia = paxosScenario({
       try: '在 S3 回来之前让 S2 崩溃：S3 只能等待。再重启 S2：为什么两个都会一直等下去？',
     },
   },
+  suggestion: {
+    at: 470 * MILLISECOND,
+    do: [{ kind: 'crash', node: 'S2' }],
+    expect: [noted('viewstamped.recovered', {}, { to: 0 })],
+  },
   topology: { nodes: nodesOf(replicas), links: meshOf(replicas) },
   processes: [viewstampedOn(replicas)],
   workload: commands,
@@ -109,6 +119,11 @@ export const viewChaos = paxosScenario({
         '三个副本都不断收到请求，只有主副本会接受。主副本被隔离后，仍继续追加自己的日志；其他副本则在较新的视图里提交操作。',
       try: '隔离 S1，等下一个主副本出现，让它崩溃，再恢复 S1 的链路。新视图采用谁的日志：较长的那份，还是视图较新的那份？',
     },
+  },
+  suggestion: {
+    label: { en: 'Cut S1 off', zh: '隔开 S1' },
+    do: [{ kind: 'partition', cuts: ['S1-S2', 'S1-S3'].map((link) => ({ link })) }],
+    expect: [noted('viewstamped.leader', { node: 'S2' })],
   },
   topology: { nodes: nodesOf(replicas), links: meshOf(replicas) },
   processes: [viewstampedOn(replicas)],

@@ -80,9 +80,11 @@ export const texts = {
   'viewstamped.field.op': 'Newest operation',
   'viewstamped.field.commit': 'Committed up to',
   'invariant.viewstamped.same-operations': 'All replicas execute the same operations in the same order',
+  'invariant.viewstamped.same-operations.violated': 'Replicas executed different operations',
   'invariant.viewstamped.same-operations.broken':
     '<n>{node}</n> and <n>{other}</n> executed different commands as operation {op}.',
   'invariant.viewstamped.committed-kept': 'What is committed survives every view change',
+  'invariant.viewstamped.committed-kept.violated': 'A view change lost a committed operation',
   'invariant.viewstamped.committed-kept.broken':
     '<n>{node}</n> began view {view} without operation {op}, which was committed.',
   'metric.viewstampedMessages': 'Messages sent by Viewstamped Replication',

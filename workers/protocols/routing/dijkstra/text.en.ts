@@ -46,9 +46,11 @@ export const texts = {
   'dijkstra.computed.why': '<v>reached</v>= <b>{reached}</b> of <b>{nodes}</b> nodes, not counting the start',
   'dijkstra.map-changed.sentence': 'The link {link} has changed, so the search from <n>{source}</n> starts again.',
   'invariant.dijkstra.settled-in-order': 'Nodes are settled from near to far',
+  'invariant.dijkstra.settled-in-order.violated': 'A node was settled out of order',
   'invariant.dijkstra.settled-in-order.broken':
     '<n>{node}</n> was settled at distance {distance}, after a node at the greater distance {before}.',
   'invariant.dijkstra.routes-optimal': 'Every route is a shortest path',
+  'invariant.dijkstra.routes-optimal.violated': 'A route is not a shortest path',
   'invariant.dijkstra.routes-optimal.broken':
     'The route from <n>{node}</n> to <n>{to}</n> is not the shortest: expected {expected}, found {found}.',
 

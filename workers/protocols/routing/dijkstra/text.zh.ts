@@ -39,9 +39,11 @@ export const texts = {
   'dijkstra.computed.why': '<v>可达</v>= <b>{nodes}</b> 个节点中的 <b>{reached}</b> 个，不含起点',
   'dijkstra.map-changed.sentence': '链路 {link} 发生变化，从 <n>{source}</n> 出发的计算重新开始。',
   'invariant.dijkstra.settled-in-order': '节点由近到远依次确定',
+  'invariant.dijkstra.settled-in-order.violated': '节点没有按远近顺序确定',
   'invariant.dijkstra.settled-in-order.broken':
     '<n>{node}</n> 确定时的距离为 {distance}，小于此前已确定节点的距离 {before}。',
   'invariant.dijkstra.routes-optimal': '每条路由都是最短路径',
+  'invariant.dijkstra.routes-optimal.violated': '有路由不是最短路径',
   'invariant.dijkstra.routes-optimal.broken':
     '从 <n>{node}</n> 到 <n>{to}</n> 的路由不是最短的：应为 {expected}，实为 {found}。',
 

@@ -50,9 +50,11 @@ export const texts = {
   'distance-vector.timer.age.next': '{node} checks for routes that have timed out',
   'distance-vector.chart.distances': 'Distance to the destination in each router’s table',
   'invariant.distance-vector.routes-optimal': 'Every route below infinity is a shortest path',
+  'invariant.distance-vector.routes-optimal.violated': 'A route is not a shortest path',
   'invariant.distance-vector.routes-optimal.broken':
     'The route from <n>{node}</n> to <n>{to}</n> is not the shortest: expected {expected}, found {found}.',
   'invariant.distance-vector.horizon-is-split': 'No route is advertised to its own next hop',
+  'invariant.distance-vector.horizon-is-split.violated': 'A route was advertised to its next hop',
   'invariant.distance-vector.horizon-is-split.broken':
     '<n>{node}</n> advertised its route to <n>{to}</n> back to <n>{neighbour}</n>, the next hop of that route.',
   'rule.no-split-horizon': 'A neighbour is not told distances whose route leads through it',

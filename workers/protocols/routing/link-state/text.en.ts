@@ -252,27 +252,35 @@ export const texts = {
   'link-state.timer.resend.next': '{node} sends unacknowledged LSAs again',
   'link-state.timer.ack.next': '{node} sends its acknowledgements',
   'invariant.link-state.routes-optimal': 'Every route is a shortest path',
+  'invariant.link-state.routes-optimal.violated': 'A route is not a shortest path',
   'invariant.link-state.routes-optimal.broken':
     'The route from <n>{node}</n> to <n>{to}</n> is not the shortest: expected {expected}, found {found}.',
   'invariant.link-state.databases-agree': 'Connected databases agree',
+  'invariant.link-state.databases-agree.violated': 'Connected databases differ',
   'invariant.link-state.databases-agree.broken':
     '<n>{node}</n> and <n>{neighbour}</n> hold different LSAs of <n>{origin}</n>.',
   'invariant.link-state.only-newer-installed': 'Only newer LSAs are flooded on',
+  'invariant.link-state.only-newer-installed.violated': 'An old LSA was flooded on',
   'invariant.link-state.only-newer-installed.broken':
     '<n>{node}</n> flooded an LSA of <n>{origin}</n> that was not newer than its own copy.',
   'invariant.link-state.arrivals-apart': 'An LSA is replaced at most once a second',
+  'invariant.link-state.arrivals-apart.violated': 'An LSA was replaced too soon',
   'invariant.link-state.arrivals-apart.broken':
     '<n>{node}</n> accepted a newer LSA from <n>{from}</n> only {apart} ms after the previous one. MinLSArrival requires 1000 ms.',
   'invariant.link-state.grows-older': 'An LSA is older after each link',
+  'invariant.link-state.grows-older.violated': 'An LSA did not age on a link',
   'invariant.link-state.grows-older.broken':
     '<n>{node}</n> received an LSA of <n>{origin}</n> with age {age}. Its age does not increase, so it would never be removed.',
   'invariant.link-state.awaits-acknowledgement': 'What is flooded is sent until acknowledged',
+  'invariant.link-state.awaits-acknowledgement.violated': 'An unacknowledged LSA was given up',
   'invariant.link-state.awaits-acknowledgement.broken':
     '<n>{node}</n> flooded an LSA of <n>{origin}</n> to <n>{neighbour}</n> without awaiting an acknowledgement, so it would not resend a lost one.',
   'invariant.link-state.spf-waits': 'Dijkstra waits for further LSAs',
+  'invariant.link-state.spf-waits.violated': 'Dijkstra ran without waiting',
   'invariant.link-state.spf-waits.broken':
     '<n>{node}</n> ran Dijkstra again after only {apart} ms, without the SPF delay.',
   'invariant.link-state.comes-to-rest': 'The network comes to rest',
+  'invariant.link-state.comes-to-rest.violated': 'The network does not come to rest',
   'invariant.link-state.comes-to-rest.broken': 'Long after the last change, the routers are still exchanging updates.',
   'metric.hellos': 'Hellos sent',
   'metric.linkStateUpdates': 'Link State Updates sent',

@@ -213,26 +213,34 @@ export const texts = {
   'link-state.timer.resend.next': '{node} 重传未确认的 LSA',
   'link-state.timer.ack.next': '{node} 发出确认',
   'invariant.link-state.routes-optimal': '每条路由都是最短路径',
+  'invariant.link-state.routes-optimal.violated': '有路由不是最短路径',
   'invariant.link-state.routes-optimal.broken':
     '从 <n>{node}</n> 到 <n>{to}</n> 的路由不是最短的：应为 {expected}，实为 {found}。',
   'invariant.link-state.databases-agree': '相连路由器的数据库一致',
+  'invariant.link-state.databases-agree.violated': '相连的数据库不一致',
   'invariant.link-state.databases-agree.broken':
     '<n>{node}</n> 和 <n>{neighbour}</n> 数据库中 <n>{origin}</n> 的 LSA 不一致。',
   'invariant.link-state.only-newer-installed': '只有更新的 LSA 才会继续泛洪',
+  'invariant.link-state.only-newer-installed.violated': '旧的 LSA 被继续泛洪',
   'invariant.link-state.only-newer-installed.broken':
     '<n>{node}</n> 泛洪了 <n>{origin}</n> 的 LSA，但它并不比本地副本新。',
   'invariant.link-state.arrivals-apart': '同一条 LSA 每秒最多更新一次',
+  'invariant.link-state.arrivals-apart.violated': 'LSA 替换得太快',
   'invariant.link-state.arrivals-apart.broken':
     '距上一个版本只有 {apart} ms，<n>{node}</n> 就接受了 <n>{from}</n> 发来的新版本 LSA。MinLSArrival 要求至少间隔 1000 ms。',
   'invariant.link-state.grows-older': 'LSA 每经过一条链路，年龄都会增加',
+  'invariant.link-state.grows-older.violated': 'LSA 经过链路后没有变老',
   'invariant.link-state.grows-older.broken':
     '<n>{node}</n> 收到 <n>{origin}</n> 的 LSA，老化时间为 {age}。老化时间不增加，这个 LSA 就永远不会被清除。',
   'invariant.link-state.awaits-acknowledgement': '泛洪的 LSA 在确认之前会重发',
+  'invariant.link-state.awaits-acknowledgement.violated': '未被确认的 LSA 不再重发',
   'invariant.link-state.awaits-acknowledgement.broken':
     '<n>{node}</n> 把 <n>{origin}</n> 的 LSA 泛洪给 <n>{neighbour}</n> 后没有等待确认：即使丢失也不会重传。',
   'invariant.link-state.spf-waits': '运行 Dijkstra 前先等待其他 LSA',
+  'invariant.link-state.spf-waits.violated': 'Dijkstra 没有等待就运行了',
   'invariant.link-state.spf-waits.broken': '<n>{node}</n> 只隔 {apart} ms 就再次运行 Dijkstra，没有遵守 SPF 延迟。',
   'invariant.link-state.comes-to-rest': '网络最终收敛',
+  'invariant.link-state.comes-to-rest.violated': '网络静不下来',
   'invariant.link-state.comes-to-rest.broken': '最后一次变化已过去很久，路由器仍在交换更新。',
   'metric.hellos': '已发送的 Hello',
   'metric.linkStateUpdates': '已发送的链路状态更新',

@@ -1,9 +1,10 @@
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView, Metric } from '../../../core/model/invariant.ts';
 import { joinNames, splitNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
+import { convergenceTime } from '../convergence.ts';
 import { realNetwork } from '../real-network.ts';
 import { RouteOracle } from '../route-oracle.ts';
 import { stableOutcomes } from './outcomes.ts';
@@ -38,6 +39,24 @@ function mayOscillate(worldView: WorldView): boolean {
   return hasProviderCycle([...new Set(configs.flatMap(({ providers }) => providers))]);
 }
 
+function preferredChoice({ effects }: TapeEvent): NoteArgs | undefined {
+  const note = effects.find((effect) => effect.kind === 'note' && effect.key === PREFERRED);
+  return note?.kind === 'note' ? note.args : undefined;
+}
+
+function countChoice(chosen: Chosen, event: TapeEvent): Chosen {
+  if (event.input.kind === 'intervention') return emptyTable<number>();
+  if (chosen === null) return null;
+  if (event.effects.some((effect) => effect.kind === 'note' && sessions.includes(effect.key))) {
+    return emptyTable<number>();
+  }
+  const choice = preferredChoice(event);
+  if (!choice || Number(choice['cost']) <= Number(choice['otherCost'])) return chosen;
+  const way = String(choice['path']);
+  const times = (tableGet(chosen, way) ?? 0) + 1;
+  return times < RETURNS_MAX ? tableSet(chosen, way, times) : null;
+}
+
 /**
  * An oscillation needs a dispute wheel, and in every wheel some policy puts a longer path before a shorter one. Only
  * such choices count: path exploration after a withdrawal repeats other choices too, and ends by itself.
@@ -49,18 +68,12 @@ const settles: Invariant<Chosen> = {
   on: ['intervention', ...sessions, PREFERRED],
   initial: emptyTable<number>(),
   step(chosen, event, worldView, broken) {
-    if (event.input.kind === 'intervention') return emptyTable<number>();
-    if (event.effects.some((effect) => effect.kind === 'note' && sessions.includes(effect.key))) {
-      return chosen === null ? null : emptyTable<number>();
+    const next = countChoice(chosen, event);
+    if (chosen !== null && next === null && mayOscillate(worldView)) {
+      const { to = null, path } = preferredChoice(event) ?? {};
+      broken({ node: event.node, to, path: String(path), times: RETURNS_MAX });
     }
-    const note = event.effects.find((effect) => effect.kind === 'note' && effect.key === PREFERRED);
-    if (note?.kind !== 'note' || chosen === null) return chosen;
-    if (Number(note.args['cost']) <= Number(note.args['otherCost'])) return chosen;
-    const way = String(note.args['path']);
-    const times = (tableGet(chosen, way) ?? 0) + 1;
-    if (times < RETURNS_MAX) return tableSet(chosen, way, times);
-    if (mayOscillate(worldView)) broken({ node: event.node, to: note.args['to'] ?? null, path: way, times });
-    return null;
+    return next;
   },
 };
 
@@ -168,7 +181,25 @@ const outcomes: Metric = {
   },
 };
 
-export const pathVectorMetrics: readonly Metric[] = [outcomes];
+const lastChange = convergenceTime('path-vector', ['receive', 'timer', 'link']);
+
+/** Routes that oscillate have no time of convergence. Rankings without a stable state oscillate from the start. */
+const convergence: Metric<{ readonly change: typeof lastChange.initial; readonly chosen: Chosen }> = {
+  name: lastChange.name,
+  on: lastChange.on,
+  initial: { change: lastChange.initial, chosen: settles.initial },
+  step: ({ change, chosen }, event) => ({
+    change: lastChange.step(change, event),
+    chosen: countChoice(chosen, event),
+  }),
+  read({ change, chosen }, worldView, ...rest) {
+    const hasNoStableState = change.disturbed === 0 && outcomes.read(null, worldView, ...rest) === 0;
+    const oscillates = hasNoStableState || (chosen === null && mayOscillate(worldView));
+    return oscillates ? null : lastChange.read(change, worldView, ...rest);
+  },
+};
+
+export const pathVectorMetrics: readonly Metric[] = [outcomes, convergence];
 
 export const pathVectorBugs: readonly BugSwitch[] = [
   { name: 'tells-everybody', rule: 'Gao & Rexford: ways over peers and providers are told to customers only' },

@@ -1,6 +1,5 @@
 import { defineProtocol } from '../../../core/model/protocol.ts';
 import { exchangeConvergence } from '../convergence-track.ts';
-import { convergenceTime } from '../convergence.ts';
 import { pathVectorBytes } from './bytes.ts';
 import { pathVectorBugs, pathVectorInvariants, pathVectorMetrics } from './checks.ts';
 import { pathVectorMemory } from './memory.ts';
@@ -15,7 +14,7 @@ export const pathVectorDefinition = defineProtocol({
   view: pathVectorView,
   settings: pathVectorSettings,
   invariants: pathVectorInvariants,
-  metrics: [...pathVectorMetrics, convergenceTime('path-vector', ['receive', 'timer', 'link'])],
+  metrics: pathVectorMetrics,
   charts: [exchangeConvergence('path-vector')],
   bytes: pathVectorBytes,
   placements: [pathVectorPlacement],

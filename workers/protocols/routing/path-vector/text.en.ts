@@ -48,15 +48,19 @@ export const texts = {
   'path-vector.panel.ways.chosen': 'chosen ones in bold',
   'path-vector.column.path': 'AS path',
   'invariant.path-vector.settles': 'Routes do not oscillate',
+  'invariant.path-vector.settles.violated': 'Routes oscillate',
   'invariant.path-vector.settles.broken':
     '<n>{node}</n> has taken the route {path} {times} times: the routes oscillate.',
   'invariant.path-vector.no-valleys': 'Routes are valley-free: no unpaid transit',
+  'invariant.path-vector.no-valleys.violated': 'A route has a valley: unpaid transit',
   'invariant.path-vector.no-valleys.broken':
     'On a route of <n>{node}</n>, <n>{through}</n> carries traffic between two networks, neither of which is its customer.',
   'invariant.path-vector.routes-exist': 'Every route exists in the network',
+  'invariant.path-vector.routes-exist.violated': 'A route does not exist in the network',
   'invariant.path-vector.routes-exist.broken':
     '<n>{node}</n> keeps the route {path} to <n>{to}</n>, although that path no longer exists.',
   'invariant.path-vector.routes-optimal': 'Without policies, every route is a shortest path',
+  'invariant.path-vector.routes-optimal.violated': 'A route is not a shortest path',
   'invariant.path-vector.routes-optimal.broken':
     'The route from <n>{node}</n> to <n>{to}</n> is not the shortest: expected {expected}, found {found}.',
   'metric.stableOutcomes': 'Stable states',

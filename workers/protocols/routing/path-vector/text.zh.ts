@@ -42,14 +42,18 @@ export const texts = {
   'path-vector.panel.ways.chosen': '粗体为选中的',
   'path-vector.column.path': '途经的网络',
   'invariant.path-vector.settles': '路由不振荡',
+  'invariant.path-vector.settles.violated': '路由在振荡',
   'invariant.path-vector.settles.broken': '<n>{node}</n> 已经第 {times} 次选中 {path}：路由在振荡。',
   'invariant.path-vector.no-valleys': '路由符合无谷原则：没有无偿的中转',
+  'invariant.path-vector.no-valleys.violated': '路由出现谷底：无偿转发',
   'invariant.path-vector.no-valleys.broken':
     '在 <n>{node}</n> 的一条路由上，<n>{through}</n> 为两个网络中转流量，而两者都不是它的客户。',
   'invariant.path-vector.routes-exist': '每条路由都真实存在',
+  'invariant.path-vector.routes-exist.violated': '有路由在网络中并不存在',
   'invariant.path-vector.routes-exist.broken':
     '<n>{node}</n> 仍保留着到 <n>{to}</n> 的路由 {path}，但这条路径已经不存在。',
   'invariant.path-vector.routes-optimal': '没有策略时，每条路由都是最短路径',
+  'invariant.path-vector.routes-optimal.violated': '有路由不是最短路径',
   'invariant.path-vector.routes-optimal.broken':
     '从 <n>{node}</n> 到 <n>{to}</n> 的路由不是最短的：应为 {expected}，实为 {found}。',
   'metric.stableOutcomes': '网络能够稳定下来的状态数',

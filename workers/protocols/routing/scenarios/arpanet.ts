@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { city, fibreLinks } from '../../shared/scenarios/topology.ts';
 import { linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
@@ -21,6 +22,10 @@ export const arpanet = routingScenario({
       watch: '1969 年 12 月的 ARPANET：线路很慢，数据包的发送时延大于传播时延。路由协议是现代的。',
       try: '切断 Menlo Park–Salt Lake City（SRI–UTAH），这是通往 UTAH 的唯一线路：其他路由器随后都会得知 UTAH 不可达。',
     },
+  },
+  suggestion: {
+    do: [{ kind: 'cut', link: 'SRI-UTAH' }],
+    expect: [noted('link-state.spf-lost', { to: 'UTAH' }, { from: 3 }), 'state = stalled'],
   },
   nodes: [
     city('UCLA', 'Los Angeles', 34.069, -118.445),

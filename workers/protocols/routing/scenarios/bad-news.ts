@@ -18,14 +18,20 @@ export const badNews = routingScenario({
       title: 'Distance vector: bad news travels slowly',
       watch:
         'At 165 s the cost of x–y rises from 4 to 60. In run A, y and z add 1 to each other’s distance to x, round after round: after 44 rounds z is at 49, after 47 the routes have converged. In run B, with poisoned reverse, it takes 3 rounds.',
-      try: 'Go back before the change and set the cost of x–y to 1 instead: how many rounds does good news take?',
+      try: 'Let the cost of x–y fall to 1 instead: how many rounds does good news take?',
     },
     zh: {
       title: '距离向量：坏消息传得慢',
       watch:
         '165 s 时，链路 x–y 的代价由 4 变成 60。运行 A 里，y 和 z 每轮都在对方到 x 的距离上加 1：44 轮后 z 的距离增至 49，47 轮后才收敛。运行 B 启用了毒性逆转，只要 3 轮。',
-      try: '回到变化之前，把 x–y 的代价改成 1：这样的“好消息”几轮就能收敛？',
+      try: '改为让 x–y 的代价降到 1：好消息要传几轮？',
     },
+  },
+  suggestion: {
+    at: 165 * SECOND,
+    without: ['rise'],
+    do: [{ kind: 'set-link', link: 'x-y', set: { cost: 1 } }],
+    expect: ['convergenceTimeMs < 0.1 * before'],
   },
   nodes: (
     [

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { defaultDirection, type LinkSpec, type NodeId } from '../../../core/model/topology.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { fullExchange, plainNode, routingScenario, usualParameters } from './build.ts';
 
@@ -37,15 +37,16 @@ export const designatedRouter = routingScenario({
       title: 'OSPF: electing a designated router',
       watch:
         'Five routers share one Ethernet segment. They elect a designated router (DR) and a backup (BDR), and exchange databases only with those two. At 20 s the DR is switched off, and the backup takes its place.',
-      try: 'Select a router that is neither DR nor BDR: how many of its neighbours are “Full”, and how many stay at “2-Way”?',
+      try: 'R1 is neither DR nor BDR: how many of its neighbours are “Full”, and how many stay at “2-Way”?',
     },
     zh: {
       title: 'OSPF：选举指定路由器',
       watch:
         '五台路由器接在同一个以太网段上。它们选出指定路由器（DR）和备份（BDR），只和这两台交换数据库。20 s 时 DR 关机，由备份接替。',
-      try: '选中一台既不是 DR 也不是 BDR 的路由器：它的邻居有几个是“Full”，几个只到“2-Way”？',
+      try: 'R1 既不是 DR 也不是 BDR：它有几个邻居处于“Full”，几个停在“2-Way”？',
     },
   },
+  suggestion: { at: 10 * SECOND, select: 'R1', expect: [noted('link-state.elected-self', { node: 'R4' })] },
   nodes: [...ROUTERS, SWITCH].map((id) => ({ ...plainNode(id), drawn: { x: places[id]![0], y: places[id]![1] } })),
   links: ROUTERS.map(onto),
   processes: [

@@ -22,6 +22,7 @@ export const equalPaths = routingScenario({
       try: '切断 L–M1，看原来经过它的数据流改走哪条路径。原本不经过 M1 的数据流，路径会不会也改变？',
     },
   },
+  suggestion: { do: [{ kind: 'cut', link: 'L-M1' }], expect: ['failed >= 1', 'state = healthy'] },
   nodes: [
     ...STREAMS.map((at) => ({ ...plainNode(`S${at}`), drawn: { x: 0, y: 70 * at } })),
     { ...plainNode('L'), drawn: { x: 180, y: 245 } },

@@ -21,6 +21,7 @@ export const europe = routingScenario({
       try: '切断 Frankfurt–Geneva（FRA–GVA），看哪些链路变粗：它们分担了这条链路原有的流量。',
     },
   },
+  suggestion: { do: [{ kind: 'cut', link: 'FRA-GVA' }], expect: ['delayMeanMs > before', 'state = healthy'] },
   nodes: [
     city('LON', 'London', 51.507, -0.128),
     city('DUB', 'Dublin', 53.349, -6.26),

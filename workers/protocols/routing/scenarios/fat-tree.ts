@@ -22,14 +22,15 @@ export const fatTree = routingScenario({
       title: 'Fat tree: ECMP in a data centre',
       watch:
         'The network of a data centre: between two pods there are four paths of equal cost. A hash of sender and receiver chooses one for each stream.',
-      try: 'Do all four core switches carry traffic? Crash the one with the thickest links.',
+      try: 'Do all four core switches carry traffic? Crash c1, and see which of the others takes over.',
     },
     zh: {
       title: '胖树：数据中心里的等价多路径',
       watch: '数据中心的网络：两个 Pod 之间有四条等价路径。每一路数据流走哪条，由发送方和接收方的哈希值决定。',
-      try: '四台核心交换机都有流量吗？让链路最粗的那台崩溃试试。',
+      try: '四台核心交换机都有流量吗？让 c1 崩溃，看其余哪一台接手。',
     },
   },
+  suggestion: { do: [{ kind: 'crash', node: 'c1' }], expect: ['failed >= 1', 'state = healthy'] },
   nodes: [
     ...PODS.map((core) => placed(`c${core}`, 2 * core - 1.5, 0)),
     ...PODS.flatMap((pod) => HALF.map((one) => placed(`a${pod}${one}`, 2 * pod + one - 3, 190))),

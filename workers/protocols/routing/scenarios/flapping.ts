@@ -14,15 +14,16 @@ export const flapping = routingScenario({
       title: 'OSPF: a flapping link is throttled',
       watch:
         'From 11 s on, the link between A and C fails every two seconds for one second. A router may announce a change only every 5 s, and waits longer and longer before it recomputes. So the routes lag behind, and probes are lost although the path via D works.',
-      try: 'Go back to 10.5 s and give the link A–C a cost of 50: traffic then keeps away from it, and nothing is lost.',
+      try: 'Give the link A–C a cost of 50 before it begins to flap: traffic then keeps away from it, and nothing is lost.',
     },
     zh: {
       title: 'OSPF：抑制抖动的链路',
       watch:
         '从 11 s 起，A 和 C 之间的链路每两秒断开一秒。路由器每 5 s 才能通告一次变化，计算前的等待也越来越长。路由更新因此滞后，经过 D 的路径虽然可用，探测包仍会丢失。',
-      try: '回到 10.5 s，把链路 A–C 的代价改成 50：流量会避开它，一个包也不丢。',
+      try: '在链路 A–C 开始抖动之前，把它的代价设为 50：流量会避开它，一个包也不丢。',
     },
   },
+  suggestion: { at: 10.5 * SECOND, do: [{ kind: 'set-link', link: 'A-C', set: { cost: 50 } }], expect: ['failed = 0'] },
   ...diamond(),
   processes: linkStateWithProbe('A', 'B', fullExchange, { interval: 50 * MILLISECOND }),
   parameters: usualParameters,

@@ -1,5 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { Suggestion } from '../../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { plainNode, routingScenario } from './build.ts';
 
@@ -16,10 +18,12 @@ function gadget(
   text: Scenario['text'],
   links: readonly (readonly [string, string])[],
   rankings: readonly string[],
+  suggestion: Suggestion,
 ): Scenario {
   return routingScenario({
     id,
     text,
+    suggestion,
     nodes: places
       .filter(([node]) => links.some((ends) => ends.includes(node)))
       .map(([node, x, y]) => ({ ...plainNode(node), drawn: { x, y } })),
@@ -63,6 +67,7 @@ export const goodGadget = gadget(
   },
   triangle,
   ['1 3 0', '1 0', '2 1 0', '2 0', '3 0'],
+  { at: 30 * SECOND, do: [{ kind: 'cut', link: '0-3' }], expect: [noted('path-vector.choose-only', { node: '1' })] },
 );
 
 export const undecidedGadget = gadget(
@@ -72,13 +77,13 @@ export const undecidedGadget = gadget(
       title: 'BGP: two policies, two stable outcomes',
       watch:
         'To reach 0, network 1 prefers the route through 2, and 2 the route through 1. Only one of them gets its preferred route, depending on whose update arrives first.',
-      try: 'Change the seed in the settings and see which network gets its preferred route.',
+      try: 'Network 2 gets its preferred route. Run it with another seed: which one gets it now?',
     },
     zh: {
       title: 'BGP：两条策略，两种稳定结果',
       watch:
         '去往 0 时，网络 1 优先选经过 2 的路由，网络 2 优先选经过 1 的路由。两者只能满足一个，取决于谁的更新先到达。',
-      try: '在设置里换一个随机种子，看这次哪个网络用上了首选路由。',
+      try: '这一次是网络 2 用上了自己偏好的路由。换一个种子再运行：这回是谁？',
     },
   },
   [
@@ -87,6 +92,7 @@ export const undecidedGadget = gadget(
     ['1', '2'],
   ],
   ['1 2 0', '1 0', '2 1 0', '2 0'],
+  { seed: 3, expect: [noted('path-vector.choose-only', { node: '2', was: '2 1 0' })] },
 );
 
 export const badGadget = gadget(
@@ -96,14 +102,19 @@ export const badGadget = gadget(
       title: 'BGP: routes that oscillate for ever',
       watch:
         'Networks 1, 2 and 3 each prefer to reach 0 through a neighbour. Whenever one switches to that route, another loses its own, so the routes oscillate for ever.',
-      try: 'Open “Metrics”: how many stable states does this network have? Then cut the link 1–3.',
+      try: 'These policies have no stable state. Cut the link 1–3: do the routes settle now?',
     },
     zh: {
       title: 'BGP：永不收敛的路由振荡',
       watch: '三个网络都优先经邻居到达 0。每当一个改用这样的路由，另一个就失去自己的路由，因此路由永远振荡。',
-      try: '打开“指标”：这个网络有几个稳定状态？再切断链路 1–3 试试。',
+      try: '这组策略没有稳定状态。切断链路 1–3：路由能稳定下来吗？',
     },
   },
   triangle,
   ['1 3 0', '1 0', '2 1 0', '2 0', '3 2 0', '3 0'],
+  {
+    at: 10 * SECOND,
+    do: [{ kind: 'cut', link: '1-3' }],
+    expect: [{ kind: 'check', invariant: 'path-vector.settles', violated: false }],
+  },
 );

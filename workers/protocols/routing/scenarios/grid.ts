@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
 
@@ -24,6 +25,10 @@ export const grid = routingScenario({
       watch: '网格中所有链路的代价相同，到多数目的节点都有两个等价的下一跳，转发表里两个都会保留。',
       try: '切断 r11 两条链路中的一条：它的转发表里，每个目的节点就只剩一个下一跳。',
     },
+  },
+  suggestion: {
+    do: [{ kind: 'cut', link: 'r11-r12' }],
+    expect: [noted('link-state.carrier-lost', { node: 'r11' }), 'state = healthy'],
   },
   nodes: rows.flatMap((row) =>
     rows.map((column) => ({ ...plainNode(at(row, column)), drawn: { x: 160 * column, y: 100 * row } })),

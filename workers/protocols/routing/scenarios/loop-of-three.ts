@@ -13,14 +13,19 @@ export const loopOfThree = routingScenario({
       title: 'RIP: a loop that split horizon cannot stop',
       watch:
         'D is cut off from C at 40 s. C tells A and B that D is unreachable, but its message to B is lost. B still has its old route to D and advertises it to A, and A to C. A routing loop forms and the three count up to 16, although poisoned reverse is on.',
-      try: 'Step forward, and look at the next hop towards D in each router’s table: where does the loop close?',
+      try: 'Step forward, and look at each router’s next hop towards D: where does the loop close? Then let C’s message to B arrive: no count begins.',
     },
     zh: {
       title: 'RIP：水平分割防不住的环路',
       watch:
         '40 s 时 D 与 C 断开。C 告诉 A 和 B：D 已不可达，但发给 B 的消息丢了。B 仍保留旧路由并通告给 A，A 又通告给 C。尽管启用了毒性逆转，三台路由器仍形成路由环路，距离一直增加到 16。',
-      try: '单步前进，看每台路由器表里去 D 的下一跳：环路在哪里形成？',
+      try: '单步前进，看各路由器去往 D 的下一跳：环路在哪里闭合？再让 C 发给 B 的消息送达：不会再往上数。',
     },
+  },
+  suggestion: {
+    label: { en: 'Let the message arrive', zh: '让这条消息送达' },
+    without: ['cut-B-C'],
+    expect: ['convergenceTimeMs < 0.5 * before'],
   },
   nodes: (
     [

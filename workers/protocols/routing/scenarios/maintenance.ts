@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { diamond, fullExchange, linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
 /**
@@ -13,14 +13,20 @@ export const maintenance = routingScenario({
       title: 'OSPF: draining a router without loss',
       watch:
         'C is switched off twice. At 12 s it gives no warning, and packets are lost. At 40 s it advertises the maximum cost for its links, so all paths avoid it when it shuts down at 42 s, and nothing is lost.',
-      try: 'Go back to 11.5 s, select C and choose “Route around it” under “Request”, low in the inspector. Are packets still lost at 12 s?',
+      try: 'Let C announce its first shutdown too, at 11.5 s. Are packets still lost at 12 s?',
     },
     zh: {
       title: 'OSPF：不丢包地下线路由器',
       watch:
         'C 被关掉两次。12 s 那次关机前没有通告，于是有数据包丢失。40 s 时它先把自己链路的代价通告为最大值，到 42 s 关机时，流量早已绕开，一个包都没丢。',
-      try: '回到 11.5 s，选中 C，在详情下方的“请求”里选“让流量绕行”。12 s 时还会丢包吗？',
+      try: '让 C 在第一次关机之前（11.5 s）也先发出通告。12 s 时还会丢包吗？',
     },
+  },
+  suggestion: {
+    label: { en: 'Route around C', zh: '绕开 C' },
+    at: 11.5 * SECOND,
+    do: [{ kind: 'request', node: 'C', process: 'link-state', request: { kind: 'withdraw' } }],
+    expect: [noted('probe.gap', {}, { to: 1 }), 'failed < before'],
   },
   ...diamond({ latency: 5 * MILLISECOND }),
   processes: linkStateWithProbe('A', 'B', fullExchange, { interval: 20 * MILLISECOND }),

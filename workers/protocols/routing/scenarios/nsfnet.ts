@@ -26,6 +26,7 @@ export const nsfnet = routingScenario({
       try: '让 Houston（TX）崩溃，看哪些路由器直接检测到故障，哪些从别处得知，之后 San Diego（CA2）又怎样到达 Atlanta（GA）。',
     },
   },
+  suggestion: { do: [{ kind: 'crash', node: 'TX' }], expect: ['delayMeanMs > before', 'state = healthy'] },
   nodes: [
     city('WA', 'Seattle', 47.606, -122.332),
     city('CA1', 'Palo Alto', 37.442, -122.143),

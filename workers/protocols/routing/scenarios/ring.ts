@@ -14,14 +14,15 @@ export const ring = routingScenario({
       title: 'OSPF: a routing loop that ends by itself',
       watch:
         'R1–R2 is cut at 11 s. R5 recomputes its routes half a second late. Until then, R1 and R5 send packets for R2 back and forth.',
-      try: 'Step to the cut and follow one probe until its TTL is used up. Then set “extra delay of the slow router” to 0 in the settings: no loop forms.',
+      try: 'Step to the cut and follow one probe until its TTL is used up. Then take R5’s extra delay away: no probe circles any more.',
     },
     zh: {
       title: 'OSPF：会自行消失的路由环路',
       watch: '11 s 时 R1–R2 被切断。R5 晚半秒才重新算出路由，在此之前，R1 和 R5 会把发往 R2 的数据包来回转发。',
-      try: '单步走到切断的那一步，跟踪一个探测包直到 TTL 耗尽。再到设置里把“慢路由器的额外延迟”设为 0，就不会出现环路。',
+      try: '单步走到断线处，跟踪一个探测包，直到它的 TTL 耗尽。再去掉 R5 的额外延迟：探测包不再绕圈。',
     },
   },
+  suggestion: { set: { lateBy: 0 }, expect: ['failed < 0.2 * before', 'delayP99Ms < 10'] },
   nodes: ['R1', 'R2', 'R3', 'R4', 'R5'].map(plainNode),
   links: [
     ['R1', 'R2'],

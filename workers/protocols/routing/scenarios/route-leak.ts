@@ -10,15 +10,16 @@ export const routeLeak = routingScenario({
       title: 'BGP: a route leak diverts traffic',
       watch:
         'Shop is a customer of West and East, which peer over their own link. In run B, Shop leaks each provider’s routes to the other. Routes from a customer are preferred, so all traffic between the two now goes through Shop.',
-      try: 'Skip ahead until the routes have settled. Then click West in both runs and compare its routes to Museum.',
+      try: 'Once the routes have settled, compare West’s routes to Museum in both runs.',
     },
     zh: {
       title: 'BGP：路由泄露带偏了流量',
       watch:
         'Shop 同时是 West 和 East 的客户，两家提供商之间本来有对等互联的线路。运行 B 中，Shop 把一家的路由泄漏给另一家。提供商优先选用客户的路由，于是两家之间的流量全部经过 Shop。',
-      try: '先快进到路由稳定，再在两次运行里分别点 West，比较它去 Museum 的路径。',
+      try: '等路由稳定之后，比较两次运行里 West 去往 Museum 的路由。',
     },
   },
+  suggestion: { at: 30 * SECOND, select: 'West', expect: ['convergenceTimeMs < 30000'] },
   nodes: (
     [
       ['West', 0, 0],

@@ -1,4 +1,5 @@
 import { SECOND } from '../../../core/model/time.ts';
+import { noted } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { plainNode, routingScenario } from './build.ts';
 
@@ -10,14 +11,15 @@ export const textbook = routingScenario({
       title: 'Dijkstra: shortest paths, step by step',
       watch:
         'The nearest node in the queue is settled. Then each of its links is relaxed: does it give a shorter path to the node at its other end?',
-      try: 'Step forward, and guess before each step which node is settled next. Then select another node and choose “Start from here”.',
+      try: 'Step forward, and guess before each step which node is settled next. Then start from z: is the order just the reverse?',
     },
     zh: {
       title: 'Dijkstra：一步步求最短路径',
       watch: '先确定队列中距离最小的节点，再逐一松弛它的链路：经过这条链路，到另一端的路径会不会更短？',
-      try: '单步前进，每一步之前先猜下一个确定的是哪个节点。然后选中另一个节点，点“从这里出发”。',
+      try: '单步前进，每一步之前先猜下一个确定的是哪个节点。再从 z 出发：顺序正好反过来吗？',
     },
   },
+  suggestion: { set: { source: 'z' }, expect: [noted('dijkstra.done', { source: 'z' })] },
   // Where no links cross.
   nodes: (
     [

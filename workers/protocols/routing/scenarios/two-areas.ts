@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { fullExchange, linkStateWithProbe, plainNode, routingScenario, usualParameters } from './build.ts';
 
@@ -24,6 +24,11 @@ export const twoAreas = routingScenario({
         'D 同时属于两个区域。它向每个区域通告到另一区域各路由器的距离，但不通告具体链路。12 s 时区域 1 的 E–F 被切断：区域 1 要重新运行 Dijkstra 算法，区域 0 不需要。',
       try: '选中 A：它的数据库里没有区域 1 的链路。再切断 A–B：这次哪些路由器要运行 Dijkstra 算法？',
     },
+  },
+  suggestion: {
+    at: 20 * SECOND,
+    do: [{ kind: 'cut', link: 'A-B' }],
+    expect: [noted('link-state.carrier-lost', { node: 'A' }), 'spfRuns > before'],
   },
   nodes: (
     [

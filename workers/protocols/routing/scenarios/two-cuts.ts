@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { happens } from '../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../shared/scenarios/builder.ts';
 import { abilene } from './abilene.ts';
 import { fullExchange, linkStateWithProbe, routingScenario, usualParameters } from './build.ts';
 
@@ -22,6 +22,7 @@ export const twoCuts = routingScenario({
       try: '单步走到 Denver（DNVR）和 Kansas City（KSCY）重新建立邻接关系的时刻：谁向谁请求了哪些 LSA？',
     },
   },
+  suggestion: { at: 25 * SECOND, expect: [noted('link-state.carrier-back'), 'state = healthy'] },
   nodes: abilene.topology.nodes,
   links: abilene.topology.links,
   processes: linkStateWithProbe('STTL', 'NYCM', fullExchange, { interval: 50 * MILLISECOND }),

@@ -12,6 +12,9 @@ try:
   en: >-
     Turn on cache.coalescing. How many queries does one expiry cause now?
   zh: 打开 cache.coalescing（请求合并）。现在一次过期会引起几次查询？
+suggestion:
+  set: { cache.coalescing: true }
+  expect: [delayP99Ms < 0.5 * before]
 parts:
   users: { is: clients, rate: 100/s, requests: 1200, calls: cache }
   cache: { is: cache, keys: 1, ttl: 2s, coalescing: false, calls: db }

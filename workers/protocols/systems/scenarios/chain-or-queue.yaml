@@ -11,8 +11,12 @@ watch:
   zh: 两家商店每收到一个订单都要发邮件。shop-a 同步调用邮件服务并等待，shop-b 把消息发到队列。3 s 到 6 s 之间两边的邮件服务都变慢了：shop-a 的用户要等上几秒，shop-b 这边等着的只是队列里的邮件。
 try:
   en: >-
-    Crash mail-a and mail-b for a few seconds. Which shop loses orders?
-  zh: 让 mail-a 和 mail-b 都崩溃几秒。哪家商店丢了订单？
+    Crash mail-a and mail-b. Which shop goes on taking orders?
+  zh: 让 mail-a 和 mail-b 都崩溃。哪家商店还能继续接单？
+suggestion:
+  at: 7s
+  do: [{ crash: mail-a }, { crash: mail-b }]
+  expect: [users-a.done < before, users-b.done = before]
 parts:
   users-a: { is: clients, rate: 15/s, requests: 150, calls: shop-a }
   shop-a: { is: service, work: 5ms, calls: mail-a }

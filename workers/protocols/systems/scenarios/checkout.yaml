@@ -11,8 +11,11 @@ watch:
   zh: 请求经负载均衡器到达 api，api 查缓存，未命中再查数据库。随后订单发布到 Kafka，由 billing 消费。每个组件都显示自己的利用率，“指标”里还能看到一个请求走完全程的瀑布图。
 try:
   en: >-
-    Double users.rate in the settings. Which part fills up first?
-  zh: 在设置里把 users.rate 加倍。哪个组件先撑不住？
+    Double the rate of the users. Which part fills up first?
+  zh: 把用户的请求速率加倍。哪个部件最先占满？
+suggestion:
+  set: { users.rate: 100 }
+  expect: [delayP99Ms > 1.5 * before]
 parts:
   users: { is: clients, rate: 50/s, requests: 500, calls: lb }
   lb: { is: balancer, policy: least-connections, calls: api }

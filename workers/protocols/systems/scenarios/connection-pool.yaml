@@ -13,6 +13,9 @@ try:
   en: >-
     Set db.connections to 8. How does p99 change?
   zh: 把 db.connections 改成 8。p99 怎么变？
+suggestion:
+  set: { db.connections: 8 }
+  expect: [delayP99Ms < 0.5 * before]
 parts:
   users: { is: clients, rate: 42/s, requests: 600, calls: api }
   api: { is: service, count: 2, work: 5ms, calls: db }

@@ -12,6 +12,9 @@ try:
   en: >-
     Set search.fanOut to 1, and compare the median delay.
   zh: 把 search.fanOut 改成 1，再比较延迟的中位数。
+suggestion:
+  set: { search.fanOut: 1 }
+  expect: [delayP50Ms < 0.7 * before]
 parts:
   users: { is: clients, rate: 20/s, requests: 200, calls: search }
   search: { is: service, work: 1ms, fanOut: 8, calls: shard }

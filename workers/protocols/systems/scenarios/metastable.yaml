@@ -12,6 +12,9 @@ try:
   en: >-
     Set api.queueLimit to 20, or users.retries to 0. Does api recover?
   zh: 把 api.queueLimit 改成 20，或把 users.retries 改成 0。api 能恢复吗？
+suggestion:
+  set: { api.queueLimit: 20 }
+  expect: [done > 3 * before]
 parts:
   users: { is: clients, rate: 30/s, requests: 540, timeout: 1s, retries: 2, calls: api }
   api: { is: service, workers: 1, work: 20ms, queueLimit: 10000 }

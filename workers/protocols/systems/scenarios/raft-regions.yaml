@@ -12,6 +12,10 @@ try:
   en: >-
     Crash one more server after eu has failed. Is there still a majority?
   zh: eu 宕机之后再让一台服务器崩溃。还有多数派吗？
+suggestion:
+  at: 7s
+  do: [{ crash: store-2 }]
+  expect: [done < 0.8 * before]
 parts:
   users: { is: clients, rate: 5/s, requests: 60, writes: 100%, region: us, calls: store }
   store:

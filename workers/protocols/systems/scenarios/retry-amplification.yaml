@@ -12,6 +12,9 @@ try:
   en: >-
     Set api.breaker to 5, and compare the calls per second at db.
   zh: 把 api.breaker 设为 5，再比较 db 每秒收到的调用数。
+suggestion:
+  set: { api.breaker: 5 }
+  expect: [callsSent < 0.7 * before]
 parts:
   users: { is: clients, rate: 4/s, requests: 32, retries: 3, calls: web }
   web: { is: service, work: 2ms, retries: 3, backOff: 5ms, calls: api }

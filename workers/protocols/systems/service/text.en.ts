@@ -114,6 +114,7 @@ export const texts = {
   'service.bottleneck.part.busy': '<b>{part}</b> is near its limit: {percent}% busy',
   'service.bottleneck.link.busy': 'The link <b>{part}</b> is near its limit: {percent}% busy',
   'invariant.service.conservation': 'No request goes uncounted: arrived = done + failed + under way',
+  'invariant.service.conservation.violated': 'A request went uncounted',
   'invariant.service.conservation.broken':
     '<n>{node}</n> waits for {waiting} requests, but {counted} are counted as under way.',
   'rule.failure-unreported': 'A request that fails is counted as failed',

@@ -108,6 +108,7 @@ export const texts = {
   'service.bottleneck.part.busy': '<b>{part}</b> 接近上限：利用率 {percent}%',
   'service.bottleneck.link.busy': '链路 <b>{part}</b> 接近上限：利用率 {percent}%',
   'invariant.service.conservation': '每个请求都有着落：到达数 = 完成数 + 失败数 + 进行中',
+  'invariant.service.conservation.violated': '有请求没有计入',
   'invariant.service.conservation.broken': '<n>{node}</n> 在等 {waiting} 个请求，计数里却有 {counted} 个在进行中。',
   'rule.failure-unreported': '失败的请求要计入失败数',
   'metric.callsSent': '组件之间的调用数（含重试）',

@@ -18,6 +18,7 @@ export const compaction = kafkaScenario({
       try: '把 log.cleanup.policy 改成 delete 重新运行，比较显示屏要读多少条消息。也可以在传感器上删除一个键：它会发送一条墓碑消息。',
     },
   },
+  suggestion: { set: { 'log.cleanup.policy': 'delete' }, expect: ['messagesHandled > 2 * before'] },
   producers: ['sensors'],
   consumers: ['display'],
   config: {

@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
 import { kafkaScenario } from './build.ts';
 
 /** A slow member holds up a classic rebalance, but not one in the consumer protocol. */
@@ -18,6 +19,7 @@ export const consumerProtocol = kafkaScenario({
       try: '比较两边的 c3 何时处理第一份订单。B 里还有哪个分区要等 c2？',
     },
   },
+  suggestion: { at: 19.5 * SECOND, select: 'c3', expect: [noted('broker.handle', { node: 'c3' })] },
   producers: ['shop'],
   consumers: ['c1', 'c2', 'c3'],
   config: {

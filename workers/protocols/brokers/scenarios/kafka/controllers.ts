@@ -19,6 +19,14 @@ export const controllers = kafkaScenario({
       try: '在 broker 崩溃之前先让 k1 和 k2 崩溃。订单起初不受影响，到什么时候才停下？',
     },
   },
+  suggestion: {
+    at: 4800 * MILLISECOND,
+    do: [
+      { kind: 'crash', node: 'k1' },
+      { kind: 'crash', node: 'k2' },
+    ],
+    expect: ['state = stalled'],
+  },
   producers: ['shop'],
   consumers: ['c1'],
   controllers: ['k1', 'k2', 'k3'],

@@ -10,14 +10,18 @@ export const deadConsumer = kafkaScenario({
       title: 'Kafka: a consumer crashes before it commits',
       watch:
         'c1 crashes. Since its last commit it has handled five orders, and it has fetched nine more. The brokers keep them all, but know only the committed offset. When c1 has been silent for 10 s its session ends; c2 learns of the rebalance at its next heartbeat, and resumes from that offset.',
-      try: 'Before c1 crashes, pause and predict which of its orders are handled twice, which once, and whether any is lost. Then compare with what c2 handles.',
+      try: 'Predict which of c1’s orders are handled twice, and whether any is lost. Then commit every 500 ms: fewer are repeated.',
     },
     zh: {
       title: 'Kafka：消费者提交位移前崩溃',
       watch:
         'c1 崩溃。自上次提交以来，它处理了五份订单，另外还拉取了九份。这些订单 broker 都留着，但 broker 只知道已提交的偏移量。c1 连续 10 s 没有心跳，会话到期；c2 在下一次心跳时得知要再均衡，随后从这个偏移量继续读取。',
-      try: '在 c1 崩溃之前暂停，预测它已拉取的订单哪些会处理两次，哪些只处理一次，有没有会丢的。再与 c2 实际处理的订单对照。',
+      try: '先猜一猜：c1 的哪些订单会处理两次，有没有丢失的。再改为每 500 ms 提交一次：重复的变少了。',
     },
+  },
+  suggestion: {
+    set: { 'auto.commit.interval.ms': 500 },
+    expect: ['messagesHandledAgain < before', 'messagesLost = 0'],
   },
   producers: ['shop'],
   consumers: ['c1', 'c2'],

@@ -19,6 +19,7 @@ export const deadLeader = kafkaScenario({
       try: '继续播放，直到 b1 在 20 s 时重启：那些没来得及复制的订单，它会怎么处理？比较两边丢失的消息。',
     },
   },
+  suggestion: { at: 20 * SECOND, select: 'b1', expect: ['messagesLost >= 1'] },
   producers: ['shop'],
   consumers: ['c1'],
   config: {

@@ -19,6 +19,16 @@ export const exactlyOnce = kafkaScenario({
       try: '数一数 books 处理了多少张重复的账单。再让 billing 在别的时刻崩溃：你能让 B 出现重复账单吗？',
     },
   },
+  suggestion: {
+    label: { en: 'Crash billing once more', zh: '让 billing 再崩溃一次' },
+    in: 'B',
+    at: 15.5 * SECOND,
+    do: [
+      { kind: 'crash', node: 'billing' },
+      { kind: 'restart', node: 'billing' },
+    ],
+    expect: ['outputsDuplicated = 0', 'delayMeanMs > before'],
+  },
   producers: ['shop'],
   consumers: ['billing', 'books'],
   config: {

@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
 import { kafkaScenario } from './build.ts';
 
 /** Keys choose partitions, and a partition has one reader in a group. */
@@ -18,6 +19,7 @@ export const partitions = kafkaScenario({
       try: '跟踪一位顾客的订单。再把分区数改成六个重新运行：谁的订单换了分区？',
     },
   },
+  suggestion: { set: { 'num.partitions': 6 }, expect: [noted('kafka.append', { partition: 'orders-5', key: 'ada' })] },
   producers: ['shop'],
   consumers: ['c1', 'c2'],
   config: {

@@ -19,6 +19,13 @@ export const pipeline = kafkaScenario({
       try: '在 A 里把 billing 的崩溃换成正常停止。还会丢账单吗？',
     },
   },
+  suggestion: {
+    in: 'A',
+    at: 6150 * MILLISECOND,
+    without: ['crash'],
+    do: [{ kind: 'stop', node: 'billing' }],
+    expect: ['messagesLost = 0'],
+  },
   producers: ['shop'],
   consumers: ['billing', 'books'],
   config: {

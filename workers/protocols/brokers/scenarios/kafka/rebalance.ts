@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
 import { kafkaScenario } from './build.ts';
 
 /** A third consumer comes: either all let go of everything, or one lets go of one partition. */
@@ -18,6 +19,7 @@ export const rebalance = kafkaScenario({
       try: '比较 c1 在 A 和 B 里的处理速率。再让 c3 崩溃：哪些立刻发生，哪些要等它的会话到期？',
     },
   },
+  suggestion: { at: 15 * SECOND, do: [{ kind: 'crash', node: 'c3' }], expect: [noted('kafka.rebalance')] },
   producers: ['shop'],
   consumers: ['c1', 'c2', 'c3'],
   // A key for each partition. c2 is slow, so it is in the middle of a long poll when it is asked to rejoin.

@@ -9,14 +9,20 @@ export const replay = kafkaScenario({
       title: 'Kafka: replaying a topic from an offset',
       watch:
         'c1 reads the orders as they come. At 8 s the consumer “audit”, in a group of its own, goes back to offset 20 and reads everything from there once more. The brokers give it the same messages in the same order, and c1 is not affected.',
-      try: 'Select audit and let it read from another offset. Reading deletes nothing: only retention or compaction does.',
+      try: 'Let audit read once more, from the beginning. Reading deletes nothing: only retention or compaction does.',
     },
     zh: {
       title: 'Kafka：从某个位移重新消费',
       watch:
         '订单一到，c1 就读取。8 s 时，属于另一个消费者组的 audit 回到偏移量 20，从那里把所有订单再读一遍。broker 给它同样的消息、同样的顺序，c1 不受影响。',
-      try: '选中 audit，让它从别的偏移量开始读。读取不会删除消息，只有保留策略和压实才会。',
+      try: '让 audit 从头再读一遍。读取不会删除任何东西：只有保留期限和压缩才会。',
     },
+  },
+  suggestion: {
+    label: { en: 'Let audit read from offset 0', zh: '让 audit 从偏移量 0 读起' },
+    at: 12 * SECOND,
+    do: [{ kind: 'request', node: 'audit', process: 'kafka', request: { kind: 'seek', offset: 0 } }],
+    expect: ['messagesHandledAgain > 2 * before'],
   },
   producers: ['shop'],
   consumers: ['c1', 'audit'],

@@ -19,6 +19,7 @@ export const rollingRestart = kafkaScenario({
       try: '比较两边订单的等待时间。在 B 里趁 b3 还没恢复就停止 b2：订单为什么被拒绝？',
     },
   },
+  suggestion: { in: 'B', at: 5 * SECOND, do: [{ kind: 'stop', node: 'b2' }], expect: ['delayP99Ms > 5 * before'] },
   producers: ['shop'],
   consumers: ['c1'],
   config: {

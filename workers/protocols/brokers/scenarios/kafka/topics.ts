@@ -19,6 +19,7 @@ export const topics = kafkaScenario({
       try: '把 default.replication.factor 改成 3，再比较丢失的消息。',
     },
   },
+  suggestion: { set: { 'default.replication.factor': 3 }, expect: ['messagesLost = 0'] },
   producers: ['shop', 'web'],
   consumers: ['books', 'stats'],
   config: {

@@ -19,6 +19,11 @@ export const unclean = kafkaScenario({
       try: '在两边重启 b1：只有 b1 才有的订单会怎样？',
     },
   },
+  suggestion: {
+    at: 30 * SECOND,
+    do: [{ kind: 'restart', node: 'b1' }],
+    expect: ['messagesHandled > 2 * before', 'messagesMissingFromLog = 0'],
+  },
   producers: ['shop'],
   consumers: ['c1'],
   brokers: ['b1', 'b2', 'b3', 'b4', 'b5'],

@@ -1,5 +1,5 @@
 import { SECOND } from '../../../../core/model/time.ts';
-import { happens } from '../../../shared/scenarios/builder.ts';
+import { happens, noted } from '../../../shared/scenarios/builder.ts';
 import { mqttScenario } from './build.ts';
 
 /** A machine loses its power, and the broker tells what it has left for that case. */
@@ -10,15 +10,16 @@ export const lastWill = mqttScenario({
       title: 'MQTT: the last will reports a dead device',
       watch:
         'The pump loses power at 3 s and cannot close its connection. The broker notices only when 1.5 times the keep-alive has passed. Then it publishes the pump’s last will: “offline”.',
-      try: 'Select the fan and choose “Disconnect properly” under “Request”. Then undo that and crash it: only one of these makes the broker publish the fan’s last will.',
+      try: 'Crash the fan. Then undo that, select it and choose “Disconnect properly” under “Request”: only one of these makes the broker publish the fan’s last will.',
     },
     zh: {
       title: 'MQTT：遗嘱消息报告设备掉线',
       watch:
         '水泵 pump 在 3 s 时断电，来不及关闭连接。过了保活时间的 1.5 倍，broker 才发现，随即发布水泵的遗嘱消息：offline。',
-      try: '选中风扇 fan，在“请求”里选“正常断开”；再撤销这一步，改为让它崩溃：broker 只在其中一种情况下发布遗嘱。',
+      try: '让 fan 崩溃。再撤销，选中它，改为请求它正常断开：只有其中一种情况会发布 fan 的遗嘱。',
     },
   },
+  suggestion: { do: [{ kind: 'crash', node: 'fan' }], expect: [noted('mqtt.gone', {}, { from: 2 })] },
   producers: ['pump', 'fan'],
   consumers: ['screen'],
   config: {

@@ -1,4 +1,5 @@
 import { SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
 import { mqttScenario } from './build.ts';
 
 /** Who comes late still learns how things are. */
@@ -18,6 +19,7 @@ export const retained = mqttScenario({
       try: '关掉“保留消息”再运行一次：手机现在要等多久？',
     },
   },
+  suggestion: { set: { retain: false }, expect: [noted('mqtt.learn', {}, { to: 0 })] },
   producers: ['door'],
   consumers: ['panel', 'phone'],
   config: {

@@ -20,6 +20,7 @@ export const sensors = mqttScenario({
       try: '改用 QoS 1 再运行一次，然后用 QoS 2：消息不再丢失。数一数每条消息需要多少个报文。',
     },
   },
+  suggestion: { set: { qos: 1 }, expect: ['messagesLost = 0'] },
   producers: ['s1', 's2'],
   consumers: ['screen'],
   config: {

@@ -19,6 +19,7 @@ export const session = mqttScenario({
       try: '先开启“清除会话”运行，再用 QoS 0 运行。每次各缺了哪些标签？',
     },
   },
+  suggestion: { set: { clean: true }, expect: ['messagesHandled < before'] },
   producers: ['shop'],
   consumers: ['printer'],
   config: {

@@ -19,6 +19,7 @@ export const sharedSubscription = mqttScenario({
       try: '开启“清除会话”再运行：现在任务都归另外两个，但 w2 尚未确认的任务会丢失。',
     },
   },
+  suggestion: { set: { clean: true }, expect: ['messagesLost >= 1', 'delayP99Ms < before'] },
   producers: ['shop'],
   consumers: ['w1', 'w2', 'w3'],
   config: {

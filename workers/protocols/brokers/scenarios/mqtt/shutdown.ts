@@ -19,6 +19,7 @@ export const mqttShutdown = mqttScenario({
       try: '把自动保存间隔设为 1 s。还会丢几条读数？',
     },
   },
+  suggestion: { set: { autosave_interval: SECOND }, expect: ['messagesLost < 0.5 * before'] },
   producers: ['meter'],
   consumers: ['archive'],
   config: {

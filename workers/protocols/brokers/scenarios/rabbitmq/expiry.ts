@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
 import { deadLettersTo, queue, rabbitScenario } from './build.ts';
 
 /** Messages with different lifetimes in one queue: only the head expires. */
@@ -18,6 +19,7 @@ export const expiry = rabbitScenario({
       try: '给所有消息设同样的有效期，它们就都能按时移出队列。需要不同的有效期时，请各用一个队列。',
     },
   },
+  suggestion: { set: { expiration: [300 * MILLISECOND] }, expect: [noted('rabbitmq.dead-letter', {}, { from: 8 })] },
   producers: ['shop'],
   consumers: ['w1'],
   config: {

@@ -18,6 +18,7 @@ export const fullQueue = rabbitScenario({
       try: '比较 A 和 B 中哪些消息得到处理。再把预取数加倍：已投递给消费者的消息不计入上限。',
     },
   },
+  suggestion: { set: { prefetch: 4 }, expect: ['messagesHandled > before'] },
   producers: ['shop'],
   consumers: ['w1'],
   config: { messages: 40, publishRate: 10, handling: [250 * MILLISECOND], prefetch: 2, 'max-length': 5 },

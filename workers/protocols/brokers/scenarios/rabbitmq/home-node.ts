@@ -19,6 +19,12 @@ const cluster = clusterScenario({
       try: '改为让 b2 崩溃。经典队列会受影响吗？',
     },
   },
+  suggestion: {
+    at: 2100 * MILLISECOND,
+    without: ['crash', 'restart'],
+    do: [{ kind: 'crash', node: 'b2' }],
+    expect: ['messagesRefused = 0'],
+  },
   producers: ['shop'],
   consumers: ['w1'],
   config: { messages: 24, publishRate: 4, handling: [300 * MILLISECOND], prefetch: 1 },

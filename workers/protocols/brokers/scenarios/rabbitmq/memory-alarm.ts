@@ -9,15 +9,16 @@ export const memoryAlarm = rabbitScenario({
       title: 'RabbitMQ memory alarm: a pipeline blocks itself',
       watch:
         'Orders pile up until the broker raises its memory alarm, and blocks every connection that publishes. Billing publishes its invoices on the connection on which it consumes, so its acknowledgements are not read either. The queue cannot shrink, and the alarm never ends.',
-      try: 'Raise the watermark while the run plays, as an operator would. Or prevent the alarm with a max-length of 5.',
+      try: 'Prevent the alarm with a max-length of 5. Or raise the watermark while the run plays, as an operator would.',
     },
     zh: {
       title: 'RabbitMQ 内存告警：流水线把自己堵死',
       watch:
         '订单越积越多，broker 触发内存告警，阻塞所有发布消息的连接。billing 消费订单和发布发票用的是同一条连接，于是它的确认也无人读取。队列无法变短，告警永远不会解除。',
-      try: '像运维人员那样，在运行中调高水位线。或者把 max-length 设为 5，让告警根本不发生。',
+      try: '把 max-length 设为 5，警报就不会触发。也可以像运维人员那样，在运行中调高水位线。',
     },
   },
+  suggestion: { set: { 'max-length': 5 }, expect: ['overdue = 0'] },
   producers: ['shop'],
   consumers: ['billing', 'mailer'],
   config: {

@@ -18,6 +18,11 @@ export const pipeline = rabbitScenario({
       try: '在 B 中数一数 billing 把同一个订单处理了几次：流水线的每一级都必须幂等。再让 mailer 和 billing 一样快。',
     },
   },
+  suggestion: {
+    label: { en: 'Make the mailer as fast as billing', zh: '让 mailer 和 billing 一样快' },
+    set: { handling: [200 * MILLISECOND, 200 * MILLISECOND] },
+    expect: ['messagesRefused = 0'],
+  },
   producers: ['shop'],
   consumers: ['billing', 'mailer'],
   config: {

@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
 import { deadLettersTo, queue, rabbitScenario } from './build.ts';
 
 /** A message that nobody can handle comes back, until the queue has had enough of it. */
@@ -18,6 +19,7 @@ export const poison = rabbitScenario({
       try: '去掉投递上限（设为 −1），看一条消息会造成多少工作量。再关掉“把处理不了的消息放回队列”，让消费者直接拒绝它。',
     },
   },
+  suggestion: { set: { 'delivery-limit': -1 }, expect: [noted('broker.reject', {}, { from: 20 })] },
   producers: ['shop'],
   consumers: ['w1', 'w2'],
   config: {

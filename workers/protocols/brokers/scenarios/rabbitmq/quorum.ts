@@ -18,6 +18,7 @@ export const quorumQueue = clusterScenario({
       try: '再让第二个节点崩溃。明明还有一份副本，为什么商店收不到确认了？',
     },
   },
+  suggestion: { at: 3100 * MILLISECOND, do: [{ kind: 'crash', node: 'b2' }], expect: ['messagesConfirmed < before'] },
   producers: ['shop'],
   consumers: ['w1'],
   config: {

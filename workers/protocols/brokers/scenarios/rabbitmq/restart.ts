@@ -19,6 +19,11 @@ export const brokerRestart = rabbitScenario({
       try: '在事件列表中，比较商店等待奇数号和偶数号消息的确认各用多久。再把所有消息都设为持久。',
     },
   },
+  suggestion: {
+    label: { en: 'Make all messages persistent', zh: '让所有消息都持久化' },
+    set: { persistent: [true] },
+    expect: ['messagesLost = 0'],
+  },
   producers: ['shop'],
   consumers: ['w1'],
   config: { messages: 24, publishRate: 10, persistent: [true, false], handling: [300 * MILLISECOND], prefetch: 1 },

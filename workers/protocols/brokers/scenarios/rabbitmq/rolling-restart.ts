@@ -24,6 +24,7 @@ export const rollingRestart = clusterScenario({
       try: '把默认队列类型改为经典队列，数一数 b1 停机期间有多少 nack。再正常停止 w1：它会先处理完手上的消息。',
     },
   },
+  suggestion: { set: { default_queue_type: 'classic' }, expect: ['messagesRefused >= 1'] },
   producers: ['shop'],
   consumers: ['w1'],
   config: {

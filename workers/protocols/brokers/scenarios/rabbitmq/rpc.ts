@@ -19,6 +19,7 @@ export const rpc = rabbitScenario({
       try: '关掉发布确认。多出的应答消失了，可是这个请求真的只执行了一次吗？',
     },
   },
+  suggestion: { set: { confirms: false }, expect: ['answers.done = 10', 'messagesHandledAgain >= 1'] },
   producers: ['caller'],
   consumers: ['s1', 's2'],
   config: {

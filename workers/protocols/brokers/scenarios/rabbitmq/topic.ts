@@ -9,14 +9,19 @@ export const topicExchange = rabbitScenario({
       title: 'RabbitMQ: a topic exchange routes by pattern',
       watch:
         'The shop publishes with the keys order.paid.eu, order.new.us, order.new.eu and order.paid.us in turn. The queue invoices is bound to order.paid.*, stock-eu to order.*.eu, audit to order.# and *.paid.*. Each queue gets one copy of a matching message, even if two of its bindings match; nobody reads stock-eu and audit.',
-      try: 'In the settings, add payment.eu to the keys. Which queue gets it, and is the shop told what happened to it?',
+      try: 'Add payment.eu to the keys. Which queue gets it, and is the shop told what happened to it?',
     },
     zh: {
       title: 'RabbitMQ：主题交换机按模式路由',
       watch:
         '商店依次使用路由键 order.paid.eu、order.new.us、order.new.eu 和 order.paid.us 发布消息。invoices 绑定 order.paid.*，stock-eu 绑定 order.*.eu，audit 绑定 order.# 和 *.paid.*。匹配的队列各得一份，匹配两个绑定也只得一份；没有人读取 stock-eu 和 audit。',
-      try: '在设置里加上路由键 payment.eu。哪个队列会得到它？商店能知道它是否进了队列吗？',
+      try: '加上路由键 payment.eu。哪个队列会得到它？商店能知道它是否进了队列吗？',
     },
+  },
+  suggestion: {
+    label: { en: 'Add the key payment.eu', zh: '加上路由键 payment.eu' },
+    set: { messageKeys: ['order.paid.eu', 'order.new.us', 'order.new.eu', 'order.paid.us', 'payment.eu'] },
+    expect: ['messagesLost >= 1', 'messagesConfirmed = before'],
   },
   producers: ['shop'],
   consumers: ['w1', 'w2'],

@@ -18,6 +18,7 @@ export const unroutable = rabbitScenario({
       try: '看看 A 的指标：已发布、已确认、丢失。你自己的监控能显示其中哪几项？',
     },
   },
+  suggestion: { at: 5 * SECOND, open: 'metrics', expect: ['messagesConfirmed = 18', 'messagesLost = 6'] },
   producers: ['shop'],
   consumers: ['w1'],
   config: {

@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
 import { queue, rabbitScenario, withOwnSettings } from './build.ts';
 
 const limit = (length: number) => ({ pattern: '^work$', 'apply-to': 'queues', definition: { 'max-length': length } });
@@ -20,6 +21,7 @@ const shared = rabbitScenario({
       try: '把 overflow 改为 reject-publish。现在哪个商店能知道消息放不下？',
     },
   },
+  suggestion: { set: { overflow: 'reject-publish' }, expect: [noted('rabbitmq.refused', { node: 'testshop' })] },
   producers: ['shop', 'testshop'],
   consumers: ['w1', 'w2'],
   config: {

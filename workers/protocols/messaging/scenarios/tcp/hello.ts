@@ -18,6 +18,7 @@ export const hello = socketScenario({
       try: '关掉 Nagle 算法重新运行。现在每个字节各占一个报文段：每个字节的头部开销是多少？',
     },
   },
+  suggestion: { set: { nagle: false }, expect: ['dataSegmentsSent = 5'] },
   config: { text: 'hello', writeBytes: 1, writeInterval: 15 * MILLISECOND },
   parameters: ['text', 'writeBytes', 'writeInterval', 'nagle', 'delayedAck'],
   horizon: 2 * SECOND,

@@ -41,6 +41,7 @@ export const raftOverTcp = scenarioOf(
         try: '打开 Nagle 算法重新运行。小消息要等确认才能发出，迟迟收不到心跳的跟随者就会选出新的领导者。',
       },
     },
+    suggestion: { set: { nagle: true }, expect: ['leaderElections >= 2'] },
     topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 20 * MILLISECOND, jitter: 0, loss: 0.03 }) },
     processes,
     parameters,

@@ -1,5 +1,6 @@
 import type { Scenario } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
 import { balanceScenario } from '../../../balancing/public.ts';
 
 const balancing = balanceScenario({
@@ -18,6 +19,7 @@ const balancing = balanceScenario({
       try: '让 S3 崩溃：它所在的机器会立刻回 RST。再退回去，改为切断它的链路。这次没有 RST：看看连接会保留多久，TCP 会重传几次。',
     },
   },
+  suggestion: { at: SECOND, do: [{ kind: 'crash', node: 'S3' }], expect: [noted('tcp.reset', { peer: 'S3' })] },
   clients: 2,
   servers: 3,
   config: {

@@ -17,6 +17,7 @@ export const slowStart = socketScenario({
       try: '把初始窗口改成 100 段重新运行。全部数据会早到多久？如果链路已经拥塞，这样的突发又会怎样？',
     },
   },
+  suggestion: { set: { initialWindow: 100 }, expect: ['throughputMbps > 1.2 * before'] },
   config: { bytes: 150_000 },
   parameters: ['bytes', 'initialWindow', 'segmentBytes', 'delayedAck', 'lose', 'congestionControl', 'initialThreshold'],
   links: ['latency', 'bandwidth', 'reordering'],

@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
 import { socketScenario } from './build.ts';
 
 /** Sizes and delays are those of the usual home connection to another country: 25 ms each way. */
@@ -17,6 +18,10 @@ export const socket = socketScenario({
         'C 把 150,000 字节分成每段 1,448 字节发给 S，其中一段丢了。S 缓存了后面的数据，却还不能读；每到一段，它就发一个重复确认。收到第三个重复确认时，C 重传缺的那段，并把窗口减半。',
       try: '把“要丢失的数据段”改成 104，重新运行。它是最后一段，后面不再有数据：这回 C 靠什么知道它丢了？',
     },
+  },
+  suggestion: {
+    set: { lose: [104] },
+    expect: [noted('tcp.fast-retransmit', {}, { to: 0 }), 'bytesReceivedInOrder = 150000'],
   },
   config: { bytes: 150_000, lose: [25], sack: false },
   parameters: [

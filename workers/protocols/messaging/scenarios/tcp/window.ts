@@ -18,6 +18,7 @@ export const fittingWindow = socketScenario({
       try: '先算出多大的接收缓冲区能填满链路：带宽 × 往返时间。设好后重新运行，再看 C 的“窗口 ÷ 往返时间”。缓冲区再大一倍，还有好处吗？',
     },
   },
+  suggestion: { set: { receiveBuffer: 125_000 }, expect: ['throughputMbps > 2.5 * before'] },
   direction: { bandwidth: 20_000_000, queue: 1_000_000 },
   config: { bytes: 2_000_000, receiveBuffer: 32_000 },
   parameters: ['receiveBuffer', 'bytes', 'initialWindow', 'congestionControl'],

@@ -1,7 +1,8 @@
 import type { JsonObject } from '../../../../core/util/json.ts';
+import type { Suggestion } from '../../../../core/model/presentation/suggestion.ts';
 import type { Scenario, ScenarioText } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { parametersFor, scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { noted, parametersFor, scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { link, placed } from '../../../shared/scenarios/topology.ts';
 import { callsSettings } from '../../calls/settings.ts';
 
@@ -14,12 +15,14 @@ function callsScenario(
   zh: ScenarioText,
   config: JsonObject,
   parameters: readonly (keyof typeof callsSettings)[],
+  suggestion: Suggestion,
 ): Scenario {
   return scenarioOf(
     {
       id,
       family: 'message',
       text: { en, zh },
+      suggestion,
       topology: {
         nodes: placed(['phone', 0, 0], ['cart', 220, 0], ['orders', 440, 0], ['stock', 660, 0]),
         links: chain
@@ -63,6 +66,7 @@ export const deadline = callsScenario(
   },
   { deadline: 100 * MILLISECOND },
   ['deadline', 'propagates', 'heeds', 'handling', 'shutDownAt'],
+  { set: { deadline: 150 * MILLISECOND }, expect: ['callsFailed = 0', 'handlersInVain = 0'] },
 );
 
 export const cancellation = callsScenario(
@@ -71,14 +75,20 @@ export const cancellation = callsScenario(
     title: 'gRPC: cancelled, and still at work',
     watch:
       'After 80 ms the phone no longer wants the answer. Its cancellation follows the call from service to service. In A each one stops and tells the next; in B the service “cart” does not check for it, so “orders” and “stock” are never told, and the work of all three is wasted.',
-    try: 'In A, step to just before the cancellation and cut the link between “cart” and “orders”. Can “stock” still learn of the cancellation?',
+    try: 'In A, cut the link between “cart” and “orders” just before the cancellation. Can “stock” still learn of it?',
   },
   {
     title: 'gRPC：已经取消，却还在干活',
     watch:
       '80 ms 后 phone 不再需要答复。取消沿着调用的路径逐个服务传下去。A 里每个服务都停下并通知下一个；B 里 cart 不检查，orders 和 stock 也就无从得知，三个服务的工作都白费了。',
-    try: '在 A 里单步走到取消之前，切断 cart 和 orders 之间的链路：stock 还能得知调用已取消吗？',
+    try: '在 A 里，赶在取消之前切断 cart 和 orders 之间的链路：stock 还能得知调用已取消吗？',
   },
   { cancelAfter: 80 * MILLISECOND },
   ['cancelAfter', 'heeds', 'handling'],
+  {
+    in: 'A',
+    at: 75 * MILLISECOND,
+    do: [{ kind: 'cut', link: 'cart-orders' }],
+    expect: [noted('calls.answer', { node: 'stock' })],
+  },
 );

@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { noted } from '../../../shared/scenarios/builder.ts';
 import { webScenario } from './build.ts';
 
 /** A page that comes into being line by line: its length is known only at its end. */
@@ -17,6 +18,11 @@ export const chunks = webScenario({
         '服务器 S 每 40 ms 写好报告的一部分，到最后才知道总长度。A 里每写好一部分就立刻作为分块发出，并注明它自己的长度；B 里要全部写完、算出总长度才发送，在那之前浏览器 C 什么也看不到。',
       try: '收到几个分块后切断链路。长度为 0 的最后一个分块没有来，C 由此知道报告不完整。',
     },
+  },
+  suggestion: {
+    at: 250 * MILLISECOND,
+    do: [{ kind: 'cut', link: 'C-S' }],
+    expect: [noted('http.complete', {}, { to: 0 })],
   },
   config: { body: 'chunked', pageBytes: 10_600, fileBytes: [], pieceBytes: 1100, pieceInterval: 40 * MILLISECOND },
   parameters: ['body', 'pageBytes', 'pieceInterval'],

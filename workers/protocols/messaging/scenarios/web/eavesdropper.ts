@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { noted, scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { link, placed } from '../../../shared/scenarios/topology.ts';
 import { httpSettings } from '../../http/settings.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
@@ -26,6 +26,7 @@ export const eavesdropper = scenarioOf(
         try: '按住一个带数据的包，修改它的内容：接收方会发现，并结束会话。然后关闭加密重新运行，就能直接读到内容。',
       },
     },
+    suggestion: { set: { encrypted: false }, expect: [noted('tls.hello', {}, { to: 0 }), 'done = before'] },
     topology: { nodes: placed(['C', 0, 0], ['S', 1, 0]), links: [link('C', 'S', way)] },
     processes: [
       { protocol: 'tcp', nodes: 'all', config: { carries: ['tls', 'http'], nagle: false } },

@@ -18,6 +18,7 @@ export const flowControl = webScenario({
       try: '在 A 里把每个流的窗口设得比连接的小，例如 30,000 字节：这次图片还要等吗？',
     },
   },
+  suggestion: { in: 'A', set: { streamWindow: 30_000 }, expect: ['delayP50Ms < 0.5 * before'] },
   config: {
     version: '2',
     pageBytes: 1000,

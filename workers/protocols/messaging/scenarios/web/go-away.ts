@@ -1,4 +1,5 @@
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { violates } from '../../../shared/scenarios/builder.ts';
 import { webScenario } from './build.ts';
 
 /** A server is replaced while a page loads: which requests can be sent again without doing anything twice? */
@@ -18,6 +19,7 @@ export const goAway = webScenario({
       try: '关掉关于重发请求的规则：C 会重发所有未完成的请求。哪项检查会失败？如果其中有付款请求，又会怎样？',
     },
   },
+  suggestion: { bugs: ['all-asked-again'], expect: [violates('http.answered-once')] },
   spare: 'T',
   config: {
     version: '2',

@@ -1,5 +1,5 @@
 import { MILLISECOND } from '../../../../core/model/time.ts';
-import { happens, scenarioOf } from '../../../shared/scenarios/builder.ts';
+import { happens, noted, scenarioOf } from '../../../shared/scenarios/builder.ts';
 import { httpSettings } from '../../http/settings.ts';
 import { tcpSettings } from '../../tcp/settings.ts';
 import { pageLoad } from './page-load.ts';
@@ -25,6 +25,7 @@ export const overUdp = scenarioOf(
         try: '比较 A 和 B 的空心条：它们表示已经到达、却还不能读取的字节。再把 A 设为 HTTP/1.1，每个文件一条连接：它哪一点和 QUIC 一样好，哪一点更费时间？',
       },
     },
+    suggestion: { in: 'A', set: { version: '1.1' }, expect: [noted('tcp.connect', {}, { from: 2 })] },
     topology,
     processes: [
       { protocol: 'tcp', nodes: 'all', config: { carries: ['http'], nagle: false } },

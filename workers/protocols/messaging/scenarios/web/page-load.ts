@@ -25,6 +25,7 @@ export const pageLoad = scenarioOf(
         try: '比较网页何时加载完成。六条连接还意味着六个拥塞窗口：把 HTTP/1.1 的连接数设为 1，再比较一次。',
       },
     },
+    suggestion: { in: 'A', set: { connections: 1 }, expect: ['pageCompleteMs > 1.3 * before'] },
     topology: {
       nodes: [
         { id: 'C', label: 'C', drawn: { x: 0, y: 0 } },

@@ -18,6 +18,16 @@ export const post = webScenario({
       try: '在 A 里等 S 刚保存订单时让它崩溃：响应丢了，C 不知道订单是否已保存。再关掉“POST 不会自动重发”这条规则，数一数有几份订单。',
     },
   },
+  suggestion: {
+    label: { en: 'Crash and restart S', zh: '让 S 崩溃并重启' },
+    in: 'A',
+    at: { note: 'http.made' },
+    do: [
+      { kind: 'crash', node: 'S' },
+      { kind: 'restart', node: 'S' },
+    ],
+    expect: ['done < before'],
+  },
   config: { pageBytes: 900, fileBytes: [], making: [0, 40 * MILLISECOND], posts: '{"sku":"tea","qty":2}' },
   parameters: ['posts', 'postedAs', 'making', 'version'],
   horizon: 2 * SECOND,

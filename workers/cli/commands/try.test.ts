@@ -1,0 +1,8 @@
+import { expect, test } from 'vitest';
+import { say } from '../testing/terminal.ts';
+
+test('`try` prints each expected result with the suggestion and without', async () => {
+  const { status, out } = await say(['try', 'message-hello']);
+  expect(status).toBe(0);
+  expect(out).toMatch(/dataSegmentsSent = 5 +met \(5\) +missed \(3\)/);
+});
