@@ -86,6 +86,7 @@ export class StagePicture {
   private said = '';
   private wasApart = false;
   private loading = false;
+  private loadsBlocks = false;
   /** What nodes tell of each other. */
   private readonly hearsay;
   private readonly arrows;
@@ -187,6 +188,7 @@ export class StagePicture {
       this.loadCuts();
       return;
     }
+    if (!this.loadsBlocks && scene.nodes.some(({ outline }) => outline === 'disc')) this.loadBlocks();
     this.drawMarks(frame, state, arrangement);
     this.drawPacketButton(frame, state, scene, focus);
     const { root } = this.parts;
@@ -221,6 +223,14 @@ export class StagePicture {
     this.loading = true;
     void importWithRetry(() => import('./paint/cut-layers.ts')).then(({ mountCuts }) => {
       this.cuts = mountCuts(this.parts.layers.links);
+      this.parts.redraw();
+    });
+  }
+
+  private loadBlocks(): void {
+    this.loadsBlocks = true;
+    void importWithRetry(() => import('./paint/block.ts')).then(({ blockPainter }) => {
+      this.appearance.blockPainter = blockPainter;
       this.parts.redraw();
     });
   }

@@ -11,6 +11,7 @@ import type { Frame } from '../run/state/types.ts';
 import { Arrangement } from './arrangement.ts';
 import { distance, overlap, type Box, type Size } from './layout/geometry.ts';
 import { findAreas } from './overlays/regions/areas.ts';
+import { blockPainter } from './paint/block.ts';
 import { createCamera } from './paint/camera.ts';
 import { labelPlacer } from './paint/label-placer.ts';
 import { coveredBy, type Layers } from './paint/layers.ts';
@@ -88,6 +89,7 @@ async function arrange(scenario: Scenario, frame: Frame, size: Size) {
   arrangement.place();
   const { scene, lanes, search } = arrangement;
   const appearance = new Appearance();
+  appearance.blockPainter = blockPainter;
   lanes?.update(frame, scene);
   appearance.update(frame, { ...appearance.attention, lanes, search, isPaused: true });
   const covered = [...coveredBy(size, scene.detail), ...(lanes?.covered(scene) ?? [])];

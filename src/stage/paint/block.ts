@@ -1,7 +1,7 @@
 import { select, type Selection } from 'd3-selection';
 import type { Strip, TableColumn } from '../../../workers/core/model/presentation/view.ts';
 import type { LabelOffset } from '../layout/geometry.ts';
-import { measureBlock, measureColumn, ROW, type Block } from '../scene/block.ts';
+import { measureBlock, measureColumn, ROW, type Block, type BlockPainter } from '../scene/block.ts';
 import { layOutStrip } from '../scene/strip.ts';
 
 type Group = Selection<SVGGElement, unknown, null, undefined>;
@@ -34,8 +34,10 @@ function addText(group: Group, className: string, x: number, y: number, anchor: 
   group.append('text').attr('class', className).attr('x', x).attr('y', y).attr('text-anchor', anchor).text(text);
 }
 
+export const blockPainter: BlockPainter = { measure: measureBlock, draw: drawBlock };
+
 /** Writes a role, the log's strip or a table, and a few words beside a node. */
-export function drawBlock(element: SVGGElement, role: string, block: Block, { dx, dy, anchor }: LabelOffset): void {
+function drawBlock(element: SVGGElement, role: string, block: Block, { dx, dy, anchor }: LabelOffset): void {
   const { strip, table, says } = block;
   const group = select(element).append('g').attr('class', 'roleblock').attr('transform', `translate(${dx} ${dy})`);
   const { width, halfHeight, lower } = measureBlock(role, block);

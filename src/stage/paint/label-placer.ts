@@ -7,7 +7,6 @@ import { isLegible, shortenAll } from './shortening.ts';
 import { crackScale, type LinkText } from './links.ts';
 import { costText } from '../scene/link-appearance.ts';
 import type { Appearance } from '../scene/appearance.ts';
-import { measureBlock } from '../scene/block.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import type { LinkMark, NodeMark, Scene } from '../scene/scene.ts';
 import { AccessibleNames, type NodeWords } from '../scene/accessible-names.ts';
@@ -56,7 +55,7 @@ export function labelPlacer(
     }
     const roomy = detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
     const priced = roomy && scene.links.length <= PRICED_MAX ? pricesOf(scene, appearance) : [];
-    const nextKey = `${version}|${appearance.selectedNode ?? ''}|${lettering?.shortened.size ? appearance.named.join() : ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${Object.values(measureBlock(text, block)).join()}:${Math.ceil(measureBlock(text, { ...block, isTight: true }).width / 14)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
+    const nextKey = `${version}|${appearance.selectedNode ?? ''}|${lettering?.shortened.size ? appearance.named.join() : ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${Object.values(block.painter.measure(text, block)).join()}:${Math.ceil(block.painter.measure(text, { ...block, isTight: true }).width / 14)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
     if (lettering && nextKey === key) return { ...lettering, words: shortenAll(scene, words, lettering.shortened) };
     key = nextKey;
     lettering = write(scene, appearance, words, priced, { ...size, taken: [...taken, ...cracked] });
@@ -172,7 +171,7 @@ function placeWords(
       spoken.map(([id, { text, value, block }]) => ({
         node: padded(scene.node(id)!.box, id === selected ? 5 : 0),
         width: textWidth(`${text} `, 12) + textWidth(value, 12, true),
-        block: block && { ...measureBlock(text, block), outward: outward(scene.node(id)!, scene) },
+        block: block && { ...block.painter.measure(text, block), outward: outward(scene.node(id)!, scene) },
       })),
       obstacles,
     );

@@ -5,7 +5,6 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
 import { textWidth, type Box } from '../layout/geometry.ts';
 import { MarkGroups } from './mark-groups.ts';
-import { drawBlock } from './block.ts';
 import { moveRing, type Moving } from '../scene/roles.ts';
 import { RIM, type NodeMark, type Scene } from '../scene/scene.ts';
 import type { NodeAppearance } from '../scene/node-appearance.ts';
@@ -260,7 +259,7 @@ function drawWords(
   { text, value, block, place }: NonNullable<NodeAppearance['beside']>,
 ): void {
   if (block) {
-    drawBlock(element, text, block, place);
+    block.painter.draw(element, text, block, place);
     return;
   }
   const label = select(element)

@@ -5,7 +5,7 @@ import { capital } from '../../base/i18n/format.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Detail } from '../layout/detail.ts';
 import type { Appearance } from './appearance.ts';
-import type { Block } from './block.ts';
+import type { Block, BlockPainter } from './block.ts';
 import { roleOf, roleText } from './roles.ts';
 import { findTable, statusOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
@@ -84,7 +84,9 @@ export class AccessibleNames {
     if (!at.up) return { text: capital(translate('stage.node.crashed')), value: '', block: null };
     const role = roleOf(at);
     const text = role ? capital(roleText(role.name)) : '';
-    const block = this.blockOf(at);
+    const painter = this.appearance.blockPainter;
+    if (!painter) return null;
+    const block = this.blockOf(at, painter);
     if (block.table || (role && detail === 'full')) return { text, value: '', block };
     const shown = role?.appearance.look === 'open' ? '' : text;
     const value = at.processes.some(({ process }) => isAlgorithm(process)) ? block.says : '';
@@ -92,7 +94,7 @@ export class AccessibleNames {
   }
 
   /** The same object until something in it changes. */
-  private blockOf(at: NodeAt): Block {
+  private blockOf(at: NodeAt, painter: BlockPainter): Block {
     const { id } = at.spec;
     const weak = this.appearance.isPowerless(id);
     const key = `${weak} ${currentLanguage()}`;
@@ -100,6 +102,7 @@ export class AccessibleNames {
     if (last?.at === at && last.key === key) return last.block;
     const strip = at.processes.findLast(({ view }) => view.strip !== undefined)?.view.strip ?? null;
     const block: Block = {
+      painter,
       strip,
       table: findTable(at),
       says: weak ? translate('stage.node.powerless') : statusOf(at, this.appearance.names),

@@ -4,6 +4,7 @@ import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import { cutOf } from '../../run/frames/connection.ts';
+import type { BlockPainter } from './block.ts';
 import { ById } from './by-id.ts';
 import { labelsIn } from './node-status.ts';
 import { islandsOf, powerless, type Islands } from './islands.ts';
@@ -57,6 +58,8 @@ const nobody: Attention = {
 /** What the run says and what somebody looks at, found by id: all looks of nodes and links follow from it. */
 export class Appearance {
   attention: Attention = nobody;
+  /** Null until it is loaded: discs have no words till then. */
+  blockPainter: BlockPainter | null = null;
   /** Goes up when anything has changed that the looks of all nodes depend on: then each is looked at again. */
   epoch = 0;
   /** Nodes of which the run says something else, until they are drawn. */

@@ -1,6 +1,6 @@
 /** The lines beside a disc: its role, its log or its table, and a few words. Sizes only; `paint/block.ts` draws them. */
 import type { Strip, TableColumn } from '../../../workers/core/model/presentation/view.ts';
-import { textWidth } from '../layout/geometry.ts';
+import { textWidth, type LabelOffset } from '../layout/geometry.ts';
 import { layOutStrip } from './strip.ts';
 
 /** What stands below the name of a node's role. The table's headings are translated. */
@@ -8,8 +8,15 @@ export type Block = {
   readonly strip: Strip | null;
   readonly table: readonly TableColumn[] | null;
   readonly says: string;
+  /** Measures and draws it. The first screen has no discs, so this code is loaded with the first one. */
+  readonly painter: BlockPainter;
   /** Where room is scarce, the block takes only the width of what it holds just now. */
   readonly isTight?: true;
+};
+
+export type BlockPainter = {
+  measure(role: string, block: Block): BlockSize;
+  draw(element: SVGGElement, role: string, block: Block, place: LabelOffset): void;
 };
 
 /** `lower`: how far the block's middle lies below its node's, when it stands beside it (px). */
