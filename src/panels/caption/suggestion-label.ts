@@ -10,6 +10,12 @@ import { actionText, withoutRemark } from '../../run/interventions/sentences.ts'
 import { describeParameter } from '../settings/groups.ts';
 import { nameOf, valueName } from '../settings/names.ts';
 
+/** A setting's name without the explanation that its field has room for, or the identifier that the name quotes. */
+function shortName(words: string, identifier: string): string {
+  if (words.includes(identifier) && /[._]/.test(identifier)) return identifier;
+  return withoutRemark(words).replace(/[:：].*|\s*[(（][^()（）]{12,}[)）]/, '');
+}
+
 function settingLabel(scenario: Scenario, name: string, value: Json): string {
   const parameter = scenario.parameters.find((each) => each.name === name);
   if (!parameter) {
@@ -19,7 +25,7 @@ function settingLabel(scenario: Scenario, name: string, value: Json): string {
     });
   }
   const shown = describeParameter(scenario, parameter);
-  const setting = withoutRemark(nameOf(shown, translate));
+  const setting = shortName(nameOf(shown, translate), name);
   if (typeof value === 'boolean') return translate(value ? 'caption.try.on' : 'caption.try.off', { setting });
   return translate('caption.try.set', { setting, value: valueName(shown, value, translate) });
 }

@@ -47,7 +47,7 @@ export const texts = {
   'caption.try.rules_other': '关掉规则再运行',
   'caption.try.seed': '用种子 {seed} 运行',
   'caption.try.without': '去掉“{action}”再运行',
-  'caption.try.in': '{run}：{action}',
+  'caption.try.in': '在 {run} 里{action}',
   'caption.try.open': '打开“{page}”',
   'caption.try.select': '选中 {node}',
   'caption.try.time': '跳到 {time}',

@@ -60,6 +60,7 @@ export const twoPrimaries = multiPrimaryScenario({
     },
   },
   suggestion: {
+    label: { en: 'Merge item by item', zh: '逐项合并' },
     set: { resolution: 'set' },
     expect: [{ kind: 'check', invariant: 'multi-primary.kept', violated: false }],
   },
@@ -106,6 +107,7 @@ export const fastClock = multiPrimaryScenario({
     },
   },
   suggestion: {
+    label: { en: 'Use vector clocks', zh: '改用向量时钟' },
     set: { resolution: 'siblings' },
     expect: [{ kind: 'check', invariant: 'multi-primary.kept', violated: false }],
   },

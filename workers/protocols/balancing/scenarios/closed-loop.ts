@@ -18,7 +18,11 @@ export const closedLoop = balanceScenario({
       try: '改成开环：请求不再等待答复，A 里 S4 的队列越排越长。',
     },
   },
-  suggestion: { set: { loop: 'open' }, expect: ['state = falling-behind', 'delayP99Ms > 3 * before'] },
+  suggestion: {
+    label: { en: 'Open the loop', zh: '改成开环' },
+    set: { loop: 'open' },
+    expect: ['state = falling-behind', 'delayP99Ms > 3 * before'],
+  },
   clients: 8,
   servers: 4,
   direction: { latency: 5 * MILLISECOND },

@@ -21,7 +21,11 @@ export const falseSuspicion = gossipScenario({
       try: '把怀疑的时长设为 0：一次探测失败，成员就被判定失效。',
     },
   },
-  suggestion: { set: { suspicionMult: 0 }, expect: ['declaredDead > before'] },
+  suggestion: {
+    label: { en: 'Skip the suspicion', zh: '跳过怀疑阶段' },
+    set: { suspicionMult: 0 },
+    expect: ['declaredDead > before'],
+  },
   members: MEMBERS,
   parameters: [
     'lifeguard',

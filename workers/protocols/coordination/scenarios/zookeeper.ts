@@ -21,7 +21,11 @@ const herd = zookeeperScenario({
       try: '数一数一次释放唤醒了几个程序。再改成只监视前一个，重新数一遍。',
     },
   },
-  suggestion: { set: { watches: 'before' }, expect: ['done < before'] },
+  suggestion: {
+    label: { en: 'Watch only the one before', zh: '只监视前一个' },
+    set: { watches: 'before' },
+    expect: ['done < before'],
+  },
   clients: ['A', 'B', 'C', 'D', 'E', 'F'],
   config: { recipe: 'lock', begins: [...begins, 2.8 * SECOND, 3.2 * SECOND], keeps: [4 * SECOND], watches: 'all' },
   parameters: ['watches', 'keeps', 'rests', 'sessionTimeout'],

@@ -19,7 +19,11 @@ export const endToEnd = patternsScenario({
       try: '消息在途时点它一下，旁边会列出时延的三个部分。再把链路改成 100 Mb/s，预测这条消息要多久。',
     },
   },
-  suggestion: { set: { bandwidth: 100_000_000 }, expect: ['messageDelayMeanMs < 7'] },
+  suggestion: {
+    label: { en: 'Set the link to 100 Mb/s', zh: '把链路设为 100 Mb/s' },
+    set: { bandwidth: 100_000_000 },
+    expect: ['messageDelayMeanMs < 7'],
+  },
   nodes: placed(['truck', 0, 0], ['depot', 240, 0]),
   links: [link('truck', 'depot', { latency: 6 * MILLISECOND, bandwidth: 10_000_000 })],
   config: { senders: ['truck'], receivers: ['depot'], bytes: 8192, rate: 20, handling: [5 * MILLISECOND] },

@@ -28,6 +28,7 @@ export const badNews = routingScenario({
     },
   },
   suggestion: {
+    label: { en: 'Lower the cost to 1', zh: '把代价降到 1' },
     at: 165 * SECOND,
     without: ['rise'],
     do: [{ kind: 'set-link', link: 'x-y', set: { cost: 1 } }],

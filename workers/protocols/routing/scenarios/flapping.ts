@@ -23,7 +23,12 @@ export const flapping = routingScenario({
       try: '在链路 A–C 开始抖动之前，把它的代价设为 50：流量会避开它，一个包也不丢。',
     },
   },
-  suggestion: { at: 10.5 * SECOND, do: [{ kind: 'set-link', link: 'A-C', set: { cost: 50 } }], expect: ['failed = 0'] },
+  suggestion: {
+    label: { en: 'Give A–C a cost of 50', zh: '把 A–C 的代价设为 50' },
+    at: 10.5 * SECOND,
+    do: [{ kind: 'set-link', link: 'A-C', set: { cost: 50 } }],
+    expect: ['failed = 0'],
+  },
   ...diamond(),
   processes: linkStateWithProbe('A', 'B', fullExchange, { interval: 50 * MILLISECOND }),
   parameters: usualParameters,

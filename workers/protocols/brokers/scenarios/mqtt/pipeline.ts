@@ -19,7 +19,11 @@ export const mqttPipeline = mqttScenario({
       try: '让消费者处理完之后再确认。照片不再丢失。20 张照片，相册会收到几张缩略图？',
     },
   },
-  suggestion: { set: { acknowledges: 'handled' }, expect: ['messagesLost = 0', 'gallery.done >= 20'] },
+  suggestion: {
+    label: { en: 'Acknowledge after handling', zh: '处理完再确认' },
+    set: { acknowledges: 'handled' },
+    expect: ['messagesLost = 0', 'gallery.done >= 20'],
+  },
   producers: ['camera'],
   consumers: ['resizer', 'gallery'],
   config: {

@@ -19,7 +19,11 @@ export const expiry = rabbitScenario({
       try: '给所有消息设同样的有效期，它们就都能按时移出队列。需要不同的有效期时，请各用一个队列。',
     },
   },
-  suggestion: { set: { expiration: [300 * MILLISECOND] }, expect: [noted('rabbitmq.dead-letter', {}, { from: 8 })] },
+  suggestion: {
+    label: { en: 'Let all expire after 300 ms', zh: '全部改为 300 ms 过期' },
+    set: { expiration: [300 * MILLISECOND] },
+    expect: [noted('rabbitmq.dead-letter', {}, { from: 8 })],
+  },
   producers: ['shop'],
   consumers: ['w1'],
   config: {

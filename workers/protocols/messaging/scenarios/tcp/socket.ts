@@ -20,6 +20,7 @@ export const socket = socketScenario({
     },
   },
   suggestion: {
+    label: { en: 'Lose segment 104', zh: '丢掉第 104 段' },
     set: { lose: [104] },
     expect: [noted('tcp.fast-retransmit', {}, { to: 0 }), 'bytesReceivedInOrder = 150000'],
   },
