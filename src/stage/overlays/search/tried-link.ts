@@ -3,6 +3,7 @@ import type { Search, TriedLink } from '../../../../workers/core/model/presentat
 import { translate } from '../../../base/i18n/text.ts';
 import {
   angleAt,
+  lengthInside,
   lengthOf,
   overlap,
   pathOf,
@@ -153,12 +154,14 @@ function drawSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, {
 /** Room for the words beside a node, and above or below it (px). */
 const WORDS = 115;
 const LINE = 22;
+/** Counts for more than covering words, and for less than covering a node (px²). */
+const MISLEADING = 15_000;
 
 /** Where on the link, or just beside it, the sum covers least of the nodes; never beyond the stage's edges. */
 function placeOnLink(
   { curve, ends }: LinkMark,
   size: Pick<Box, 'halfWidth' | 'halfHeight'>,
-  { nodes }: Scene,
+  { nodes, links }: Scene,
   { width, height }: Size,
 ): Box {
   const below = size.halfHeight + 12;
@@ -181,6 +184,10 @@ function placeOnLink(
       y: Math.max(size.halfHeight, Math.min(height - size.halfHeight, y + dy)),
     }));
   });
+  const lengthOn = (place: Box, { from, to }: LinkMark['curve']): number => lengthInside(place, from, to);
+  // Off its own link and on another, the sum would be read as that link's.
+  const misleads = (place: Box): boolean =>
+    lengthOn(place, curve) === 0 && links.some((link) => lengthOn(place, link.curve) > 0);
   // The few words beside a node are in the way too, though much less than the node itself.
   const covered = (place: Box): number =>
     nodes.reduce(
@@ -188,7 +195,7 @@ function placeOnLink(
         sum +
         50 * overlap(place, box) +
         overlap(place, { ...box, halfWidth: box.halfWidth + WORDS, halfHeight: box.halfHeight + LINE }),
-      0,
+      misleads(place) ? MISLEADING : 0,
     );
   return places.reduce((best, place) => (covered(place) < covered(best) ? place : best));
 }
