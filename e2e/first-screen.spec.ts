@@ -13,7 +13,9 @@ for (const size of [
   { width: 1280, height: 720 },
   { width: 390, height: 844 },
 ]) {
-  test(`at most ${CONTROLS_MAX} controls, and a bold route from Seattle to New York: ${size.width} px`, async ({ page }) => {
+  test(`at most ${CONTROLS_MAX} controls, and a bold route from Seattle to New York: ${size.width} px`, async ({
+    page,
+  }) => {
     await page.setViewportSize(size);
     await visit(page, '?paused');
     await expect(page.locator('[data-link][data-route="used"]')).toHaveCount(5);

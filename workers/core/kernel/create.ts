@@ -6,6 +6,7 @@ import type { ProcessSpec } from '../model/scenario.ts';
 import { defaultsOf } from '../model/setting.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
+import { noConnectionCounts } from './connections.ts';
 import { EventQueue } from './event-queue.ts';
 import { nameWords } from './draws.ts';
 import { SWEEP_MIN } from './timers.ts';
@@ -96,6 +97,7 @@ function createNode(world: World, setup: Setup, spec: NodeSpec): number {
       entry,
       name: process.protocol,
       carrier: null,
+      sockets: process.transport === 'messages' ? new Map() : null,
       words: nameWords(`${spec.id}/${process.protocol}`),
       config: processConfig(entry, process),
       state: undefined,
@@ -188,6 +190,7 @@ export function createWorld(setup: Setup, folds: readonly Json[]): World {
     sweepAt: SWEEP_MIN,
     sent: 0,
     dropped: 0,
+    connectionCounts: { ...noConnectionCounts },
     steps: {},
     storyEnd: 0,
     drops: {},

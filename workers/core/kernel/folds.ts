@@ -14,7 +14,7 @@ import {
   type WorldView,
   type Metric,
 } from '../model/invariant.ts';
-import type { CarriedMessage } from '../model/packet.ts';
+import type { CarriedMessage, ConnectionCounts } from '../model/packet.ts';
 import { isObject, type Json } from '../util/json.ts';
 import type { ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
 import { EVERY_LAYER } from '../model/presentation/layers.ts';
@@ -54,6 +54,10 @@ export class KernelWorldView implements WorldView {
 
   get traffic(): WorldView['traffic'] {
     return this.#world.links.filter((link) => !link.removed).map((link) => trafficOf(link));
+  }
+
+  get connections(): ConnectionCounts {
+    return this.#world.connectionCounts;
   }
 
   isUp(node: NodeId): boolean {
@@ -162,11 +166,17 @@ export class Folds {
     const measures = wanted === 'all' || wanted === 'metrics';
     this.#accounts = measures ? createAccounts(scenario, entries, () => this.#now!) : [];
     this.subject = headlineSubject(scenario, entries);
-    this.#metricOwners = entries.flatMap(({ metrics, protocol }) => metrics.map(() => protocol.name));
+    // A fallback gives way to a lower protocol's metric of the same name.
+    const measured = entries
+      .flatMap(({ metrics, protocol }) => metrics.map((metric) => ({ metric, owner: protocol.name })))
+      .filter(
+        ({ metric }, at, all) => !metric.isFallback || all.findIndex((one) => one.metric.name === metric.name) === at,
+      );
+    this.#metricOwners = measured.map(({ owner }) => owner);
     const system = measures ? entries.find((entry) => entry.system)?.system : undefined;
     this.#system = system;
     this.invariants = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
-    this.metrics = measures ? entries.flatMap((entry) => entry.metrics) : [];
+    this.metrics = measures ? measured.map(({ metric }) => metric) : [];
     // Charts are listed from the highest layer down, and those of connections last.
     const charted = entries
       .toReversed()

@@ -1,9 +1,10 @@
 /** Performs entries of the event queue: forwards, delivers or drops packets, and calls the handlers of processes. */
 import type { Effect, Input } from '../model/event.ts';
 import type { Json } from '../util/json.ts';
-import type { DropReason } from '../model/packet.ts';
+import { RESET, type DropReason } from '../model/packet.ts';
 import type { AnyProtocol } from '../model/protocol.ts';
 import type { LinkId } from '../model/topology.ts';
+import { arrive, closeSocket, peerOfTimer } from './connections.ts';
 import type { DrawWords } from './draws.ts';
 import { isDirectionUsable, delayAfter, isUp, passOn, routeFrom, transmit } from './network.ts';
 import { countDrop } from './packet-interventions.ts';
@@ -54,8 +55,7 @@ export class Handlers {
       case 'transit':
         return this.#transit(work);
       case 'timer':
-        this.#world.processes[work.process]!.timers.delete(work.timer);
-        return this.#call(work.process, { kind: 'timer', timer: work.timer });
+        return this.#expire(work.process, work.timer);
       case 'start':
         return this.#start(work.process, work.reason);
       case 'stop':
@@ -76,6 +76,60 @@ export class Handlers {
       case 'exit':
         throw new Error(`No process handles ${work.kind}`);
     }
+  }
+
+  #expire(index: number, timer: string): Handled {
+    const world = this.#world;
+    const { timers, sockets, node } = world.processes[index]!;
+    timers.delete(timer);
+    const input: Input = { kind: 'timer', timer };
+    const peer = sockets === null ? -1 : peerOfTimer(world, timer);
+    if (peer < 0) return this.#call(index, input);
+    const socket = sockets!.get(peer)!;
+    const effects: Effect[] = [];
+    this.#self.attend(index, effects);
+    if (this.#self.sendUnsent(socket)) return { node: world.nodes[node]!.spec.id, process: index, input, effects };
+    closeSocket(world, socket);
+    return { ...this.#reset(index, peer), input };
+  }
+
+  /** Tells a process that its connection has ended, where no packet has said so. */
+  #reset(index: number, peer: number): Handled {
+    const from = this.#world.nodes[peer]!.spec.id;
+    return this.#call(index, { kind: 'receive', packet: '', from, link: null, message: RESET, bytes: 0, ...atOnce });
+  }
+
+  /**
+   * Closes the connections of a process that has ended.
+   * @param answers whether the operating system runs on, and resets them
+   */
+  closeConnections(index: number, answers: boolean): readonly Effect[] {
+    const sockets = [...(this.#world.processes[index]!.sockets?.values() ?? [])];
+    for (const socket of sockets) closeSocket(this.#world, socket);
+    if (!answers) return [];
+    return this.#sentWhileDown(index, () => sockets.forEach(({ peer, id }) => this.#self.sendReset(peer, id, false)));
+  }
+
+  /** Answers a reliable message that no connection takes. */
+  #resetsFor({ place, source, background }: Packet, index: number): readonly Effect[] {
+    if (place!.number === 0) return [];
+    return this.#sentWhileDown(index, () => this.#self.sendReset(source, place!.connection, background));
+  }
+
+  /** @returns null where the packet is the process's to receive */
+  #arriveReliably(packet: Packet, index: number, delay: Delay): Handled | null {
+    const world = this.#world;
+    const arrival = world.processes[index]!.sockets ? arrive(world, index, packet, delay) : 'refused';
+    if (arrival === 'next' || arrival === 'reset') return null;
+    if (arrival === 'refused') {
+      const dropped = this.#drop(packet, 'connection', packet.destination, null, null);
+      return { ...dropped, effects: this.#resetsFor(packet, index) };
+    }
+    const input: Input = { kind: 'told', layer: 'connection', data: { packet: packet.id } };
+    if (arrival === 'replaces') return { ...this.#reset(index, packet.source), input };
+    const [node, peer] = [world.nodes[packet.destination]!.spec.id, world.nodes[packet.source]!.spec.id];
+    const note: Effect = { kind: 'note', key: 'connection.arrive', args: { node, peer, form: arrival } };
+    return { node, process: index, input, effects: [note] };
   }
 
   /** Calls the handler of a running process. */
@@ -109,6 +163,7 @@ export class Handlers {
     if (!node.answers || node.removed || damaged || packet.destination !== receiver || index === undefined) {
       return dropped;
     }
+    if (packet.place) return { ...dropped, effects: this.#resetsFor(packet, index) };
     const from = world.nodes[packet.source]!.spec.id;
     const effects = this.#sentWhileDown(index, (protocol) =>
       protocol.receiveAfterCrash?.(this.#self, from, packet.message),
@@ -185,18 +240,16 @@ export class Handlers {
       : this.#forward(transit, receiver);
   }
 
-  #deliver(
-    packet: Packet,
-    receiver: number,
-    link: LinkId | null,
-    { queueing, transmission, propagation }: Delay,
-  ): Handled {
+  #deliver(packet: Packet, receiver: number, link: LinkId | null, delay: Delay): Handled {
     const world = this.#world;
     const node = world.nodes[receiver]!;
     const index = processNamed(world, node, packet.process);
     if (!node.up || index === undefined || !isRunning(world.processes[index]!)) {
       return this.#drop(packet, node.up ? 'no-process' : 'receiver-down', receiver, null, null);
     }
+    const heldBack = packet.place && this.#arriveReliably(packet, index, delay);
+    if (heldBack) return heldBack;
+    const { queueing, transmission, propagation } = delay;
     const from = world.nodes[packet.source]!.spec.id;
     const input: Input = {
       kind: 'receive',

@@ -5,7 +5,7 @@
 import type { ClockError } from '../model/clock.ts';
 import type { Effect } from '../model/event.ts';
 import type { Cut, DiskFate, Intervention } from '../model/intervention.ts';
-import type { Json } from '../util/json.ts';
+import type { Json, JsonObject } from '../util/json.ts';
 import type { PacketId } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkDirection, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
@@ -34,6 +34,7 @@ import {
   schedule,
   scheduleRequest,
   type LinkRecord,
+  type ProcessRecord,
   type Setup,
   type World,
   type Work,
@@ -219,10 +220,16 @@ export class InterventionRunner {
     const last = disk === 'kept' ? node.processes.map((process) => world.processes[process]!.state) : [];
     this.#takeDown(index, disk);
     silence(world, index, this.#by);
+    this.#closeConnections(index);
     for (const [at, state] of last.entries()) {
       if (state !== undefined) this.effects.push(...this.#handlers.onCrash(node.processes[at]!, state));
     }
     for (const link of node.links) this.#lightChanged(link);
+  }
+
+  #closeConnections(index: number): void {
+    const { processes, answers } = this.#world.nodes[index]!;
+    for (const process of processes) this.effects.push(...this.#handlers.closeConnections(process, answers));
   }
 
   /** Ends a node's processes: their states and timers are lost, and `disk` decides what remains on the disk. */
@@ -259,6 +266,7 @@ export class InterventionRunner {
     if (killed) this.#crash(node.spec.id, 'kept');
     else {
       this.#takeDown(index, 'kept');
+      this.#closeConnections(index);
       for (const process of node.processes) sync(this.#world.processes[process]!);
       for (const link of node.links) this.#lightChanged(link);
     }
@@ -381,7 +389,7 @@ export class InterventionRunner {
       found = true;
       record.config = { ...(record.config as { readonly [key: string]: Json }), ...set };
       if (record.state !== undefined) {
-        const work: Work = { kind: 'told', process, layer: 'config', data: record.config };
+        const work: Work = { kind: 'told', process, layer: 'config', data: configOnTape(record) };
         schedule(world, world.time, work, world.event, false, this.#by);
       }
     }
@@ -394,6 +402,14 @@ export class InterventionRunner {
     const node = this.#world.nodes[findNode(this.#world, id)];
     return node?.up ? processNamed(this.#world, node, name) : undefined;
   }
+}
+
+function configOnTape({ entry: { settings }, config }: ProcessRecord): Json {
+  const shown = { ...(config as JsonObject) };
+  for (const name of Object.keys(settings).sort()) {
+    if (settings[name]!.isAdded && shown[name] === settings[name]!.default) Reflect.deleteProperty(shown, name);
+  }
+  return shown;
 }
 
 /** Notifies each process at one end of a link that the link has changed, in one event for each process. */

@@ -314,7 +314,7 @@ export class Kernel {
     const { world } = this;
     const process = handled.process === null ? null : world.processes[handled.process]!;
     const event: TapeEvent = recordOf(world.event++, world.time, cause, by, process?.name ?? null, handled);
-    if (process && tellsStory(process, event)) world.storyEnd = world.time;
+    if (process && world.storyEnd !== world.time && tellsStory(process, event)) world.storyEnd = world.time;
     this.folds.step(world, event, this.worldView);
     if (process?.state !== undefined) {
       if (this.detail.views) Object.assign(event, { view: viewOf(process) });

@@ -130,6 +130,15 @@ function isScriptedLoss(world: World, { sender, source, message }: Packet): bool
   return entry.protocol.shouldDrop?.(message, config, world.nodes[source]!.spec.id) === true;
 }
 
+/** Whether the queue before a transmitter has no room for so many bytes. An idle transmitter takes any packet. */
+export function isQueueFull({ links, time }: World, { direction }: Exit, bytes: number): boolean {
+  const link = links[direction >> 1]!;
+  const side = direction & 1 ? 1 : 0;
+  const { bandwidth, queue } = link.spec.directions[side];
+  const wait = link.busyUntil[side] - time;
+  return wait > 0 && bandwidth > 0 && (wait * bandwidth) / BITS_PER_BYTE_TIMES_SECOND + bytes > queue;
+}
+
 /**
  * Puts a packet on one direction of a link, and appends the resulting effects to `effects`.
  * @returns false, without any change, if the transmitter's queue is full
@@ -148,10 +157,7 @@ export function transmit(
   const parameters = link.spec.directions[side];
   const now = world.time;
   const start = Math.max(now, link.busyUntil[side]);
-  if (start > now && parameters.bandwidth > 0) {
-    const waiting = ((start - now) * parameters.bandwidth) / BITS_PER_BYTE_TIMES_SECOND;
-    if (waiting + packet.bytes > parameters.queue) return false;
-  }
+  if (start > now && isQueueFull(world, exit, packet.bytes)) return false;
   const draws =
     parameters.jitter > 0 || parameters.loss > 0 || parameters.duplication > 0 || (parameters.reordering ?? 0) > 0;
   const packetKey = draws ? packetKeyOf(world, key, link, packet) : null;

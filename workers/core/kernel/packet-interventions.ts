@@ -11,6 +11,7 @@ import {
   type PacketId,
 } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
+import { noteLoss } from './connections.ts';
 import { copyOf, stageOf, stageTime } from './network.ts';
 import {
   findNode,
@@ -179,6 +180,7 @@ export function silence(world: World, node: number, by: string): void {
 export function countDrop(world: World, packet: Packet, reason: DropReason): void {
   world.lastDropped = { event: world.event, packet };
   world.dropped++;
+  if (packet.place) noteLoss(world, packet);
   world.drops = { ...world.drops, [reason]: (world.drops[reason] ?? 0) + 1 };
 }
 

@@ -5,15 +5,26 @@
 import { clockReading, ownTime } from '../model/clock.ts';
 import type { Effect, NoteArgs } from '../model/event.ts';
 import type { Json } from '../util/json.ts';
-import type { PacketId, CarriedMessage } from '../model/packet.ts';
+import { RESET, type PacketId, type CarriedMessage } from '../model/packet.ts';
+import { numberMapFirst, numberMapRemove } from '../util/number-map.ts';
 import type { DrawKey, Interface, Routes, Self } from '../model/protocol.ts';
 import { emptyTable, tableDifferences } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId, Topology } from '../model/topology.ts';
+import { acknowledge, isBlocked, keepUnsent, openSocket, openWindow, planSending, segmentsFor } from './connections.ts';
 import { sync, write } from './disk.ts';
 import { drawWords } from './draw-words.ts';
 import { drawBelow, Purpose, type DrawWords } from './draws.ts';
-import { isDirectionUsable, leaving, routeFrom, scheduleDrop, transmit, type Way } from './network.ts';
+import {
+  isDirectionUsable,
+  isQueueFull,
+  leaving,
+  routeFrom,
+  scheduleDrop,
+  transmit,
+  wayOf,
+  type Way,
+} from './network.ts';
 import { forgetTimer, setTimer } from './timers.ts';
 import {
   findNode,
@@ -25,7 +36,9 @@ import {
   type Exit,
   type NodeRecord,
   type Packet,
+  type Place,
   type ProcessRecord,
+  type Socket,
   type Setup,
   type World,
   type Work,
@@ -143,29 +156,112 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const world = this.#world;
     const direction = link === undefined ? null : leaving(world, link, this.#process.node);
     const destination = this.#destination(to, direction);
-    const { carrier, entry, sentTo } = this.#process;
+    const { carrier, entry, sockets } = this.#process;
     if (carrier !== null && link === undefined && destination !== this.#process.node) {
       return this.#handDown(carrier, to, message, background);
     }
+    if (sockets !== null && link === undefined && destination >= 0 && destination !== this.#process.node) {
+      return this.#sendReliably(sockets.get(destination) ?? this.#connect(destination), message, background);
+    }
     const bytes = entry.protocol.header + entry.protocol.size(message);
+    const packet = this.#packet(destination, message, bytes, background, null);
+    if (link !== undefined) {
+      this.#depart(packet, to, destination < 0 || direction === null ? null : { direction, via: -1 });
+    } else if (destination === packet.source) this.#keep(packet, to);
+    else this.#depart(packet, to, destination < 0 ? null : routeFrom(world, this.#key, packet.source, packet));
+  }
+
+  #packet(destination: number, message: Json, bytes: number, background: boolean, place: Place | null): Packet {
+    const { entry, sentTo, node: source, name: process } = this.#process;
     const number = entry.protocol.identity?.(message) ? null : (sentTo.get(destination) ?? 0) + 1;
     if (number !== null) sentTo.set(destination, number);
-    const packet: Packet = {
-      id: nextPacketId(this.#node),
+    const id = nextPacketId(this.#node);
+    return {
+      id,
       sender: this.#index,
-      source: this.#process.node,
+      source,
       destination,
-      process: this.#process.name,
+      process,
       message,
       bytes,
       background,
       number,
       copy: 0,
+      place,
     };
-    if (link !== undefined) {
-      this.#depart(packet, to, destination < 0 || direction === null ? null : { direction, via: -1 });
-    } else if (destination === packet.source) this.#keep(packet, to);
-    else this.#depart(packet, to, destination < 0 ? null : routeFrom(world, this.#key, packet.source, packet));
+  }
+
+  /** Two ends that open a connection to each other at the same time get the same one (RFC 9293, 3.5). */
+  #connect(peer: number): Socket {
+    const world = this.#world;
+    const { node, name } = this.#process;
+    const other = processNamed(world, world.nodes[peer]!, name);
+    const theirs = other === undefined ? undefined : world.processes[other]!.sockets?.get(node);
+    const roundTrip = (wayOf(world, this.#key, { source: node, destination: peer }) ?? [])
+      .flatMap((link) => world.links[findLink(world, link)]!.spec.directions)
+      .reduce((sum, { latency }) => sum + latency, 0);
+    return openSocket(world, this.#index, peer, theirs?.isAccepted === false ? theirs.id : world.sequence++, roundTrip);
+  }
+
+  #sendReliably(socket: Socket, message: Json, background: boolean): void {
+    const mustWait = isBlocked(socket, this.#world.time);
+    const size = this.#process.entry.protocol.size(message);
+    const number = ++socket.written;
+    if (!mustWait && this.#transmit(socket, number, size, message, background)) return;
+    const place = { connection: socket.id, number, size, sentAt: null };
+    keepUnsent(this.#world, socket, this.#packet(socket.peer, message, size, background, place));
+  }
+
+  /** @returns false where the node's own link is full: the message then waits, as in a socket's buffer */
+  #transmit(socket: Socket, number: number, size: number, message: Json, background: boolean): boolean {
+    const world = this.#world;
+    const { entry, node: source } = this.#process;
+    const destination = socket.peer;
+    const segments = segmentsFor(size);
+    const bytes = size + segments * entry.protocol.header;
+    const exit = routeFrom(world, this.#key, source, { source, destination });
+    if (exit && isQueueFull(world, exit, bytes)) {
+      socket.freeAt = world.links[exit.direction >> 1]!.busyUntil[exit.direction & 1]!;
+      return false;
+    }
+    const place = { connection: socket.id, number, size, sentAt: world.time };
+    this.#depart(this.#packet(destination, message, bytes, background, place), world.nodes[destination]!.spec.id, exit);
+    acknowledge(socket, world.time);
+    if (number > socket.transmitted) socket.transmitted = number;
+    world.connectionCounts.segments += segments;
+    return true;
+  }
+
+  /**
+   * A socket's timer sends what was lost or has had to wait: at least one message, and at most a window.
+   * @returns false if the connection is given up instead
+   */
+  sendUnsent(socket: Socket): boolean {
+    const world = this.#world;
+    const window = openWindow(world, socket);
+    if (!window) return false;
+    let [left, messages] = [window.bytes, 0];
+    for (let next; (next = numberMapFirst(socket.unsent)) && left >= 0; messages++) {
+      const { number, size, sentAt } = next.place!;
+      const at = this.#effects.length;
+      if (!this.#transmit(socket, number, size, next.message, next.background)) break;
+      if (sentAt !== null) Object.assign(this.#effects[at]!, { again: next.id });
+      socket.unsent = numberMapRemove(socket.unsent, number);
+      left -= Math.max(1, size);
+    }
+    if (left < 0 && socket.unsent.size > 0) socket.freeAt = world.time + socket.roundTrip;
+    const peer = world.nodes[socket.peer]!.spec.id;
+    if (messages > 0) this.note('connection.send', { node: this.id, peer, messages, form: window.reason });
+    planSending(world, socket);
+    return true;
+  }
+
+  /** Tells a peer that a connection is no more. */
+  sendReset(peer: number, connection: number, background: boolean): void {
+    const world = this.#world;
+    const place = { connection, number: 0, size: 0, sentAt: world.time };
+    const packet = this.#packet(peer, RESET, this.#process.entry.protocol.header, background, place);
+    this.#depart(packet, world.nodes[peer]!.spec.id, routeFrom(world, this.#key, packet.source, packet));
   }
 
   /**
@@ -261,6 +357,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
       background,
       number: 0,
       copy: 0,
+      place: null,
     };
   }
 

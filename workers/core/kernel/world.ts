@@ -7,7 +7,8 @@ import type { Clock } from '../model/clock.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import type { Violation } from '../model/invariant.ts';
 import type { Json } from '../util/json.ts';
-import type { DropReason, Flight, PacketId } from '../model/packet.ts';
+import type { NumberMap } from '../util/number-map.ts';
+import type { ConnectionCounts, DropReason, Flight, PacketId } from '../model/packet.ts';
 import type { Interface, ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
@@ -47,6 +48,46 @@ export type Packet = {
    */
   readonly number: number | null;
   readonly copy: number;
+  /** Of a reliable message. */
+  readonly place: Place | null;
+};
+
+/** A reliable message's place in its connection, counted from 1; a reset has 0. `size` is without headers. */
+export type Place = {
+  readonly connection: number;
+  readonly number: number;
+  readonly size: number;
+  /** Null until the message is first sent. */
+  readonly sentAt: Nanoseconds | null;
+};
+
+/** One end of a connection for reliable messages (`connections.ts`). */
+export type Socket = {
+  /** The same at both ends. */
+  readonly id: number;
+  readonly process: number;
+  readonly peer: number;
+  isAccepted: boolean;
+  /** Counts of messages: those that the process has handed over, that were sent at least once, and that it was given. */
+  written: number;
+  transmitted: number;
+  received: number;
+  /** Timeouts in a row, and the time of the last. */
+  tries: number;
+  triedAt: Nanoseconds;
+  /** The bytes that are sent at once when messages have had to wait, and the earliest time for that. */
+  window: number;
+  freeAt: Nanoseconds;
+  roundTrip: Nanoseconds;
+  /** Since when a message waits for one in return to acknowledge it (−1: none does), and the smoothed length of that wait. */
+  unansweredSince: Nanoseconds;
+  ackDelay: Nanoseconds;
+  peerAckDelay: Nanoseconds;
+  /** When the newest of this end's messages that have arrived was sent. */
+  arrivedSentAt: Nanoseconds;
+  /** By their places: messages that were lost or have to wait, and those that have arrived behind a gap. */
+  unsent: NumberMap<Packet>;
+  early: NumberMap<{ readonly packet: Packet; readonly delay: Delay; readonly at: Nanoseconds }>;
 };
 
 /** The three parts of a packet's delay, over all hops. */
@@ -179,6 +220,8 @@ export type ProcessRecord = {
    * Index of the process on the same node that carries this process's messages; null if the messages travel as packets.
    */
   carrier: number | null;
+  /** The connections by the peer's index; null unless the process sends reliable messages. */
+  readonly sockets: Map<number, Socket> | null;
   readonly words: DrawWords;
   config: Json;
   /** The process's volatile state; undefined while the node is down. */
@@ -276,6 +319,7 @@ export type World = {
   /** Packets sent and dropped so far, for the timeline. */
   sent: number;
   dropped: number;
+  readonly connectionCounts: { -readonly [Count in keyof ConnectionCounts]: ConnectionCounts[Count] };
   /** The time of the last note of at least `STORY_WEIGHT`. */
   storyEnd: Nanoseconds;
   /** Steps so far, by layer. */
@@ -373,6 +417,7 @@ export function copyWorld(world: World): World {
     nodes: world.nodes.map((node) => ({ ...node })),
     processes: world.processes.map((process) => ({
       ...process,
+      sockets: process.sockets && new Map([...process.sockets].map(([peer, socket]) => [peer, { ...socket }])),
       sentTo: new Map(process.sentTo),
       timers: new Map(process.timers),
     })),
@@ -386,6 +431,7 @@ export function copyWorld(world: World): World {
     eventQueue: world.eventQueue.copy(),
     folds: world.folds.slice(),
     steps: { ...world.steps },
+    connectionCounts: { ...world.connectionCounts },
   };
 }
 

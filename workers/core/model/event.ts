@@ -67,6 +67,8 @@ export type Effect<Message = Json> =
       readonly message: Message;
       /** Null if the packet was put on no link. If the packet was dropped, a drop event gives the reason. */
       readonly flight: Flight | null;
+      /** Of a reliable message that is sent again: the packet that was lost. */
+      readonly again?: PacketId;
     }
   | { readonly kind: 'note'; readonly key: string; readonly args: NoteArgs }
   /** A timer was set. `at` is the virtual time of expiry; null if the node's clock is stopped. */

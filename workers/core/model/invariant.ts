@@ -1,3 +1,4 @@
+import type { ConnectionCounts } from './packet.ts';
 import type { NoteArgs, TapeEvent } from './event.ts';
 import type { Json } from '../util/json.ts';
 import type { Nanoseconds } from './time.ts';
@@ -34,6 +35,8 @@ export interface WorldView {
   isLinkUsable(link: LinkId, from: NodeId): boolean;
   /** For each link in `links`, the counters from the first end to the second, and back. */
   readonly traffic: readonly (readonly [Traffic, Traffic])[];
+  /** Of the reliable messages, where a kernel runs. */
+  readonly connections?: ConnectionCounts;
   /** The state of a process; undefined while the process is not running. */
   state(node: NodeId, process: string): Json | undefined;
   /** What a process would read from its disk if it started now. */
@@ -149,6 +152,8 @@ export interface Fold<Value extends Json> {
 /** A number derived from a run. The unit is part of the name (`delayMeanMs`), as in `--json`. */
 export interface Metric<Value extends Json = Json> extends Fold<Value> {
   readonly name: string;
+  /** Left out where a lower protocol has a metric of this name. */
+  readonly isFallback?: true;
   /** @param work reads the account of the metric's protocol */
   read(value: Value, worldView: WorldView, work: () => AccountReading): number | null;
 }

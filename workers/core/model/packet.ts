@@ -44,6 +44,19 @@ export type CarriedMessage = {
   readonly stream?: number;
 };
 
+/** What the kernel gives a process in the place of a message when a connection for reliable messages has ended. */
+export const RESET = { kind: 'Reset' } as const;
+
+/** Of all connections together. `read`: bytes received in order, between `firstAt` and `lastAt`. */
+export type ConnectionCounts = {
+  readonly segments: number;
+  readonly timeouts: number;
+  readonly halvings: number;
+  readonly read: number;
+  readonly firstAt: Nanoseconds | null;
+  readonly lastAt: Nanoseconds | null;
+};
+
 /** One packet on one hop. A packet's position at any time follows from these four instants alone. */
 export type Flight = {
   readonly link: LinkId;

@@ -154,6 +154,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   readonly stream?: (message: Message) => number;
   /** For a carried protocol: the carrier calls `told` when a connection of this protocol ends. */
   readonly followsConnections?: true;
+  /** The protocol can send reliable messages (`ProcessSpec.transport`): `receive` takes `RESET`. */
+  readonly takesResets?: true;
   /** Whether the scenario's settings drop this message on its first link. */
   readonly shouldDrop?: (message: Message, config: Config, sender: NodeId) => boolean;
   /**

@@ -18,6 +18,11 @@ export type ProcessSpec = {
   readonly nodes: 'all' | readonly NodeId[];
   /** Settings that override the protocol's defaults. */
   readonly config: JsonObject;
+  /**
+   * Each message is one packet that arrives in order, or is sent again as TCP would. The protocol must take the message
+   * `Reset`. Default: packets may be lost, unless another process carries them.
+   */
+  readonly transport?: 'messages';
 };
 
 /** A value that `--set NAME=VALUE` and the settings dialog can change before a run. */

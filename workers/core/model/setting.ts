@@ -56,6 +56,8 @@ export type Setting = Shape & {
   readonly default: Json;
   /** The setting cannot be changed during a run. */
   readonly fixed?: true;
+  /** Added after a release. At its default it is left off the tape, so that earlier recordings keep their digests. */
+  readonly isAdded?: true;
   /** The smallest allowed value above 0, for a setting that 0 turns off. */
   readonly least?: number;
   /** Narrower bounds that follow from the values of other settings; null if there are none. */

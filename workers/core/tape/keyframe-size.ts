@@ -81,7 +81,9 @@ export type WorldBytes = { readonly added: number; readonly replaced: number };
 export function worldBytes(world: World, previous: World | undefined): WorldBytes {
   const comparison = new Comparison();
   let records = (world.nodes.length + world.processes.length + world.links.length) * RECORD_BYTES;
-  for (const process of world.processes) records += (process.timers.size + process.sentTo.size) * MAP_ENTRY_BYTES;
+  for (const { timers, sentTo, sockets } of world.processes) {
+    records += (timers.size + sentTo.size) * MAP_ENTRY_BYTES + (sockets?.size ?? 0) * RECORD_BYTES;
+  }
   const known: ReadonlySet<QueueEntry> = new Set(previous?.eventQueue.entries());
   for (const entry of world.eventQueue.entries()) records += known.has(entry) ? FIELD_BYTES : ENTRY_BYTES;
   for (const [index, value] of world.folds.entries()) comparison.compare(value, previous?.folds[index]);

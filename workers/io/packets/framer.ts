@@ -116,6 +116,9 @@ export class Framer {
   readonly #connections = new Map<string, Connection>();
   /** Packets on their way, by name: what later hops show again, and what an arrival means. */
   readonly #underway = new Map<PacketId, Underway>();
+  /** The protocols that send reliable messages, and their lost packets, whose bytes are sent again. */
+  readonly #reliable: ReadonlySet<string>;
+  readonly #lost = new Map<PacketId, Sent>();
   /** The newest time stamp that a node has seen of another, in segments of the run's own connections. */
   readonly #echoes = new Map<string, number>();
   /**
@@ -129,6 +132,7 @@ export class Framer {
   /** @param reads whether somebody wants to know what the streams of the run's own connections say */
   constructor({ topology, processes, ttl }: Scenario, registry: Registry, reads = false) {
     this.#reads = reads;
+    this.#reliable = new Set(processes.flatMap(({ protocol, transport }) => (transport ? protocol : [])));
     this.addresses = new Addresses(topology.nodes.map(({ id }) => id));
     this.#entries = new Map(registry.map((entry) => [entry.protocol.name, entry]));
     this.#configs = new Map(
@@ -145,13 +149,14 @@ export class Framer {
     const { input } = event;
     const alteration = alterationIn(event);
     if (alteration) this.#alter(alteration, event);
+    if (input.kind === 'drop') this.#keepLost(input.packet);
     if (input.kind === 'receive') this.#underway.get(input.packet)?.sent.arrived();
     for (const effect of event.effects) {
       if (effect.kind === 'added-node') this.addresses.add(effect.node.id);
       if (effect.kind === 'configured') {
         this.#configs.set(effect.process, { ...this.#configs.get(effect.process), ...effect.set });
       }
-      if (effect.kind === 'lost') this.#underway.delete(effect.packet);
+      if (effect.kind === 'lost') this.#keepLost(effect.packet);
       if (effect.kind === 'flight') yield* this.#copy(event, effect.packet);
       if (effect.kind !== 'send') continue;
       yield* input.kind === 'hop' ? this.#again(event, effect, input.ttl) : this.#first(event, effect);
@@ -159,6 +164,12 @@ export class Framer {
     if (input.kind !== 'receive' && input.kind !== 'drop') return;
     this.#underway.delete(input.packet);
     this.#carriedMessages.deliver(input.packet);
+  }
+
+  #keepLost(packet: PacketId): void {
+    const sent = this.#underway.get(packet)?.sent;
+    if (sent && this.#reliable.has(sent.process)) this.#lost.set(packet, sent);
+    this.#underway.delete(packet);
   }
 
   /** Where the event that was taken last has altered a packet: what takes the place of that packet's last frame. */
@@ -204,6 +215,11 @@ export class Framer {
     if (!bytes) return [];
     if ('captured' in bytes) return this.#captured(event, send, bytes);
     if ('stream' in bytes) return this.#show(event, send, this.#segment(event, send, bytes), this.#ttl, this.#reads);
+    const lost = this.#lost.get(send.again ?? '');
+    if (lost) {
+      this.#lost.delete(send.again!);
+      return this.#show(event, send, lost, this.#ttl);
+    }
     const side = this.#sideOf(event, send, bytes);
     // Carried by another process of its node, whose packets will have its bytes.
     if (send.link === null) {

@@ -78,6 +78,7 @@ const processSpec = object({
   protocol: name,
   nodes: v.union([v.literal('all'), list(name, NODES_MAX)]),
   config: jsonObject,
+  transport: v.exactOptional(v.literal('messages')),
 });
 
 const runs = object({

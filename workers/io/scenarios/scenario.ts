@@ -204,6 +204,9 @@ function checkProcesses(scenario: Scenario, registry: Registry, nodes: ReadonlyS
     const entry = entryOf(spec.protocol, registry, `${path}.protocol`);
     checkSimulated(Object.keys(spec.config), [entry], (key) => `${path}.config.${key}`);
     checkConfiguration(spec.config, entry.settings, nodes, (key) => `${path}.config.${key}`);
+    if (spec.transport && !entry.protocol.takesResets) {
+      throw new InputError('scenario.transport', { path: `${path}.transport`, protocol: spec.protocol });
+    }
     if (spec.nodes === 'all') return;
     spec.nodes.forEach((node, index) => assertKnown(node, nodes, `${path}.nodes[${index}]`));
     assertUnique(spec.nodes, (index) => `${path}.nodes[${index}]`);
@@ -329,6 +332,14 @@ export function readScenario(document: Json, registry: Registry): Scenario {
   return scenarioFrom(validated(scenarioSchema, migrated(document), 'scenario'), registry, '');
 }
 
+/** A system that was saved when TCP carried all calls keeps TCP: its source has to say so, to expand to the same run. */
+function withStatedTransport(scenario: Scenario): Scenario {
+  const { source, processes } = scenario;
+  const isOverTcp = processes.some(({ config: { carries } }) => Array.isArray(carries) && carries.includes('service'));
+  if (!isOverTcp || !source || !('parts' in source.document) || 'transport' in source.document) return scenario;
+  return { ...scenario, source: { ...source, document: { ...source.document, transport: 'tcp' } } };
+}
+
 /**
  * A scenario of the right shape: its parameters are completed from the settings that they set, then everything is
  * cross-checked.
@@ -351,7 +362,7 @@ export function scenarioFrom(
     }
     return parameter;
   });
-  const whole = { ...scenario, parameters };
+  const whole = withStatedTransport({ ...scenario, parameters });
   checkWhole(whole, registry, prefix);
   whole.expect?.forEach((text, at) => checkExpectation(text, whole, registry, `${prefix}expect[${at}]`));
   return whole;

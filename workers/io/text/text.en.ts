@@ -374,6 +374,11 @@ const plain = {
   'warning.no-roles':
     'No node was given a role in {protocol}, so little may happen. These settings name nodes: {roles}.',
   'short.no-kind': '{path} does not say what happens; one of these keys is expected: {known}.',
+  'warning.transport-without-parts': '"transport" has no effect: it concerns the calls between "parts".',
+  'warning.messages-with-loss':
+    'Links lose packets. Calls are sent again, but without the shrinking window of TCP, so delays come out too short, p99 most. "transport: tcp" simulates it.',
+  'warning.messages-too-large':
+    'Responses of {bytes} bytes are sent at once, where TCP would begin with slow start and send segments. "transport: tcp" simulates that.',
   'warning.one-region': '"links.between" has no effect: all nodes are in one region.',
   'warning.suggestion': 'The suggestion does not fit the scenario, and has no button. {why}',
   'warning.late-events': 'The run ends at {until} ("until"), before {count} of its interventions.',
@@ -390,6 +395,7 @@ const plain = {
   'scenario.reference': '{path} is {found}, and the scenario has no such thing.',
   'scenario.reference-nearest': '{path} is {found}, and the scenario has no such thing (did you mean {nearest}?).',
   'scenario.protocol': '{path} is {found}; these protocols are built in: {known}.',
+  'scenario.transport': '{path}: {protocol} cannot send reliable messages; let tcp carry it.',
   'scenario.not-running': '{path}: {process} does not run on {node}.',
   'scenario.not-end': '{path} is {found}, which is not an end of the link {link}.',
   'link.none': 'This address holds no recording; a share link looks like #/SCENARIO?r=….',

@@ -332,6 +332,11 @@ const plain: Plain = {
   'warning.no-roles':
     '没有给任何节点指定 {protocol} 中的角色，运行中可能什么都不发生。可以用这些设置指定节点：{roles}。',
   'short.no-kind': '{path} 没有说明发生什么，应有下列键之一：{known}。',
+  'warning.transport-without-parts': '"transport" 只管 "parts" 之间的调用，在这里不起作用。',
+  'warning.messages-with-loss':
+    '链路会丢包。调用会重传，但没有模拟 TCP 窗口的收缩，时延会偏低，p99 尤其明显。用 "transport: tcp" 可以如实模拟。',
+  'warning.messages-too-large':
+    '{bytes} 字节的响应是一次发出的，而 TCP 要分段发送并经过慢启动。用 "transport: tcp" 可以如实模拟。',
   'warning.one-region': '所有节点都在同一个地域，"links.between" 不起作用。',
   'warning.suggestion': '建议的操作与场景不符，因此不显示按钮。{why}',
   'warning.late-events': '运行在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
@@ -347,6 +352,7 @@ const plain: Plain = {
   'scenario.reference': '{path} 是 {found}，但场景里没有这一项。',
   'scenario.reference-nearest': '{path} 是 {found}，但场景里没有这一项（你是想写 {nearest} 吗？）。',
   'scenario.protocol': '{path} 是 {found}，内置的协议有：{known}。',
+  'scenario.transport': '{path}：{protocol} 不支持可靠消息，请改由 tcp 承载。',
   'scenario.not-running': '{path}：{process} 不在 {node} 上运行。',
   'scenario.not-end': '{path} 是 {found}，它不是链路 {link} 的端点。',
   'link.none': '这个地址里没有录像；分享链接的格式是 #/场景?r=…。',

@@ -51,7 +51,7 @@ export const texts = {
   'setting.attempts': 'maximum attempts',
   'setting.attemptTimeout': 'timeout per attempt',
   'setting.backOff': 'back-off',
-  'setting.retryBudget': 'retry budget (% of requests)',
+  'setting.retryBudget': 'retry budget (% of requests; 0: none)',
   'setting.healthInterval': 'health check interval',
   'setting.unhealthyAfter': 'unhealthy threshold (failed checks)',
   'setting.healthyAfter': 'healthy threshold (passed checks)',

@@ -1,4 +1,5 @@
 /** The work that all brokers are given alike: programs that send messages, and programs that need time for each. */
+import { poissonGap } from '../shared/requests/arrivals.ts';
 import type { DrawKey } from '../../core/model/protocol.ts';
 import type { ConfigOf, Settings } from '../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
@@ -71,9 +72,7 @@ export function gapAfter(self: Worker, sent: number): Nanoseconds | null {
   if (self.config.application || (messages > 0 && sent >= messages)) return null;
   if (sent === 0) return publishFrom;
   const mean = Math.round(SECOND / publishRate);
-  return spacing === 'poisson'
-    ? variate('exponential', mean, 0, (n, below) => self.draw(['arrival', sent, n], below))
-    : mean;
+  return spacing === 'poisson' ? poissonGap(self, mean, sent) : mean;
 }
 
 /** Sets the timer for a producer's next message, if it has one. */

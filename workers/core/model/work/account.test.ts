@@ -145,7 +145,11 @@ describe('a stall', () => {
       steady((at) => (isIn(at, 2, 4) ? NEVER : null)),
       10 * SECOND,
     );
-    expect(result).toMatchObject({ state: 'healthy', overdue: 200, outages: [{ to: 4005 * MILLISECOND, late: 0, overdue: 200 }] });
+    expect(result).toMatchObject({
+      state: 'healthy',
+      overdue: 200,
+      outages: [{ to: 4005 * MILLISECOND, late: 0, overdue: 200 }],
+    });
   });
 
   test('lasts if the last requests of a run have all failed', () => {

@@ -95,7 +95,8 @@ export class AccountDraft {
 
   /** @param node where the event happens */
   constructor(account: Account, rules: AccountRules, now: Nanoseconds, node: NodeId | null = null) {
-    this.#account = { ...account };
+    const { groups, open, lost, faults, agreement, outages } = account;
+    this.#account = { groups, open, lost, faults, agreement, outages };
     this.#rules = rules;
     this.#now = now;
     this.#node = node;

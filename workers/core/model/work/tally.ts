@@ -128,10 +128,31 @@ export class TallyDraft {
 
   /** Brings the tally up to the moment. @param markOverdue is told of the units that have become overdue meanwhile */
   constructor(before: Tally, moment: Moment, markOverdue: (key: string, bad: Verdict) => void) {
-    this.tally = { ...before };
-    this.tally.backlog = { ...before.backlog };
+    const { size, sinceSum, variance, burst, calm } = before.backlog;
+    // Key by key: this runs twice for every unit, and spreading costs ten times as much.
+    this.tally = {
+      offered: before.offered,
+      done: before.done,
+      failed: before.failed,
+      delays: before.delays,
+      allowance: before.allowance,
+      usual: before.usual,
+      pending: before.pending,
+      backlog: { size, sinceSum, variance, burst, calm },
+      served: before.served,
+      servedAt: before.servedAt,
+      pauseMax: before.pauseMax,
+      offersUnserved: before.offersUnserved,
+      firstOfferedAt: before.firstOfferedAt,
+      lastOfferedAt: before.lastOfferedAt,
+      trouble: before.trouble && { ...before.trouble },
+      troubles: before.troubles,
+      outages: before.outages,
+      slots: before.slots,
+      offeredIn: before.offeredIn,
+      failedIn: before.failedIn,
+    };
     this.#moment = moment;
-    if (before.trouble) this.tally.trouble = { ...before.trouble };
     this.#beginSlot();
     this.#findOverdue(markOverdue);
     if (this.tally.trouble) this.#judgeTrouble(this.tally.trouble);

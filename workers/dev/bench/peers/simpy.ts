@@ -1,8 +1,9 @@
-/** `netsplit run` beside the same model in SimPy: four servers at 80 % load, the better of two choices. */
+/** `netsplit run` beside the same models in SimPy: four servers at 80 % load with two choices, and a system of parts. */
 import { DAY, SECOND } from '../../../core/model/time.ts';
 import { balanceScenario } from '../../../protocols/balancing/scenarios/build.ts';
 import { table } from '../support/table.ts';
 import model from './balance.py?raw';
+import systemModel from './system.py?raw';
 import { atMost, inFolder, netsplit, succeeds, summaryIn } from './programs.ts';
 
 const REQUESTS = 30_000;
@@ -30,9 +31,51 @@ function scenario() {
   });
 }
 
+/** A balancer, services with four workers each, and a database, for 30,000 requests. */
+const system = (instances: number, rate: number): string => `parts:
+  users: { is: clients, rate: ${rate}/s, calls: lb }
+  lb: { is: balancer, policy: least-connections, calls: api }
+  api: { is: service, count: ${instances}, workers: 4, work: 10ms, calls: db }
+  db: { is: database, connections: ${rate / 50}, work: 10ms }
+until: ${REQUESTS / rate}s
+`;
+
+function benchSystem(python: string): string {
+  return inFolder((folder) => {
+    folder.write('system.py', systemModel);
+    folder.write('small.yaml', system(4, 1000));
+    folder.write('large.yaml', system(50, 10_000));
+    const run = (file: string) => netsplit('run', file, '--json', '--no-digest');
+    const [peer, small, large] = folder.race([[python, 'system.py'], run('small.yaml'), run('large.yaml')], ROUNDS);
+    const mean = (output: string): number => {
+      const printed = JSON.parse(output) as { delayMeanMs: number; headline?: { delayMeanMs: number } };
+      return (printed.headline ?? printed).delayMeanMs;
+    };
+    const growth = large!.ratio / small!.ratio;
+    return table(
+      ['system', 'mean delay, ms', 'seconds', 'times as long', 'goal'],
+      [
+        ['SimPy: 4 instances, 1,000/s', mean(peer!.output), peer!.seconds, 1],
+        ['run --no-digest', mean(small!.output), small!.seconds, small!.ratio, atMost(1, small!.ratio)],
+        [
+          '50 instances, 10,000/s, beside the row above',
+          mean(large!.output),
+          large!.seconds,
+          growth,
+          atMost(1.2, growth),
+        ],
+      ],
+    );
+  });
+}
+
 export function benchSimPy(): string {
   const python = ['python3', '/usr/bin/python3'].find((program) => succeeds([program, '-c', 'import simpy']));
   if (python === undefined) return 'SimPy is not installed (Debian: python3-simpy3).';
+  return `${benchBalance(python)}\n\n${benchSystem(python)}`;
+}
+
+function benchBalance(python: string): string {
   return inFolder((folder) => {
     folder.write('balance.py', model);
     folder.write('balance.json', JSON.stringify(scenario()));

@@ -6,6 +6,7 @@ import { SCENARIO_VERSION, type Scenario } from '../../../core/model/scenario.ts
 import type { Settings } from '../../../core/model/setting.ts';
 import { SECOND, writeDuration } from '../../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { transports } from '../../../protocols/systems/parts/compose.ts';
 import { numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { json, validated } from '../../text/validate.ts';
 import { runsMaelstrom } from '../needs.ts';
@@ -33,6 +34,8 @@ export const plainKeys = {
   horizon: { type: 'duration', default: null },
   /** Default: by the delays of the run. */
   overdueAfter: { type: 'duration', default: null, minimum: 1 },
+  /** Of the calls between parts. */
+  transport: { type: 'text', choices: transports, default: 'messages' },
   seed: { type: 'integer', default: 1, minimum: 0 },
   ttl: { type: 'integer', default: 64, minimum: 1, maximum: 255 },
   id: { type: 'text', default: '' },
@@ -133,7 +136,8 @@ function mentionedNodes(document: JsonObject, registry: Registry): readonly stri
 /** Fills `names` from `parts`, `nodes` and `regions`, or else from what the document mentions. */
 function readNames(reader: Reader, document: JsonObject, names: Names, registry: Registry): System | undefined {
   const { parts, nodes, regions } = document;
-  const system = parts === undefined ? undefined : readParts(reader, parts, names);
+  const transport = document['transport'] === 'tcp' ? 'tcp' : 'messages';
+  const system = parts === undefined ? undefined : readParts(reader, parts, names, transport);
   readNodes(reader, nodes, names);
   readPartRegions(reader, document, names);
   const isListed = nodes !== undefined || parts !== undefined;
@@ -189,6 +193,9 @@ function warningsOf(document: JsonObject, names: Names, { interventions, horizon
   const late = interventions.filter(({ at }) => at.time > horizon).length;
   return [
     ...importWarnings(document),
+    ...('transport' in document && !('parts' in document)
+      ? [{ key: 'warning.transport-without-parts', args: {} } as const]
+      : []),
     ...recordedWarnings(document['recorded']),
     ...(isObject(links) && 'between' in links && hasOneRegion
       ? [{ key: 'warning.one-region', args: {} } as const]

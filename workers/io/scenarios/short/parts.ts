@@ -4,7 +4,7 @@ import type { Registry } from '../../../core/model/protocol.ts';
 import type { Parameter, ProcessSpec } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
-import { compose, type Composition } from '../../../protocols/systems/parts/compose.ts';
+import { compose, type Composition, type Transport } from '../../../protocols/systems/parts/compose.ts';
 import { kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { endOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { NODES_MAX } from '../../graphs/graph.ts';
@@ -17,7 +17,7 @@ const PARTS_MAX = 100;
 /** Besides the settings that are given, so many of each kind's first ones are parameters. */
 const OFFERED = 3;
 
-export type System = Composition & { readonly parts: readonly Part[] };
+export type System = Composition & { readonly parts: readonly Part[]; readonly transport: Transport };
 
 function readPart(reader: Reader, name: string, written: Json, known: readonly string[]): Part | undefined {
   const path = ['parts', name];
@@ -41,7 +41,7 @@ function readPart(reader: Reader, name: string, written: Json, known: readonly s
  * Reads the parts, and adds their nodes to `names`.
  * @returns undefined after an error; then each part's name still stands for a node, so that no further errors follow
  */
-export function readParts(reader: Reader, value: Json, names: Names): System | undefined {
+export function readParts(reader: Reader, value: Json, names: Names, transport: Transport): System | undefined {
   const errors = reader.findings.length;
   const written = Object.entries(reader.object(value, ['parts']));
   if (written.length > PARTS_MAX) {
@@ -49,7 +49,7 @@ export function readParts(reader: Reader, value: Json, names: Names): System | u
   }
   const known = written.map(([name]) => name);
   const parts = written.flatMap(([name, given]) => readPart(reader, name, given, known) ?? []);
-  const composed = reader.findings.length === errors ? compose(parts) : { problems: [] };
+  const composed = reader.findings.length === errors ? compose(parts, transport) : { problems: [] };
   if ('problems' in composed) {
     for (const { part, at, key, args } of composed.problems) {
       reader.report(at === null ? ['parts', part] : ['parts', part, at], key, args);
@@ -63,7 +63,7 @@ export function readParts(reader: Reader, value: Json, names: Names): System | u
   }
   for (const { id, part } of composed.nodes) names.add({ id, label: id }, ['parts', part]);
   for (const name of known) names.addGroup(name, nodesOf(composed, name), ['parts', name]);
-  return { ...composed, parts };
+  return { ...composed, parts, transport };
 }
 
 const nodesOf = ({ nodes }: Composition, name: string): readonly NodeId[] =>
@@ -100,9 +100,11 @@ export function partParameters({ parts }: System): readonly Parameter[] {
 export class PartChanges {
   #parts: readonly Part[];
   #processes: readonly ProcessSpec[];
+  readonly #transport: Transport;
   readonly #registry: Registry;
 
-  constructor({ parts, processes }: System, registry: Registry) {
+  constructor({ parts, processes, transport }: System, registry: Registry) {
+    this.#transport = transport;
     this.#parts = parts;
     this.#processes = processes;
     this.#registry = registry;
@@ -117,7 +119,7 @@ export class PartChanges {
     const part = this.#parts.find((each) => each.name === name)!;
     const set = readSettings(reader, partKinds[part.is].settings, written, path, null);
     const parts = this.#parts.with(this.#parts.indexOf(part), { ...part, settings: { ...part.settings, ...set } });
-    const composed = compose(parts);
+    const composed = compose(parts, this.#transport);
     const changes = 'problems' in composed ? null : this.#changesTo(composed.processes);
     if (changes === null || 'problems' in composed) {
       return reader.report(path, 'settings.fixed', { name: `${name}.${Object.keys(set).join(', ')}` }) ?? [];

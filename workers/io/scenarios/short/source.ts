@@ -137,10 +137,12 @@ function targetsOf(scenario: Scenario, document: JsonObject, registry: Registry)
     ...ofLinks(['between'], linkValues),
     ...countTargets(scenario, document),
     ...partTargets(document),
-    ...targetsAt('', { until: plainKeys.until }, { until: scenario.horizon }, (key) => (before, value) => ({
-      ...before,
-      [key]: value,
-    })),
+    ...targetsAt(
+      '',
+      { until: plainKeys.until, ...('parts' in document && { transport: plainKeys.transport }) },
+      { ...document, until: scenario.horizon },
+      (key) => (before, value) => ({ ...before, [key]: value }),
+    ),
   ]);
 }
 

@@ -2,22 +2,23 @@
  * A client: requests come at times that depend on nothing but the seed (open loop), or each after the answer before it
  * (closed loop).
  */
+import {
+  emptyNumberMap,
+  numberMapFirst,
+  numberMapGet,
+  numberMapRemove,
+  numberMapSet,
+} from '../../../core/util/number-map.ts';
+import { arrivalGap, hasMadeAll } from '../../shared/requests/arrivals.ts';
 import type { Self } from '../../../core/model/protocol.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { timeOf } from '../../../core/model/trace.ts';
 import { clientWith } from './copies.ts';
 import type { BalancerConfig, ClientState, Config, Disk, Message, State, Timer } from './state.ts';
-import { numberKey } from '../../shared/streams/message-id.ts';
 import { variate } from '../../shared/variates.ts';
 
 type Process = Self<Config, Message, Timer>;
-
-/** Numbers as keys of a table: in their order. */
-export function keyOf(number: number): string {
-  return numberKey(number);
-}
 
 /** All nodes that are neither balancer nor server, in their order. */
 export function clientsOf({
@@ -38,7 +39,7 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
     clients: clients.length,
     begun,
     since: Math.max(config.start, self.now),
-    pending: emptyTable(),
+    pending: emptyNumberMap(),
     done: 0,
     failed: 0,
   };
@@ -64,50 +65,25 @@ function write(self: Process, disk: Disk): void {
   self.persist(disk);
 }
 
-/** How many of all requests are this client's. */
-function share({ config: { requests } }: Process, { place, clients }: ClientState): number {
-  return Math.floor(requests / clients) + (place < requests % clients ? 1 : 0);
-}
-
 function planNext(self: Process, state: ClientState): void {
   const { begun } = state;
   const { requests, loop, arrivals, trace, rate } = self.config;
   if (loop === 'open' && (arrivals === 'trace' ? traced(state, begun) >= trace.length : rate <= 0)) return;
-  if (requests === 0 || begun < share(self, state)) self.setTimer('next', Math.max(0, dueOf(self, state) - self.now));
+  if (!hasMadeAll(requests, state)) self.setTimer('next', Math.max(0, dueOf(self, state) - self.now));
 }
 
 /** When its next request comes. */
 function dueOf(self: Process, state: ClientState): Nanoseconds {
   const { loop, arrivals, trace, think } = self.config;
   if (loop === 'closed') return state.since + (state.begun === 0 ? 0 : think);
-  return arrivals === 'trace' ? timeOf(trace[traced(state, state.begun)]!) : state.since + gap(self, state);
+  return arrivals === 'trace'
+    ? timeOf(trace[traced(state, state.begun)]!)
+    : state.since + arrivalGap(self, self.config, state);
 }
 
 /** Which entry of the trace is this client's next one. */
 function traced({ place, clients }: ClientState, begun: number): number {
   return begun * clients + place;
-}
-
-/** Time from one request of this client to the next, in an open loop. */
-export function gap(
-  self: { readonly config: Pick<Config, 'arrivals' | 'rate' | 'burst'> } & Pick<Process, 'draw'>,
-  state: Pick<ClientState, 'begun' | 'place' | 'clients'>,
-): Nanoseconds {
-  const { arrivals, rate, burst } = self.config;
-  const { begun, place, clients } = state;
-  const mean = Math.round((SECOND * clients) / rate);
-  switch (arrivals) {
-    case 'constant':
-    case 'trace':
-      // The clients take turns.
-      return begun === 0 ? Math.floor((mean * place) / clients) : mean;
-    case 'poisson':
-      return variate('exponential', mean, 0, (n, below) => self.draw(['arrival', begun, n], below));
-    case 'bursty':
-      return begun % burst > 0
-        ? 0
-        : variate('exponential', mean * burst, 0, (n, below) => self.draw(['arrival', begun, n], below));
-  }
 }
 
 export function expireAtClient(self: Process, state: ClientState, timer: Timer): State {
@@ -151,7 +127,7 @@ export function ask(self: Process, state: ClientState): ClientState {
   });
   const after = clientWith(state, {
     begun: request,
-    pending: tableSet(state.pending, keyOf(request), { request, at: self.now }),
+    pending: numberMapSet(state.pending, request, { request, at: self.now }),
   });
   watch(self, after);
   return after;
@@ -167,8 +143,8 @@ function bytesOf(self: Process, part: 'body' | 'answer', request: number): numbe
 
 /** One timer serves all pending requests, because the oldest has the earliest deadline. */
 function watch(self: Process, { pending }: ClientState): void {
-  const oldest = tableFirst(pending)?.value;
   if (self.config.timeout === 0) return;
+  const oldest = numberMapFirst(pending);
   if (oldest) self.setTimer('timeout', Math.max(0, oldest.at + self.config.timeout - self.now));
   else self.clearTimer('timeout');
 }
@@ -176,7 +152,7 @@ function watch(self: Process, { pending }: ClientState): void {
 function overdue(self: Process, state: ClientState): ClientState {
   let after = state;
   for (;;) {
-    const oldest = tableFirst(after.pending)?.value;
+    const oldest = numberMapFirst(after.pending);
     if (!oldest || oldest.at + self.config.timeout > self.now) break;
     self.note('balance.fail', {
       node: self.id,
@@ -198,7 +174,7 @@ const reasons: { readonly [status: number]: string } = { 429: 'rate-limit', 503:
 export function receiveAtClient(self: Process, state: ClientState, message: Message): ClientState {
   if (message.kind !== 'Response') return state;
   const { request, status, server, attempt } = message;
-  const pending = tableGet(state.pending, keyOf(request));
+  const pending = numberMapGet(state.pending, request);
   if (!pending) {
     self.note('balance.late', { node: self.id, client: self.id, request });
     return state;
@@ -217,7 +193,7 @@ function ended(self: Process, state: ClientState, request: number, isDone: boole
   const isClosed = self.config.loop === 'closed';
   const changes = {
     since: isClosed ? self.now : state.since,
-    pending: tableRemove(state.pending, keyOf(request)),
+    pending: numberMapRemove(state.pending, request),
     done: state.done + (isDone ? 1 : 0),
     failed: state.failed + (isDone ? 0 : 1),
   };

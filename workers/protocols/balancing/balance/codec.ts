@@ -18,7 +18,7 @@ export type Head = { readonly start: readonly [string, string | number, string];
 const PROXY: Header = ['Via', '1.1 balancer'];
 /** RFC 9110, section 15. */
 // A person can change a status to any other on its way. The phrase may be empty (RFC 9112, section 4).
-const phrases: { readonly [status in Status]?: string } = {
+export const phrases: { readonly [status in Status]?: string } = {
   200: 'OK',
   429: 'Too Many Requests',
   500: 'Internal Server Error',
@@ -111,8 +111,8 @@ export function bodyOf(message: Message): number {
   return message.kind === 'Request' || message.kind === 'Response' ? message.bytes : 0;
 }
 
-/** The length of a value as text. Digits are counted, because making the text is slow and this runs for every message. */
-function lengthOf(value: string | number): number {
+/** Digits are counted, because making the text is slow and this runs for every message. */
+export function lengthAsText(value: string | number): number {
   if (typeof value === 'string' || value < 0 || !Number.isSafeInteger(value)) return String(value).length;
   let digits = 1;
   for (let power = 10; power <= value; power *= 10) digits++;
@@ -121,8 +121,8 @@ function lengthOf(value: string | number): number {
 
 /** Bytes before the body: two spaces, a colon and a space in each header, and the ends of the lines. */
 export function lengthOfHead({ start, headers }: Head): number {
-  let length = start[0].length + lengthOf(start[1]) + start[2].length + 6;
-  for (const header of headers) length += header[0].length + lengthOf(header[1]) + 4;
+  let length = start[0].length + lengthAsText(start[1]) + start[2].length + 6;
+  for (const header of headers) length += header[0].length + lengthAsText(header[1]) + 4;
   return length;
 }
 

@@ -1,9 +1,9 @@
 // What is set while it runs takes hold at once, in clients, balancers and servers; what has not changed stays as it
 // was.
+import { queuedJobs } from '../../shared/requests/queue.ts';
 import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { tableValues } from '../../../core/util/table.ts';
 import type { AddressedIntervention } from '../../../core/model/intervention.ts';
 import { balanceView } from './panels.ts';
 import type { BalancerState, ServerState } from './state.ts';
@@ -149,7 +149,7 @@ test('a view shows a line as it stands: who waits since when, what is in service
   const scenario = system({ requests: 4, rate: 1000, serviceMean: 100 * MILLISECOND, speeds: [2] }, 1);
   const kernel = runSystem({ ...scenario, horizon: 20 * MILLISECOND });
   const state = kernel.worldView.state('S1', 'balance') as ServerState;
-  expect(tableValues(state.waiting).length).toBe(3);
+  expect(queuedJobs(state.waiting, state.discipline).length).toBe(3);
   const ms = (time: number): number => Math.round(time / MILLISECOND);
   const { line } = balanceView.project(state);
   expect(line).toMatchObject({ length: 3, workers: 1, rate: 20 });

@@ -1,6 +1,6 @@
 /** What is shown of a client, a balancer and a server. */
-import { tableValues } from '../../../core/util/table.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { queuedJobs } from '../../shared/requests/queue.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { LaneChoice, RequestQueue, View } from '../../../core/model/presentation/view.ts';
@@ -66,7 +66,7 @@ function underwayPanel(state: BalancerState): Panel {
   };
 }
 
-function linePanel({ waiting, serving }: ServerState): Panel {
+function linePanel({ discipline, waiting, serving }: ServerState): Panel {
   const row = (job: Job, place: string) => ({
     cells: [
       { value: place },
@@ -79,7 +79,7 @@ function linePanel({ waiting, serving }: ServerState): Panel {
   });
   const jobs = [
     ...serving.map(({ job }) => row(job, '▶')),
-    ...tableValues(waiting).map((job, at) => row(job, String(at + 1))),
+    ...queuedJobs(waiting, discipline).map((job, at) => row(job, String(at + 1))),
   ];
   return {
     kind: 'table',
@@ -114,14 +114,9 @@ function requestsPanel({ begun, pending, done, failed }: ClientState): Panel {
 const WAITING_MAX = 64;
 const SERVING_MAX = 16;
 
-function lineOf({ waiting, serving, workers, rate }: ServerState): RequestQueue {
-  const since: Nanoseconds[] = [];
-  for (const { values } of waiting.chunks) {
-    if (since.length >= WAITING_MAX) break;
-    for (const { arrivedAt } of values) if (since.length < WAITING_MAX) since.push(arrivedAt);
-  }
+function lineOf({ waiting, discipline, serving, workers, rate }: ServerState): RequestQueue {
   return {
-    waiting: since,
+    waiting: queuedJobs(waiting, discipline, WAITING_MAX).map(({ arrivedAt }) => arrivedAt),
     length: waiting.size,
     serving: serving.slice(0, SERVING_MAX).map(({ startedAt, until }) => ({ from: startedAt, until })),
     workers,

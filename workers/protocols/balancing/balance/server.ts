@@ -1,10 +1,9 @@
 /** A server: so many workers, and a line before them. */
+import { dequeue, emptyQueue, enqueue, queuedJobs, slowdown } from '../../shared/requests/queue.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import { appended } from '../../../core/util/list.ts';
-import { emptyTable, tableFirst, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { keyOf } from './client.ts';
 import { serverWith } from './copies.ts';
 import type { Config, Job, Message, ServerState, Serving, State, Status, Timer } from './state.ts';
 
@@ -18,7 +17,7 @@ export function startServer(self: Process): State {
     arrived: 0,
     served: 0,
     refused: 0,
-    waiting: emptyTable(),
+    waiting: emptyQueue(),
     serving: [],
   };
 }
@@ -47,13 +46,9 @@ function rateOf(
   { workers, speed, bootedAt }: Pick<ServerState, 'workers' | 'speed' | 'bootedAt'>,
 ): number | null {
   const { serviceMean } = self.config;
-  return serviceMean === 0 ? null : (workers * speed * SECOND) / (serviceMean * coldOf(self, bootedAt));
-}
-
-/** How many times slower it is. Whoever is there from the beginning is warm. */
-function coldOf({ now, config: { warmUp, coldFactor } }: Process, bootedAt: Nanoseconds): number {
-  const age = now - bootedAt;
-  return bootedAt === 0 || age >= warmUp ? 1 : 1 + (coldFactor - 1) * (1 - age / warmUp);
+  return serviceMean === 0
+    ? null
+    : (workers * speed * SECOND) / (serviceMean * slowdown(self.config, bootedAt, self.now));
 }
 
 /** A little warmer than when it was seen last. */
@@ -76,9 +71,9 @@ export function reconfigureServer(self: Process, state: ServerState): ServerStat
   const waiting =
     ability.discipline === state.discipline
       ? state.waiting
-      : tableValues(state.waiting).reduce(
-          (line, job) => tableSet(line, turnOf(ability.discipline, job), job),
-          emptyTable<Job>(),
+      : queuedJobs(state.waiting, state.discipline).reduce(
+          (line, job) => enqueue(line, ability.discipline, job, job.place, job.demand),
+          emptyQueue<Job>(),
         );
   return fill(self, { ...state, ...ability, serving, waiting });
 }
@@ -145,19 +140,11 @@ function take(self: Process, state: ServerState, job: Job): ServerState {
     }
     return { ...after, refused: after.refused + 1 };
   }
-  const waiting = tableSet(after.waiting, turnOf(after.discipline, job), job);
+  const waiting = enqueue(after.waiting, after.discipline, job, job.place, job.demand);
   if (job.check === 0) {
     self.note('balance.queue', { node: self.id, server: state.index, client, request, waiting: waiting.size });
   } else self.note('balance.check', { node: self.id, server: state.index, waiting: waiting.size });
   return serverWith(after, { waiting });
-}
-
-const LAST = 999_999_999_999;
-
-/** A job's turn among the waiting: the lowest is next. */
-function turnOf(discipline: Config['discipline'], { demand, place }: Job): string {
-  if (discipline === 'FIFO') return keyOf(place);
-  return discipline === 'LIFO' ? keyOf(LAST - place) : `${keyOf(Math.min(LAST, demand))} ${keyOf(place)}`;
 }
 
 function begin(self: Process, state: ServerState, job: Job): ServerState {
@@ -186,7 +173,7 @@ function begin(self: Process, state: ServerState, job: Job): ServerState {
 
 /** Work / speed; while it is cold, more. */
 function timeFor(self: Process, { bootedAt, speed }: ServerState, { demand }: Job): Nanoseconds {
-  return Math.round((demand / speed) * coldOf(self, bootedAt));
+  return Math.round((demand / speed) * slowdown(self.config, bootedAt, self.now));
 }
 
 function wake(self: Process, state: ServerState): ServerState {
@@ -212,8 +199,8 @@ export function expireAtServer(self: Process, before: ServerState): ServerState 
 function fill(self: Process, state: ServerState): ServerState {
   let after = state;
   while (after.serving.length < after.workers && after.waiting.size > 0) {
-    const { key, value } = tableFirst(after.waiting)!;
-    after = begin(self, serverWith(after, { waiting: tableRemove(after.waiting, key) }), value);
+    const { job, rest } = dequeue(after.waiting, after.discipline);
+    after = begin(self, serverWith(after, { waiting: rest }), job);
   }
   return wake(self, after);
 }

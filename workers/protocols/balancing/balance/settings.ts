@@ -1,3 +1,4 @@
+import { disciplines } from '../../shared/requests/queue.ts';
 import type { Live } from '../../../core/model/presentation/control.ts';
 import { picked, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
@@ -125,7 +126,7 @@ export const balanceSettings = {
   /** Requests that may wait at a server; more are refused (503). */
   queueLimit: { type: 'integer', default: 1000, minimum: 0, maximum: NO_LIMIT, group: 'work', live: servers },
   /** Of the waiting: the first, the last, or the shortest job. */
-  discipline: { type: 'text', choices: ['FIFO', 'LIFO', 'priority'], default: 'FIFO', group: 'work', live: servers },
+  discipline: { type: 'text', choices: disciplines, default: 'FIFO', group: 'work', live: servers },
   /** How long a server that has started is slower, and how many times slower it is at first. */
   warmUp: { type: 'duration', default: 0, maximum: HOUR, group: 'work', live: servers },
   coldFactor: { type: 'number', default: 4, minimum: 1, maximum: 1000, group: 'work', live: servers },
@@ -184,7 +185,7 @@ export const balanceSettings = {
   attemptTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'retries', live: balancers },
   /** A retry waits a drawn part of this, the next one of twice as much, and so on up to 10 times (Envoy). */
   backOff: { type: 'duration', default: 25 * MILLISECOND, maximum: HOUR, group: 'retries', live: balancers },
-  /** Retries at once: at most this per cent of the requests under way and waiting, and 3 in any case (Envoy). */
+  /** Retries at once: at most this per cent of the requests under way and waiting, and 3 in any case (Envoy); 0: no budget. */
   retryBudget: { type: 'number', default: 20, minimum: 0, maximum: MANY, group: 'retries', live: balancers },
 
   /** Active health checks; 0: none. A server is down after so many failures in a row, up after so many answers. */

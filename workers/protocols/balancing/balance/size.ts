@@ -1,8 +1,47 @@
-/** Sizes on the wire (bytes). */
-import { bodyOf, headOf, lengthOfHead } from './codec.ts';
+/**
+ * Sizes on the wire (bytes). Requests and responses are added up without making their headers, which would take longer
+ * than their handlers; a test holds the sums to the encoding in `codec.ts`.
+ */
+import { encoded, headOf, lengthAsText, lengthOfHead, phrases } from './codec.ts';
 import type { Message } from './state.ts';
 
-/** The length of its encoding; the body itself is not made for that. */
+/** A header's name, colon, space and end of line. */
+export const headerLength = (name: string): number => name.length + 4;
+const lengthOfHeaders = (...names: readonly string[]): number =>
+  names.reduce((sum, name) => sum + headerLength(name), 0);
+
+const IDENTITY = lengthOfHeaders('X-Request-Id', 'X-Attempt', 'X-Stream') + '/'.length;
+const REQUEST = 'GET /?key= HTTP/1.1\r\nHost: service\r\n\r\n'.length + lengthOfHeaders('X-Work', 'X-Answer');
+const CONTEXT = lengthOfHeaders('X-Trace-Id', 'X-Write', 'X-Timeout') + '0'.length;
+const RESPONSE = 'HTTP/1.1  \r\n\r\n'.length + lengthOfHeaders('X-Queue', 'Content-Length');
+const PROXY = 'Via: 1.1 balancer\r\n'.length;
+
+/** Letters, digits, `-` and `.` stand for themselves, and the slash of a trace's name takes three characters. */
+function encodedLength(text: string): number {
+  let { length } = text;
+  for (let at = 0; at < text.length; at++) {
+    const code = text.charCodeAt(at);
+    const isPlain = (code >= 97 && code <= 122) || (code >= 45 && code <= 57) || (code >= 65 && code <= 90);
+    if (!isPlain) return encoded(text).length;
+    if (code === 47) length += 2;
+  }
+  return length;
+}
+
 export function sizeOf(message: Message): number {
-  return lengthOfHead(headOf(message)) + bodyOf(message);
+  if (message.kind !== 'Request' && message.kind !== 'Response') return lengthOfHead(headOf(message));
+  const { client, request, attempt, stream, leg, bytes } = message;
+  const identity =
+    IDENTITY + encodedLength(client) + lengthAsText(request) + lengthAsText(attempt) + lengthAsText(stream);
+  if (message.kind === 'Response') {
+    const { status, server, queue } = message;
+    const origin = (server === '' ? 0 : headerLength('Server') + encodedLength(server)) + (leg === 4 ? PROXY : 0);
+    const values = lengthAsText(status) + (phrases[status]?.length ?? 0) + lengthAsText(queue) + lengthAsText(bytes);
+    return RESPONSE + identity + origin + values + bytes;
+  }
+  const { key, demand, answer, context } = message;
+  const values = encodedLength(key) + lengthAsText(demand) + lengthAsText(answer) + (leg === 2 ? PROXY : 0);
+  const traced = context ? CONTEXT + encodedLength(context.trace) + lengthAsText(context.timeout) : 0;
+  const body = bytes > 0 ? 'POST'.length - 'GET'.length + headerLength('Content-Length') + lengthAsText(bytes) : 0;
+  return REQUEST + identity + values + traced + body + bytes;
 }

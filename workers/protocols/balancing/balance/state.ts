@@ -1,10 +1,12 @@
 /** Clients, balancers and servers, and the HTTP messages that go between them. */
+import type { NumberMap } from '../../../core/util/number-map.ts';
+import type { Table } from '../../../core/util/table.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
-import type { Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { LaneChoice } from '../../../core/model/presentation/view.ts';
+import type { JobQueue } from '../../shared/requests/queue.ts';
 import type { Members } from '../policies/members.ts';
 import type { Candidate, PolicyId } from '../policies/policy.ts';
 import type { balanceRequests, balancerSettings, balanceSettings } from './settings.ts';
@@ -86,7 +88,7 @@ export type ClientState = {
   readonly begun: number;
   /** From when the time to its next request counts: when the last one came (open loop) or ended (closed loop). */
   readonly since: Nanoseconds;
-  readonly pending: Table<{ readonly request: number; readonly at: Nanoseconds }>;
+  readonly pending: NumberMap<{ readonly request: number; readonly at: Nanoseconds }>;
   readonly done: number;
   readonly failed: number;
 };
@@ -107,8 +109,10 @@ export type Known = Candidate & {
   readonly since: Nanoseconds;
 };
 
+type KeptRequest = Omit<ClientRequest, 'context'> & { readonly context: RequestContext | null };
+
 /** A request that this balancer has sent to a server. */
-export type ForwardedRequest = ClientRequest & {
+export type ForwardedRequest = KeptRequest & {
   readonly attempt: number;
   readonly server: number;
   readonly at: Nanoseconds;
@@ -118,7 +122,7 @@ export type ForwardedRequest = ClientRequest & {
 };
 
 /** A request that waits to be sent again. */
-export type PendingRetry = ClientRequest & {
+export type PendingRetry = KeptRequest & {
   readonly attempt: number;
   readonly asked: number;
   readonly due: Nanoseconds;
@@ -150,7 +154,7 @@ export type BalancerState = {
   readonly servers: readonly Known[];
   readonly streams: number;
   /** By stream, so the oldest is the first. */
-  readonly underway: Table<ForwardedRequest>;
+  readonly underway: NumberMap<ForwardedRequest>;
   readonly again: readonly PendingRetry[];
   /** Requests under way that are not the first attempt. */
   readonly retrying: number;
@@ -160,7 +164,7 @@ export type BalancerState = {
   /** When it was last seen who may come back from an ejection. */
   readonly sweptAt: Nanoseconds;
   /** Requests that wait for one under way to end, in their order. */
-  readonly waiting: Table<PendingRetry>;
+  readonly waiting: JobQueue<PendingRetry>;
   readonly scale: Scale;
   readonly bucket: { readonly level: number; readonly at: Nanoseconds };
   /** Keys that are held to a server, by its index. */
@@ -213,8 +217,7 @@ export type ServerState = {
   readonly arrived: number;
   readonly served: number;
   readonly refused: number;
-  /** By its turn: the next one is the first. */
-  readonly waiting: Table<Job>;
+  readonly waiting: JobQueue<Job>;
   readonly serving: readonly Serving[];
 };
 

@@ -1,9 +1,9 @@
 /** A sender: messages that it has to send come at times that hang on nothing but the seed, in either manner. */
+import { poissonGap } from '../../shared/requests/arrivals.ts';
 import { extended } from '../../../core/util/json.ts';
 import { tableGet, tableSet } from '../../../core/util/table.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { variate } from '../../shared/variates.ts';
 import { readingOf } from './encoding.ts';
 import { withSeen } from '../../shared/streams/duplicates.ts';
 import { labelOf, messageKey, messageIdOf, streamKey, type MessageId } from '../../shared/streams/message-id.ts';
@@ -30,10 +30,7 @@ function nextAt(self: Process, { planned, plannedAt }: State): Nanoseconds {
   const { arrivals, rate, start } = self.config;
   const mean = Math.round(SECOND / rate);
   if (arrivals === 'poisson') {
-    return (
-      (planned === 0 ? start : plannedAt) +
-      variate('exponential', mean, 0, (n, below) => self.draw(['arrival', planned, n], below))
-    );
+    return (planned === 0 ? start : plannedAt) + poissonGap(self, mean, planned);
   }
   return planned === 0 ? start : plannedAt + mean;
 }

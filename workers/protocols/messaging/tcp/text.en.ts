@@ -144,12 +144,6 @@ export const texts = {
   'invariant.tcp.window-respected.broken':
     '<n>{node}</n> sent byte {until}, but <n>{peer}</n> has room only for bytes before {room}.',
 
-  'metric.dataSegmentsSent': 'Data segments sent',
-  'metric.timeouts': 'Timeouts',
-  'metric.windowsHalved': 'Window reductions',
-  'metric.bytesReceivedInOrder': 'Bytes received in order',
-  'metric.throughputMbps': 'Throughput (Mb/s)',
-
   'tcp.panel.connection': 'Connection to {peer}',
   'tcp.panel.connections': 'Connections',
   'tcp.field.phase': 'State',

@@ -115,12 +115,6 @@ export const texts = {
   'invariant.tcp.window-respected.broken':
     '<n>{node}</n> 发送了第 {until} 字节，但 <n>{peer}</n> 的接收窗口只容得下第 {room} 字节之前的数据。',
 
-  'metric.dataSegmentsSent': '发送的数据段',
-  'metric.timeouts': '超时次数',
-  'metric.windowsHalved': '窗口缩减次数',
-  'metric.bytesReceivedInOrder': '按序收到的字节',
-  'metric.throughputMbps': '吞吐量（Mb/s）',
-
   'tcp.panel.connection': '与 {peer} 的连接',
   'tcp.panel.connections': '连接',
   'tcp.field.phase': '状态',

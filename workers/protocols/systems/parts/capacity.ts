@@ -14,6 +14,7 @@ function needsRun(parts: readonly Part[], part: Part): boolean {
   );
   return (
     (calls.length > 0 && (is === 'cache' || settingOf(part, 'blocking') === true)) ||
+    numberOf(part, 'users') > 0 ||
     settingOf(part, 'readFrom') === 'replicas' ||
     (isReplicated(part) && settingOf(part, 'replication') !== 'asynchronous') ||
     [...publishes, ...consumes].some((arrow) => endOf(arrow).topic !== null) ||

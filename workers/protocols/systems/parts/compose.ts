@@ -19,12 +19,20 @@ export type Composition = {
   readonly warnings: readonly PartWarning[];
 };
 
-export function compose(parts: readonly Part[]): Composition | { readonly problems: readonly Problem[] } {
+/** How calls travel: each as one reliable message, or as the segments of TCP. Brokers always use TCP. */
+export const transports = ['messages', 'tcp'] as const;
+export type Transport = (typeof transports)[number];
+
+export function compose(
+  parts: readonly Part[],
+  transport: Transport = 'messages',
+): Composition | { readonly problems: readonly Problem[] } {
   const problems = problemsOf(parts);
   if (problems.length > 0) return { problems };
   const columns = columnsOf(parts);
   const broker = brokerOf(parts);
-  const above = [...storeProcesses(parts), ...brokerProcesses(parts), ...serviceProcesses(parts)];
+  const services = serviceProcesses(parts).map((spec) => (transport === 'tcp' ? spec : { ...spec, transport }));
+  const above = [...storeProcesses(parts), ...brokerProcesses(parts), ...services];
   return {
     nodes: parts.flatMap((part) =>
       nodesOfPart(part).map((id) => ({ id, part: part.name, column: columns.get(part)! })),
@@ -37,9 +45,11 @@ export function compose(parts: readonly Part[]): Composition | { readonly proble
   };
 }
 
-/** Calls and messages travel over TCP without Nagle's algorithm, as servers and their clients set it. */
+/** TCP runs without Nagle's algorithm, as servers and their clients set it. */
 function networkProcesses(parts: readonly Part[], above: readonly ProcessSpec[]): readonly ProcessSpec[] {
-  const carried = above.filter(({ protocol }) => ['service', 'kafka', 'rabbitmq', 'mqtt'].includes(protocol));
+  const carried = above.filter(
+    ({ protocol, transport }) => !transport && ['service', 'kafka', 'rabbitmq', 'mqtt'].includes(protocol),
+  );
   const carries = [...new Set(carried.map(({ protocol }) => protocol))];
   const nodes = [...new Set(carried.flatMap((spec) => spec.nodes))];
   // The routers of a running system have booted long ago, and do not hold back their calculations any more.

@@ -50,7 +50,7 @@ const callShares = { type: 'number', list: true, default: [], minimum: 0, maximu
 const rateLimit = { rateLimit: { ...service.rateLimit, unit: 'rate' }, rateBurst: service.rateBurst } as const;
 
 const working = {
-  ...picked(service, ['workers', 'work', 'distribution', 'shape', 'queueLimit', 'discipline']),
+  ...picked(service, ['workers', 'work', 'distribution', 'shape', 'queueLimit', 'discipline', 'warmUp', 'coldFactor']),
   errors: { ...service.errors, unit: 'share' },
   ...picked(service, ['deadlines', 'responseBytes']),
 } as const;
@@ -80,7 +80,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     settings: {
       count: count(1),
       rate: { ...service.rate, unit: 'rate' },
-      ...picked(service, ['arrivals', 'burst', 'requests', 'start']),
+      ...picked(service, ['arrivals', 'burst', 'users', 'think', 'requests', 'start']),
       keys: { ...service.keys, default: 1000 },
       writes: { ...service.writes, unit: 'share' },
       ...calling,

@@ -1,9 +1,10 @@
 /** HTTP/1.1, as `balance` writes it. A database's answer names its connection, and the caller gives that back. */
+import { headerLength, sizeOf as sizeOfHttp } from '../../balancing/balance/size.ts';
 import type { MessageBytes } from '../../../core/model/bytes.ts';
-import { bodyOf, fieldsOfHead, headOf, lengthOfHead, encoded, type Head } from '../../balancing/balance/codec.ts';
+import { fieldsOfHead, headOf, lengthAsText, lengthOfHead, encoded, type Head } from '../../balancing/balance/codec.ts';
 import type { Message } from './state.ts';
 
-function headWith(message: Message): Head {
+function headWith(message: Exclude<Message, { kind: 'Reset' }>): Head {
   if (message.kind === 'Release') {
     return { start: ['DELETE', `/connections/${message.connection}`, 'HTTP/1.1'], headers: [['Host', 'service']] };
   }
@@ -13,8 +14,16 @@ function headWith(message: Message): Head {
   return { start: head.start, headers: [...head.headers, ['X-Connection', message.connection], ...location] };
 }
 
+const RELEASE = lengthOfHead(headWith({ kind: 'Release', connection: 0 })) - 1;
+
 export function sizeOf(message: Message): number {
-  return lengthOfHead(headWith(message)) + (message.kind === 'Release' ? 0 : bodyOf(message));
+  if (message.kind === 'Reset') return 0;
+  if (message.kind === 'Release') return RELEASE + lengthAsText(message.connection);
+  const size = sizeOfHttp(message);
+  if (message.kind !== 'Response' || message.connection === undefined) return size;
+  const { connection, primary } = message;
+  const location = primary === undefined ? 0 : headerLength('X-Primary') + encoded(primary).length;
+  return size + headerLength('X-Connection') + lengthAsText(connection) + location;
 }
 
 export const serviceBytes: MessageBytes<Message> = {
@@ -22,5 +31,5 @@ export const serviceBytes: MessageBytes<Message> = {
   format: 'http-1.1',
   filled: true,
   isAnswer: ({ kind }) => kind === 'Response' || kind === 'HealthReply',
-  fields: (message) => fieldsOfHead(headWith(message)),
+  fields: (message) => (message.kind === 'Reset' ? [] : fieldsOfHead(headWith(message))),
 };

@@ -1,12 +1,12 @@
 /** The entries of a cache: they expire after a time, and the least recently used one makes room. */
+import { emptyNumberMap, numberMapFirst, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
+import { emptyTable, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
-import { numberKey } from '../../shared/streams/message-id.ts';
 import type { Cache, Config } from './state.ts';
 
 export const emptyCache: Cache = {
   entries: emptyTable(),
-  byUse: emptyTable(),
+  byUse: emptyNumberMap(),
   uses: 0,
   fetching: emptyTable(),
   hits: 0,
@@ -28,20 +28,20 @@ export function lookedUp(
 
 export function stored(cache: Cache, key: string, now: Nanoseconds, { size, ttl }: Config): Cache {
   let after = used(cache, key, ttl === 0 ? null : now + ttl);
-  while (after.entries.size > size) after = without(after, tableFirst(after.byUse)!.value);
+  while (after.entries.size > size) after = without(after, numberMapFirst(after.byUse)!);
   return after;
 }
 
 export function without(cache: Cache, key: string): Cache {
   const entry = tableGet(cache.entries, key);
   if (!entry) return cache;
-  return { ...cache, entries: tableRemove(cache.entries, key), byUse: tableRemove(cache.byUse, numberKey(entry.used)) };
+  return { ...cache, entries: tableRemove(cache.entries, key), byUse: numberMapRemove(cache.byUse, entry.used) };
 }
 
 function used(cache: Cache, key: string, expires: Nanoseconds | null): Cache {
   const uses = cache.uses + 1;
   const before = tableGet(cache.entries, key);
-  const others = before ? tableRemove(cache.byUse, numberKey(before.used)) : cache.byUse;
+  const others = before ? numberMapRemove(cache.byUse, before.used) : cache.byUse;
   const entries = tableSet(cache.entries, key, { expires, used: uses });
-  return { ...cache, entries, byUse: tableSet(others, numberKey(uses), key), uses };
+  return { ...cache, entries, byUse: numberMapSet(others, uses, key), uses };
 }

@@ -1,10 +1,10 @@
 /** A call to another part, from its first attempt to its outcome: timeout, retries and circuit breaker. */
+import { extended } from '../../../core/util/json.ts';
+import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { StoreOperation } from '../../shared/layers/application.ts';
-import { numberKey } from '../../shared/streams/message-id.ts';
-import { backOffRange, retriesAllowed } from '../../balancing/balance/balancer/limits.ts';
+import { drawBackOff, retriesAllowed } from '../../shared/requests/limits.ts';
 import { breakerAdmits, breakerCounts } from './breaker.ts';
 import { nextId } from './ids.ts';
 import { doubtPrimary, followPrimary, nodeFor } from './routing.ts';
@@ -30,9 +30,9 @@ export function attempt(self: Process, instance: Instance, call: Call): Ended | 
   }
   const node = route === 'kv' ? self.id : (call.node ?? nodeFor(self, instance, call, id));
   const timeout = timeoutFor(self, scope);
-  keep(instance, id, { ...call, node, at: self.monotonic });
+  keep(instance, { id, job, scope, target, node, isPinned: call.isPinned, attempt: call.attempt, at: self.monotonic });
   if (timeout > 0) self.setTimer(`wait:${id}`, timeout);
-  self.note('service.call', {
+  const args = {
     node: self.id,
     to: route === 'kv' ? part : node,
     part,
@@ -40,8 +40,8 @@ export function attempt(self: Process, instance: Instance, call: Call): Ended | 
     span: spanOf(self.id, id),
     parent: scope.parent,
     attempt: call.attempt,
-    ...(call.attempt > 1 && { form: 'again' }),
-  });
+  };
+  self.note('service.call', call.attempt > 1 ? extended(args, { form: 'again' }) : args);
   if (route === 'kv') {
     self.tell('kv', { kind: scope.write ? 'write' : 'read', ref: id, key: scope.key } satisfies StoreOperation);
   } else send(self, node, id, scope, timeout);
@@ -71,15 +71,15 @@ function send(self: Process, to: NodeId, id: number, { trace, key, write }: Scop
   });
 }
 
-function keep(instance: Instance, id: number, call: Call): void {
-  instance.calls = tableSet(instance.calls, numberKey(id), call);
+function keep(instance: Instance, call: Call): void {
+  instance.calls = numberMapSet(instance.calls, call.id, call);
   if (call.attempt > 1) instance.retrying++;
 }
 
 function take(instance: Instance, id: number): Call | undefined {
-  const call = tableGet(instance.calls, numberKey(id));
+  const call = numberMapGet(instance.calls, id);
   if (!call) return undefined;
-  instance.calls = tableRemove(instance.calls, numberKey(id));
+  instance.calls = numberMapRemove(instance.calls, id);
   if (call.attempt > 1) instance.retrying--;
   return call;
 }
@@ -103,14 +103,14 @@ export function settle(
   }
   const { job, scope, target } = call;
   self.clearTimer(`wait:${id}`);
-  self.note('service.return', {
+  const args = {
     node: self.id,
     part: self.config.calls[target]!.part,
     trace: scope.trace,
     span: spanOf(self.id, id),
     took: (self.monotonic - call.at!) / MILLISECOND,
-    ...(outcome !== 'ok' && { form: outcome }),
-  });
+  };
+  self.note('service.return', outcome === 'ok' ? args : extended(args, { form: outcome }));
   breakerCounts(self, instance, target, id, outcome === 'ok' || primary !== undefined);
   if (outcome === 'ok') return { job, outcome };
   if (primary !== undefined && !call.isPinned) {
@@ -123,20 +123,20 @@ export function settle(
 
 function planRetry(self: Process, instance: Instance, call: Call, id: number): boolean {
   const { retries, retryBudget, backOff, calls } = self.config;
-  const isWanted = call.job === 0 || tableGet(instance.calling, numberKey(call.job)) !== undefined;
+  const isWanted = call.job === 0 || numberMapGet(instance.calling, call.job) !== undefined;
   if (call.attempt > retries || !isWanted || isLate(self, call.scope)) return false;
   const about = { node: self.id, part: calls[call.target]!.part };
   const allowed = retriesAllowed(instance.calls.size - instance.retrying, retryBudget);
-  if (retryBudget > 0 && instance.retrying >= allowed) {
+  if (instance.retrying >= allowed) {
     self.note('service.budget', { ...about, retries: instance.retrying, allowed });
     return false;
   }
-  const range = backOffRange(backOff, call.attempt);
-  const delay = range === 0 ? 0 : self.draw(['back-off', id], range);
+  const delay = drawBackOff(self, backOff, call.attempt, ['back-off', id]);
   const waitId = nextId(self, instance);
   const isFanOut = call.isPinned && ['random', 'key'].includes(calls[call.target]!.route);
-  keep(instance, waitId, {
+  keep(instance, {
     ...call,
+    id: waitId,
     node: isFanOut ? call.node : null,
     isPinned: isFanOut,
     attempt: call.attempt + 1,

@@ -6,6 +6,7 @@ import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../.
 import { stateOf } from '../../shared/folds/access.ts';
 import { workMetric } from '../../shared/folds/headline.ts';
 import { counter, notesOf } from '../../shared/folds/notes.ts';
+import { connectionMetrics } from '../../shared/layers/connection-metrics.ts';
 import { busiestInstances, workingInstances } from './load/parts.ts';
 import { service } from './protocol.ts';
 
@@ -78,7 +79,10 @@ const retries: Metric<number> = {
   read: (count) => count,
 };
 
+const withoutTcp = connectionMetrics({ on: [], initial: null, step: (value) => value });
+
 export const serviceMetrics: readonly Metric[] = [
+  ...withoutTcp.map((metric): Metric => ({ ...metric, isFallback: true })),
   workMetric('requestsArrived', ({ offered }) => offered),
   workMetric('requestsDone', ({ done }) => done),
   workMetric('requestsDropped', ({ failed }) => failed),

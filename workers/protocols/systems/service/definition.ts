@@ -8,6 +8,7 @@ import { systemLoad } from './load/bottleneck.ts';
 import { service } from './protocol.ts';
 import { rateCharts } from './rate-charts.ts';
 import { serviceRequests, serviceSettings } from './settings.ts';
+import { serviceWarnings } from './warnings.ts';
 import { waterfallChart } from './waterfall.ts';
 
 export const serviceDefinition = defineProtocol({
@@ -22,6 +23,7 @@ export const serviceDefinition = defineProtocol({
   headline: serviceHeadline,
   keyMetric: 'bottleneckPercent',
   system: systemLoad,
+  warnings: serviceWarnings,
   bugs: serviceBugs,
   limit: { nodes: 500 },
 });

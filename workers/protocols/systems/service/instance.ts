@@ -1,14 +1,14 @@
 /** The handlers of clients, services, caches and databases. */
+import { emptyQueue } from '../../shared/requests/queue.ts';
+import { emptyNumberMap, numberMapGet, numberMapValues } from '../../../core/util/number-map.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { emptyTable, tableForEach, tableGet, tableValues } from '../../../core/util/table.ts';
 import type { Consumed, Drain, StoreResult } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
-import { numberKey } from '../../shared/streams/message-id.ts';
 import { unknownPeer } from './breaker.ts';
 import { emptyCache } from './cache.ts';
 import { retry, settle } from './calls.ts';
-import { makeRequest, planRequest } from './clients.ts';
+import { makeRequest, planRequest, startClients, wakeUser } from './clients.ts';
 import { nextId } from './ids.ts';
 import { admit, callEnded, fillWorkers, finishWork, outcomeOf, releaseWorker } from './jobs.ts';
 import { accrued, sample, startLoad } from './load/utilisation.ts';
@@ -39,10 +39,11 @@ export function startInstance(self: Process, config: Config, disk: Disk | undefi
     begun: disk?.begun ?? 0,
     since: Math.max(config.start, self.monotonic),
     workers: config.workers,
-    waiting: emptyTable(),
-    busy: emptyTable(),
-    calling: emptyTable(),
-    calls: emptyTable(),
+    bootedAt: self.monotonic,
+    waiting: emptyQueue(),
+    busy: emptyNumberMap(),
+    calling: emptyNumberMap(),
+    calls: emptyNumberMap(),
     retrying: 0,
     peers: config.calls.map(() => unknownPeer),
     bucket: { level: config.rateBurst, at: self.monotonic },
@@ -52,7 +53,7 @@ export function startInstance(self: Process, config: Config, disk: Disk | undefi
     failed: 0,
     isStopping: false,
   };
-  if (instance.role === 'clients') planRequest(self, instance);
+  if (instance.role === 'clients') startClients(self, instance);
   else self.setTimer('sample', SECOND, true);
   return instance;
 }
@@ -66,8 +67,28 @@ function isIdle({ waiting, busy, calling, calls }: InstanceState): boolean {
 
 /** One event: `change` works on a copy of the state, and then idle workers take up what waits. */
 export function handled(self: Process, state: InstanceState, change: (instance: Instance) => void): InstanceState {
-  const instance: Instance = { ...state };
-  instance.load = accrued(state, self.monotonic);
+  // Key by key: spreading a state of twenty fields would take longer than most handlers.
+  const instance: Instance = {
+    role: state.role,
+    part: state.part,
+    ids: state.ids,
+    begun: state.begun,
+    since: state.since,
+    workers: state.workers,
+    bootedAt: state.bootedAt,
+    waiting: state.waiting,
+    busy: state.busy,
+    calling: state.calling,
+    calls: state.calls,
+    retrying: state.retrying,
+    peers: state.peers,
+    bucket: state.bucket,
+    cache: state.cache,
+    load: accrued(state, self.monotonic),
+    done: state.done,
+    failed: state.failed,
+    isStopping: state.isStopping,
+  };
   change(instance);
   fillWorkers(self, instance);
   if (instance.isStopping && isIdle(instance)) self.setTimer('exit', EXIT_DELAY);
@@ -82,6 +103,8 @@ export function receiveAtInstance(self: Process, instance: Instance, from: NodeI
       return responded(self, instance, from, message);
     case 'Release':
       return release(instance, message.connection);
+    case 'Reset':
+      return disconnected(self, instance, from);
     case 'HealthCheck': {
       const queue = instance.waiting.size + instance.busy.size;
       if (!instance.isStopping) {
@@ -110,14 +133,14 @@ function requested(self: Process, instance: Instance, from: NodeId, message: Htt
 function responded(self: Process, instance: Instance, from: NodeId, response: HttpResponse): void {
   const { stream, status, connection, primary } = response;
   if (connection !== undefined) self.send(from, { kind: 'Release', connection });
-  const isUnderway = tableGet(instance.calls, numberKey(stream))?.node === from;
+  const isUnderway = numberMapGet(instance.calls, stream)?.node === from;
   if (isUnderway) callEnded(self, instance, settle(self, instance, stream, outcomeOf(status), primary));
   else self.note('service.late', { node: self.id });
 }
 
 /** A connection whose query is still running stays busy. */
 function release(instance: Instance, id: number): void {
-  if (tableGet(instance.busy, numberKey(id))?.isAnswered) releaseWorker(instance, id);
+  if (numberMapGet(instance.busy, id)?.isAnswered) releaseWorker(instance, id);
 }
 
 export function expireAtInstance(self: Process, instance: Instance, timer: Timer): void {
@@ -128,6 +151,7 @@ export function expireAtInstance(self: Process, instance: Instance, timer: Timer
     makeRequest(self, instance);
     return planRequest(self, instance);
   }
+  if (timer.startsWith('think')) return wakeUser(self, instance);
   const id = Number(timer.slice(timer.indexOf(':') + 1));
   if (timer.startsWith('work')) return finishWork(self, instance, id);
   callEnded(
@@ -182,10 +206,10 @@ function consume(self: Process, instance: Instance, { origin, number, key }: Con
 
 /** The calls to that node fail, and the connections that it has not given back are free. */
 function disconnected(self: Process, instance: Instance, peer: NodeId): void {
-  for (const { job } of tableValues(instance.busy)) {
+  for (const { job } of numberMapValues(instance.busy)) {
     if (job.source.kind === 'call' && job.source.from === peer) release(instance, job.id);
   }
-  tableForEach(instance.calls, ({ node, at }, key) => {
-    if (node === peer && at !== null) callEnded(self, instance, settle(self, instance, Number(key), 'connection'));
-  });
+  for (const { id, node, at } of numberMapValues(instance.calls)) {
+    if (node === peer && at !== null) callEnded(self, instance, settle(self, instance, id, 'connection'));
+  }
 }

@@ -2,22 +2,22 @@
  * A request's way through an instance: rate limit, queue, work, calls, messages, answer. Clients have no work; a cache
  * calls only after a miss; a database keeps its worker, a connection, until the caller releases it.
  */
+import { dequeue, enqueue, slowdown } from '../../shared/requests/queue.ts';
+import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
+import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
-import { MILLISECOND } from '../../../core/model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { extended } from '../../../core/util/json.ts';
-import { tableFirst, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { Handled, Publish, StoreOperation } from '../../shared/layers/application.ts';
-import { numberKey } from '../../shared/streams/message-id.ts';
 import { variate } from '../../shared/variates.ts';
-import { takeToken } from '../../balancing/balance/balancer/limits.ts';
+import { takeToken } from '../../shared/requests/limits.ts';
 import type { Status } from '../../balancing/balance/state.ts';
 import { lookedUp, stored, without } from './cache.ts';
 import { attempt, isLate, type Ended } from './calls.ts';
 import { fanOutOf, scopeFor } from './routing.ts';
-import type { Instance, Job, Outcome, Process } from './state.ts';
-
-const LAST = 999_999_999_999;
+import { planThinking } from './thinking.ts';
+import type { HttpResponse, Instance, Job, Outcome, Process } from './state.ts';
 
 /** Queues a job, or refuses it. A message is never refused: the broker's client limits how many come. */
 export function admit(self: Process, instance: Instance, job: Job): void {
@@ -31,25 +31,31 @@ export function admit(self: Process, instance: Instance, job: Job): void {
   }
   const mustWait = instance.busy.size >= instance.workers;
   if (isCall && mustWait && instance.waiting.size >= queueLimit) return answer(self, instance, job, 'overload');
-  instance.waiting = tableSet(instance.waiting, numberKey(discipline === 'LIFO' ? LAST - job.id : job.id), job);
+  if (!mustWait && instance.waiting.size === 0) return beginWork(self, instance, job);
+  const work = discipline === 'priority' ? drawWork(self, job) : 0;
+  instance.waiting = enqueue(instance.waiting, discipline, job, job.id, work);
   if (mustWait) self.note('service.queue', { node: self.id, trace: job.scope.trace, waiting: instance.waiting.size });
 }
 
 /** Idle workers take up the jobs that wait. Called at the end of each event. */
 export function fillWorkers(self: Process, instance: Instance): void {
   while (instance.busy.size < instance.workers && instance.waiting.size > 0) {
-    const { key, value: job } = tableFirst(instance.waiting)!;
-    instance.waiting = tableRemove(instance.waiting, key);
-    if (isLate(self, job.scope)) answer(self, instance, job, 'timeout');
-    else beginWork(self, instance, job);
+    const { job, rest } = dequeue(instance.waiting, self.config.discipline);
+    instance.waiting = rest;
+    beginWork(self, instance, job);
   }
 }
 
-function beginWork(self: Process, instance: Instance, job: Job): void {
+function drawWork(self: Process, { id }: Job): Nanoseconds {
   const { distribution, work, shape } = self.config;
-  const takes = variate(distribution, work, shape, (n, below) => self.draw(['work', job.id, n], below));
+  return variate(distribution, work, shape, (n, below) => self.draw(['work', id, n], below));
+}
+
+function beginWork(self: Process, instance: Instance, job: Job): void {
+  if (isLate(self, job.scope)) return answer(self, instance, job, 'timeout');
   const now = self.monotonic;
-  instance.busy = tableSet(instance.busy, numberKey(job.id), { job, from: now, until: now + takes, isAnswered: false });
+  const takes = Math.round(drawWork(self, job) * slowdown(self.config, instance.bootedAt, now));
+  instance.busy = numberMapSet(instance.busy, job.id, { job, from: now, until: now + takes, isAnswered: false });
   self.setTimer(`work:${job.id}`, takes);
   self.note('service.work', {
     node: self.id,
@@ -62,7 +68,7 @@ function beginWork(self: Process, instance: Instance, job: Job): void {
 }
 
 export function releaseWorker(instance: Instance, job: number): void {
-  instance.busy = tableRemove(instance.busy, numberKey(job));
+  instance.busy = numberMapRemove(instance.busy, job);
 }
 
 /** A share is drawn in so many parts. */
@@ -73,13 +79,13 @@ export function happens(self: Process, share: number, purpose: string, id: numbe
 }
 
 export function finishWork(self: Process, instance: Instance, id: number): void {
-  const { job } = tableGet(instance.busy, numberKey(id))!;
+  const { job } = numberMapGet(instance.busy, id)!;
   const { errors, blocking, replication } = self.config;
   if (instance.role !== 'database' && !blocking) releaseWorker(instance, id);
   if (happens(self, errors, 'error', id)) return answer(self, instance, job, 'error');
   if (instance.role === 'cache') return lookUpInCache(self, instance, job);
   if (replication === '' || !job.scope.write) return beginCalls(self, instance, job);
-  instance.calling = tableSet(instance.calling, numberKey(id), { job, next: 0, open: 1 });
+  instance.calling = numberMapSet(instance.calling, id, { job, next: 0, open: 1 });
   self.tell(replication, { kind: 'write', ref: id, key: job.scope.key } satisfies StoreOperation);
 }
 
@@ -124,12 +130,12 @@ function callFrom(self: Process, instance: Instance, job: Job, first: number): v
   const { calls, parallel } = self.config;
   if (first >= calls.length) return finish(self, instance, job, 'ok');
   const next = parallel ? calls.length : first + 1;
-  const results: (Ended | null)[] = [];
-  for (let target = first; target < next; target++) results.push(...callPart(self, instance, job, target, job.id));
+  const results = callPart(self, instance, job, first, job.id);
+  for (let target = first + 1; target < next; target++) results.push(...callPart(self, instance, job, target, job.id));
   if (results.length === 0) return callFrom(self, instance, job, next);
   const refused = results.find((result) => result !== null);
   if (refused) return finish(self, instance, job, refused.outcome);
-  instance.calling = tableSet(instance.calling, numberKey(job.id), { job, next, open: results.length });
+  instance.calling = numberMapSet(instance.calling, job.id, { job, next, open: results.length });
 }
 
 const SHARE_STEPS = 1_000_000;
@@ -141,7 +147,7 @@ function callPart(self: Process, instance: Instance, job: Job, target: number, w
   if (share < 1 && self.draw(['call', target, job.id], SHARE_STEPS) >= share * SHARE_STEPS) return [];
   const scope = scopeFor(self, job.scope, called);
   return fanOutOf(self, called, job.id).map((node) =>
-    attempt(self, instance, { job: waiter, scope, target, node, isPinned: node !== null, attempt: 1, at: null }),
+    attempt(self, instance, { id: 0, job: waiter, scope, target, node, isPinned: node !== null, attempt: 1, at: null }),
   );
 }
 
@@ -150,18 +156,18 @@ function callPart(self: Process, instance: Instance, job: Job, target: number, w
  * @param primary where a write that this replica cannot take has to go
  */
 export function callEnded(self: Process, instance: Instance, ended: Ended | null, primary?: NodeId): void {
-  const calling = ended && tableGet(instance.calling, numberKey(ended.job));
+  const calling = ended && numberMapGet(instance.calling, ended.job);
   if (!ended || !calling) return;
   const { job, next, open } = calling;
   if (ended.outcome !== 'ok') return finish(self, instance, job, ended.outcome, primary);
   if (open === 1) return callFrom(self, instance, job, next);
-  instance.calling = tableSet(instance.calling, numberKey(job.id), { job, next, open: open - 1 });
+  instance.calling = numberMapSet(instance.calling, job.id, { job, next, open: open - 1 });
 }
 
 function finish(self: Process, instance: Instance, job: Job, outcome: Outcome, primary?: NodeId): void {
   const { broker, publishes } = self.config;
   const { key, trace, parent } = job.scope;
-  instance.calling = tableRemove(instance.calling, numberKey(job.id));
+  instance.calling = numberMapRemove(instance.calling, job.id);
   if (outcome === 'ok') {
     for (const to of publishes) self.tell(broker, { kind: 'publish', to, key, trace, parent } satisfies Publish);
   }
@@ -181,16 +187,23 @@ const statuses: { readonly [outcome in Outcome]: Status } = {
 
 /** What a caller makes of a status. */
 export function outcomeOf(status: number): Outcome {
-  const known = ['ok', 'rate-limit', 'connection', 'overload', 'timeout'] as const;
+  if (status === statuses.ok) return 'ok';
+  const known = ['rate-limit', 'connection', 'overload', 'timeout'] as const;
   return known.find((outcome) => statuses[outcome] === status) ?? 'error';
 }
 
 function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, primary?: NodeId): void {
   const { source, scope, id } = job;
   const isOk = outcome === 'ok';
-  const connection = instance.role === 'database' ? tableGet(instance.busy, numberKey(id)) : undefined;
-  if (connection) instance.busy = tableSet(instance.busy, numberKey(id), { ...connection, isAnswered: true });
-  else releaseWorker(instance, id);
+  const connection = instance.role === 'database' ? numberMapGet(instance.busy, id) : undefined;
+  if (connection) {
+    instance.busy = numberMapSet(instance.busy, id, {
+      job,
+      from: connection.from,
+      until: connection.until,
+      isAnswered: true,
+    });
+  } else releaseWorker(instance, id);
   if (isOk) instance.done++;
   else instance.failed++;
   const took = (self.monotonic - job.arrivedAt) / MILLISECOND;
@@ -199,9 +212,14 @@ function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, p
     : { node: self.id, trace: scope.trace, took, form: outcome };
   if (source.kind === 'user') {
     if (self.config.calls.length > 0 && (isOk || !self.bug('failure-unreported'))) {
-      self.note(isOk ? 'service.done' : 'service.fail', extended(about, { part: instance.part }));
+      self.note(
+        isOk ? 'service.done' : 'service.fail',
+        isOk
+          ? { node: self.id, trace: scope.trace, took, part: instance.part }
+          : extended(about, { part: instance.part }),
+      );
     }
-    return;
+    return planThinking(self, instance, id);
   }
   if (source.kind === 'message') {
     const { origin, number } = source;
@@ -210,7 +228,7 @@ function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, p
     return;
   }
   self.note(isOk ? 'service.answer' : 'service.refuse', about);
-  self.send(source.from, {
+  const response: { -readonly [Key in keyof HttpResponse]: HttpResponse[Key] } = {
     kind: 'Response',
     client: source.client,
     request: source.request,
@@ -221,7 +239,8 @@ function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, p
     server: self.id,
     queue: instance.waiting.size + instance.busy.size,
     bytes: isOk ? self.config.responseBytes : 0,
-    ...(connection && { connection: id }),
-    ...(primary !== undefined && { primary }),
-  });
+  };
+  if (connection) response.connection = id;
+  if (primary !== undefined) response.primary = primary;
+  self.send(source.from, response);
 }

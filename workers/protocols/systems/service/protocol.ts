@@ -9,6 +9,7 @@
  * 4. `calls.ts`, `routing.ts`, `breaker.ts`: its calls to other parts.
  */
 import type { Protocol } from '../../../core/model/protocol.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { Consumed, StoreResult } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
@@ -37,17 +38,22 @@ import type { Config, Disk, Message, Process, Request, State, Timer } from './st
 
 function toldAtBalancer(self: Process, state: BalancerState, layer: string, data: Json): BalancerState {
   if (layer === 'config') return reconfigureBalancer(self, state);
-  const server = self.config.servers.indexOf((data as ConnectionEnded).peer);
+  return disconnectBalancer(self, state, (data as ConnectionEnded).peer);
+}
+
+function disconnectBalancer(self: Process, state: BalancerState, peer: NodeId): BalancerState {
+  const server = self.config.servers.indexOf(peer);
   return server < 0 ? state : admitWaiting(self, failAllAt(self, state, server));
 }
 
 export const service: Protocol<Config, State, Message, Timer, Request> = {
   name: 'service',
-  behaviour: 2,
+  behaviour: 3,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: () => 0,
   size: sizeOf,
   followsConnections: true,
+  takesResets: true,
   start: (self, config, disk) =>
     config.balancers.includes(self.id)
       ? startBalancer(self, config)
@@ -57,6 +63,7 @@ export const service: Protocol<Config, State, Message, Timer, Request> = {
     if (state.role !== 'balancer') {
       return handled(self, state, (instance) => receiveAtInstance(self, instance, from, message));
     }
+    if (message.kind === 'Reset') return disconnectBalancer(self, state, from);
     return message.kind === 'Release' ? state : receiveAtBalancer(self, state, from, message);
   },
   expire: (self, state, timer) =>

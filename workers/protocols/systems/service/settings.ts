@@ -1,3 +1,4 @@
+import { disciplines } from '../../shared/requests/queue.ts';
 import { picked, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { ALPHA_MIN, distributions } from '../../shared/variates.ts';
@@ -48,6 +49,9 @@ export const serviceSettings = {
 
   ...withoutControls(picked(balanceSettings, ['rate', 'burst', 'requests'])),
   arrivals: { type: 'text', choices: ['poisson', 'constant', 'bursty'], default: 'poisson' },
+  /** A closed loop in the place of `rate`: so many users, each of whom thinks between an answer and the next request. */
+  users: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, fixed: true, isAdded: true },
+  think: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY, isAdded: true },
   start: { type: 'duration', default: 0, maximum: DAY },
   /** The share of the clients' requests that write. */
   writes: { type: 'number', default: 0, minimum: 0, maximum: 1 },
@@ -66,7 +70,10 @@ export const serviceSettings = {
   },
   /** Requests that may wait for a worker; more are refused (503). */
   queueLimit: { type: 'integer', default: 10_000, minimum: 0, maximum: MANY },
-  discipline: { type: 'text', choices: ['FIFO', 'LIFO'], default: 'FIFO', fixed: true },
+  discipline: { type: 'text', choices: disciplines, default: 'FIFO', fixed: true },
+  /** How long an instance is slower after a restart, and how many times slower at first. */
+  warmUp: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
+  coldFactor: { type: 'number', default: 4, minimum: 1, maximum: 1000, isAdded: true },
   /** The share of requests that fail (500) after their work. */
   errors: { type: 'number', default: 0, minimum: 0, maximum: 1 },
   responseBytes: { type: 'integer', default: 200, minimum: 0, maximum: 100_000_000 },

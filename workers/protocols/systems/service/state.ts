@@ -1,10 +1,13 @@
+import type { NumberMap } from '../../../core/util/number-map.ts';
+import type { Table } from '../../../core/util/table.ts';
+import type { RESET } from '../../../core/model/packet.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Table } from '../../../core/util/table.ts';
-import type { TokenBucket } from '../../balancing/balance/balancer/limits.ts';
+import type { TokenBucket } from '../../shared/requests/limits.ts';
 import type { BalancerState, Message as Http, Timer as BalancerTimer } from '../../balancing/balance/state.ts';
+import type { JobQueue } from '../../shared/requests/queue.ts';
 import type { serviceRequests, serviceSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof serviceSettings>;
@@ -20,6 +23,7 @@ export type HttpResponse = Extract<Http, { kind: 'Response' }> & {
 export type Message =
   | Exclude<Http, { kind: 'Response' }>
   | HttpResponse
+  | typeof RESET
   | { readonly kind: 'Release'; readonly connection: number };
 
 /** How a request or a call ended. */
@@ -69,6 +73,8 @@ export type Worker = {
 
 /** An attempt of a call. `job` is 0 where nobody waits for it, and `node` is null until the node is chosen. */
 export type Call = {
+  /** The attempt's number at this instance; 0 until it has one. */
+  readonly id: number;
   readonly job: number;
   readonly scope: Scope;
   readonly target: number;
@@ -93,7 +99,7 @@ export type CacheEntry = { readonly expires: Nanoseconds | null; readonly used: 
 export type Cache = {
   readonly entries: Table<CacheEntry>;
   /** The keys by their last use, the oldest first. */
-  readonly byUse: Table<string>;
+  readonly byUse: NumberMap<string>;
   readonly uses: number;
   /** With coalescing: the keys that are being fetched, each with the jobs that wait besides the one that fetches. */
   readonly fetching: Table<readonly Job[]>;
@@ -120,12 +126,12 @@ export type InstanceState = {
   readonly begun: number;
   readonly since: Nanoseconds;
   readonly workers: number;
-  /** By their turn: the first is next. */
-  readonly waiting: Table<Job>;
+  readonly bootedAt: Nanoseconds;
+  readonly waiting: JobQueue<Job>;
   /** The next three are by the number of the job or call. */
-  readonly busy: Table<Worker>;
-  readonly calling: Table<Calling>;
-  readonly calls: Table<Call>;
+  readonly busy: NumberMap<Worker>;
+  readonly calling: NumberMap<Calling>;
+  readonly calls: NumberMap<Call>;
   /** Calls that are not a first attempt, under way or waiting. */
   readonly retrying: number;
   readonly peers: readonly Peer[];
@@ -144,5 +150,5 @@ export type Instance = { -readonly [Key in keyof InstanceState]: InstanceState[K
 
 /** Numbers must not repeat after a restart: `ids` is above all that were given. */
 export type Disk = { readonly ids: number; readonly begun: number };
-export type Timer = BalancerTimer | 'sample' | 'exit' | `${'work' | 'wait' | 'back-off'}:${number}`;
+export type Timer = BalancerTimer | 'sample' | 'exit' | `${'work' | 'think' | 'wait' | 'back-off'}:${number}`;
 export type Process = Self<Config, Message, Timer>;

@@ -69,7 +69,20 @@ export const texts = {
   'service.breaker-refuses.sentence': '<n>{node}</n> does not call {part}: the circuit breaker is open.',
   'service.load.sentence': '<n>{node}</n> was {percent}% busy in the last second.',
   'service.load.why': '<v>waiting</v>= <b>{waiting}</b>',
+  'connection.send.sentence': '<n>{node}</n> sends messages to <n>{peer}</n>.',
+  'connection.send.sentence_waited':
+    'The connection is ready, so <n>{node}</n> sends what has waited for <n>{peer}</n>.',
+  'connection.send.sentence_gap':
+    'A later message has reached <n>{peer}</n>, so <n>{node}</n> retransmits the lost one.',
+  'connection.send.sentence_timeout': '<n>{peer}</n> has acknowledged nothing in time, so <n>{node}</n> retransmits.',
+  'connection.send.why': '<v>messages</v>= <b>{messages}</b>',
+  'connection.arrive.sentence': 'A packet from <n>{peer}</n> reaches <n>{node}</n>.',
+  'connection.arrive.sentence_early':
+    'A message from <n>{peer}</n> waits at <n>{node}</n> for an earlier one that is missing.',
+  'connection.arrive.sentence_ignored': '<n>{node}</n> discards a duplicate from <n>{peer}</n>.',
+  'service.timer.connection.next': '{node} sends what is waiting on a connection',
   'service.timer.next.next': '{node} sends its next request',
+  'service.timer.think.next': 'a user of {node} sends the next request',
   'service.timer.work.next': '{node} finishes its work on a request',
   'service.timer.wait.next': 'a call of {node} times out',
   'service.timer.back-off.next': '{node} retries a call',

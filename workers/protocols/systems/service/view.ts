@@ -14,7 +14,11 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
     cache: { name: 'service.node.cache', outline: 'frame', column: 3, end: true, setting: 'caches' },
     database: { name: 'service.node.database', outline: 'frame', column: 4, end: true, setting: 'databases' },
   },
-  glyphs: { ...balanceAppearance.glyphs, Release: { shape: 'dot', hue: 'blue' } },
+  glyphs: {
+    ...balanceAppearance.glyphs,
+    Release: { shape: 'dot', hue: 'blue' },
+    Reset: { shape: 'dot', hue: 'orange' },
+  },
   seenThrough: true,
   stepsAtNotes: true,
   opensAtCharts: true,
@@ -63,6 +67,8 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
     'service.breaker-opens': { weight: 84, slots: ['node', 'part', 'failures', 'time'] },
     'service.breaker-closes': { weight: 82, slots: ['node', 'part'] },
     'service.breaker-refuses': { weight: 60, slots: ['node', 'part', 'trace'] },
+    'connection.send': { weight: 62, slots: ['node', 'peer', 'messages'], forms: { waited: [], gap: [], timeout: [] } },
+    'connection.arrive': { weight: 33, slots: ['node', 'peer'], forms: { early: [], ignored: [] } },
     'service.load': { weight: 5, slots: ['node', 'part', 'percent', 'waiting'] },
   },
 };

@@ -9,7 +9,7 @@ import type { Json } from '../../../core/util/json.ts';
 import { registry } from '../../registry.ts';
 import { happens, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { link, nodesOf } from '../../shared/scenarios/topology.ts';
-import { compose } from '../parts/compose.ts';
+import { compose, type Transport } from '../parts/compose.ts';
 import type { KindName } from '../parts/kinds.ts';
 import type { Part } from '../parts/part.ts';
 
@@ -31,13 +31,14 @@ export type Options = {
   readonly bugs?: readonly string[];
   /** Calls travel as datagrams over links without delay: a network of queues, and nothing else. */
   readonly ideal?: true;
+  readonly transport?: Transport;
 };
 
 export function systemOf(
   written: Written,
-  { seconds = 10, seed = 1, links, events = [], bugs = [], ideal }: Options = {},
+  { seconds = 10, seed = 1, links, events = [], bugs = [], ideal, transport }: Options = {},
 ): Scenario {
-  const system = compose(partsOf(written));
+  const system = compose(partsOf(written), ideal ? 'tcp' : transport);
   if ('problems' in system) throw new Error(JSON.stringify(system.problems));
   const direction = { latency: ideal ? 0 : MILLISECOND, ...(ideal && { bandwidth: 0 }), ...links };
   const text = { title: '', watch: '', try: '' };

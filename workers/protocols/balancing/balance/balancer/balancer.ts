@@ -1,6 +1,14 @@
 /** A balancer's handlers, and how a forwarded request ends: with a response, a timeout or a retry. */
+import { emptyQueue } from '../../../shared/requests/queue.ts';
+import {
+  emptyNumberMap,
+  numberMapFirst,
+  numberMapGet,
+  numberMapRemove,
+  numberMapValues,
+} from '../../../../core/util/number-map.ts';
+import { emptyTable } from '../../../../core/util/table.ts';
 import type { Self } from '../../../../core/model/protocol.ts';
-import { emptyTable, tableFirst, tableGet, tableRemove, tableValues } from '../../../../core/util/table.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { observed } from '../../policies/peak-ewma.ts';
@@ -9,10 +17,9 @@ import { readied, reconfigureScale, startScale, syncScale } from './autoscale.ts
 import { availability, reopened, weightOf } from './available.ts';
 import { policyIn } from './choosing.ts';
 import { balancerWith, knownWith } from '../copies.ts';
-import { keyOf } from '../client.ts';
-import { admitted, admitWaiting, armTimeout, contextOf, dispatch, reply } from './forwarding.ts';
+import { admitted, admitWaiting, armTimeout, dispatch, reply } from './forwarding.ts';
 import { checkAll, checkAnswered, knowsNothing, planChecks } from './health.ts';
-import { backOffRange, retriesAllowed } from './limits.ts';
+import { drawBackOff, retriesAllowed } from '../../../shared/requests/limits.ts';
 import { judged, planSweep, sweep } from './outliers.ts';
 import { reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
 import type {
@@ -39,13 +46,13 @@ export function startBalancer(self: Process, config: BalancerConfig): BalancerSt
     memory: policyOf(policy).initial(config.servers.length),
     servers,
     streams: 0,
-    underway: emptyTable(),
+    underway: emptyNumberMap(),
     again: [],
     retrying: 0,
     checks: 0,
     checkedAt: self.now,
     sweptAt: self.now,
-    waiting: emptyTable(),
+    waiting: emptyQueue(),
     scale,
     bucket: { level: config.rateBurst, at: self.now },
     held: emptyTable(),
@@ -85,7 +92,7 @@ export function receiveAtBalancer(self: Process, state: BalancerState, from: Nod
         asked: stream,
         attempt: 1,
         due: self.now,
-        ...contextOf(message),
+        context: message.context ?? null,
       };
       const { scale } = state;
       return admitted(self, scale.on ? { ...state, scale: { ...scale, requests: scale.requests + 1 } } : state, asked);
@@ -121,7 +128,7 @@ export function expireAtBalancer(self: Process, state: BalancerState, timer: Tim
 function overdue(self: Process, state: BalancerState): BalancerState {
   let after = state;
   for (;;) {
-    const oldest = tableFirst(after.underway)?.value;
+    const oldest = numberMapFirst(after.underway);
     if (!oldest || oldest.at + self.config.attemptTimeout > self.now) break;
     self.note('balance.timeout', {
       node: self.id,
@@ -149,7 +156,7 @@ function closed(self: Process, before: BalancerState, after: BalancerState): Bal
 /** The connection to a server has ended: the requests under way there fail. */
 export function failAllAt(self: Process, after: BalancerState, index: number): BalancerState {
   const { ejectAfter } = self.config;
-  const lost = tableValues(after.underway).filter(({ server }) => server === index);
+  const lost = numberMapValues(after.underway).filter(({ server }) => server === index);
   const rest = lost.reduce((state, asked) => {
     const { client, request, server } = asked;
     self.note('balance.bad', {
@@ -181,7 +188,7 @@ function settled(
   const lessBusy = knownWith(known, { active: known.active - 1, latency, latencyAt });
   const changes = {
     servers: state.servers.with(server, lessBusy),
-    underway: tableRemove(state.underway, keyOf(stream)),
+    underway: numberMapRemove(state.underway, stream),
     retrying: state.retrying - (attempt > 1 ? 1 : 0),
   };
   return balancerWith(state, changes);
@@ -192,14 +199,14 @@ function answered(
   state: BalancerState,
   { stream, status, queue, server, client, request, bytes }: Extract<Message, { kind: 'Response' }>,
 ): BalancerState {
-  const underway = tableGet(state.underway, keyOf(stream));
+  const underway = numberMapGet(state.underway, stream);
   // Stream numbers begin again after a restart, so an old response may carry the number of a new request.
   if (!underway || underway.client !== client || underway.request !== request) {
     self.note('balance.late', { node: self.id, client, request });
     return state;
   }
   const last = state.servers[underway.server]!;
-  const known = self.config.reports ? { ...last, queue } : last;
+  const known = self.config.reports && queue !== last.queue ? knownWith(last, { queue }) : last;
   if (status >= 500) {
     self.note('balance.bad', {
       node: self.id,
@@ -214,7 +221,7 @@ function answered(
   const isError = status >= 500 && !self.bug('errors-ignored');
   const after = judged(self, settled(self, state, underway, known), underway.server, isError);
   armTimeout(self, after);
-  if (status === 200) return reply(self, after, { ...underway, answer: bytes }, status, server, queue);
+  if (status === 200) return reply(self, after, underway, status, server, queue, bytes);
   return failedAt(self, after, underway, status, queue);
 }
 
@@ -235,8 +242,7 @@ function failedAt(
     self.note('balance.budget', { node: self.id, client, request, retries, allowed });
     return reply(self, state, asked, status, self.config.servers[asked.server]!, queue);
   }
-  const range = backOffRange(backOff, attempt);
-  const delay = range === 0 ? 0 : self.draw(['back-off', client, request, attempt], range);
+  const delay = drawBackOff(self, backOff, attempt, ['back-off', client, request, attempt]);
   self.note('balance.retry', {
     node: self.id,
     client,
@@ -246,7 +252,7 @@ function failedAt(
     target: self.config.servers[asked.server]!,
     delay: delay / MILLISECOND,
     retries: retries + 1,
-    allowed,
+    allowed: allowed === Infinity ? '∞' : allowed,
   });
   const again: PendingRetry = {
     client,
@@ -258,7 +264,7 @@ function failedAt(
     asked: asked.asked,
     attempt: attempt + 1,
     due: self.now + delay,
-    ...contextOf(asked),
+    context: asked.context,
   };
   const after = { ...state, again: [...state.again, again].sort((a, b) => a.due - b.due) };
   planRetry(self, after);

@@ -1,18 +1,18 @@
 /** A request's way through a balancer: rate limit, circuit breaker, choice of a server, and the reply. */
+import { dequeue, enqueue } from '../../../shared/requests/queue.ts';
+import { numberMapFirst, numberMapSet } from '../../../../core/util/number-map.ts';
+import { tableSet } from '../../../../core/util/table.ts';
 import type { Self } from '../../../../core/model/protocol.ts';
-import { tableFirst, tableRemove, tableSet } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { lookedAt } from '../../policies/peak-ewma.ts';
 import { candidatesOf } from './available.ts';
 import { chosenFrom } from './choosing.ts';
 import { balancerWith, knownWith } from '../copies.ts';
-import { keyOf } from '../client.ts';
 import { keyAssignmentAfter } from './key-assignment.ts';
-import { takeToken } from './limits.ts';
+import { takeToken } from '../../../shared/requests/limits.ts';
 import type {
   BalancerState,
   BalancerConfig,
-  ClientRequest,
   ForwardedRequest,
   Message,
   PendingRetry,
@@ -33,11 +33,6 @@ export function admitted(self: Process, state: BalancerState, asked: PendingRetr
   return reply(self, after, asked, 429, '', 0);
 }
 
-/** The fields to add to a copy of a request; null, which is fastest to spread, where the request has no context. */
-export function contextOf({ context }: ClientRequest): Pick<ClientRequest, 'context'> | null {
-  return context ? { context } : null;
-}
-
 /** How many requests may be under way at once. */
 function roomOf({ config: { connectionsMax } }: Process): number {
   return connectionsMax === 0 ? Infinity : connectionsMax;
@@ -55,7 +50,7 @@ export function dispatch(self: Process, state: BalancerState, asked: PendingRetr
   }
   self.note('balance.wait', { node: self.id, client, request, underway: state.underway.size, waiting: waiting + 1 });
   const streams = state.streams + 1;
-  return { ...state, streams, waiting: tableSet(state.waiting, keyOf(streams), asked) };
+  return { ...state, streams, waiting: enqueue(state.waiting, 'FIFO', asked, streams, 0) };
 }
 
 /** Forwards waiting requests, oldest first, while there is room. */
@@ -63,8 +58,8 @@ export function admitWaiting(self: Process, state: BalancerState): BalancerState
   const room = roomOf(self);
   let after = state;
   while (after.waiting.size > 0 && after.underway.size < room) {
-    const { key, value } = tableFirst(after.waiting)!;
-    after = sendOn(self, { ...after, waiting: tableRemove(after.waiting, key) }, value);
+    const { job, rest } = dequeue(after.waiting, 'FIFO');
+    after = sendOn(self, balancerWith(after, { waiting: rest }), job);
   }
   return after;
 }
@@ -75,7 +70,7 @@ const AMONG_MAX = 8;
 /** Chooses a server and sends the request there. */
 function sendOn(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { config } = self;
-  const { client, request, attempt, key, demand, bytes, answer } = asked;
+  const { client, request, attempt, key, demand, bytes, answer, context } = asked;
   const candidates = candidatesOf(self, state);
   const choice = chosenFrom(self, state, asked, candidates);
   if (!choice) return refuseForNoServer(self, state, asked, candidates.length);
@@ -83,19 +78,12 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
   const target = config.servers[server]!;
   notePick(self, state, asked, choice);
   const stream = state.streams + 1;
-  self.send(target, {
-    kind: 'Request',
-    client,
-    request,
-    attempt,
-    leg: 2,
-    stream,
-    key,
-    demand,
-    bytes,
-    answer,
-    ...contextOf(asked),
-  });
+  self.send(
+    target,
+    context
+      ? { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer, context }
+      : { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer },
+  );
   const servers = state.policy === 'peak-ewma' ? withDecayedLatencies(self, state.servers, drawn) : state.servers;
   const known = servers[server]!;
   const busier = knownWith(known, { active: known.active + 1, picked: known.picked + 1 });
@@ -111,13 +99,13 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
     at: self.now,
     stream,
     asked: asked.asked,
-    ...contextOf(asked),
+    context: context ?? null,
   };
   const changes = {
     memory: choice.state,
     streams: stream,
     servers: servers.with(server, busier),
-    underway: tableSet(state.underway, keyOf(stream), underway),
+    underway: numberMapSet(state.underway, stream, underway),
     retrying: state.retrying + (attempt > 1 ? 1 : 0),
     held: config.sticky ? tableSet(state.held, key, server) : state.held,
     placing: keyAssignmentAfter(state.placing, state.policy, candidates),
@@ -155,19 +143,11 @@ function notePick(
   const { config } = self;
   const target = config.servers[server]!;
   if (state.panic) self.note('balance.panic', { node: self.id, threshold: config.panicThreshold });
-  self.note('balance.pick', {
-    node: self.id,
-    client,
-    request,
-    attempt,
-    key,
-    server,
-    target,
-    policy: config.policy,
-    how: held ? 'sticky' : state.policy,
-    arithmetic: [...why.steps.slice(0, -1), `${why.steps.at(-1)!} → ${target}`, ...(why.after ? [why.after] : [])],
-    ...(held && { form: 'sticky' }),
-  });
+  const arithmetic = why.steps.with(why.steps.length - 1, `${why.steps.at(-1)!} → ${target}`);
+  if (why.after) arithmetic.push(why.after);
+  const how = held ? 'sticky' : state.policy;
+  const args = { node: self.id, client, request, attempt, key, server, target, policy: config.policy, how, arithmetic };
+  self.note('balance.pick', held ? { ...args, form: 'sticky' } : args);
 }
 
 /** The servers that the policy drew and did not choose. */
@@ -191,7 +171,7 @@ function withDecayedLatencies(
 export function armTimeout(self: Process, { underway }: BalancerState): void {
   const { attemptTimeout } = self.config;
   if (attemptTimeout === 0) return;
-  const oldest = tableFirst(underway)?.value;
+  const oldest = numberMapFirst(underway);
   if (oldest) self.setTimer('timeout', Math.max(0, oldest.at + attemptTimeout - self.now));
   else self.clearTimer('timeout');
 }
@@ -199,21 +179,14 @@ export function armTimeout(self: Process, { underway }: BalancerState): void {
 export function reply(
   self: Process,
   state: BalancerState,
-  { client, request, attempt, asked, answer }: PendingRetry | ForwardedRequest,
+  { client, request, attempt, asked }: PendingRetry | ForwardedRequest,
   status: Status,
   server: NodeId,
   queue: number,
+  bytes = 0,
 ): BalancerState {
-  const bytes = status === 200 ? answer : 0;
-  self.note('balance.reply', {
-    node: self.id,
-    client,
-    request,
-    status,
-    attempt,
-    target: server,
-    ...(status !== 200 && { form: 'failed' }),
-  });
+  const args = { node: self.id, client, request, status, attempt, target: server };
+  self.note('balance.reply', status === 200 ? args : { ...args, form: 'failed' });
   self.send(client, {
     kind: 'Response',
     client,

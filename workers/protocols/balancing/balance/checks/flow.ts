@@ -1,7 +1,8 @@
 /** What holds of requests on their way through any system: none is lost from the count, and Little's law. */
+import { numberMapValues } from '../../../../core/util/number-map.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../../core/model/invariant.ts';
-import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { configAt, stateAt } from '../world-view.ts';
 
@@ -157,7 +158,7 @@ function ageOf(worldView: WorldView, now: Nanoseconds): Nanoseconds {
   let age = 0;
   for (const node of worldView.nodes) {
     const state = stateAt(worldView, node);
-    if (state?.role === 'client') tableForEach(state.pending, ({ at }) => (age += now - at));
+    if (state?.role === 'client') for (const { at } of numberMapValues(state.pending)) age += now - at;
   }
   return age;
 }

@@ -1,14 +1,14 @@
 /** Numbers of a run: how much was served, how fast, by whom. */
+import { numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.ts';
-import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { delayPercentileMetric, meanDelayMetric } from '../../../shared/folds/headline.ts';
 import { failedLatelyMetric } from '../charts/flow.ts';
 import { FAILED_LATELY, recentLatencyMetric } from '../charts/latency.ts';
 import { lineMetrics } from '../charts/servers.ts';
-import { keyOf } from '../client.ts';
 import { countAt, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
 
@@ -169,11 +169,11 @@ export function forEachLostWithServer(
     const state = stateAt(worldView, balancer);
     if (state?.role !== 'balancer') continue;
     const boots = state.servers.map(({ server }) => bootOf(worldView, server));
-    tableForEach(state.underway, ({ client, server, at, asked }) => {
-      if (at < since || at >= boots[server]!) return;
+    for (const { client, server, at, asked } of numberMapValues(state.underway)) {
+      if (at < since || at >= boots[server]!) continue;
       const waits = stateAt(worldView, client);
-      if (waits?.role === 'client' && tableGet(waits.pending, keyOf(asked)) !== undefined) visit(client, asked);
-    });
+      if (waits?.role === 'client' && numberMapGet(waits.pending, asked) !== undefined) visit(client, asked);
+    }
   }
 }
 

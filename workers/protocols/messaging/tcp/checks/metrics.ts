@@ -1,21 +1,12 @@
 /** What is counted of all connections together. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
-import type { Metric, Fold } from '../../../../core/model/invariant.ts';
-import { SECOND } from '../../../../core/model/time.ts';
+import type { Fold } from '../../../../core/model/invariant.ts';
+import type { ConnectionCounts as Counts } from '../../../../core/model/packet.ts';
+import { connectionMetrics } from '../../../shared/layers/connection-metrics.ts';
 import { isEventOf } from '../../../shared/folds/access.ts';
 import { tcp } from '../protocol.ts';
 import { onSegments } from './arrivals.ts';
 import type { Segment } from '../state.ts';
-
-/** `firstAt` and `lastAt`: when data came, for the throughput between them. */
-type Counts = {
-  readonly segments: number;
-  readonly timeouts: number;
-  readonly halvings: number;
-  readonly read: number;
-  readonly firstAt: number | null;
-  readonly lastAt: number | null;
-};
 
 const nothing: Counts = { segments: 0, timeouts: 0, halvings: 0, read: 0, firstAt: null, lastAt: null };
 
@@ -41,18 +32,4 @@ const record: Fold<Counts> = {
   step: (value, event) => (isEventOf(tcp, event) ? count(value, event) : value),
 };
 
-function metric(name: string, read: (counts: Counts) => number | null): Metric<Counts> {
-  return { name, ...record, read };
-}
-
-export const tcpMetrics: readonly Metric[] = [
-  metric('dataSegmentsSent', ({ segments }) => segments),
-  metric('timeouts', ({ timeouts }) => timeouts),
-  metric('windowsHalved', ({ halvings }) => halvings),
-  metric('bytesReceivedInOrder', ({ read }) => read),
-  metric('throughputMbps', ({ read, firstAt, lastAt }) =>
-    firstAt === null || lastAt === null || lastAt === firstAt
-      ? null
-      : (read * 8) / 1_000_000 / ((lastAt - firstAt) / SECOND),
-  ),
-];
+export const tcpMetrics = connectionMetrics(record);

@@ -1,4 +1,5 @@
 /** What each instance has done, counted from the notes, so that the counts outlast a restart. */
+import { RESET } from '../../../../core/model/packet.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { Traffic, WorldView } from '../../../../core/model/invariant.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
@@ -31,7 +32,15 @@ export type Snapshot = Counts & {
   readonly traffic: Table<readonly Traffic[]>;
 };
 
-export type Counters = Counts & { readonly snapshots: readonly Snapshot[] };
+/** An event that is not counted yet, and those before it. */
+type Uncounted = { readonly event: TapeEvent; readonly earlier: Uncounted | null; readonly length: number };
+
+/** Events are counted in batches, which copy an instance's counts once instead of at each event. */
+export type Counters = {
+  readonly counts: Counts;
+  readonly uncounted: Uncounted | null;
+  readonly snapshots: readonly Snapshot[];
+};
 
 export const noNodeCounts: NodeCounts = {
   done: 0,
@@ -50,53 +59,106 @@ export const firstSnapshot: Snapshot = {
   busy: emptyTable(),
   traffic: emptyTable(),
 };
-export const noCounters: Counters = { nodes: emptyTable(), calls: emptyTable(), snapshots: [firstSnapshot] };
-
-const SNAPSHOTS_A_WINDOW = 4;
-
-type Change = (counts: NodeCounts, args: NoteArgs) => NodeCounts;
-const refuse: Change = (counts) => ({ ...counts, refused: counts.refused + 1 });
-const end: Change = (counts, args) => ({ ...counts, took: counts.took + timeOf(args, 'took') });
-
-const changes: { readonly [note: string]: Change } = {
-  'service.work': (counts, args) => ({
-    ...counts,
-    waited: counts.waited + timeOf(args, 'waited'),
-    worked: counts.worked + timeOf(args, 'takes'),
-  }),
-  'service.answer': (counts) => ({ ...counts, done: counts.done + 1 }),
-  'broker.handle': (counts) => ({ ...counts, done: counts.done + 1 }),
-  // The broker's client reports a message that was skipped as handled too.
-  'service.skip': (counts) => ({ ...counts, done: counts.done - 1, failed: counts.failed + 1 }),
-  'service.refuse': (counts, { form, took }) => ({
-    ...counts,
-    failed: counts.failed + 1,
-    // A status that comes from a callee takes time; an instance's own refusal does not.
-    refused: counts.refused + Number((form === 'overload' || form === 'rate-limit') && took === 0),
-  }),
-  'service.done': end,
-  'service.fail': end,
-  'service.load': (counts, { percent }) => ({ ...counts, peak: Math.max(counts.peak, Number(percent) / 100) }),
-  'balance.wait': (counts) => ({ ...counts, queued: counts.queued + 1 }),
-  'balance.overflow': refuse,
-  'balance.limit': refuse,
+export const noCounters: Counters = {
+  counts: { nodes: emptyTable(), calls: emptyTable() },
+  uncounted: null,
+  snapshots: [firstSnapshot],
 };
 
-export const countedNotes = [...Object.keys(changes).sort(), 'service.call', 'balance.pick', 'service.return'];
+const SNAPSHOTS_A_WINDOW = 4;
+const BATCH = 256;
 
-function countCall(calls: Counts['calls'], from: string, to: string, attempt: number | null): Counts['calls'] {
-  const key = joinNames([from, to]);
-  const before = tableGet(calls, key) ?? { calls: 0, retries: 0, unconnected: 0 };
-  return tableSet(calls, key, {
-    from,
-    to,
-    calls: before.calls + Number(attempt !== null),
-    retries: before.retries + Number(attempt !== null && attempt > 1),
-    unconnected: before.unconnected + Number(attempt === null),
-  });
+type Draft<Value> = { -readonly [Key in keyof Value]: Value[Key] };
+type Change = (counts: Draft<NodeCounts>, args: NoteArgs) => void;
+const refuse: Change = (counts) => counts.refused++;
+const end: Change = (counts, args) => (counts.took += timeOf(args, 'took'));
+
+const changes = new Map<string, Change>([
+  [
+    'service.work',
+    (counts, args) => {
+      counts.waited += timeOf(args, 'waited');
+      counts.worked += timeOf(args, 'takes');
+    },
+  ],
+  ['service.answer', (counts) => counts.done++],
+  ['broker.handle', (counts) => counts.done++],
+  [
+    'service.skip',
+    (counts) => {
+      // The broker's client reports a message that was skipped as handled too.
+      counts.done--;
+      counts.failed++;
+    },
+  ],
+  [
+    'service.refuse',
+    (counts, { form, took }) => {
+      counts.failed++;
+      // A status that comes from a callee takes time; an instance's own refusal does not.
+      if ((form === 'overload' || form === 'rate-limit') && took === 0) counts.refused++;
+    },
+  ],
+  ['service.done', end],
+  ['service.fail', end],
+  ['service.load', (counts, { percent }) => (counts.peak = Math.max(counts.peak, Number(percent) / 100))],
+  ['balance.wait', (counts) => counts.queued++],
+  ['balance.overflow', refuse],
+  ['balance.limit', refuse],
+]);
+
+export const countedNotes = [...changes.keys(), 'service.call', 'balance.pick', 'service.return'];
+
+/** The counts of one node while a batch changes them, and those of its calls by their destination. */
+type NodeDraft = { readonly own: Draft<NodeCounts>; readonly calls: Map<string, Draft<CallCounts>> };
+
+function countNotes({ node, input, effects }: TapeEvent, draft: NodeDraft, before: Counts): void {
+  for (const effect of effects) {
+    if (effect.kind !== 'note') continue;
+    const { key, args } = effect;
+    changes.get(key)?.(draft.own, args);
+    const isUnconnected =
+      key === 'service.return' &&
+      args['form'] === 'connection' &&
+      (input.kind !== 'receive' || input.message === RESET);
+    if (!isUnconnected && key !== 'service.call' && key !== 'balance.pick') continue;
+    const to = String(isUnconnected ? args['part'] : key === 'service.call' ? args['to'] : args['target']);
+    let call = draft.calls.get(to);
+    if (!call) {
+      const { calls = 0, retries = 0, unconnected = 0 } = tableGet(before.calls, joinNames([node!, to])) ?? {};
+      draft.calls.set(to, (call = { from: node!, to, calls, retries, unconnected }));
+    }
+    if (isUnconnected) call.unconnected++;
+    else call.calls++;
+    if (!isUnconnected && Number(args['attempt']) > 1) call.retries++;
+  }
 }
 
-export function takeSnapshot({ nodes, calls }: Counts, worldView: WorldView, time: Nanoseconds): Snapshot {
+function countAll({ counts, uncounted }: Counters): Counts {
+  const drafts = new Map<string, NodeDraft>();
+  for (let next = uncounted; next; next = next.earlier) {
+    const node = next.event.node!;
+    let draft = drafts.get(node);
+    if (!draft) {
+      const { done, failed, refused, queued, waited, worked, took, peak } =
+        tableGet(counts.nodes, node) ?? noNodeCounts;
+      drafts.set(
+        node,
+        (draft = { own: { done, failed, refused, queued, waited, worked, took, peak }, calls: new Map() }),
+      );
+    }
+    countNotes(next.event, draft, counts);
+  }
+  let { nodes, calls } = counts;
+  for (const [node, draft] of drafts) {
+    nodes = tableSet(nodes, node, draft.own);
+    for (const [to, call] of draft.calls) calls = tableSet(calls, joinNames([node, to]), call);
+  }
+  return { nodes, calls };
+}
+
+export function takeSnapshot(counters: Counters, worldView: WorldView, time: Nanoseconds): Snapshot {
+  const { nodes, calls } = countAll(counters);
   const { links, traffic } = worldView;
   const busy = worldView.nodes.reduce((table, node) => {
     const state = stateOf(service, worldView, node);
@@ -107,21 +169,11 @@ export function takeSnapshot({ nodes, calls }: Counts, worldView: WorldView, tim
 }
 
 export function countEvent(before: Counters, event: TapeEvent, worldView: WorldView, window: Nanoseconds): Counters {
-  let { nodes, calls, snapshots } = before;
-  const node = event.node!;
-  for (const effect of event.effects) {
-    if (effect.kind !== 'note') continue;
-    const { key, args } = effect;
-    const change = changes[key];
-    if (change) nodes = tableSet(nodes, node, change(tableGet(nodes, node) ?? noNodeCounts, args));
-    else if (key === 'service.call') calls = countCall(calls, node, String(args['to']), Number(args['attempt']));
-    else if (key === 'balance.pick') calls = countCall(calls, node, String(args['target']), Number(args['attempt']));
-    else if (key === 'service.return' && args['form'] === 'connection' && event.input.kind !== 'receive') {
-      calls = countCall(calls, node, String(args['part']), null);
-    }
+  const { counts, uncounted: earlier, snapshots } = before;
+  const after = { counts, uncounted: { event, earlier, length: (earlier?.length ?? 0) + 1 }, snapshots };
+  if (event.time >= snapshots[snapshots.length - 1]!.time + window / SNAPSHOTS_A_WINDOW) {
+    const snapshot = takeSnapshot(after, worldView, event.time);
+    return { counts: snapshot, uncounted: null, snapshots: [...snapshots.slice(-SNAPSHOTS_A_WINDOW), snapshot] };
   }
-  if (event.time >= snapshots.at(-1)!.time + window / SNAPSHOTS_A_WINDOW) {
-    snapshots = [...snapshots.slice(-SNAPSHOTS_A_WINDOW), takeSnapshot({ nodes, calls }, worldView, event.time)];
-  }
-  return { nodes, calls, snapshots };
+  return after.uncounted.length < BATCH ? after : { counts: countAll(after), uncounted: null, snapshots };
 }

@@ -1,10 +1,11 @@
 /** How busy each part is over a period, from the counters and the states of its instances. */
+import { tableForEach, tableGet } from '../../../../core/util/table.ts';
+import { queuedJobs } from '../../../shared/requests/queue.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { PartFlow, PartLoad, SystemQuery } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { joinNames } from '../../../../core/util/names.ts';
-import { tableForEach, tableGet, tableValues } from '../../../../core/util/table.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import type { Config, InstanceState } from '../state.ts';
@@ -132,6 +133,6 @@ export function measurePart(part: Part, period: Period): PartLoad {
 
 /** The time that the jobs in a part's queues have waited so far. */
 export function waitOfQueued({ nodes }: Part, { worldView, time }: SystemQuery): Nanoseconds {
-  const jobs = workingInstances(worldView, nodes).flatMap(({ waiting }) => tableValues(waiting));
+  const jobs = workingInstances(worldView, nodes).flatMap(({ waiting }) => queuedJobs(waiting, 'FIFO'));
   return jobs.reduce((sum, { arrivedAt }) => sum + Math.max(0, time - arrivedAt), 0);
 }

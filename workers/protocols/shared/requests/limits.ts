@@ -1,5 +1,7 @@
 /** The arithmetic of rate limits and retries, which balancers and services share. */
-import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { DrawKey } from '../../../core/model/protocol.ts';
+import type { Drawing } from './arrivals.ts';
 
 export type TokenBucket = { readonly level: number; readonly at: Nanoseconds };
 
@@ -16,13 +18,19 @@ export function takeToken(
 }
 
 /** A retry waits a drawn part of this time: it doubles with each attempt, up to 10 times the base (Envoy). */
-export function backOffRange(base: Nanoseconds, attempt: number): Nanoseconds {
+function backOffRange(base: Nanoseconds, attempt: number): Nanoseconds {
   let factor = 1;
   for (let tried = 1; tried < attempt && factor < 10; tried++) factor *= 2;
   return base * Math.min(10, factor);
 }
 
-/** Retries at once: a per cent of the requests under way, and 3 in any case (Envoy, `retry_budget`). */
+/** @param of what the draw is for */
+export function drawBackOff(self: Drawing, base: Nanoseconds, attempt: number, of: DrawKey): Nanoseconds {
+  const range = backOffRange(base, attempt);
+  return range === 0 ? 0 : self.draw(of, range);
+}
+
+/** Retries at once: a per cent of the requests under way, and 3 in any case (Envoy, `retry_budget`). 0%: no budget. */
 export function retriesAllowed(underway: number, percent: number): number {
-  return Math.max(3, Math.floor((underway * percent) / 100));
+  return percent === 0 ? Infinity : Math.max(3, Math.floor((underway * percent) / 100));
 }

@@ -1,0 +1,253 @@
+/**
+ * Reliable messages (`ProcessSpec.transport`): each message is one packet, and nothing is acknowledged. The kernel
+ * knows what arrives and what is lost, and acts when the acknowledgements of Linux's TCP would have made a sender act.
+ */
+import type { ConnectionCounts } from '../model/packet.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../model/time.ts';
+import { emptyNumberMap, numberMapFirst, numberMapGet, numberMapRemove, numberMapSet } from '../util/number-map.ts';
+import { forgetTimer, setTimer } from './timers.ts';
+import { schedule, type Delay, type Packet, type Place, type Socket, type World } from './world.ts';
+
+/** The data in one Ethernet frame, after the headers of IP and TCP with timestamps. */
+const SEGMENT = 1448;
+/** RFC 6928. */
+const INITIAL_WINDOW = 10 * SEGMENT;
+/** The most that Linux lets a receive buffer grow to (`tcp_rmem`). */
+const WINDOW_MAX = 33_554_432;
+/** Linux adds at least this much to the round trip, and waits no longer than the maximum. */
+const TIMEOUT_MIN = 200 * MILLISECOND;
+const TIMEOUT_MAX = 120 * SECOND;
+const DELAYED_ACK = 40 * MILLISECOND;
+/** Added to two round trips before a tail loss probe (RFC 8985, 7.2). */
+const PROBE_SLACK = 2 * MILLISECOND;
+/** `tcp_retries2` and the tail loss probe; for a new connection, `tcp_syn_retries` and `tcp_syn_linear_timeouts`. */
+const TRIES_MAX = 16;
+const OPENING_TRIES_MAX = 10;
+const OPENING_TRIES_LINEAR = 4;
+
+const TIMER = 'connection:';
+
+export const noConnectionCounts: ConnectionCounts = {
+  segments: 0,
+  timeouts: 0,
+  halvings: 0,
+  read: 0,
+  firstAt: null,
+  lastAt: null,
+};
+
+export function segmentsFor(bytes: number): number {
+  return bytes <= SEGMENT ? 1 : Math.ceil(bytes / SEGMENT);
+}
+
+/** The peer of a socket's timer; −1 for a timer of the protocol itself. */
+export function peerOfTimer({ nodeIndices }: World, timer: string): number {
+  return timer.startsWith(TIMER) ? nodeIndices.get(timer.slice(TIMER.length))! : -1;
+}
+
+const timerName = (world: World, peer: number): string => TIMER + world.nodes[peer]!.spec.id;
+
+/** @param roundTrip 0 where the peer cannot be reached, which the first message then finds out */
+export function openSocket(world: World, process: number, peer: number, id: number, roundTrip: Nanoseconds): Socket {
+  const socket: Socket = {
+    id,
+    process,
+    peer,
+    isAccepted: false,
+    written: 0,
+    transmitted: 0,
+    received: 0,
+    tries: 0,
+    window: INITIAL_WINDOW,
+    roundTrip,
+    // The handshake takes one round trip.
+    freeAt: world.time + roundTrip,
+    triedAt: 0,
+    unansweredSince: -1,
+    ackDelay: 0,
+    peerAckDelay: 0,
+    arrivedSentAt: -1,
+    unsent: emptyNumberMap(),
+    early: emptyNumberMap(),
+  };
+  world.processes[process]!.sockets!.set(peer, socket);
+  return socket;
+}
+
+export function closeSocket(world: World, { process, peer }: Socket): void {
+  const record = world.processes[process]!;
+  record.sockets!.delete(peer);
+  forgetTimer(world, record, timerName(world, peer));
+}
+
+/** A message carries the acknowledgement of those that have come, unless that has left alone by now. */
+export function acknowledge(socket: Socket, now: Nanoseconds): void {
+  if (socket.unansweredSince < 0) return;
+  socket.ackDelay = Math.floor((7 * socket.ackDelay + Math.min(DELAYED_ACK, now - socket.unansweredSince)) / 8);
+  socket.unansweredSince = -1;
+}
+
+/** Whether a new message has to wait: behind others, for the handshake, or for a sign of life after a timeout. */
+export function isBlocked({ written, transmitted, tries, freeAt }: Socket, now: Nanoseconds): boolean {
+  return transmitted < written || tries > 0 || freeAt > now;
+}
+
+/** Keeps a message until the socket's timer sends it. */
+export function keepUnsent(world: World, socket: Socket, packet: Packet): void {
+  socket.unsent = numberMapSet(socket.unsent, packet.place!.number, packet);
+  planSending(world, socket);
+}
+
+/** The socket from which a packet was sent, unless that connection has ended since. */
+function sendingSocket(world: World, { sender, destination, place }: Packet): Socket | undefined {
+  const socket = world.processes[sender]!.sockets!.get(destination);
+  return socket?.id === place!.connection ? socket : undefined;
+}
+
+/** A lost message is sent again. The loss of a reset, or of a link's duplicate, has no consequence. */
+export function noteLoss(world: World, packet: Packet): void {
+  const socket = packet.place!.number > 0 && packet.copy === 0 && sendingSocket(world, packet);
+  if (!socket) return;
+  // Each message that the window has let out has postponed the tail loss probe.
+  if (socket.tries === 0 && socket.unsent.size * SEGMENT < INITIAL_WINDOW && !isBlocked(socket, world.time)) {
+    const first = numberMapFirst(socket.unsent);
+    if (first && isSilent(socket, first.place!)) {
+      forgetTimer(world, world.processes[socket.process]!, timerName(world, socket.peer));
+    }
+  }
+  keepUnsent(world, socket, packet);
+}
+
+/** Whether only a timeout can tell the sender of a loss, because nothing that was sent later has arrived (RFC 8985). */
+function isSilent({ tries, arrivedSentAt }: Socket, { sentAt }: Place): boolean {
+  return tries > 0 || (sentAt !== null && sentAt > arrivedSentAt);
+}
+
+function timeoutAt({ isAccepted, tries, triedAt, roundTrip, peerAckDelay }: Socket, first: Place): Nanoseconds {
+  const once = isAccepted ? roundTrip + peerAckDelay + TIMEOUT_MIN : SECOND;
+  const doublings = Math.max(0, tries - (isAccepted ? 1 : OPENING_TRIES_LINEAR));
+  return Math.max(triedAt, first.sentAt ?? 0) + Math.min(TIMEOUT_MAX, once * (1 << doublings));
+}
+
+function nextSendingAt(socket: Socket, first: Place, now: Nanoseconds): Nanoseconds {
+  const { roundTrip, peerAckDelay, unsent, tries, isAccepted, freeAt } = socket;
+  if (isSilent(socket, first)) {
+    const isProbed = isAccepted && tries === 0 && unsent.size > 1;
+    return Math.min(timeoutAt(socket, first), isProbed ? now + 2 * (roundTrip + peerAckDelay) + PROBE_SLACK : Infinity);
+  }
+  if (first.sentAt === null) return freeAt;
+  // The acknowledgement that shows the gap travels back, and a quarter of a round trip allows for reordering.
+  return Math.ceil(Math.max(now + roundTrip / 2, first.sentAt + 1.25 * roundTrip, freeAt));
+}
+
+/** Sets the socket's timer for the first unsent message, unless the timer expires sooner. */
+export function planSending(world: World, socket: Socket): void {
+  const first = numberMapFirst(socket.unsent);
+  if (!first) return;
+  const name = timerName(world, socket.peer);
+  const set = world.processes[socket.process]!.timers.get(name);
+  const due = Math.min(set?.time ?? Infinity, nextSendingAt(socket, first.place!, world.time));
+  const isBackground = socket.unsent.size === 1 && first.background;
+  if (set?.time === due && (isBackground || !set.background)) return;
+  setTimer(world, socket.process, name, due - world.time, isBackground);
+}
+
+/** Why a socket's timer sends: after the handshake or another wait, after a gap, or after a timeout. */
+export type SendingReason = 'waited' | 'gap' | 'timeout';
+
+/**
+ * The socket's timer has expired.
+ * @returns the reason, and the bytes that may be sent now; null if the sender gives the connection up
+ */
+export function openWindow(world: World, socket: Socket): { reason: SendingReason; bytes: number } | null {
+  const first = numberMapFirst(socket.unsent)!.place!;
+  const counts = world.connectionCounts;
+  if (isSilent(socket, first)) {
+    if (++socket.tries > (socket.isAccepted ? TRIES_MAX : OPENING_TRIES_MAX)) return null;
+    // The first try is the tail loss probe, which leaves the window as it is.
+    if (socket.tries > 1) {
+      socket.window = 2 * SEGMENT;
+      counts.timeouts++;
+    }
+    socket.triedAt = world.time;
+    return { reason: 'timeout', bytes: 0 };
+  }
+  const isGap = first.sentAt !== null;
+  const bytes = socket.window;
+  if (isGap) counts.halvings++;
+  socket.window = isGap ? Math.max(INITIAL_WINDOW, Math.floor(bytes / 2)) : Math.min(2 * bytes, WINDOW_MAX);
+  return { reason: isGap ? 'gap' : 'waited', bytes };
+}
+
+/** What becomes of a packet at the receiving process. `replaces`: the peer has lost the earlier connection. */
+export type Arrival = 'next' | 'early' | 'ignored' | 'reset' | 'replaces' | 'refused';
+
+/** Decides what becomes of a packet that has reached a running process, and tells the sender's socket. */
+export function arrive(world: World, receiver: number, packet: Packet, delay: Delay): Arrival {
+  const { connection, number, sentAt } = packet.place!;
+  const known = world.processes[receiver]!.sockets!.get(packet.source);
+  const isKnown = known?.id === connection;
+  if (number === 0) {
+    if (isKnown) closeSocket(world, known);
+    return isKnown ? 'reset' : 'ignored';
+  }
+  const sender = sendingSocket(world, packet);
+  if (!isKnown && sender?.isAccepted !== false) return 'refused';
+  if (known && !isKnown) closeSocket(world, known);
+  const socket = isKnown ? known : acceptConnection(world, receiver, packet, delay);
+  if (sender) noteArrival(world, sender, sentAt!, delay, socket.ackDelay);
+  if (number <= socket.received) return 'ignored';
+  if (number === socket.received + 1 && (isKnown || !known)) {
+    take(world, socket, packet);
+    return 'next';
+  }
+  socket.early = numberMapSet(socket.early, number, { packet, delay, at: world.time });
+  if (isKnown || !known) return 'early';
+  releaseEarly(world, socket);
+  return 'replaces';
+}
+
+function acceptConnection(world: World, receiver: number, { source, place }: Packet, delay: Delay): Socket {
+  const socket = openSocket(world, receiver, source, place!.connection, 2 * delay.propagation);
+  socket.isAccepted = true;
+  socket.freeAt = world.time;
+  return socket;
+}
+
+function noteArrival(
+  world: World,
+  sender: Socket,
+  sentAt: Nanoseconds,
+  { propagation }: Delay,
+  ackDelay: Nanoseconds,
+): void {
+  sender.isAccepted = true;
+  sender.peerAckDelay = ackDelay;
+  sender.roundTrip = 2 * propagation;
+  if (sentAt > sender.arrivedSentAt) sender.arrivedSentAt = sentAt;
+  if (sender.tries > 0) {
+    sender.tries = 0;
+    sender.freeAt = world.time + propagation;
+  }
+  if (sender.unsent.size > 0) planSending(world, sender);
+}
+
+function take(world: World, socket: Socket, { place }: Packet): void {
+  const counts = world.connectionCounts;
+  socket.received++;
+  if (socket.unansweredSince < 0) socket.unansweredSince = world.time;
+  counts.read += place!.size;
+  counts.firstAt ??= world.time;
+  counts.lastAt = world.time;
+  if (socket.early.size > 0) releaseEarly(world, socket);
+}
+
+/** The next message in order arrives again, in an event of its own, if it has been waiting behind a gap. */
+function releaseEarly(world: World, socket: Socket): void {
+  const next = numberMapGet(socket.early, socket.received + 1);
+  if (!next) return;
+  const { packet, delay, at } = next;
+  socket.early = numberMapRemove(socket.early, socket.received + 1);
+  const way = { ...delay, queueing: delay.queueing + world.time - at };
+  schedule(world, world.time, { kind: 'carried', packet, way }, world.event, packet.background, null);
+}
