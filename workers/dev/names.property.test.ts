@@ -216,6 +216,10 @@ function expectSame(found: unknown, expected: unknown, translate: (text: string)
   const wanted = typeof expected === 'string' ? translate(expected) : expected;
   if (Object.is(found, wanted) || unescaped(found) === unescaped(wanted)) return;
   if (isShortenedState(found) && isShortenedState(wanted)) return;
+  // So may the cut of a table's cell.
+  if (path.includes('.table.') && [found, wanted].every((cell) => typeof cell === 'string' && cell.endsWith('…'))) {
+    return;
+  }
   expect.fail(`${path} is ${JSON.stringify(found)}, expected ${JSON.stringify(wanted)}`);
 }
 

@@ -1,4 +1,5 @@
 import type { Session, SessionState } from '../../run/state/types.ts';
+import { standsAtOpening } from '../../run/state/opening.ts';
 import { forgetFirstRoute } from '../../run/persistence/route.ts';
 
 function wantsDetails({ selection, drawer, tool, asked, lesson }: SessionState): boolean {
@@ -18,7 +19,8 @@ export function showDetailsOnDemand({ store, player }: Session): () => void {
     const before = paused;
     paused = state.playing || !player.frame() ? null : { branch: player.chunk()?.branch, event: player.playhead.event };
     const hasStepped = before !== null && before.branch === paused?.branch && before.event !== paused?.event;
-    if (hasStepped || wantsDetails(state)) store.setState({ calm: false });
+    const arrives = before?.event === -1 && standsAtOpening({ store, player });
+    if ((hasStepped && !arrives) || wantsDetails(state)) store.setState({ calm: false });
   };
   if (!store.getState().calm) return () => {};
   const stops = [store.subscribe(check), player.onFrame(check)];

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunOnPage } from '../../run/state/runs.ts';
+import { standsAtOpening } from '../../run/state/opening.ts';
 import { chooseWeightiest, isCarried, weigh } from './choose.ts';
 import { isStep } from '../../run/frames/hidden.ts';
 
@@ -40,6 +41,7 @@ export function useOpening(
     let last = session.player.playhead.event;
     let paused: number | null = null;
     let weighty = false;
+    let wasBeforeFirst = false;
     const end = (): void => {
       setOver(true);
       if (session.store.getState().reading) session.store.setState({ reading: false });
@@ -62,7 +64,9 @@ export function useOpening(
       weighty = passed(event) || weighty;
       if (!session.store.getState().playing) {
         const here = sessions.reduce((sum, { player }) => sum + player.playhead.event, 0);
-        if (paused !== null && here !== paused && event !== -1) end();
+        const arrives = wasBeforeFirst && standsAtOpening(session);
+        if (paused !== null && here !== paused && event !== -1 && !arrives) end();
+        wasBeforeFirst = sessions.some(({ player }) => player.playhead.event === -1);
         paused = here;
         return;
       }

@@ -15,7 +15,7 @@ export const memoryAlarm = rabbitScenario({
       title: 'RabbitMQ 内存告警：流水线把自己堵死',
       watch:
         '订单越积越多，broker 触发内存告警，阻塞所有发布消息的连接。billing 消费订单和发布发票用的是同一条连接，于是它的确认也无人读取。队列无法变短，告警永远不会解除。',
-      try: '把 max-length 设为 5，警报就不会触发。也可以像运维人员那样，在运行中调高水位线。',
+      try: '把 max-length 设为 5，告警就不会触发。也可以像运维人员那样，在运行中调高水位线。',
     },
   },
   suggestion: { set: { 'max-length': 5 }, expect: ['overdue = 0'] },

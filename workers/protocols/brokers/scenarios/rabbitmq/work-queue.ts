@@ -16,7 +16,7 @@ export const workQueue = rabbitScenario({
       title: 'RabbitMQ：消费者处理到一半崩溃',
       watch:
         '两个消费者共用队列 work。消费者拿到的消息在确认之前仍留在队列里，位置用虚线表示。随后 w1 崩溃：它尚未确认的消息会怎样？',
-      try: '先看 w1 崩溃。再改为让它断电：没有人关闭连接，代理要等心跳停止才会察觉。',
+      try: '先看 w1 崩溃。再改为让它断电：没有人关闭连接，broker 要等心跳停止才会察觉。',
     },
   },
   suggestion: {
