@@ -31,7 +31,7 @@ test('a scenario speaks Chinese: every region, the caption at every step, the in
   await settle(page);
   await expect(said).toContainText('你');
   await expect(button(page, /^撤销：/)).toBeEnabled();
-  await page.locator('[data-node="IPLS"]').click();
+  await page.locator('[data-node="IPLS"]').press('Enter');
   const inspector = page.locator('.inspector').first();
   await expect(inspector).toContainText(/[\u4e00-\u9fff]/);
   expect(await inspector.innerText()).not.toMatch(ENGLISH);

@@ -114,7 +114,7 @@ test('README: Kafka', async ({ page }) => {
 });
 
 test('start', async ({ page }) => {
-  await visit(page, '?at=10.304s');
+  await visit(page, '?paused');
   await expect(page.locator('[data-link][data-route="used"]')).toHaveCount(5);
   await screenshot(page, 'start');
 });

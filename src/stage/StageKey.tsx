@@ -20,6 +20,7 @@ import type { Session } from '../run/state/types.ts';
 import { carriedOf } from './paint/glyphs.ts';
 import type { KeyLine } from './lanes/LaneKey.tsx';
 import type { LanesDescription } from './scene/description.ts';
+import { RouteKey } from './overlays/route/StageRoute.tsx';
 import { RingKey } from './RingKey.tsx';
 import type { Size } from './layout/geometry.ts';
 import { isPacketShown } from '../run/frames/hidden.ts';
@@ -28,11 +29,6 @@ import { FoldedLegend } from '../base/ui/FoldedLegend.tsx';
 const LaneKey = lazyComponent(
   () => import('./lanes/LaneKey.tsx'),
   (module) => module.LaneKey,
-);
-
-const RouteKey = lazyComponent(
-  () => import('./overlays/route/StageRoute.tsx'),
-  (module) => module.RouteKey,
 );
 
 const GossipKey = lazyComponent(

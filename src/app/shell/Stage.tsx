@@ -25,10 +25,6 @@ const StageLoads = lazyComponent(
   () => import('../../panels/charts/StageLoads.tsx'),
   (module) => module.StageLoads,
 );
-const StageRoute = lazyComponent(
-  () => import('../../stage/overlays/route/StageRoute.tsx'),
-  (module) => module.StageRoute,
-);
 const StageWay = lazyComponent(
   () => import('../../panels/why/StagePath.tsx'),
   (module) => module.StagePath,
@@ -55,7 +51,7 @@ type Props = {
   readonly session: Session;
   readonly deferredUi: Pick<
     typeof DeferredUi,
-    'mountInput' | 'StageChips' | 'StageKey' | 'BrokenRoutes' | 'StageTools'
+    'mountInput' | 'StageChips' | 'StageKey' | 'StageRoute' | 'BrokenRoutes' | 'StageTools'
   >;
   /** Stands before the chips. */
   readonly children?: ReactNode;
@@ -64,7 +60,7 @@ type Props = {
 /** The network of a run, and the few controls over it. The drawing itself is made outside React. */
 export function Stage({
   session,
-  deferredUi: { mountInput, StageChips, StageKey, BrokenRoutes, StageTools },
+  deferredUi: { mountInput, StageChips, StageKey, StageRoute, BrokenRoutes, StageTools },
   children,
 }: Props): ReactNode {
   const language = useLanguage();

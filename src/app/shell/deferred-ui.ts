@@ -7,6 +7,7 @@ export { Inspector } from '../../panels/inspector/Inspector.tsx';
 export { mountInput } from '../../stage/input/mount-input.ts';
 export { StageChips } from './StageChips.tsx';
 export { StageKey } from '../../stage/StageKey.tsx';
+export { StageRoute } from '../../stage/overlays/route/StageRoute.tsx';
 export { StageTools } from '../../stage/StageTools.tsx';
 export { keepRun } from '../../run/persistence/kept-run.ts';
 export { Transport } from '../../panels/timeline/Transport.tsx';

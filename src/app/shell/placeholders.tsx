@@ -26,6 +26,7 @@ export const placeholders: typeof DeferredUi = {
   StageChips: nothing,
   StageKey: nothing,
   BrokenRoutes: nothing,
+  StageRoute: nothing,
   StageTable: nothing,
   StageTools: nothing,
   Transport: () => <footer className="transport" />,
