@@ -30,7 +30,14 @@ function sampled(all: Table<Series>, measure: Measure, part: string, time: Nanos
   const [key, second] = [`${measure} ${part}`, Math.floor(time / SECOND)];
   const before = tableGet(all, key);
   if (before?.second === second) {
-    return tableSet(all, key, { ...before, count: before.count + 1, sum: before.sum + value });
+    return tableSet(all, key, {
+      measure,
+      part,
+      second,
+      count: before.count + 1,
+      sum: before.sum + value,
+      curves: before.curves,
+    });
   }
   return tableSet(all, key, {
     measure,

@@ -22,21 +22,29 @@ const SPANS_MAX = 120;
 /** A chosen request stays so long, so that a person can read it and its messages can be consumed. */
 const SHOWN = SECOND;
 
+// Spans and traces are written out key by key: spreading them would cost the page a tenth of its time.
+function withTrace({ traces, messages, chosen }: Traces, name: string, trace: Trace): Traces {
+  return { traces: tableSet(traces, name, trace), messages, chosen };
+}
+
 function withSpans(value: Traces, name: string, ...added: readonly Span[]): Traces {
   const trace = tableGet(value.traces, name);
   if (!trace) return value;
-  const fits = trace.spans.length + added.length <= SPANS_MAX;
-  const after = fits
-    ? { ...trace, spans: [...trace.spans, ...added] }
-    : { ...trace, omitted: trace.omitted + added.length };
-  return { ...value, traces: tableSet(value.traces, name, after) };
+  const { spans, messages, omitted } = trace;
+  return spans.length + added.length <= SPANS_MAX
+    ? withTrace(value, name, { spans: [...spans, ...added], messages, omitted })
+    : withTrace(value, name, { spans, messages, omitted: omitted + added.length });
 }
 
 function closed(value: Traces, name: string, id: string, until: Nanoseconds, failed: boolean): Traces {
   const trace = tableGet(value.traces, name);
   if (!trace) return value;
-  const spans = trace.spans.map((span) => (span.id === id && span.until === null ? { ...span, until, failed } : span));
-  return { ...value, traces: tableSet(value.traces, name, { ...trace, spans }) };
+  const spans = trace.spans.map((span): Span =>
+    span.id === id && span.until === null
+      ? { id, parent: span.parent, name: span.name, kind: span.kind, from: span.from, until, failed }
+      : span,
+  );
+  return withTrace(value, name, { spans, messages: trace.messages, omitted: trace.omitted });
 }
 
 function forgotten(value: Traces, name: string | null): Traces {
@@ -44,7 +52,7 @@ function forgotten(value: Traces, name: string | null): Traces {
   const trace = name === null || [recent, slowest, failed].includes(name) ? undefined : tableGet(value.traces, name);
   if (!trace) return value;
   const messages = trace.messages.reduce((left, message) => tableRemove(left, message), value.messages);
-  return { ...value, traces: tableRemove(value.traces, name!), messages };
+  return { traces: tableRemove(value.traces, name!), messages, chosen: value.chosen };
 }
 
 function rootOf({ traces }: Traces, name: string | null): Span | undefined {
@@ -71,11 +79,17 @@ function worked(value: Traces, args: NoteArgs, time: Nanoseconds): Traces {
   const message = tableGet(value.messages, String(args['trace']));
   const [name, parent] = [String(args['node']), String(args['parent'])];
   const arrived = time - timeOf(args, 'waited');
-  const span = { id: 'leaf', parent, name, failed: false };
-  const own: readonly Span[] = [
-    ...(arrived < time ? [{ ...span, kind: 'queue', from: arrived, until: time } as const] : []),
-    { ...span, kind: 'work', from: time, until: time + timeOf(args, 'takes') },
-  ];
+  const leaf = (kind: Span['kind'], from: Nanoseconds, until: Nanoseconds): Span => ({
+    id: 'leaf',
+    parent,
+    name,
+    kind,
+    from,
+    until,
+    failed: false,
+  });
+  const work = leaf('work', time, time + timeOf(args, 'takes'));
+  const own = arrived < time ? [leaf('queue', arrived, time), work] : [work];
   if (!message) return withSpans(value, String(args['trace']), ...own);
   const carried: Span = {
     id: parent,
@@ -116,7 +130,7 @@ function noted(value: Traces, key: string, args: NoteArgs, event: TapeEvent): Tr
         until: null,
         failed: false,
       };
-      const begun = { ...value, traces: tableSet(value.traces, name, { spans: [root], messages: [], omitted: 0 }) };
+      const begun = withTrace(value, name, { spans: [root], messages: [], omitted: 0 });
       return args['form'] === 'publishes' ? ended(begun, name, time, false) : begun;
     }
     case 'service.call': {

@@ -66,7 +66,7 @@ export const noCounters: Counters = {
 };
 
 const SNAPSHOTS_A_WINDOW = 4;
-const BATCH = 256;
+const BATCH = 64;
 
 type Draft<Value> = { -readonly [Key in keyof Value]: Value[Key] };
 type Change = (counts: Draft<NodeCounts>, args: NoteArgs) => void;
