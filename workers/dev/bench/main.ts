@@ -12,6 +12,7 @@ import { benchNs3 } from './peers/ns-3.ts';
 import { benchPathVector } from './peers/path-vector.ts';
 import { benchRelease } from './peers/release.ts';
 import { benchSimPy } from './peers/simpy.ts';
+import { benchTshark } from './peers/tshark.ts';
 import { benchSpin } from './peers/spin.ts';
 import { benchStart } from './peers/start.ts';
 import { benchSweep } from './peers/sweep.ts';
@@ -32,7 +33,8 @@ const parts: readonly {
   { name: 'sweep', title: 'A sweep of 150 runs of 2,000 requests', run: benchSweep },
   { name: 'sandbox', title: 'An own algorithm in the sandbox, and as a module', run: benchSandbox },
   { name: 'maelstrom', title: 'Challenges of Gossip Glomers in the sandbox', run: benchMaelstrom },
-  { name: 'simpy', title: '4 servers and 30,000 requests, beside SimPy', run: benchSimPy },
+  { name: 'simpy', title: 'A balancer and a system, 30,000 requests each, beside SimPy', run: benchSimPy },
+  { name: 'tshark', title: 'A capture of 40,000 packets, beside tshark', run: benchTshark },
   { name: 'ns-3', title: 'TCP, 50,000 segments and 0.1% loss, beside ns-3', run: benchNs3 },
   { name: 'spin', title: 'Two-phase commit with 7 managers, beside Spin', run: benchSpin },
   { name: 'path-vector', title: 'Path-Vector beside Link-State', run: benchPathVector },

@@ -68,9 +68,9 @@ const statusOf = (text: string): number => (/^\d{3}$/.test(text) ? Number(text) 
 const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [value ?? null]);
 
 function firstVersion(fields: JsonObject, bytes: number): HttpMessage {
-  const headers = listOf(fields['headers']).flatMap((pair) =>
-    Array.isArray(pair) ? [{ name: textOf(pair[0]), value: textOf(pair[1]) }] : [],
-  );
+  const headers = listOf(fields['headers'])
+    .filter((pair) => Array.isArray(pair))
+    .map((pair) => ({ name: textOf(pair[0]), value: textOf(pair[1]) }));
   return {
     method: textOf(fields['method']),
     path: textOf(fields['uri']),

@@ -31,13 +31,13 @@ function scenario() {
   });
 }
 
-/** A balancer, services with four workers each, and a database, for 30,000 requests. */
-const system = (instances: number, rate: number): string => `parts:
+/** A balancer, services with four workers each, and a database. */
+const system = (instances: number, rate: number, requests = REQUESTS): string => `parts:
   users: { is: clients, rate: ${rate}/s, calls: lb }
   lb: { is: balancer, policy: least-connections, calls: api }
   api: { is: service, count: ${instances}, workers: 4, work: 10ms, calls: db }
   db: { is: database, connections: ${rate / 50}, work: 10ms }
-until: ${REQUESTS / rate}s
+until: ${requests / rate}s
 `;
 
 function benchSystem(python: string): string {
@@ -69,10 +69,38 @@ function benchSystem(python: string): string {
   });
 }
 
+/** Prints the peak resident size (kB) as the last line. */
+const PRINT_MEMORY = 'data:text/javascript,process.on("exit",()=>console.log(process.resourceUsage().maxRSS))';
+
+function benchMemory(): string {
+  return inFolder((folder) => {
+    const [short = 0, long = 0] = [REQUESTS, 10 * REQUESTS].map((requests) => {
+      folder.write('system.yaml', system(4, 1000, requests));
+      const [node, ...args] = netsplit('run', 'system.yaml', '--json', '--no-digest');
+      return (
+        Number(
+          folder
+            .output([node, '--import', PRINT_MEMORY, ...args])
+            .trim()
+            .split('\n')
+            .at(-1),
+        ) / 1000
+      );
+    });
+    return table(
+      ['the system runs for', 'peak memory, MB', 'times as much', 'goal'],
+      [
+        ['30 s', short, 1],
+        ['300 s', long, long / short, atMost(1.2, long / short)],
+      ],
+    );
+  });
+}
+
 export function benchSimPy(): string {
   const python = ['python3', '/usr/bin/python3'].find((program) => succeeds([program, '-c', 'import simpy']));
   if (python === undefined) return 'SimPy is not installed (Debian: python3-simpy3).';
-  return `${benchBalance(python)}\n\n${benchSystem(python)}`;
+  return [benchBalance(python), benchSystem(python), benchMemory()].join('\n\n');
 }
 
 function benchBalance(python: string): string {

@@ -1,0 +1,23 @@
+/** `netsplit run` beside tshark, on a capture of 40,000 packets of HTTP. */
+import { table } from '../support/table.ts';
+import { atMost, inFolder, netsplit, succeeds } from './programs.ts';
+
+const ROUNDS = 5;
+
+export function benchTshark(): string {
+  if (!succeeds(['tshark', '--version'])) return 'tshark is not installed (Debian: tshark).';
+  return inFolder((folder) => {
+    folder.output(netsplit('run', 'balance', '--set', 'requests=10000', '--until', '120s', '--pcapng', 'http.pcapng'));
+    const [peer, ours] = folder.race(
+      [['tshark', '-n', '-r', 'http.pcapng'], netsplit('run', 'http.pcapng', '--events', '10')],
+      ROUNDS,
+    );
+    return table(
+      ['program', 'seconds', 'times as long', 'goal'],
+      [
+        ['tshark -n -r', peer!.seconds, 1],
+        ['run --events 10', ours!.seconds, ours!.ratio, atMost(2, ours!.ratio)],
+      ],
+    );
+  });
+}
