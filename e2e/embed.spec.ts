@@ -23,35 +23,31 @@ async function frameOf(page: Page, index = 0): Promise<FrameLocator> {
   return frame;
 }
 
-test(
-  'the embed code shows the run paused, as its host looks, and opens it in Netsplit',
-  { tag: '@journey' },
-  async ({ page, context }) => {
-    await openScenario(page, 'routing-ring', '12 s');
-    await cutByScissors(page, 'R2–R3', 0.5);
-    const { event } = await now(page);
-    await button(page, 'Share').click();
-    await button(page, 'Copy embed code').click();
-    await expect(page.getByText('The embed code is on the clipboard.')).toBeVisible(WORK);
-    const code = await page.evaluate(() => navigator.clipboard.readText());
+test('the embed code shows the run paused, as its host looks, and opens it in Netsplit', async ({ page, context }) => {
+  await openScenario(page, 'routing-ring', '12 s');
+  await cutByScissors(page, 'R2–R3', 0.5);
+  const { event } = await now(page);
+  await button(page, 'Share').click();
+  await button(page, 'Copy embed code').click();
+  await expect(page.getByText('The embed code is on the clipboard.')).toBeVisible(WORK);
+  const code = await page.evaluate(() => navigator.clipboard.readText());
 
-    await openHost(page, `<html lang="zh-CN"><body style="color: #eee; background: #111">${code}`);
-    const frame = await frameOf(page);
-    await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
-    await expect(frame.getByRole('button', { name: '播放', exact: true })).toBeVisible();
-    await page.evaluate(() => (document.documentElement.lang = 'en'));
-    await expect(frame.locator('main')).toHaveAttribute('data-event', String(event));
-    await frame.getByRole('button', { name: 'Step forward' }).click();
-    await expect(frame.locator('main')).toHaveAttribute('data-event', String(event + 1));
+  await openHost(page, `<html lang="zh-CN"><body style="color: #eee; background: #111">${code}`);
+  const frame = await frameOf(page);
+  await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expect(frame.getByRole('button', { name: '播放', exact: true })).toBeVisible();
+  await page.evaluate(() => (document.documentElement.lang = 'en'));
+  await expect(frame.locator('main')).toHaveAttribute('data-event', String(event));
+  await frame.getByRole('button', { name: 'Step forward' }).click();
+  await expect(frame.locator('main')).toHaveAttribute('data-event', String(event + 1));
 
-    const [tab] = await Promise.all([
-      context.waitForEvent('page'),
-      frame.getByRole('link', { name: 'Open in Netsplit' }).click(),
-    ]);
-    await standsAt(tab, event + 1);
-    await expect(tab.getByRole('button', { name: /^Link R2–R3, .*cut/ })).toBeAttached();
-  },
-);
+  const [tab] = await Promise.all([
+    context.waitForEvent('page'),
+    frame.getByRole('link', { name: 'Open in Netsplit' }).click(),
+  ]);
+  await standsAt(tab, event + 1);
+  await expect(tab.getByRole('button', { name: /^Link R2–R3, .*cut/ })).toBeAttached();
+});
 
 test('of ten frames without storage only those in view work, and wheel and keys stay with the host', async ({
   page,

@@ -11,40 +11,38 @@ async function step(page: Page): Promise<number> {
   return Number(await page.getByRole('main').getAttribute('data-event'));
 }
 
-test(
-  'steps through Kafka follow a key from its hash to its consumer, and with all layers a step is one event',
-  { tag: '@journey' },
-  async ({ page }) => {
-    await openScenario(page, 'broker-partitions', '0.39 s');
-    const caption = page.locator('.caption');
-    for (const said of [
-      /like every message with the key .?eve.*mod 3 = 2/,
-      /sends a batch for .?orders-2/,
-      /appends message 5 .* to the end of .?orders-2/,
-      /confirmation of message 5/,
-      /starts handling message 5 .*keep the order of the log/,
-      /has finished handling message 5/,
-    ]) {
-      await step(page);
-      await expect(caption).toContainText(said);
-    }
-    await expect(button(page, 'Go to')).toContainText(/Kafka.? step \d+ of \d+/);
-    await expect(button(page, 'Break it')).toHaveCount(0);
+test('steps through Kafka follow a key from its hash to its consumer, and with all layers a step is one event', async ({
+  page,
+}) => {
+  await openScenario(page, 'broker-partitions', '0.39 s');
+  const caption = page.locator('.caption');
+  for (const said of [
+    /like every message with the key .?eve.*mod 3 = 2/,
+    /sends a batch for .?orders-2/,
+    /appends message 5 .* to the end of .?orders-2/,
+    /confirmation of message 5/,
+    /starts handling message 5 .*keep the order of the log/,
+    /has finished handling message 5/,
+  ]) {
+    await step(page);
+    await expect(caption).toContainText(said);
+  }
+  await expect(button(page, 'Go to')).toContainText(/Kafka.? step \d+ of \d+/);
+  await expect(button(page, 'Break it')).toHaveCount(0);
 
-    const stepBy = page.getByRole('group', { name: 'Step by' });
-    await stepBy.getByRole('button', { name: 'Kafka' }).click();
-    await expect(stepBy.getByRole('button', { pressed: true })).toHaveText(['Kafka']);
-    await stepBy.getByRole('button', { name: 'Raft' }).click();
-    await stepBy.getByRole('button', { name: 'TCP' }).click();
-    await expect(button(page, 'Break it')).toBeVisible();
-    const first = await step(page);
-    expect([await step(page), await step(page)]).toEqual([first + 1, first + 2]);
+  const stepBy = page.getByRole('group', { name: 'Step by' });
+  await stepBy.getByRole('button', { name: 'Kafka' }).click();
+  await expect(stepBy.getByRole('button', { pressed: true })).toHaveText(['Kafka']);
+  await stepBy.getByRole('button', { name: 'Raft' }).click();
+  await stepBy.getByRole('button', { name: 'TCP' }).click();
+  await expect(button(page, 'Break it')).toBeVisible();
+  const first = await step(page);
+  expect([await step(page), await step(page)]).toEqual([first + 1, first + 2]);
 
-    // What is kept for a reload is a recording, as a link is.
-    await reload(page);
-    await expect(stepBy.getByRole('button', { pressed: true })).toHaveText(['Kafka', 'Raft', 'TCP']);
-  },
-);
+  // What is kept for a reload is a recording, as a link is.
+  await reload(page);
+  await expect(stepBy.getByRole('button', { pressed: true })).toHaveText(['Kafka', 'Raft', 'TCP']);
+});
 
 test('a legend has at most six entries until the others are asked for', async ({ page }) => {
   await openScenario(page, 'application-layers');

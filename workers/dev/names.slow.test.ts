@@ -14,7 +14,7 @@ import { builtinScenarios, registry } from '../protocols/registry.ts';
 import { recordRun } from '../service/record-run.ts';
 import { Run } from '../service/run.ts';
 import { renamed, type Named } from './testing/renaming.ts';
-import { faultsDuring, testedScenarios } from './testing/scenarios.ts';
+import { faultsDuring } from './testing/scenarios.ts';
 import { eventsOf, finish, setupOf } from './testing/small.ts';
 import { captureOf } from '../io/packets/capture.ts';
 import { bytesOf } from '../wire/kinds/utf8.ts';
@@ -253,54 +253,51 @@ const cases = builtinScenarios.flatMap((scenario, at) =>
   })),
 );
 
-describe.each(cases.filter(({ scenario }) => testedScenarios.includes(scenario)))(
-  '$id with the names of set $set, seed $seed',
-  ({ scenario, set, seed }) => {
-    test('does, judges and shows what it does with plain names', () => {
-      const original = disturbed(withoutHashing(scenario), seed);
-      // JSON in a log or a message takes more bytes for these characters, and so more time.
-      // HTTP escapes what brokers and stores do not, so beside these no plain name has the size of an escaped one.
-      const isMixed = runs(scenario, ['service']) && runs(scenario, ['kafka', 'rabbitmq', 'mqtt', 'kv']);
-      const usable = isMixed ? nameSets.flat().filter((name) => encodeURIComponent(name) === name) : nameSets[set]!;
-      const names = awkwardNames(
-        scenario,
-        usable.filter((name) => !runs(scenario, logs) || !/["\\\t\n]/.test(name)),
-        seed,
-      );
-      const plain = plainNames(
-        names,
-        (name) => (runs(scenario, ['balance', 'service']) ? encodeURIComponent(name) : bytesOf(name)).length,
-      );
-      // The hash of a key decides its partition, and the names of topics decide the order of their partitions.
-      const isHashed = (field = ''): boolean =>
-        runs(scenario, ['kafka']) &&
-        ['messageKeys', 'key', 'group.id', 'topic', 'output', 'name', 'publishes', 'subscribe'].includes(field);
-      const awkward = new Map([...plain].map(([name, other]) => [other, name]));
-      const translate = (text: string): string => text.replace(/Q[A-Z]{2}q*/g, (name) => awkward.get(name) ?? name);
-      const expected = observed(
-        withNames(original, names, (name, field) => (isHashed(field) ? name : plain.get(name)!)),
-        original,
-      );
-      expect(expected.length).toBeGreaterThan(EVENTS / 100);
-      expectSame(observed(withNames(original, names), original), expected, translate);
-    });
+describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, set, seed }) => {
+  test('does, judges and shows what it does with plain names', () => {
+    const original = disturbed(withoutHashing(scenario), seed);
+    // JSON in a log or a message takes more bytes for these characters, and so more time.
+    // HTTP escapes what brokers and stores do not, so beside these no plain name has the size of an escaped one.
+    const isMixed = runs(scenario, ['service']) && runs(scenario, ['kafka', 'rabbitmq', 'mqtt', 'kv']);
+    const usable = isMixed ? nameSets.flat().filter((name) => encodeURIComponent(name) === name) : nameSets[set]!;
+    const names = awkwardNames(
+      scenario,
+      usable.filter((name) => !runs(scenario, logs) || !/["\\\t\n]/.test(name)),
+      seed,
+    );
+    const plain = plainNames(
+      names,
+      (name) => (runs(scenario, ['balance', 'service']) ? encodeURIComponent(name) : bytesOf(name)).length,
+    );
+    // The hash of a key decides its partition, and the names of topics decide the order of their partitions.
+    const isHashed = (field = ''): boolean =>
+      runs(scenario, ['kafka']) &&
+      ['messageKeys', 'key', 'group.id', 'topic', 'output', 'name', 'publishes', 'subscribe'].includes(field);
+    const awkward = new Map([...plain].map(([name, other]) => [other, name]));
+    const translate = (text: string): string => text.replace(/Q[A-Z]{2}q*/g, (name) => awkward.get(name) ?? name);
+    const expected = observed(
+      withNames(original, names, (name, field) => (isHashed(field) ? name : plain.get(name)!)),
+      original,
+    );
+    expect(expected.length).toBeGreaterThan(EVENTS / 100);
+    expectSame(observed(withNames(original, names), original), expected, translate);
+  });
 
-    test('is read from a file, explained, saved, opened again and exported', () => {
-      const written = withNames(scenario, awkwardNames(scenario, nameSets[set]!, seed));
-      const run = new Run('run', readScenario(JSON.parse(JSON.stringify(written)) as Json, registry), registry);
-      expect(run.scenario).toEqual(written);
-      const branch = run.branches[0]!;
-      const last = eventsOf(new Kernel(branch.tape.setup), Infinity, 200).length - 1;
-      const saved = finish(recordRun(run, branch, last));
-      const opened = readRecording(JSON.parse(JSON.stringify(saved)) as Json, registry);
-      expect(
-        finish(new Run('again', opened.scenario, registry, undefined, opened).branches[0]!.tape.digest(last + 1)),
-      ).toBe(saved.digest);
-      expect(finish(new CausesReader(branch.tape).why(last, null)).happened.map(({ event }) => event.event)).toContain(
-        last,
-      );
-      expect(branch.tape.head.halt).toBeNull();
-      checkExports(branch.tape.setup, last + 1);
-    });
-  },
-);
+  test('is read from a file, explained, saved, opened again and exported', () => {
+    const written = withNames(scenario, awkwardNames(scenario, nameSets[set]!, seed));
+    const run = new Run('run', readScenario(JSON.parse(JSON.stringify(written)) as Json, registry), registry);
+    expect(run.scenario).toEqual(written);
+    const branch = run.branches[0]!;
+    const last = eventsOf(new Kernel(branch.tape.setup), Infinity, 200).length - 1;
+    const saved = finish(recordRun(run, branch, last));
+    const opened = readRecording(JSON.parse(JSON.stringify(saved)) as Json, registry);
+    expect(
+      finish(new Run('again', opened.scenario, registry, undefined, opened).branches[0]!.tape.digest(last + 1)),
+    ).toBe(saved.digest);
+    expect(finish(new CausesReader(branch.tape).why(last, null)).happened.map(({ event }) => event.event)).toContain(
+      last,
+    );
+    expect(branch.tape.head.halt).toBeNull();
+    checkExports(branch.tape.setup, last + 1);
+  });
+});
