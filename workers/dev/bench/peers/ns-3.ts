@@ -2,7 +2,7 @@
 import { DAY, SECOND } from '../../../core/model/time.ts';
 import { socketScenario } from '../../../protocols/messaging/scenarios/tcp/build.ts';
 import { table } from '../support/table.ts';
-import { atMost, inFolder, netsplit, succeeds, summaryIn } from './programs.ts';
+import { atMost, cpuTime, inFolder, netsplit, succeeds, summaryIn } from './programs.ts';
 import model from './tcp.cc?raw';
 
 const BYTES = 50_000 * 1448;
@@ -41,6 +41,7 @@ export function benchNs3(): string {
     const [peer, whole, metrics] = folder.race(
       [['./tcp', `${BYTES}`, `${LOSS}`], run, [...run, '--no-digest']],
       ROUNDS,
+      cpuTime,
     );
     const theirs = (JSON.parse(peer!.output) as { readonly seconds: number }).seconds;
     const ours = summaryIn(whole!.output).time / SECOND;

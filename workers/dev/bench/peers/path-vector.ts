@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { KDL } from '../routing.ts';
 import { preferentialAttachment } from '../support/graphs.ts';
 import { table, type Cell } from '../support/table.ts';
-import { atMost, inFolder, netsplit } from './programs.ts';
+import { atMost, cpuTime, inFolder, netsplit } from './programs.ts';
 
 const ROUTERS = 240;
 
@@ -17,7 +17,7 @@ export function benchPathVector(): string {
   return inFolder((folder) => {
     const row = (name: string, file: string, rounds: number): Cell[] => {
       const routes = (protocol: string) => netsplit('routes', file, '--protocol', protocol, '--from', '0');
-      const [linkState, pathVector] = folder.race([routes('link-state'), routes('path-vector')], rounds);
+      const [linkState, pathVector] = folder.race([routes('link-state'), routes('path-vector')], rounds, cpuTime);
       return [name, linkState!.seconds, pathVector!.seconds, pathVector!.ratio, atMost(1.2, pathVector!.ratio)];
     };
     folder.write('graph.json', nodeLinkJson());

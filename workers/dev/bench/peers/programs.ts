@@ -1,9 +1,9 @@
 /** Whole programs, timed from start to exit as a person waits for them. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { race, type Timing } from '../support/measure.ts';
+import { race, time, type Timing } from '../support/measure.ts';
 import { goal } from '../support/table.ts';
 
 export type Command = readonly [program: string, ...args: string[]];
@@ -18,6 +18,20 @@ const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
 export function succeeds([program, ...args]: Command): boolean {
   return spawnSync(program, args, { stdio: 'ignore' }).status === 0;
+}
+
+/** User and system time (ns) of the child processes that have ended: fields 16 and 17 of proc_pid_stat(5), in 10 ms. */
+function childrenCpuTime(): number {
+  const fields = readFileSync('/proc/self/stat', 'utf8').split(') ').at(-1)!.split(' ');
+  return (Number(fields[13]) + Number(fields[14])) * 1e7;
+}
+
+/** The CPU time of the programs that a call runs, with all their threads. Only Linux tells it; elsewhere the time passed. */
+export function cpuTime(run: () => void): number {
+  if (process.platform !== 'linux') return time(run);
+  const before = childrenCpuTime();
+  run();
+  return childrenCpuTime() - before;
 }
 
 /** A temporary folder in which commands run, with Netsplit as it is installed: a checkout first checks its sources. */
@@ -51,6 +65,7 @@ class Folder {
   race(
     commands: readonly Command[],
     rounds: number,
+    measure = time,
   ): (Timing & { readonly seconds: number; readonly output: string })[] {
     const outputs: string[] = [];
     const contestants = commands.map((command, at) => ({
@@ -58,7 +73,7 @@ class Folder {
       units: 1,
       run: () => void (outputs[at] = this.output(command)),
     }));
-    return race(contestants, rounds).map((timing, at) => ({
+    return race(contestants, rounds, measure).map((timing, at) => ({
       ...timing,
       seconds: timing.unit / 1e9,
       output: outputs[at]!,

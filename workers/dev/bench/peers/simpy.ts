@@ -4,7 +4,7 @@ import { balanceScenario } from '../../../protocols/balancing/scenarios/build.ts
 import { table } from '../support/table.ts';
 import model from './balance.py?raw';
 import systemModel from './system.py?raw';
-import { atMost, inFolder, netsplit, succeeds, summaryIn } from './programs.ts';
+import { atMost, cpuTime, inFolder, netsplit, succeeds, summaryIn } from './programs.ts';
 
 const REQUESTS = 30_000;
 const RATE = 32;
@@ -46,7 +46,11 @@ function benchSystem(python: string): string {
     folder.write('small.yaml', system(4, 1000));
     folder.write('large.yaml', system(50, 10_000));
     const run = (file: string) => netsplit('run', file, '--json', '--no-digest');
-    const [peer, small, large] = folder.race([[python, 'system.py'], run('small.yaml'), run('large.yaml')], ROUNDS);
+    const [peer, small, large] = folder.race(
+      [[python, 'system.py'], run('small.yaml'), run('large.yaml')],
+      ROUNDS,
+      cpuTime,
+    );
     const mean = (output: string): number => {
       const printed = JSON.parse(output) as { delayMeanMs: number; headline?: { delayMeanMs: number } };
       return (printed.headline ?? printed).delayMeanMs;
@@ -111,6 +115,7 @@ function benchBalance(python: string): string {
     const [peer, whole, metrics] = folder.race(
       [[python, 'balance.py', `${REQUESTS}`, `${RATE}`, `${SERVICE_MEAN_S}`], run, [...run, '--no-digest']],
       ROUNDS,
+      cpuTime,
     );
     const theirs = (JSON.parse(peer!.output) as { readonly latencyMeanMs: number }).latencyMeanMs;
     const ours = summaryIn(whole!.output).metrics['latencyMeanMs'];

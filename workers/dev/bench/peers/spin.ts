@@ -1,7 +1,7 @@
 /** `netsplit explore` beside the verifier that Spin generates. Generating and compiling the verifier is not timed. */
 import { table } from '../support/table.ts';
 import model from './commit.pml?raw';
-import { atMost, inFolder, netsplit, succeeds } from './programs.ts';
+import { atMost, cpuTime, inFolder, netsplit, succeeds } from './programs.ts';
 
 const MANAGERS = 7;
 const ROUNDS = 5;
@@ -15,6 +15,7 @@ export function benchSpin(): string {
     const [peer, ours] = folder.race(
       [['./pan'], netsplit('explore', 'commit-count', '--set', `managers=${MANAGERS}`, '--json')],
       ROUNDS,
+      cpuTime,
     );
     const { states } = JSON.parse(ours!.output) as { readonly states: number };
     return table(

@@ -1,6 +1,6 @@
 /** `netsplit run` beside tshark, on a capture of 40,000 packets of HTTP. */
 import { table } from '../support/table.ts';
-import { atMost, inFolder, netsplit, succeeds } from './programs.ts';
+import { atMost, cpuTime, inFolder, netsplit, succeeds } from './programs.ts';
 
 const ROUNDS = 5;
 
@@ -11,6 +11,7 @@ export function benchTshark(): string {
     const [peer, ours] = folder.race(
       [['tshark', '-n', '-r', 'http.pcapng'], netsplit('run', 'http.pcapng', '--events', '10')],
       ROUNDS,
+      cpuTime,
     );
     return table(
       ['program', 'seconds', 'times as long', 'goal'],

@@ -32,8 +32,8 @@ export function time(run: () => void): number {
  * Times contestants in turn, round by round, after one round that warms up. What the machine does besides in one round
  * slows all of them, so the ratios hold where the times do not.
  */
-export function race(contestants: readonly Contestant[], rounds: number): Timing[] {
-  const round = (): number[] => contestants.map(({ run, units }) => time(run) / units);
+export function race(contestants: readonly Contestant[], rounds: number, measure = time): Timing[] {
+  const round = (): number[] => contestants.map(({ run, units }) => measure(run) / units);
   round();
   const times = Array.from({ length: rounds }, round);
   return contestants.map(({ name }, index) => ({
