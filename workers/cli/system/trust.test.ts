@@ -32,6 +32,7 @@ const commands: { readonly [name: string]: () => { readonly args: string[]; read
   list: () => ({ args: [] }),
   show: () => ({ args: [tiny()] }),
   run: () => ({ args: ['balance'], options: ['--events', '1'] }),
+  try: () => ({ args: [tiny()] }),
   routes: () => ({ args: [pair()] }),
   sweep: () => ({ args: [tiny()], options: ['--seeds', '1', '--vary', 'links.loss=0%'] }),
   hunt: () => ({ args: [tiny()], options: ['--seeds', '1', '--faults', 'none'] }),
@@ -45,7 +46,7 @@ const commands: { readonly [name: string]: () => { readonly args: string[]; read
   serve: () => ({ args: ['scenario.yaml'], options: ['--port', 'none'] }),
   bench: () => ({ args: ['none'] }),
 };
-const modules = ['show <scenario>', 'run <scenario>', 'sweep <scenario>', 'hunt <scenario>', 'explore <scenario>'];
+const modules = ['show <scenario>', 'run <scenario>', 'sweep <scenario>', 'hunt <scenario>', 'explore <scenario>', 'try <scenario>'];
 
 const declared = program({ write() {}, fail() {} }, catalog).commands;
 

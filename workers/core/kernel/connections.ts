@@ -2,11 +2,12 @@
  * Reliable messages (`ProcessSpec.transport`): each message is one packet, and nothing is acknowledged. The kernel
  * knows what arrives and what is lost, and acts when the acknowledgements of Linux's TCP would have made a sender act.
  */
+import { clockOf } from '../model/clock.ts';
 import type { ConnectionCounts } from '../model/packet.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../model/time.ts';
 import { emptyNumberMap, numberMapFirst, numberMapGet, numberMapRemove, numberMapSet } from '../util/number-map.ts';
-import { forgetTimer, setTimer } from './timers.ts';
-import { schedule, type Delay, type Packet, type Place, type Socket, type World } from './world.ts';
+import { forgetTimer, setTimer, SOCKET_TIMER } from './timers.ts';
+import { schedule, type Delay, type Packet, type Place, type ProcessRecord, type Socket, type World } from './world.ts';
 
 /** The data in one Ethernet frame, after the headers of IP and TCP with timestamps. */
 const SEGMENT = 1448;
@@ -25,7 +26,7 @@ const TRIES_MAX = 16;
 const OPENING_TRIES_MAX = 10;
 const OPENING_TRIES_LINEAR = 4;
 
-const TIMER = 'connection:';
+const trueClock = clockOf(undefined, 0);
 
 export const noConnectionCounts: ConnectionCounts = {
   segments: 0,
@@ -42,10 +43,10 @@ export function segmentsFor(bytes: number): number {
 
 /** The peer of a socket's timer; −1 for a timer of the protocol itself. */
 export function peerOfTimer({ nodeIndices }: World, timer: string): number {
-  return timer.startsWith(TIMER) ? nodeIndices.get(timer.slice(TIMER.length))! : -1;
+  return timer.startsWith(SOCKET_TIMER) ? nodeIndices.get(timer.slice(SOCKET_TIMER.length))! : -1;
 }
 
-const timerName = (world: World, peer: number): string => TIMER + world.nodes[peer]!.spec.id;
+const timerName = (world: World, peer: number): string => SOCKET_TIMER + world.nodes[peer]!.spec.id;
 
 /** @param roundTrip 0 where the peer cannot be reached, which the first message then finds out */
 export function openSocket(world: World, process: number, peer: number, id: number, roundTrip: Nanoseconds): Socket {
@@ -90,6 +91,11 @@ export function acknowledge(socket: Socket, now: Nanoseconds): void {
 /** Whether a new message has to wait: behind others, for the handshake, or for a sign of life after a timeout. */
 export function isBlocked({ written, transmitted, tries, freeAt }: Socket, now: Nanoseconds): boolean {
   return transmitted < written || tries > 0 || freeAt > now;
+}
+
+/** A stopping process waits for its unsent messages, but not for a peer that has missed two retransmissions. */
+export function isDraining({ sockets }: ProcessRecord): boolean {
+  return sockets !== null && [...sockets.values()].some(({ unsent, tries }) => unsent.size > 0 && tries <= 2);
 }
 
 /** Keeps a message until the socket's timer sends it. */
@@ -149,7 +155,7 @@ export function planSending(world: World, socket: Socket): void {
   const due = Math.min(set?.time ?? Infinity, nextSendingAt(socket, first.place!, world.time));
   const isBackground = socket.unsent.size === 1 && first.background;
   if (set?.time === due && (isBackground || !set.background)) return;
-  setTimer(world, socket.process, name, due - world.time, isBackground);
+  setTimer(world, socket.process, name, due - world.time, isBackground, trueClock);
 }
 
 /** Why a socket's timer sends: after the handshake or another wait, after a gap, or after a timeout. */
@@ -179,24 +185,28 @@ export function openWindow(world: World, socket: Socket): { reason: SendingReaso
   return { reason: isGap ? 'gap' : 'waited', bytes };
 }
 
-/** What becomes of a packet at the receiving process. `replaces`: the peer has lost the earlier connection. */
-export type Arrival = 'next' | 'early' | 'ignored' | 'reset' | 'replaces' | 'refused';
+/** What becomes of a packet at the receiving process. `stale`: the reset of a connection that has ended already. `replaces`: the peer has lost the earlier connection. */
+export type Arrival = 'next' | 'early' | 'duplicate' | 'stale' | 'reset' | 'replaces' | 'refused';
 
-/** Decides what becomes of a packet that has reached a running process, and tells the sender's socket. */
-export function arrive(world: World, receiver: number, packet: Packet, delay: Delay): Arrival {
+/**
+ * Decides what becomes of a packet that has reached a running process, and tells the sender's socket.
+ * @param isWayBackCut no acknowledgement would return, so the sender takes the packet for lost
+ */
+export function arrive(world: World, receiver: number, packet: Packet, delay: Delay, isWayBackCut: boolean): Arrival {
   const { connection, number, sentAt } = packet.place!;
   const known = world.processes[receiver]!.sockets!.get(packet.source);
   const isKnown = known?.id === connection;
   if (number === 0) {
     if (isKnown) closeSocket(world, known);
-    return isKnown ? 'reset' : 'ignored';
+    return isKnown ? 'reset' : 'stale';
   }
   const sender = sendingSocket(world, packet);
   if (!isKnown && sender?.isAccepted !== false) return 'refused';
   if (known && !isKnown) closeSocket(world, known);
   const socket = isKnown ? known : acceptConnection(world, receiver, packet, delay);
-  if (sender) noteArrival(world, sender, sentAt!, delay, socket.ackDelay);
-  if (number <= socket.received) return 'ignored';
+  if (isWayBackCut) noteLoss(world, packet);
+  else if (sender) noteArrival(world, sender, sentAt!, delay, socket.ackDelay);
+  if (number <= socket.received) return 'duplicate';
   if (number === socket.received + 1 && (isKnown || !known)) {
     take(world, socket, packet);
     return 'next';

@@ -105,6 +105,7 @@ function createNode(world: World, setup: Setup, spec: NodeSpec): number {
       synced: undefined,
       writeBackAt: null,
       hasExited: false,
+      isExiting: false,
       draws: 0,
       sentTo: new Map(),
       timers: new Map(),

@@ -80,7 +80,7 @@ export class Handlers {
 
   #expire(index: number, timer: string): Handled {
     const world = this.#world;
-    const { timers, sockets, node } = world.processes[index]!;
+    const { timers, sockets, node, isExiting } = world.processes[index]!;
     timers.delete(timer);
     const input: Input = { kind: 'timer', timer };
     const peer = sockets === null ? -1 : peerOfTimer(world, timer);
@@ -88,9 +88,12 @@ export class Handlers {
     const socket = sockets!.get(peer)!;
     const effects: Effect[] = [];
     this.#self.attend(index, effects);
-    if (this.#self.sendUnsent(socket)) return { node: world.nodes[node]!.spec.id, process: index, input, effects };
-    closeSocket(world, socket);
-    return { ...this.#reset(index, peer), input };
+    if (!this.#self.sendUnsent(socket)) {
+      closeSocket(world, socket);
+      return { ...this.#reset(index, peer), input };
+    }
+    if (isExiting) exitProcess(world, index);
+    return { node: world.nodes[node]!.spec.id, process: index, input, effects };
   }
 
   /** Tells a process that its connection has ended, where no packet has said so. */
@@ -117,9 +120,9 @@ export class Handlers {
   }
 
   /** @returns null where the packet is the process's to receive */
-  #arriveReliably(packet: Packet, index: number, delay: Delay): Handled | null {
+  #arriveReliably(packet: Packet, index: number, delay: Delay, isWayBackCut: boolean): Handled | null {
     const world = this.#world;
-    const arrival = world.processes[index]!.sockets ? arrive(world, index, packet, delay) : 'refused';
+    const arrival = world.processes[index]!.sockets ? arrive(world, index, packet, delay, isWayBackCut) : 'refused';
     if (arrival === 'next' || arrival === 'reset') return null;
     if (arrival === 'refused') {
       const dropped = this.#drop(packet, 'connection', packet.destination, null, null);
@@ -142,7 +145,7 @@ export class Handlers {
     } catch (error) {
       this.#fail(index, error);
     }
-    if (this.#self.exits) exitProcess(this.#world, index);
+    if (this.#self.exits || process.isExiting) exitProcess(this.#world, index);
     return { node: this.#world.nodes[process.node]!.spec.id, process: index, input, effects };
   }
 
@@ -236,18 +239,18 @@ export class Handlers {
     }
     if (!isUp(world, receiver)) return this.#refuse(transit, receiver);
     return transit.packet.destination === receiver
-      ? this.#deliver(transit.packet, receiver, transit.flight.link, delayAfter(transit))
+      ? this.#deliver(transit.packet, receiver, transit.flight.link, delayAfter(transit), link.cut[1 - side] !== null)
       : this.#forward(transit, receiver);
   }
 
-  #deliver(packet: Packet, receiver: number, link: LinkId | null, delay: Delay): Handled {
+  #deliver(packet: Packet, receiver: number, link: LinkId | null, delay: Delay, isWayBackCut = false): Handled {
     const world = this.#world;
     const node = world.nodes[receiver]!;
     const index = processNamed(world, node, packet.process);
     if (!node.up || index === undefined || !isRunning(world.processes[index]!)) {
       return this.#drop(packet, node.up ? 'no-process' : 'receiver-down', receiver, null, null);
     }
-    const heldBack = packet.place && this.#arriveReliably(packet, index, delay);
+    const heldBack = packet.place && this.#arriveReliably(packet, index, delay, isWayBackCut);
     if (heldBack) return heldBack;
     const { queueing, transmission, propagation } = delay;
     const from = world.nodes[packet.source]!.spec.id;

@@ -3,6 +3,7 @@
  * exited, so that a program can still use its TCP and its Raft. Then the node is down.
  */
 import { SECOND } from '../model/time.ts';
+import { isDraining } from './connections.ts';
 import { forgetTimers } from './timers.ts';
 import { entryOf, schedule, type QueueEntry, type World } from './world.ts';
 
@@ -19,6 +20,8 @@ export function beginShutdown(world: World, node: number, by: string): void {
 export function exitProcess(world: World, index: number): void {
   const process = world.processes[index]!;
   if (world.nodes[process.node]!.shutdown === null || process.hasExited) return;
+  process.isExiting = isDraining(process);
+  if (process.isExiting) return;
   process.hasExited = true;
   forgetTimers(world, process);
   stopNext(world, process.node, null);
@@ -45,7 +48,8 @@ export function endShutdown(world: World, node: number): void {
   const record = world.nodes[node]!;
   if (record.shutdown === null) return;
   record.shutdown = null;
-  for (const process of record.processes) world.processes[process]!.hasExited = false;
+  for (const process of record.processes)
+    Object.assign(world.processes[process]!, { hasExited: false, isExiting: false });
   const before = world.eventQueue.size;
   world.eventQueue.rewrite((entry) => (isExitOf(entry, node) ? null : entry));
   world.foreground -= before - world.eventQueue.size;

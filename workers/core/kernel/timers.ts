@@ -4,6 +4,9 @@ import type { Effect } from '../model/event.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import { entryOf, put, replaced, type QueueEntry, type ProcessRecord, type Work, type World } from './world.ts';
 
+/** The names of sockets' timers begin so. They stand for packets and round trips too, so no node's clock changes them. */
+export const SOCKET_TIMER = 'connection:';
+
 /**
  * Sets or moves a timer. `delay` is measured by the node's own clock.
  * @returns the virtual time of expiry if the clock keeps its rate; null if the clock is stopped
@@ -15,9 +18,9 @@ export function setTimer(
   timer: string,
   delay: Nanoseconds,
   background: boolean,
+  clock = world.nodes[world.processes[index]!.node]!.clock,
 ): Nanoseconds | null {
   const process = world.processes[index]!;
-  const { clock } = world.nodes[process.node]!;
   const before = process.timers.get(timer);
   if (before && counts(before)) world.foreground--;
   const setAt = ownTime(clock, world.time);
@@ -138,7 +141,7 @@ function retime(world: World, process: ProcessRecord): void {
   const { clock } = world.nodes[process.node]!;
   const moved = new Map<QueueEntry, QueueEntry>();
   for (const [timer, entry] of process.timers) {
-    if (entry.work.kind !== 'timer') continue;
+    if (entry.work.kind !== 'timer' || (process.sockets && timer.startsWith(SOCKET_TIMER))) continue;
     const next = withoutAlarm(entry, whenOwnTime(clock, entry.work.due, world.time) ?? Infinity, entry.work);
     process.timers.set(timer, next);
     if (counts(entry)) world.foreground--;

@@ -233,6 +233,8 @@ export type ProcessRecord = {
   writeBackAt: Nanoseconds | null;
   /** The process has exited, and waits for the layers below to stop. It keeps its last state, and gets no input. */
   hasExited: boolean;
+  /** The process has called `exit`, and its sockets still have messages to send. */
+  isExiting: boolean;
   draws: number;
   /** The number of packets sent so far, by the destination node's index. */
   sentTo: Map<number, number>;

@@ -33,6 +33,7 @@ export function rangeOf(settings: Settings | undefined, name: string): Range | u
     bounds: _bounds,
     least: _least,
     fixed: _fixed,
+    isAdded: _isAdded,
     group: _group,
     live: _live,
     filled: _filled,

@@ -89,6 +89,26 @@ describe('a connection', () => {
     expect(headline.done).toBe(600);
   });
 
+  const beside = (api: object, options: Options) =>
+    (['messages', 'tcp'] as const).map((transport) =>
+      runOf(systemOf(direct(api), { ...options, transport }), ['service.work']),
+    );
+
+  test('sends the answers that wait for a full link before a stopping instance exits', () => {
+    const [messages, tcp] = beside(
+      { responseBytes: 4000 },
+      { links: { bandwidth: 1_000_000, queue: 20_000 }, events: [[0.5, { kind: 'stop', node: 'api' }]] },
+    );
+    expect(messages!.headline.done / tcp!.headline.done).toBeCloseTo(1, 1);
+  });
+
+  test('stalls when only the way back is cut, because nothing is acknowledged', () => {
+    const link = systemOf(direct()).topology.links[0]!.id;
+    for (const { notes } of beside({}, { seconds: 3, events: [[1, { kind: 'cut', link, from: 'api' }]] })) {
+      expect(notes('service.work').filter(({ second }) => second > 1).length).toBeLessThan(20);
+    }
+  });
+
   test('is given up after a quarter of an hour of silence, which fails its calls', () => {
     const link = systemOf(direct()).topology.links[0]!.id;
     const { notes } = runOf(systemOf(direct(), { seconds: 1200, events: [[1, { kind: 'cut', link }]] }), [

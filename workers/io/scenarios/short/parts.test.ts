@@ -6,6 +6,7 @@ import { createSimulator } from '../../../service/simulator.ts';
 import { recordedScenario } from '../../recordings/recording.ts';
 import { readLink } from '../../recordings/share.ts';
 import { applySettings } from '../settings.ts';
+import { expandShort } from './expand.ts';
 import { shortened } from './shorten.ts';
 import { readShort, writeShort } from './yaml.ts';
 
@@ -24,6 +25,12 @@ until: 20s
 const small = 'parts:\n  users: { is: clients, calls: api }\n  api: { is: service, count: 2 }\n';
 
 const read = (text: string) => readShort(text, registry).scenario;
+
+test('settings that were added after a release are read like any other', () => {
+  const parts = { staff: { is: 'clients', users: 5, think: '2s', calls: 'api' }, api: { is: 'service', warmUp: '3s' } };
+  const { processes } = expandShort({ parts }, registry).scenario;
+  expect(processes.map(({ config }) => config)).toMatchObject([{ users: 5, think: 2e9 }, { warmUp: 3e9 }]);
+});
 
 test('a checkout runs from its file, and is shown as it was written', async () => {
   const file = temporaryFile('checkout.yaml', checkout);

@@ -60,6 +60,7 @@ export const service: Protocol<Config, State, Message, Timer, Request> = {
       : startInstance(self, config, disk as Disk | undefined),
   afterDiskLoss: (disk) => disk,
   receive(self, state, from, message) {
+    if (message.kind === 'Reset') self.note('connection.reset', { node: self.id, peer: from });
     if (state.role !== 'balancer') {
       return handled(self, state, (instance) => receiveAtInstance(self, instance, from, message));
     }

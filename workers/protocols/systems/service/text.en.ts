@@ -79,7 +79,10 @@ export const texts = {
   'connection.arrive.sentence': 'A packet from <n>{peer}</n> reaches <n>{node}</n>.',
   'connection.arrive.sentence_early':
     'A message from <n>{peer}</n> waits at <n>{node}</n> for an earlier one that is missing.',
-  'connection.arrive.sentence_ignored': '<n>{node}</n> discards a duplicate from <n>{peer}</n>.',
+  'connection.reset.sentence':
+    'The connection to <n>{peer}</n> is reset, so the open calls of <n>{node}</n> to it fail.',
+  'connection.arrive.sentence_stale': '<n>{peer}</n> resets a connection that <n>{node}</n> has closed already.',
+  'connection.arrive.sentence_duplicate': '<n>{node}</n> discards a duplicate from <n>{peer}</n>.',
   'service.timer.connection.next': '{node} sends what is waiting on a connection',
   'service.timer.next.next': '{node} sends its next request',
   'service.timer.think.next': 'a user of {node} sends the next request',

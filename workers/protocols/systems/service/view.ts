@@ -68,7 +68,8 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
     'service.breaker-closes': { weight: 82, slots: ['node', 'part'] },
     'service.breaker-refuses': { weight: 60, slots: ['node', 'part', 'trace'] },
     'connection.send': { weight: 62, slots: ['node', 'peer', 'messages'], forms: { waited: [], gap: [], timeout: [] } },
-    'connection.arrive': { weight: 33, slots: ['node', 'peer'], forms: { early: [], ignored: [] } },
+    'connection.arrive': { weight: 33, slots: ['node', 'peer'], forms: { early: [], duplicate: [], stale: [] } },
+    'connection.reset': { weight: 77, slots: ['node', 'peer'] },
     'service.load': { weight: 5, slots: ['node', 'part', 'percent', 'waiting'] },
   },
 };
