@@ -46,7 +46,14 @@ const commands: { readonly [name: string]: () => { readonly args: string[]; read
   serve: () => ({ args: ['scenario.yaml'], options: ['--port', 'none'] }),
   bench: () => ({ args: ['none'] }),
 };
-const modules = ['show <scenario>', 'run <scenario>', 'sweep <scenario>', 'hunt <scenario>', 'explore <scenario>', 'try <scenario>'];
+const modules = [
+  'show <scenario>',
+  'run <scenario>',
+  'sweep <scenario>',
+  'hunt <scenario>',
+  'explore <scenario>',
+  'try <scenario>',
+];
 
 const declared = program({ write() {}, fail() {} }, catalog).commands;
 

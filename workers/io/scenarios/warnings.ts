@@ -6,7 +6,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import { filled, type ProblemKey } from '../text/input-error.ts';
 import { sizeWarnings } from './size.ts';
-import { texts as ofProducts } from '../text/product-warnings/text.en.ts';
+import { texts as ofScenarios } from '../text/scenario-warnings/text.en.ts';
 import { texts as english } from '../text/text.en.ts';
 import { sourceWarnings } from './short/source.ts';
 
@@ -14,7 +14,7 @@ const PREFIX = 'warning.';
 
 /** `key` names the sentence in `text.en.ts` and `text.zh.ts`. */
 export type Warning = {
-  readonly key: Extract<ProblemKey, `${typeof PREFIX}${string}`> | keyof typeof ofProducts;
+  readonly key: Extract<ProblemKey, `${typeof PREFIX}${string}`> | keyof typeof ofScenarios;
   readonly args: NoteArgs;
 };
 
@@ -58,7 +58,7 @@ export function warningsOf(scenario: Scenario, registry: Registry): Warning[] {
 export type WrittenWarning = { readonly code: string; readonly text: string };
 
 export function writtenWarning({ key, args }: Warning): WrittenWarning {
-  const sentences = { ...english, ...ofProducts };
+  const sentences = { ...english, ...ofScenarios };
   if (!Object.hasOwn(sentences, key)) throw new Error(`There is no text ${key}`);
   return { code: key.slice(PREFIX.length), text: filled(sentences[key], args) };
 }

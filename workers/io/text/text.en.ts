@@ -43,16 +43,6 @@ const plain = {
   'parts.no-servers': '{part} has no servers; connect it to a service (“calls: SERVICE”).',
   'parts.weights': '{part} has {weights} weights for {servers} servers.',
   'parts.node-twice': '{part} would have a node {node}, and so has another part; rename one of them.',
-  'warning.parts-idle': '{part} gets no requests: the system has no clients.',
-  'warning.parts-unused': '{part} gets no requests: no part calls it or publishes to it.',
-  'warning.parts-nothing': '{part} neither calls nor publishes, so its requests go nowhere.',
-  'warning.parts-workers':
-    'Each instance of {part} can use only {slots} of its {workers} workers: it handles one message at a time of a Kafka partition or an MQTT subscription, and no more than RabbitMQ’s prefetch.',
-  'warning.parts-fan-out': '{part} has a fan-out of {fanOut}, but can call only {instances} instances at once.',
-  'warning.parts-shares':
-    '{part} has {shares} callShares for {calls} calls. They are matched in their order, and a call without one is always made.',
-  'warning.parts-unread': '{part} consumes the topic {topic}, to which nobody publishes.',
-  'warning.parts-setting': '{part}.{name} has no effect without “{needs}”.',
   'code.syntax': '{place}: {what}.',
   'code.error': '{place}: {what}.',
   'code.changed':
@@ -137,10 +127,6 @@ const plain = {
   'config.no-kafka': 'These properties hold no setting of a Kafka broker, producer or consumer.',
   'config.no-queues': 'These RabbitMQ definitions have no queue, so no message could go anywhere.',
   'config.no-services': 'This Compose file has no service that serves requests or messages.',
-  'warning.imported':
-    'The {from} file says nothing about traffic: the clients, their rate, the time of work and the links are assumed.',
-  'warning.compared':
-    '{from} → {to}: recorded {rate} and {latency}; first simulated {simulatedRate} and {simulatedLatency}.',
   'warning.guessed-workers':
     'Guessed: each server has enough workers for the recorded load. The load at which it saturates is not known.',
   'warning.guessed-work': 'Guessed: 1 ms of work where no answer or acknowledgement was recorded.',
@@ -149,11 +135,9 @@ const plain = {
     'Guessed from the deliveries: what consumers subscribed to, and which of them share a queue or group.',
   'warning.guessed-producer':
     'Guessed: the part "producer", for messages that were delivered and whose publisher was not recorded.',
-  'warning.not-simulated': 'Recorded but not simulated: {names}.',
   'compared.flow': 'Traffic, before any change',
   'compared.rate': 'Rate: recorded | simulated',
   'compared.latency': 'Latency: recorded | simulated',
-  'warning.left-out': 'Left out of the {from} file: {names}.',
   'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
   'file.no-graph': 'This is a {kind}, but a graph is expected: GraphML, GML or node-link JSON.',
   'file.no-scenario': 'This is a {kind}, but a scenario is expected.',
@@ -264,32 +248,10 @@ const plain = {
   'json.ends-early': 'Line {line}, column {column}: the JSON ends too early.',
   'json.too-deep': 'Line {line}, column {column}: brackets are nested more than {maximum} deep.',
 
-  'warning.many-nodes':
-    '{what} runs well on up to {maximum} nodes, and here it runs on {count}: the run may take minutes and much memory.',
-  'warning.many-links':
-    '{what} on {nodes} nodes runs well with up to {maximum} links, and here it has {count}: the run may take minutes and much memory.',
-  'warning.tcp-buffer-memory':
-    'The receive buffer holds {receiveBuffer} bytes of data. Linux counts the memory that segments take, so while data waits in the buffer it offers a different window.',
-  'warning.tcp-large-segments':
-    'With segments of {segmentBytes} bytes, the first receive window limits the sender. Linux opens that window faster, and may finish a round trip earlier.',
-  'warning.too-few-replicas':
-    'Viewstamped Replication needs three replicas to survive a crash, and has {count}: a replica that crashes waits for ever for a majority of the others, and nothing is committed any more.',
-  'warning.no-servers': '{what} has no server, so no request is ever answered. The setting "servers" names them.',
-  'warning.named-but-absent': 'The settings give {nodes} a part in {what}, but {what} does not run there.',
-  'warning.server-not-linked':
-    '{node} cannot reach the server {server}: they have no link, and no routing protocol runs.',
-  'warning.gossip-probe-timeout':
-    'probeTimeout ({timeout}) is not below probeInterval ({interval}), so a probe fails before indirect pings or the TCP ping can answer.',
-  'warning.link-in-no-area':
-    'OSPF does not use the link between {a} and {b}, because no area has both ends (such links: {count}). A router or a segment’s switch that "areas" does not name is in area 0.',
-  'warning.beyond-infinity':
-    'RIP treats a cost of {infinity} or more as unreachable, so such routes are missing: from {from} to {to}, for example, the cost is {cost}. The setting "infinity" raises the limit.',
   'warning.program-absent': 'The settings of {protocol} name {nodes}, where {protocol} does not run.',
   'warning.program-without-tcp':
     'On {nodes}, no "tcp" process carries {protocol}, so its messages travel as datagrams: nothing is sent again, and nobody notices a broken connection.',
   'warning.no-producer': 'Nobody publishes over {protocol}: "producers" names no client.',
-  'warning.link-costs-ignored':
-    'BGP ignores the costs of links: it prefers the shortest AS path, and the cost of a route is the length of that path. The setting "aigp" makes it add up link costs (RFC 7311).',
   'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions',
   'warning.one-way-edges': '{count} edges are one-way in the file; they are used in both directions',
   'size.memory':
@@ -369,19 +331,8 @@ const plain = {
   'short.no-link': '{path} is {found}, and no link runs there.',
   'short.structured': '{name} has several values of its own, so it can be set only in the file.',
   'short.run-by-parts': 'The parts run {protocol} already; leave it out of "run", and set it on the part.',
-  'warning.unfinished': 'The system has errors, so nothing runs yet.',
   'short.documents': 'A second YAML document begins here; a file holds one scenario.',
-  'warning.no-roles':
-    'No node was given a role in {protocol}, so little may happen. These settings name nodes: {roles}.',
   'short.no-kind': '{path} does not say what happens; one of these keys is expected: {known}.',
-  'warning.transport-without-parts': '"transport" has no effect: it concerns the calls between "parts".',
-  'warning.messages-with-loss':
-    'Links lose packets. Calls are sent again, but without the shrinking window of TCP, so delays come out too short, p99 most. "transport: tcp" simulates it.',
-  'warning.messages-too-large':
-    'Responses of {bytes} bytes are sent at once, where TCP would begin with slow start and send segments. "transport: tcp" simulates that.',
-  'warning.one-region': '"links.between" has no effect: all nodes are in one region.',
-  'warning.suggestion': 'The suggestion does not fit the scenario, and has no button. {why}',
-  'warning.late-events': 'The run ends at {until} ("until"), before {count} of its interventions.',
 
   'scenario.unknown': 'There is no built-in scenario {id}.',
   'scenario.version': 'version is {found}; this program reads version {expected}.',

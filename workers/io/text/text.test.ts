@@ -1,12 +1,12 @@
 // Every sentence in both languages, with the same slots.
 import { expect, test } from 'vitest';
-import { texts as englishOfProducts } from './product-warnings/text.en.ts';
-import { texts as chineseOfProducts } from './product-warnings/text.zh.ts';
+import { texts as englishOfScenarios } from './scenario-warnings/text.en.ts';
+import { texts as chineseOfScenarios } from './scenario-warnings/text.zh.ts';
 import { texts as generalEnglish } from './text.en.ts';
 import { texts as generalChinese } from './text.zh.ts';
 
-const english = { ...generalEnglish, ...englishOfProducts };
-const chinese = { ...generalChinese, ...chineseOfProducts };
+const english = { ...generalEnglish, ...englishOfScenarios };
+const chinese = { ...generalChinese, ...chineseOfScenarios };
 
 const slots = (sentence: string): string[] =>
   [...sentence.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? '').sort();

@@ -39,16 +39,6 @@ const plain: Plain = {
   'parts.no-servers': '负载均衡器 {part} 没有后端；请写“calls: 服务名”。',
   'parts.weights': '{part} 有 {servers} 台后端，却写了 {weights} 个权重。',
   'parts.node-twice': '{part} 的节点 {node} 与另一个组件的节点重名；请给其中一个改名。',
-  'warning.parts-idle': '{part} 收不到请求：系统里没有客户端。',
-  'warning.parts-unused': '{part} 收不到请求：没有组件调用它或向它发布消息。',
-  'warning.parts-nothing': '{part} 既不调用也不发布，它的请求没有去处。',
-  'warning.parts-workers':
-    '{part} 的每个实例只用得上 {workers} 个工作线程中的 {slots} 个：每个 Kafka 分区或 MQTT 订阅同时只处理一条消息，RabbitMQ 则不超过 prefetch。',
-  'warning.parts-fan-out': '{part} 的扇出是 {fanOut}，但最多只能同时调用 {instances} 个实例。',
-  'warning.parts-shares':
-    '{part} 有 {calls} 个调用，callShares 却有 {shares} 项。两者按顺序对应，没有对应项的调用每次都会发出。',
-  'warning.parts-unread': '{part} 消费主题 {topic}，但没有组件向它发布消息。',
-  'warning.parts-setting': '没有“{needs}”，{part}.{name} 不起作用。',
   'code.syntax': '{place}：语法错误：{what}。',
   'code.error': '{place} 出错：{what}。',
   'code.changed': '{place}：这里修改了旧状态、消息或常量；请返回一个新的状态，例如 { ...state, count: 1 }。',
@@ -124,18 +114,14 @@ const plain: Plain = {
   'config.no-kafka': '这份 properties 里没有 Kafka broker、生产者或消费者的设置。',
   'config.no-queues': '这份 RabbitMQ 定义里没有队列，消息无处可去。',
   'config.no-services': '这份 Compose 文件里没有处理请求或消息的服务。',
-  'warning.imported': '{from} 文件不包含流量信息：客户端、速率、处理时间和链路都是假定的。',
-  'warning.compared': '{from} → {to}：记录中为 {rate}、{latency}；最初的模拟为 {simulatedRate}、{simulatedLatency}。',
   'warning.guessed-workers': '推测：每台服务器的工作线程都足以应付记录中的负载；它在多大负载下饱和无从得知。',
   'warning.guessed-work': '推测：没有记录到响应或确认的地方，处理时间按 1 ms 计。',
   'warning.guessed-rate': '推测：只在一个时刻出现过的客户端，按每秒一个请求计。',
   'warning.guessed-groups': '根据投递情况推测：消费者订阅了什么，以及哪些消费者共用一个队列或消费组。',
   'warning.guessed-producer': '推测：有些消息只记录到投递、没有记录到发布者，因此补上了组件 "producer"。',
-  'warning.not-simulated': '记录中有、但没有模拟的：{names}。',
   'compared.flow': '流量（未修改时）',
   'compared.rate': '速率：记录 | 模拟',
   'compared.latency': '延迟：记录 | 模拟',
-  'warning.left-out': '{from} 文件里的这些内容没有采用：{names}。',
   'file.runs': '这个文件包含从场景总览导出的全部运行；请在页面里打开它，再单独保存需要的那一次。',
   'file.no-graph': '这个文件的类型是 {kind}，这里需要的是图文件：GraphML、GML 或 node-link JSON。',
   'file.no-scenario': '这个文件的类型是 {kind}，这里需要的是场景。',
@@ -230,30 +216,10 @@ const plain: Plain = {
   'json.ends-early': '第 {line} 行第 {column} 列：JSON 不完整，提前结束了。',
   'json.too-deep': '第 {line} 行第 {column} 列：括号嵌套超过了 {maximum} 层。',
 
-  'warning.many-nodes': '{what} 在 {maximum} 个节点以内运行流畅，这里有 {count} 个，可能要算好几分钟，并占用大量内存。',
-  'warning.many-links':
-    '{what} 在 {nodes} 个节点上，链路不超过 {maximum} 条时运行流畅，这里有 {count} 条，可能要算好几分钟，并占用大量内存。',
-  'warning.tcp-buffer-memory':
-    '接收缓冲区按数据量计算，可容纳 {receiveBuffer} 字节。Linux 按报文段占用的内存计算，所以缓冲区里积压数据时，它通告的窗口会有所不同。',
-  'warning.tcp-large-segments':
-    '报文段长 {segmentBytes} 字节时，发送方会受初始接收窗口的限制。Linux 扩大这个窗口更快，可能提前一个往返传完。',
-  'warning.too-few-replicas':
-    'Viewstamped Replication 至少要三个副本才能承受一次崩溃，这里只有 {count} 个：崩溃的副本永远等不到多数副本的答复，此后再也无法提交。',
-  'warning.no-servers': '{what} 没有服务器，任何请求都得不到答复。请在设置 "servers" 中指定。',
-  'warning.named-but-absent': '设置中为 {nodes} 安排了 {what} 的角色，但那里没有运行 {what}。',
-  'warning.server-not-linked': '{node} 到不了服务器 {server}：两者之间没有链路，也没有运行路由协议。',
-  'warning.gossip-probe-timeout':
-    'probeTimeout（{timeout}）不小于 probeInterval（{interval}），间接探测和 TCP 探测来不及回应，探测就已判为失败。',
-  'warning.link-in-no-area':
-    '{a} 和 {b} 不同属任何区域，OSPF 不会使用它们之间的链路（这样的链路共 {count} 条）。没有写进“areas”的路由器或网段交换机属于区域 0。',
-  'warning.beyond-infinity':
-    'RIP 把不小于 {infinity} 的代价视为不可达，因此缺少这些路由，例如从 {from} 到 {to} 的代价是 {cost}。可以用设置“infinity”提高上限。',
   'warning.program-absent': '{protocol} 的设置提到了 {nodes}，但那里没有运行 {protocol}。',
   'warning.program-without-tcp':
     '{nodes} 上没有承载 {protocol} 的 "tcp" 进程，消息按数据报发送：不会重传，连接断开也无人察觉。',
   'warning.no-producer': '没有人通过 {protocol} 发布消息："producers" 里没有任何客户端。',
-  'warning.link-costs-ignored':
-    'BGP 不看链路代价，而是优先选择最短的 AS 路径，路由的代价就是该路径的长度。打开设置“aigp”后才会累加链路代价（RFC 7311）。',
   'warning.one-way-edge': '文件里有 1 条单向边，这里按双向使用',
   'warning.one-way-edges': '文件里有 {count} 条单向边，这里都按双向使用',
   'size.memory':
@@ -327,19 +293,8 @@ const plain: Plain = {
   'short.no-link': '{path} 是 {found}，但那里没有链路。',
   'short.structured': '{name} 由多个值组成，只能在文件里设置。',
   'short.run-by-parts': '组件已经在运行 {protocol}；请从 "run" 中去掉它，改在组件上设置。',
-  'warning.unfinished': '系统还有错误，暂时无法运行。',
   'short.documents': '这里开始了第二个 YAML 文档，而一个文件只能放一个场景。',
-  'warning.no-roles':
-    '没有给任何节点指定 {protocol} 中的角色，运行中可能什么都不发生。可以用这些设置指定节点：{roles}。',
   'short.no-kind': '{path} 没有说明发生什么，应有下列键之一：{known}。',
-  'warning.transport-without-parts': '"transport" 只管 "parts" 之间的调用，在这里不起作用。',
-  'warning.messages-with-loss':
-    '链路会丢包。调用会重传，但没有模拟 TCP 窗口的收缩，时延会偏低，p99 尤其明显。用 "transport: tcp" 可以如实模拟。',
-  'warning.messages-too-large':
-    '{bytes} 字节的响应是一次发出的，而 TCP 要分段发送并经过慢启动。用 "transport: tcp" 可以如实模拟。',
-  'warning.one-region': '所有节点都在同一个地域，"links.between" 不起作用。',
-  'warning.suggestion': '建议的操作与场景不符，因此不显示按钮。{why}',
-  'warning.late-events': '运行在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
 
   'scenario.unknown': '没有内置场景 {id}。',
   'scenario.version': 'version 字段是 {found}，这个程序只能读取版本 {expected}。',

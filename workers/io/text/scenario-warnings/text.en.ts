@@ -1,5 +1,54 @@
-/** Warnings about the settings of brokers and coordination services. The worker only names them, and does not load this. */
+/** Warnings about a scenario's settings. The worker only names them, and does not load this. */
 export const texts = {
+  'warning.parts-idle': '{part} gets no requests: the system has no clients.',
+  'warning.parts-unused': '{part} gets no requests: no part calls it or publishes to it.',
+  'warning.parts-nothing': '{part} neither calls nor publishes, so its requests go nowhere.',
+  'warning.parts-workers':
+    'Each instance of {part} can use only {slots} of its {workers} workers: it handles one message at a time of a Kafka partition or an MQTT subscription, and no more than RabbitMQ’s prefetch.',
+  'warning.parts-fan-out': '{part} has a fan-out of {fanOut}, but can call only {instances} instances at once.',
+  'warning.parts-shares':
+    '{part} has {shares} callShares for {calls} calls. They are matched in their order, and a call without one is always made.',
+  'warning.parts-unread': '{part} consumes the topic {topic}, to which nobody publishes.',
+  'warning.parts-setting': '{part}.{name} has no effect without “{needs}”.',
+  'warning.imported':
+    'The {from} file says nothing about traffic: the clients, their rate, the time of work and the links are assumed.',
+  'warning.compared':
+    '{from} → {to}: recorded {rate} and {latency}; first simulated {simulatedRate} and {simulatedLatency}.',
+  'warning.not-simulated': 'Recorded but not simulated: {names}.',
+  'warning.left-out': 'Left out of the {from} file: {names}.',
+  'warning.many-nodes':
+    '{what} runs well on up to {maximum} nodes, and here it runs on {count}: the run may take minutes and much memory.',
+  'warning.many-links':
+    '{what} on {nodes} nodes runs well with up to {maximum} links, and here it has {count}: the run may take minutes and much memory.',
+  'warning.tcp-buffer-memory':
+    'The receive buffer holds {receiveBuffer} bytes of data. Linux counts the memory that segments take, so while data waits in the buffer it offers a different window.',
+  'warning.tcp-large-segments':
+    'With segments of {segmentBytes} bytes, the first receive window limits the sender. Linux opens that window faster, and may finish a round trip earlier.',
+  'warning.too-few-replicas':
+    'Viewstamped Replication needs three replicas to survive a crash, and has {count}: a replica that crashes waits for ever for a majority of the others, and nothing is committed any more.',
+  'warning.no-servers': '{what} has no server, so no request is ever answered. The setting "servers" names them.',
+  'warning.named-but-absent': 'The settings give {nodes} a part in {what}, but {what} does not run there.',
+  'warning.server-not-linked':
+    '{node} cannot reach the server {server}: they have no link, and no routing protocol runs.',
+  'warning.gossip-probe-timeout':
+    'probeTimeout ({timeout}) is not below probeInterval ({interval}), so a probe fails before indirect pings or the TCP ping can answer.',
+  'warning.link-in-no-area':
+    'OSPF does not use the link between {a} and {b}, because no area has both ends (such links: {count}). A router or a segment’s switch that "areas" does not name is in area 0.',
+  'warning.beyond-infinity':
+    'RIP treats a cost of {infinity} or more as unreachable, so such routes are missing: from {from} to {to}, for example, the cost is {cost}. The setting "infinity" raises the limit.',
+  'warning.link-costs-ignored':
+    'BGP ignores the costs of links: it prefers the shortest AS path, and the cost of a route is the length of that path. The setting "aigp" makes it add up link costs (RFC 7311).',
+  'warning.unfinished': 'The system has errors, so nothing runs yet.',
+  'warning.no-roles':
+    'No node was given a role in {protocol}, so little may happen. These settings name nodes: {roles}.',
+  'warning.transport-without-parts': '"transport" has no effect: it concerns the calls between "parts".',
+  'warning.messages-with-loss':
+    'Links lose packets. Calls are sent again, but without the shrinking window of TCP, so delays come out too short, p99 most. "transport: tcp" simulates it.',
+  'warning.messages-too-large':
+    'Responses of {bytes} bytes are sent at once, where TCP would begin with slow start and send segments. "transport: tcp" simulates that.',
+  'warning.one-region': '"links.between" has no effect: all nodes are in one region.',
+  'warning.suggestion': 'The suggestion does not fit the scenario, and has no button. {why}',
+  'warning.late-events': 'The run ends at {until} ("until"), before {count} of its interventions.',
   'warning.rabbitmq-refused':
     'RabbitMQ would refuse {what} (in {where}). The run goes on, and cannot show what RabbitMQ would do.',
   'warning.rabbitmq-needs': 'RabbitMQ would refuse to declare {where}: one argument needs another ({what}).',

@@ -1,6 +1,51 @@
 import type { texts as english } from './text.en.ts';
 
 export const texts: { readonly [key in keyof typeof english]: string } = {
+  'warning.parts-idle': '{part} 收不到请求：系统里没有客户端。',
+  'warning.parts-unused': '{part} 收不到请求：没有组件调用它或向它发布消息。',
+  'warning.parts-nothing': '{part} 既不调用也不发布，它的请求没有去处。',
+  'warning.parts-workers':
+    '{part} 的每个实例只用得上 {workers} 个工作线程中的 {slots} 个：每个 Kafka 分区或 MQTT 订阅同时只处理一条消息，RabbitMQ 则不超过 prefetch。',
+  'warning.parts-fan-out': '{part} 的扇出是 {fanOut}，但最多只能同时调用 {instances} 个实例。',
+  'warning.parts-shares':
+    '{part} 有 {calls} 个调用，callShares 却有 {shares} 项。两者按顺序对应，没有对应项的调用每次都会发出。',
+  'warning.parts-unread': '{part} 消费主题 {topic}，但没有组件向它发布消息。',
+  'warning.parts-setting': '没有“{needs}”，{part}.{name} 不起作用。',
+  'warning.imported': '{from} 文件不包含流量信息：客户端、速率、处理时间和链路都是假定的。',
+  'warning.compared': '{from} → {to}：记录中为 {rate}、{latency}；最初的模拟为 {simulatedRate}、{simulatedLatency}。',
+  'warning.not-simulated': '记录中有、但没有模拟的：{names}。',
+  'warning.left-out': '{from} 文件里的这些内容没有采用：{names}。',
+  'warning.many-nodes': '{what} 在 {maximum} 个节点以内运行流畅，这里有 {count} 个，可能要算好几分钟，并占用大量内存。',
+  'warning.many-links':
+    '{what} 在 {nodes} 个节点上，链路不超过 {maximum} 条时运行流畅，这里有 {count} 条，可能要算好几分钟，并占用大量内存。',
+  'warning.tcp-buffer-memory':
+    '接收缓冲区按数据量计算，可容纳 {receiveBuffer} 字节。Linux 按报文段占用的内存计算，所以缓冲区里积压数据时，它通告的窗口会有所不同。',
+  'warning.tcp-large-segments':
+    '报文段长 {segmentBytes} 字节时，发送方会受初始接收窗口的限制。Linux 扩大这个窗口更快，可能提前一个往返传完。',
+  'warning.too-few-replicas':
+    'Viewstamped Replication 至少要三个副本才能承受一次崩溃，这里只有 {count} 个：崩溃的副本永远等不到多数副本的答复，此后再也无法提交。',
+  'warning.no-servers': '{what} 没有服务器，任何请求都得不到答复。请在设置 "servers" 中指定。',
+  'warning.named-but-absent': '设置中为 {nodes} 安排了 {what} 的角色，但那里没有运行 {what}。',
+  'warning.server-not-linked': '{node} 到不了服务器 {server}：两者之间没有链路，也没有运行路由协议。',
+  'warning.gossip-probe-timeout':
+    'probeTimeout（{timeout}）不小于 probeInterval（{interval}），间接探测和 TCP 探测来不及回应，探测就已判为失败。',
+  'warning.link-in-no-area':
+    '{a} 和 {b} 不同属任何区域，OSPF 不会使用它们之间的链路（这样的链路共 {count} 条）。没有写进“areas”的路由器或网段交换机属于区域 0。',
+  'warning.beyond-infinity':
+    'RIP 把不小于 {infinity} 的代价视为不可达，因此缺少这些路由，例如从 {from} 到 {to} 的代价是 {cost}。可以用设置“infinity”提高上限。',
+  'warning.link-costs-ignored':
+    'BGP 不看链路代价，而是优先选择最短的 AS 路径，路由的代价就是该路径的长度。打开设置“aigp”后才会累加链路代价（RFC 7311）。',
+  'warning.unfinished': '系统还有错误，暂时无法运行。',
+  'warning.no-roles':
+    '没有给任何节点指定 {protocol} 中的角色，运行中可能什么都不发生。可以用这些设置指定节点：{roles}。',
+  'warning.transport-without-parts': '"transport" 只管 "parts" 之间的调用，在这里不起作用。',
+  'warning.messages-with-loss':
+    '链路会丢包。调用会重传，但没有模拟 TCP 窗口的收缩，时延会偏低，p99 尤其明显。用 "transport: tcp" 可以如实模拟。',
+  'warning.messages-too-large':
+    '{bytes} 字节的响应是一次发出的，而 TCP 要分段发送并经过慢启动。用 "transport: tcp" 可以如实模拟。',
+  'warning.one-region': '所有节点都在同一个地域，"links.between" 不起作用。',
+  'warning.suggestion': '建议的操作与场景不符，因此不显示按钮。{why}',
+  'warning.late-events': '运行在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
   'warning.rabbitmq-refused': 'RabbitMQ 会拒绝 {what}（位于 {where}）。模拟继续进行，但结果不代表 RabbitMQ 的行为。',
   'warning.rabbitmq-needs': 'RabbitMQ 会拒绝声明 {where}：一个参数缺少它所依赖的另一个参数（{what}）。',
   'warning.rabbitmq-unsimulated': 'RabbitMQ：{what}（位于 {where}）未被模拟，运行时将忽略它。',
