@@ -181,7 +181,8 @@ function disconnected(self: Process, state: State, pipe: Pipe): State {
   const { IMMEDIATE, RECONNECT_IVL } = self.config;
   const { peer, connects, queue } = pipe;
   const isKept = connects && !IMMEDIATE;
-  self.note('zeromq.lost', { node: self.id, peer, waiting: queue.size, form: isKept ? 'reconnects' : null });
+  const form = connects && !pipe.isOpen ? 'unreached' : isKept ? 'reconnects' : null;
+  self.note('zeromq.lost', { node: self.id, peer, waiting: queue.size, form });
   if (!connects) return withoutPipe(self, state, pipe);
   self.setTimer(`connect:${peer}`, RECONNECT_IVL + self.random(Math.ceil(RECONNECT_IVL / MILLISECOND)) * MILLISECOND);
   if (isKept || !pipe.isOpen) return withPipe(self, state, { ...pipe, isOpen: false });

@@ -11,6 +11,7 @@ export const texts = {
     '<n>{node}</n> has lost its connection to <n>{peer}</n>, and discards the messages queued for it.',
   'zeromq.lost.sentence_reconnects':
     '<n>{node}</n> has lost its connection to <n>{peer}</n> and reconnects. The messages queued for it are kept.',
+  'zeromq.lost.sentence_unreached': '<n>{node}</n> cannot connect to <n>{peer}</n>, and will try again.',
   'zeromq.lost.why': '<v>queued</v>= <b>{waiting}</b>; messages in flight are not sent again',
   'zeromq.blocked.sentence':
     '<n>{node}</n> blocks on message <b>{number}</b>: it has no peer whose queue is below the high-water mark.',

@@ -8,6 +8,7 @@ export const texts = {
   'zeromq.subscribed.why_all': '<v>前缀</v>为空，匹配所有消息',
   'zeromq.lost.sentence': '<n>{node}</n> 与 <n>{peer}</n> 断开，丢弃待发给对方的消息。',
   'zeromq.lost.sentence_reconnects': '<n>{node}</n> 与 <n>{peer}</n> 断开，正在重连。待发消息仍然保留。',
+  'zeromq.lost.sentence_unreached': '<n>{node}</n> 连不上 <n>{peer}</n>，稍后重试。',
   'zeromq.lost.why': '<v>待发消息</v>= <b>{waiting}</b>；传输中的消息不会重发',
   'zeromq.blocked.sentence':
     '<n>{node}</n> 发送消息 <b>{number}</b> 时阻塞：没有可用的对端，或发送队列都已达到高水位线。',
