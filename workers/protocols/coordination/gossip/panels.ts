@@ -3,14 +3,30 @@ import { tableForEach, tableGet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Cell, Panel } from '../../../core/model/presentation/panel.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { Version, View } from '../../../core/model/presentation/view.ts';
 import type { Message, Standing, State, Request } from './state.ts';
+import { versionIn } from './versions.ts';
 import { gossipAppearance } from './view.ts';
 
 /** Rows of a list that a person can take in. */
 const ROWS_MAX = 100;
 
-function project({ id, phase, news, health, queue, members }: State): View {
+/** A view lists so many versions. Members may take half of them. */
+const KNOWN_MAX = 64;
+
+/** What a member has known from its start is news to one that joins, so a small cluster lists that too. */
+function listVersions({ news, members }: State): readonly Version[] {
+  const fromStart: Version[] = [];
+  if (members.size <= KNOWN_MAX / 2) {
+    tableForEach(members, ({ incarnation, standing }, node) => {
+      if (!news.some(({ item }) => item === node)) fromStart.push([node, versionIn(incarnation, standing)]);
+    });
+  }
+  return [...fromStart, ...news.map(({ item, version }) => [item, version] as const)].slice(-KNOWN_MAX);
+}
+
+function project(state: State): View {
+  const { id, phase, news, health, queue, members } = state;
   const found: { readonly [standing in Exclude<Standing, 'alive'>]: NodeId[] } = { suspect: [], dead: [], left: [] };
   tableForEach(members, ({ standing }, node) => {
     if (standing !== 'alive') found[standing].push(node);
@@ -21,7 +37,7 @@ function project({ id, phase, news, health, queue, members }: State): View {
     glyph: 'member',
     ...(phase !== 'member' && { role: phase }),
     ...(phase !== 'left' && {
-      knows: news.map(({ item, version }) => [item, version] as const),
+      knows: listVersions(state),
       hearsay: { from: from === id ? null : from, doubted: suspect, gone: dead },
     }),
     numbers: {

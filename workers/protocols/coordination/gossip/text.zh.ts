@@ -2,7 +2,7 @@
 export const texts = {
   'gossip.message.IndirectPing.small': '不带消息的 IndirectPing',
   'gossip.message.Ping.small': '不带消息的 Ping',
-  'gossip.agree': '{of} 个成员中有 {agree} 个知道这条消息',
+  'gossip.agree': '{of} 个成员中有 {agree} 个掌握最新信息',
   'gossip.node.member': '成员',
   'gossip.probe.sentence': '<n>{node}</n> 探测 <n>{member}</n> 是否存活。',
   'gossip.answered.sentence': '<n>{member}</n> 回应了 <n>{node}</n> 的探测。',
