@@ -35,7 +35,7 @@ export const texts = {
   'stage.lane.pick': 'chosen last',
   'stage.lane.cand': 'considered, not chosen',
   'stage.lane.out': 'gets nothing',
-  'stage.out.down': 'down',
+  'stage.out.down': 'unhealthy',
   'stage.out.ejected': 'ejected',
   'stage.out.draining': 'draining',
   'stage.out.standby': 'standby',

@@ -264,7 +264,7 @@ function dropped(event: TapeEvent, args: NoteArgs, scene: CaptionContext): Said 
       const loss = lossOn(input.link, facts?.from ?? null, scene);
       return {
         sentence,
-        why: { key: 'caption.drop.loss.why', args: { loss: loss === null ? null : formatPercent(loss), position } },
+        why: loss === null ? null : { key: 'caption.drop.loss.why', args: { loss: formatPercent(loss), position } },
       };
     }
     case 'cut':

@@ -287,7 +287,7 @@ describe('the last choice', () => {
     expect(outText(choices, 'S2')).toBe('ejected for 1 of 2');
     expect(
       outText(choicesOf([balancer('LB1', { to: null, among: [], out: [{ node: 'S2', why: 'down' }] })]), 'S2'),
-    ).toBe('down');
+    ).toBe('unhealthy');
   });
 });
 
