@@ -55,6 +55,8 @@ export const texts = {
   'broker.skip.sentence':
     '<n>{node}</n> skips messages of <b>{partition}</b>: retention deleted the next one before <b>{group}</b> read it.',
   'broker.skip.why': '<v>skipped</v>= <b>{messages}</b>; auto.offset.reset moves it to offset <b>{offset}</b>',
+  'broker.supersede.sentence':
+    '<n>{node}</n> deletes messages from <n>{origin}</n>: <b>{partition}</b> has newer ones with the same keys.',
   'broker.lose.sentence': 'Message <b>{number}</b> from <n>{origin}</n> is lost at <n>{node}</n>.',
   'broker.lose.sentence_crash': 'Message <b>{number}</b> from <n>{origin}</n> was lost when <n>{node}</n> crashed.',
   'broker.lose.sentence_truncated':
@@ -74,6 +76,8 @@ export const texts = {
     '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: it has expired in <b>{group}</b>.',
   'broker.lose.sentence_unroutable':
     '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: no binding or subscription matches it.',
+  'broker.lose.sentence_returned':
+    '<n>{node}</n> returns message <b>{number}</b> to <n>{origin}</n>: it is mandatory, and no binding matches it.',
   'broker.lose.sentence_rejected':
     '<n>{node}</n> drops message <b>{number}</b> from <n>{origin}</n>: it was rejected, and no dead-letter queue takes it.',
   'broker.lose.sentence_unacknowledged':
@@ -87,6 +91,7 @@ export const texts = {
   'broker.delivery.lost': 'lost at {node}',
   'broker.delivery.lost-for': 'lost at {node} ({group})',
   'broker.delivery.refused': 'refused by {node}',
+  'broker.delivery.returned': 'returned by {node}',
   'broker.delivery.abandoned': 'given up by {node}',
   'broker.delivery.aborted': 'transaction aborted',
   'broker.delivery.dead': 'dead-lettered',
@@ -102,7 +107,7 @@ export const texts = {
   'broker.warning.lost_one': '{count} message lost',
   'broker.warning.lost_other': '{count} messages lost',
   'broker.warning.offline': '{count} only on a node that is down',
-  'broker.warning.refused': '{count} refused',
+  'broker.warning.refused': '{count} refused or given up',
   'broker.warning.again': '{count} handled again ({groups})',
   'broker.chart.published': 'Published (messages per second)',
   'broker.chart.handled': 'Handled (messages per second)',
@@ -124,6 +129,7 @@ export const texts = {
   'metric.messagesHandledAgain': 'Handled again',
   'metric.messagesLost': 'Messages lost',
   'metric.messagesRefused': 'Messages refused or given up',
+  'metric.messagesSuperseded': 'Superseded by compaction',
   'metric.messagesUnderWay': 'Messages under way',
   'metric.messagesStored': 'Messages stored',
   'metric.messagesOffline': 'Stored only on nodes that are down',

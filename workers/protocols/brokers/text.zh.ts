@@ -45,6 +45,7 @@ export const texts = {
   'broker.skip.sentence':
     '<n>{node}</n> 跳过 <b>{partition}</b> 的一段消息：<b>{group}</b> 要读的下一条已被保留策略删除。',
   'broker.skip.why': '<v>跳过</v>= <b>{messages}</b> 条；按 auto.offset.reset 改从偏移量 <b>{offset}</b> 读起',
+  'broker.supersede.sentence': '<n>{node}</n> 删除 <n>{origin}</n> 的旧消息：<b>{partition}</b> 中已有键相同的新消息。',
   'broker.lose.sentence': '<n>{origin}</n> 的消息 <b>{number}</b> 在 <n>{node}</n> 处丢失。',
   'broker.lose.sentence_crash': '<n>{node}</n> 崩溃时丢失了 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.lose.sentence_truncated':
@@ -62,6 +63,8 @@ export const texts = {
     '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：它在 <b>{group}</b> 中已过期。',
   'broker.lose.sentence_unroutable':
     '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：没有绑定或订阅与它匹配。',
+  'broker.lose.sentence_returned':
+    '<n>{node}</n> 把消息 <b>{number}</b> 退回 <n>{origin}</n>：它设了 mandatory，却没有绑定与它匹配。',
   'broker.lose.sentence_rejected':
     '<n>{node}</n> 丢弃 <n>{origin}</n> 的消息 <b>{number}</b>：它被拒绝，又没有死信队列接收。',
   'broker.lose.sentence_unacknowledged':
@@ -74,6 +77,7 @@ export const texts = {
   'broker.delivery.lost': '在 {node} 处丢失',
   'broker.delivery.lost-for': '在 {node} 处丢失（{group}）',
   'broker.delivery.refused': '被 {node} 拒收',
+  'broker.delivery.returned': '被 {node} 退回',
   'broker.delivery.abandoned': '{node} 放弃发送',
   'broker.delivery.aborted': '事务已中止',
   'broker.delivery.dead': '已转为死信',
@@ -89,7 +93,7 @@ export const texts = {
   'broker.warning.lost_one': '丢失 {count} 条消息',
   'broker.warning.lost_other': '丢失 {count} 条消息',
   'broker.warning.offline': '{count} 条只存在于宕机的节点上',
-  'broker.warning.refused': '{count} 条被拒绝',
+  'broker.warning.refused': '{count} 条被拒绝或放弃',
   'broker.warning.again': '重复处理 {count} 条（{groups}）',
   'broker.chart.published': '发布速率（条/秒）',
   'broker.chart.handled': '处理速率（条/秒）',
@@ -109,6 +113,7 @@ export const texts = {
   'metric.messagesHandledAgain': '重复处理',
   'metric.messagesLost': '丢失的消息',
   'metric.messagesRefused': '被拒绝或放弃的消息',
+  'metric.messagesSuperseded': '压缩时被新值取代的消息',
   'metric.messagesUnderWay': '在途的消息',
   'metric.messagesStored': '已存储的消息',
   'metric.messagesOffline': '只存在于宕机节点上的消息',

@@ -42,6 +42,7 @@ export function accounting(holdings: Holdings): Accounting {
     metric('messagesUnderWay', ({ underWay }) => underWay),
     metric('messagesStored', ({ stored }) => stored),
     metric('messagesOffline', ({ offline }) => offline),
+    ...(holdings.compacts ? [metric('messagesSuperseded', ({ superseded }) => superseded)] : []),
   ];
   return { metrics, invariant: accounted(holdings), deliveries: chart, headline: deliveryHeadline(holdings) };
 }
@@ -83,7 +84,7 @@ function accounted(holdings: Holdings): Invariant<Audit> {
     vanished.filter((copy) => !tableGet(explained, copyKey(copy)));
   return {
     name: 'broker.accounted',
-    source: 'published = refused + under way + stored + handled + lost',
+    source: 'published = refused + under way + stored + handled + superseded + lost',
     sense: 'always',
     on: [...recorded, ...removals],
     initial: { ledger: noLedger, explained: emptyTable(), wait: 0 },

@@ -1,6 +1,6 @@
 /**
- * Where every message is: published = refused + under way + stored + handled + lost. A message for several groups
- * counts once for each.
+ * Where every message is: published = refused + under way + stored + handled + superseded + lost. A message for
+ * several groups counts once for each.
  *
  * The programs say what they publish and handle. All else is looked up in states, disks and connections: a copy that
  * is in none of them is lost, whether or not the protocol has said so. The check `broker.accounted` fails where it has
@@ -45,6 +45,8 @@ export interface Holdings<State = Json, Disk = Json, Message = Json> {
    * stands for a message that is discarded with its connection.
    */
   readonly removals?: readonly string[];
+  /** Whether the protocol writes `broker.supersede`. */
+  readonly compacts?: true;
 }
 
 /** Whether an event may remove messages without naming them. */
@@ -61,6 +63,7 @@ export type Accounts = {
   readonly underWay: number;
   readonly stored: number;
   readonly offline: number;
+  readonly superseded: number;
   readonly lost: number;
   /** The lost copies of which no note has spoken. */
   readonly vanished: readonly CopyName[];
@@ -106,14 +109,16 @@ function placeOf({ group }: Awaited, found: readonly Found[]): Found['place'] | 
 
 /** @returns the accounts, and a measure of the work that they took */
 export function accountsOf(ledger: Ledger, holdings: Holdings, worldView: WorldView): Accounts & { size: number } {
-  const counts = { refused: 0, underWay: 0, stored: 0, offline: 0, lost: 0 };
+  const counts = { refused: 0, underWay: 0, stored: 0, offline: 0, superseded: 0, lost: 0 };
   const vanished: CopyName[] = [];
   const skipped: CopyName[] = [];
   if (ledger.unhandled.size === 0) return { ...counts, vanished, skipped, size: 0 };
   const { found, size } = search(holdings, worldView);
   tableForEach(ledger.unhandled, ({ origin, number, readers, copies }, key) => {
     for (const copy of copies) {
-      const place = placeOf(copy, found.get(key) ?? []);
+      const held = placeOf(copy, found.get(key) ?? []);
+      // A replica that has yet to compact may hold a superseded message, behind its group or on a node that is down.
+      const place = copy.end === 'superseded' && (held === 'lost' || held === 'offline') ? undefined : held;
       counts[place ?? copy.end ?? 'lost'] += copy.group === '' ? readers : 1;
       if (place === undefined && copy.end === null) vanished.push({ origin, number, group: copy.group });
       if (place === 'lost') skipped.push({ origin, number, group: copy.group });

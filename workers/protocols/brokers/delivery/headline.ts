@@ -33,7 +33,8 @@ function enterCopies(work: AccountDraft, dead: Memory['dead'], was?: UnhandledMe
     const key = copyKey({ origin, number, group });
     const isNew = !was?.copies.some((copy) => copy.group === group) && !tableGet(dead, messageKey({ origin, number }));
     if (isNew) work.send(key, group === '' ? readers : 1, group, publishedAt ?? undefined);
-    if (end !== null) work.lose(key);
+    if (end === 'superseded') work.passOn(key);
+    else if (end !== null) work.lose(key);
   }
 }
 

@@ -178,6 +178,7 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
     return flown(ledger, { origin: node, number, group: '' }, packetBefore(event, args), event);
   }
   if (key === 'broker.skip') return ledgerWith(ledger, { lost: ledger.lost + Number(args['messages']) });
+  if (key === 'broker.supersede') return superseded(ledger, args);
   if (key === 'broker.confirm') {
     return ledgerWith(ledger, {
       confirms: ledger.confirms + 1,
@@ -233,6 +234,14 @@ function told(ledger: Ledger, key: string, args: NoteArgs, event: TapeEvent): Le
     default:
       return dropped(landed(landed(ledger, name), withoutGroup(name)), copy, node, time, String(args['form']));
   }
+}
+
+function superseded(ledger: Ledger, { origin, numbers }: NoteArgs): Ledger {
+  let { unhandled } = ledger;
+  for (const number of Array.isArray(numbers) ? numbers : []) {
+    unhandled = withAllEnded(unhandled, { origin: String(origin), number: Number(number), group: '' }, 'superseded');
+  }
+  return ledgerWith(ledger, { unhandled });
 }
 
 /** Nobody will deliver it again. If its last consumer has crashed over it, that was its last chance. */
@@ -343,10 +352,11 @@ function lost(ledger: Ledger, copy: Copy, node: NodeId, at: Nanoseconds, reason:
   return ended(ledgerWith(after, { lost: after.lost + 1 }), copy, reason);
 }
 
-/** The producer knows of these ends: the broker has refused the message, or the producer has given it up. */
-export const refusals: ReadonlyMap<string, 'refused' | 'abandoned' | 'aborted'> = new Map([
+/** The producer knows of these ends: the broker has refused or returned the message, or the producer has given it up. */
+export const refusals: ReadonlyMap<string, 'refused' | 'returned' | 'abandoned' | 'aborted'> = new Map([
   ['refused', 'refused'],
   ['unavailable', 'refused'],
+  ['returned', 'returned'],
   ['abandoned', 'abandoned'],
   ['aborted', 'aborted'],
 ]);

@@ -11,6 +11,7 @@ const reasons = {
   refused: [],
   expired: [],
   unroutable: [],
+  returned: [],
   rejected: [],
   unacknowledged: [],
   away: [],
@@ -39,6 +40,7 @@ const reasons = {
  *   because it is dead-lettered.
  * - Where messages are read from a log, `form` is `log`: nobody counts deliveries, and `keeper` is the broker that
  *   gives the message again. `skip`: a group reads on behind so many `messages` that were deleted before it read them.
+ * - `supersede`: a log deletes the messages with these `numbers`, because it has newer ones of their keys.
  * - `return`: it waits again. `lose`: nobody will get it any more; `form` says why.
  */
 export const deliveryNotes: { readonly [key: string]: NoteKind } = {
@@ -74,6 +76,7 @@ export const deliveryNotes: { readonly [key: string]: NoteKind } = {
     slots: ['node', 'group', 'partition', 'messages', 'offset'],
     about: ['group', 'partition'],
   },
+  'broker.supersede': { weight: 30, slots: ['node', 'origin', 'partition'], about: ['partition'] },
   'broker.lose': { weight: 84, slots: copy, about, forms: reasons },
 };
 

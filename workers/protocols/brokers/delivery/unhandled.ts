@@ -10,7 +10,7 @@ import { numberKey } from '../../shared/streams/message-id.ts';
 import type { CopyName } from './in-flight.ts';
 
 /** `end`: null until a note has said that nobody will get the copy. */
-export type Awaited = { readonly group: string; readonly end: 'refused' | 'lost' | null };
+export type Awaited = { readonly group: string; readonly end: 'refused' | 'superseded' | 'lost' | null };
 
 /** A message has one copy with the group '' until it is known whom it is for. */
 export type UnhandledMessage = {
@@ -78,7 +78,7 @@ export function withCopy(unhandled: Unhandled, name: CopyName, end: Awaited['end
   return withCopies(unhandled, name, [...others, { group: name.group, end }]);
 }
 
-/** The message has ended on its way to the broker, and so have all its copies. */
+/** The message has ended, on its way to the broker or in a log, and so have all its copies. */
 export function withAllEnded(unhandled: Unhandled, name: CopyName, end: Awaited['end']): Unhandled {
   const copies = copiesOf(unhandled, name).map(({ group, end: known }) => ({ group, end: known ?? end }));
   const message = tableGet(unhandled, messageKey(name));

@@ -102,4 +102,5 @@ export const kafkaHoldings: Holdings<State, BrokerDisk | number, Message> = {
       : [],
   // With `acks=0`, TCP's send buffer may have the last copy of what a leader has appended and then lost.
   removals: ['drop', 'kafka.retention', 'kafka.compact', 'kafka.truncate', 'kafka.revoke', 'kafka.seek'],
+  compacts: true,
 };

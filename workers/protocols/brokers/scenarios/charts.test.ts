@@ -6,11 +6,13 @@ import { SECOND } from '../../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
 import { metric, run, violations } from '../../routing/testing/run.ts';
 import type { BrokerState } from '../rabbitmq/state.ts';
+import { compaction } from './kafka/compaction.ts';
 import { deadLeader } from './kafka/dead-leader.ts';
 import { exactlyOnce } from './kafka/exactly-once.ts';
 import { replay } from './kafka/replay.ts';
 import { sameJob } from './same-job.ts';
 import { session } from './mqtt/session.ts';
+import { unroutable } from './rabbitmq/unroutable.ts';
 import { workQueue } from './rabbitmq/work-queue.ts';
 
 const { kernel } = run(applySettings(exactlyOnce, { set: { 'transactional.id': 'billing' } }, registry), 4.5 * SECOND);
@@ -55,6 +57,19 @@ test.each<[string, Scenario, JsonObject, number]>([
     warnings: [{ key: 'broker.warning.lost', args: { count } }],
     violations: [],
   });
+});
+
+test('what compaction deletes unread is superseded, and not lost', () => {
+  const done = run(compaction, 7 * SECOND);
+  expect(metric(done, 'messagesSuperseded')).toBeGreaterThan(0);
+  expect([metric(done, 'messagesLost'), violations(done)]).toEqual([0, []]);
+});
+
+test('an unroutable message is lost, unless it is mandatory and returns to its producer', () => {
+  expect(readingOf(unroutable, 5).warnings).toEqual([{ key: 'broker.warning.lost', args: { count: 6 } }]);
+  expect(readingOf(unroutable, 5, { mandatory: true }).warnings).toEqual([
+    { key: 'broker.warning.refused', args: { count: 6 } },
+  ]);
 });
 
 test('RabbitMQ is given the same work as Kafka, and only its first broker has the classic queue', () => {

@@ -40,6 +40,19 @@ function noteCleaned(self: Process, partition: string, was: Log, is: Log, what: 
     left: countIn(is),
     bytes: was.bytes - is.bytes,
   });
+  if (what === 'compact') noteSuperseded(self, partition, was, is);
+}
+
+/** A tombstone that expires is not among them: nothing newer takes its place. */
+function noteSuperseded(self: Process, partition: string, was: Log, is: Log): void {
+  const before = allBatches(was).flatMap(({ entries }) => entries);
+  const left = new Set(allBatches(is).flatMap(({ entries }) => entries));
+  const newest = new Map(before.map((entry) => [entry.key, entry]));
+  const gone = before.filter((entry) => !left.has(entry) && newest.get(entry.key) !== entry);
+  for (const origin of new Set(gone.flatMap((entry) => entry.origin ?? []))) {
+    const numbers = gone.filter((entry) => entry.origin === origin).map(({ number }) => String(number));
+    self.note('broker.supersede', { node: self.id, origin, partition, numbers });
+  }
 }
 
 /**

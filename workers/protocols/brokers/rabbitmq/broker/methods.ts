@@ -165,7 +165,8 @@ function publish(turn: Turn, state: BrokerState, key: string, frame: Method<'Pub
   const content = withSelectedKeys(published);
   const queues = queuesFor(self, state, vhost, content);
   if (queues.length === 0) {
-    self.note('broker.lose', { node: self.id, origin, number, group: content.key, form: 'unroutable' });
+    const form = mandatory ? 'returned' : 'unroutable';
+    self.note('broker.lose', { node: self.id, origin, number, group: content.key, form });
     const counted = withChannel(state, key, { published: tag });
     const after = mandatory ? say(self, counted, key, { kind: 'Return', ...published }) : counted;
     return confirms ? say(self, after, key, { kind: 'Ack', tag, multiple: false }) : after;
