@@ -15,6 +15,7 @@ import {
   openScenario,
   pause,
   placeOfNode,
+  relativePlace,
   settle,
   startAfresh,
   WORK,
@@ -26,14 +27,14 @@ test('after a reload the cut, the moved router and the step are there, and can b
   await cutByScissors(page, 'R2–R3', 0.5);
   const from = await placeOfNode(node(page, 'R5'));
   await drag(page, from, { x: from.x + 40, y: from.y - 50 });
-  const [before, at] = [await now(page), await placeOfNode(node(page, 'R5'))];
+  const [before, at] = [await now(page), await relativePlace(page, 'R5', 'R1', 'R3')];
   await page.reload();
   await settle(page);
   expect(await now(page)).toEqual(before);
   await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
   await expect(caption(page)).toContainText('You cut R2–R3');
-  const after = await placeOfNode(node(page, 'R5'));
-  expect(after.x).toBeCloseTo(at.x, 0);
+  const after = await relativePlace(page, 'R5', 'R1', 'R3');
+  expect(after).toEqual({ x: expect.closeTo(at.x, 2), y: expect.closeTo(at.y, 2) });
   await button(page, /^Undo: /).click();
   await settle(page);
   await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, up/);

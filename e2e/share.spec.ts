@@ -13,6 +13,7 @@ import {
   openGallery,
   openScenario,
   placeOfNode,
+  relativePlace,
   settle,
   untilOpened,
   visit,
@@ -66,10 +67,8 @@ test(
       '“R5 has <b>not</b> heard of it yet.”',
     );
     await expect(other.getByRole('region', { name: 'Inspector' }).getByRole('heading', { name: 'R5' })).toBeVisible();
-    const moved = await placeOfNode(node(other, 'R5'));
-    const still = await placeOfNode(node(other, 'R1'));
-    const there = { moved: await placeOfNode(node(page, 'R5')), still: await placeOfNode(node(page, 'R1')) };
-    expect(moved.x - still.x).toBeCloseTo(there.moved.x - there.still.x, 0);
+    const [theirs, ours] = [await relativePlace(other, 'R5', 'R1', 'R3'), await relativePlace(page, 'R5', 'R1', 'R3')];
+    expect(theirs).toEqual({ x: expect.closeTo(ours.x, 2), y: expect.closeTo(ours.y, 2) });
     await expect(link(other, 'R2–R3')).toHaveAccessibleName(/cut/);
     await expect(button(other, 'Play')).toBeVisible();
     // Its branches are there too: undo goes back to the run without the cut.

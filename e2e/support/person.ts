@@ -254,3 +254,12 @@ export async function switchTo(page: Page, branch: string): Promise<void> {
 export function alertSaying(page: Page, text: string): Locator {
   return page.getByRole('alert').filter({ hasText: text });
 }
+
+/** Where a node stands, in lengths of the way from one node to another: the same however the network is fitted. */
+export async function relativePlace(page: Page, label: string, from: string, to: string): Promise<Place> {
+  const at = await placeOfNode(node(page, label));
+  const origin = await placeOfNode(node(page, from));
+  const end = await placeOfNode(node(page, to));
+  const unit = Math.hypot(end.x - origin.x, end.y - origin.y);
+  return { x: (at.x - origin.x) / unit, y: (at.y - origin.y) / unit };
+}

@@ -53,17 +53,22 @@ function useSpan({ player }: Session, { operations }: OperationHistory, extent: 
   const [openedAt] = useState(player.playhead.time);
   const followed = useRef(openedAt);
   const [chosen, setSpan] = useState<Span>();
-  const wanted = useMemo(
-    () => chosen ?? firstView(operations, openedAt, Math.max(4, Math.floor(innerWidth / READABLE))),
-    [chosen, operations, openedAt],
+  const [followedTo, setFollowedTo] = useState<number>();
+  const fitted = useMemo(
+    () => firstView(operations, followedTo ?? openedAt, Math.max(4, Math.floor(innerWidth / READABLE))),
+    [operations, openedAt, followedTo],
   );
+  const wanted = chosen ?? (followedTo === undefined ? fitted : following(fitted, extent, followedTo));
   const span = moved(zoomed('time', wanted, extent, wanted.start, 1), extent, 0);
   const follow = useEffectEvent((): void => {
     const { time } = player.playhead;
     if (time === followed.current) return;
     followed.current = time;
     const next = following(span, extent, time);
-    if (next !== span) setSpan(next);
+    if (next === span) return;
+    // Following must not fix the zoom, which may have fitted only the operations that were computed by then.
+    if (chosen) setSpan(next);
+    else setFollowedTo(time);
   });
   useEffect(() => player.onFrame(() => follow()), [player]);
   return { span, setSpan };
