@@ -64,10 +64,12 @@ function RunCard({ run, kept, simulator }: CardProps): ReactNode {
   const done = run.drafts?.length ? text('gallery.draft') : doneIn(run.recording, text);
   const work = lesson ? text('gallery.lesson.kept', { title: lessonTitle }) : done;
   const when = new Date(run.at);
+  // What was drawn or built by hand is in the run's edits: its scenario has no node to lay out.
+  const beginsEmpty = scenario.topology.nodes.length === 0;
   return (
     <li>
       <a href={run.hash} onClick={followed(() => goOn(run))}>
-        {run.scenarioKeys ? (
+        {run.scenarioKeys || beginsEmpty ? (
           <div className="thumb plain">
             <Icon name="network" size={32} />
           </div>
