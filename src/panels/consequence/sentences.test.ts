@@ -98,6 +98,19 @@ test('probes tell their outage and their new route', () => {
   expect(detail).toMatch(/^The median delay is /);
 });
 
+test('a link that no probe takes breaks routes, and loses no traffic', () => {
+  const abilene = builtinScenarios.find(({ id }) => id === 'routing-abilene')!;
+  const { id } = abilene.topology.links.find(({ ends }) => ends.includes('HSTN') && ends.includes('KSCY'))!;
+  const { said, detail } = follow(abilene, [12, cut(id)]);
+  expect(said).toMatch(/^No outage: /);
+  expect(detail).toMatch(/^The route from \w+ to \w+ was broken for /);
+});
+
+test('an algorithm that sends nothing does not claim that its traffic is safe', () => {
+  const sheet = sheetOf('drawn', { en: '', zh: '' }, drawn().topology, { what: 'dijkstra' });
+  expect(follow(place(sheet, sheet, registry), [0, cut('a-b')]).said).toMatch(/^No traffic is measured/);
+});
+
 test('a cluster tells its new leader, who has a mark', () => {
   const { scenario } = expandShort({ nodes: ['s1', 's2', 's3'], run: 'raft', until: '6s' }, registry);
   const run = new Run('run', scenario, registry).branch(0)!.tape;

@@ -48,11 +48,13 @@ function tellWork(consequence: Consequence, unit: HeadlineUnit): Sentence | null
   return { key: isWell(state) ? 'consequence.unharmed' : 'consequence.backlog', args };
 }
 
-function tellRouteLoss({ example, mended, severed }: Rerouting): Sentence | null {
+/** @param isUnused whether the traffic that is measured goes elsewhere */
+function tellRouteLoss({ example, mended, severed }: Rerouting, isUnused: boolean): Sentence | null {
   if (!example) return { key: 'consequence.routes.unchanged', args: {} };
   const { from, to, before, paths, lostFor } = example;
   if (!before || !paths.at(-1)?.path) return null;
-  if (lostFor > 0) return { key: 'consequence.route.lost', args: { from, to, span: formatSpan(lostFor) } };
+  const key = isUnused ? 'consequence.route.unused' : 'consequence.route.lost';
+  if (lostFor > 0) return { key, args: { from, to, span: formatSpan(lostFor) } };
   return mended + severed === 0 ? { key: 'consequence.routes.unharmed', args: {} } : null;
 }
 
@@ -89,8 +91,9 @@ function tellDelay({ delay: { before, after }, outage }: Consequence, unit: Head
   return { key: 'consequence.delay', args };
 }
 
-function tellPackets({ failed }: Consequence, unit: HeadlineUnit): Sentence {
+function tellPackets({ done, failed }: Consequence, unit: HeadlineUnit): Sentence {
   if (unit !== 'packets') return { key: 'consequence.no-work', args: {} };
+  if (done + failed === 0) return { key: 'consequence.packets.idle', args: {} };
   return { key: failed > 0 ? 'consequence.packets' : 'consequence.packets.none', args: { count: failed } };
 }
 
@@ -109,7 +112,8 @@ export function summarise(
 ): Summary {
   const { rerouting, fault } = consequence;
   const [work, leader] = [tellWork(consequence, unit), tellLeader(consequence)];
-  const [loss, route] = rerouting ? [tellRouteLoss(rerouting), tellRoute(rerouting, names)] : [null, null];
+  const loss = rerouting && tellRouteLoss(rerouting, work !== null && !rerouting.carriesTraffic);
+  const route = rerouting && tellRoute(rerouting, names);
   const withoutWork = rerouting ? [loss, route] : [leader ? null : tellPackets(consequence, unit)];
   const main = [...(work ? [work, rerouting?.carriesTraffic ? route : null] : withoutWork), leader];
   const more = [
