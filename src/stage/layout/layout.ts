@@ -173,6 +173,7 @@ const LINK_LENGTH = 70;
 
 /** Each axis runs between two nodes that are many hops apart: a grid or a long backbone starts without folds. */
 function unfolded(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[] {
+  if (nodes.length === 0) return [];
   const neighbours = neighboursOf(links);
   const hopsFromFarthest = (...others: readonly (readonly number[])[]): readonly number[] => {
     const away = nodes.map((_, at) => others.reduce((product, hops) => product * hops[at]!, 1));

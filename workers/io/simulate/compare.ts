@@ -1,4 +1,5 @@
 /** The rates and latencies of a recording beside those of its simulation. */
+import { withSourceSettings } from '../scenarios/short/source.ts';
 import { ipOf } from '../../core/model/address.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -20,7 +21,10 @@ const EVENTS = 12_000;
 /** The busiest flows are compared. */
 const FLOWS_MAX = 12;
 
-function captureOfStart(scenario: Scenario, registry: Registry): Scenario | null {
+/** The reader of captures needs acknowledgements to tell a link's delay from a pause, so calls go over TCP here. */
+function captureOfStart(model: Scenario, registry: Registry): Scenario | null {
+  const hasMessages = model.processes.some(({ transport }) => transport);
+  const scenario = (hasMessages && withSourceSettings(model, { transport: 'tcp' }, registry)) || model;
   const steps = captureOf({ scenario, seed: scenario.seed, registry, interventions: [] }, EVENTS, 'pcapng');
   let step = steps.next();
   while (!step.done) step = steps.next();

@@ -127,14 +127,6 @@ const plain = {
   'config.no-kafka': 'These properties hold no setting of a Kafka broker, producer or consumer.',
   'config.no-queues': 'These RabbitMQ definitions have no queue, so no message could go anywhere.',
   'config.no-services': 'This Compose file has no service that serves requests or messages.',
-  'warning.guessed-workers':
-    'Guessed: each server has enough workers for the recorded load. The load at which it saturates is not known.',
-  'warning.guessed-work': 'Guessed: 1 ms of work where no answer or acknowledgement was recorded.',
-  'warning.guessed-rate': 'Guessed: one request a second from a client that was seen at one instant only.',
-  'warning.guessed-groups':
-    'Guessed from the deliveries: what consumers subscribed to, and which of them share a queue or group.',
-  'warning.guessed-producer':
-    'Guessed: the part "producer", for messages that were delivered and whose publisher was not recorded.',
   'compared.flow': 'Traffic, before any change',
   'compared.rate': 'Rate: recorded | simulated',
   'compared.latency': 'Latency: recorded | simulated',
@@ -248,10 +240,6 @@ const plain = {
   'json.ends-early': 'Line {line}, column {column}: the JSON ends too early.',
   'json.too-deep': 'Line {line}, column {column}: brackets are nested more than {maximum} deep.',
 
-  'warning.program-absent': 'The settings of {protocol} name {nodes}, where {protocol} does not run.',
-  'warning.program-without-tcp':
-    'On {nodes}, no "tcp" process carries {protocol}, so its messages travel as datagrams: nothing is sent again, and nobody notices a broken connection.',
-  'warning.no-producer': 'Nobody publishes over {protocol}: "producers" names no client.',
   'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions',
   'warning.one-way-edges': '{count} edges are one-way in the file; they are used in both directions',
   'size.memory':

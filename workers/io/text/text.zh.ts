@@ -114,11 +114,6 @@ const plain: Plain = {
   'config.no-kafka': '这份 properties 里没有 Kafka broker、生产者或消费者的设置。',
   'config.no-queues': '这份 RabbitMQ 定义里没有队列，消息无处可去。',
   'config.no-services': '这份 Compose 文件里没有处理请求或消息的服务。',
-  'warning.guessed-workers': '推测：每台服务器的工作线程都足以应付记录中的负载；它在多大负载下饱和无从得知。',
-  'warning.guessed-work': '推测：没有记录到响应或确认的地方，处理时间按 1 ms 计。',
-  'warning.guessed-rate': '推测：只在一个时刻出现过的客户端，按每秒一个请求计。',
-  'warning.guessed-groups': '根据投递情况推测：消费者订阅了什么，以及哪些消费者共用一个队列或消费组。',
-  'warning.guessed-producer': '推测：有些消息只记录到投递、没有记录到发布者，因此补上了组件 "producer"。',
   'compared.flow': '流量（未修改时）',
   'compared.rate': '速率：记录 | 模拟',
   'compared.latency': '延迟：记录 | 模拟',
@@ -216,10 +211,6 @@ const plain: Plain = {
   'json.ends-early': '第 {line} 行第 {column} 列：JSON 不完整，提前结束了。',
   'json.too-deep': '第 {line} 行第 {column} 列：括号嵌套超过了 {maximum} 层。',
 
-  'warning.program-absent': '{protocol} 的设置提到了 {nodes}，但那里没有运行 {protocol}。',
-  'warning.program-without-tcp':
-    '{nodes} 上没有承载 {protocol} 的 "tcp" 进程，消息按数据报发送：不会重传，连接断开也无人察觉。',
-  'warning.no-producer': '没有人通过 {protocol} 发布消息："producers" 里没有任何客户端。',
   'warning.one-way-edge': '文件里有 1 条单向边，这里按双向使用',
   'warning.one-way-edges': '文件里有 {count} 条单向边，这里都按双向使用',
   'size.memory':

@@ -49,6 +49,18 @@ export const texts = {
   'warning.one-region': '"links.between" has no effect: all nodes are in one region.',
   'warning.suggestion': 'The suggestion does not fit the scenario, and has no button. {why}',
   'warning.late-events': 'The run ends at {until} ("until"), before {count} of its interventions.',
+  'warning.guessed-workers':
+    'Guessed: each server has enough workers for the recorded load. The load at which it saturates is not known.',
+  'warning.guessed-work': 'Guessed: 1 ms of work where no answer or acknowledgement was recorded.',
+  'warning.guessed-rate': 'Guessed: one request a second from a client that was seen at one instant only.',
+  'warning.guessed-groups':
+    'Guessed from the deliveries: what consumers subscribed to, and which of them share a queue or group.',
+  'warning.guessed-producer':
+    'Guessed: the part "producer", for messages that were delivered and whose publisher was not recorded.',
+  'warning.program-absent': 'The settings of {protocol} name {nodes}, where {protocol} does not run.',
+  'warning.program-without-tcp':
+    'On {nodes}, no "tcp" process carries {protocol}, so its messages travel as datagrams: nothing is sent again, and nobody notices a broken connection.',
+  'warning.no-producer': 'Nobody publishes over {protocol}: "producers" names no client.',
   'warning.rabbitmq-refused':
     'RabbitMQ would refuse {what} (in {where}). The run goes on, and cannot show what RabbitMQ would do.',
   'warning.rabbitmq-needs': 'RabbitMQ would refuse to declare {where}: one argument needs another ({what}).',
