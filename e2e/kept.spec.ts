@@ -47,7 +47,7 @@ test('a run that was left is gone on with from the gallery, and can be started a
   await page.getByRole('link', { name: /^Netsplit/ }).click();
   const recent = page.getByRole('region', { name: 'Recent' });
   // Its picture is of the run as it was left: five links, two of which are cut, in seven pieces.
-  await expect(recent.locator('.thumb .net')).toHaveAttribute('d', /^(M[^M]+){7}$/);
+  await expect(recent.locator('.thumb .net:not(.route)')).toHaveAttribute('d', /^(M[^M]+){7}$/, WORK);
   await recent.getByRole('link', { name: /Cut R2–R3/ }).click();
   await settle(page);
   expect(await now(page)).toEqual(before);

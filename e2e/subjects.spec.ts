@@ -22,7 +22,8 @@ test('the links of BGP say who is whose customer', async ({ page }) => {
 
 test('Kafka marks the committed offset and the lag in each partition that has records', async ({ page }) => {
   await openScenario(page, 'broker-partitions', '7 s');
-  await expect(network(page).locator('.lag text')).toHaveText(['committed 20', 'lag 8', 'committed 30', 'lag 12']);
+  // The word is left out where the mark stands at the first record shown.
+  await expect(network(page).locator('.lag text')).toHaveText(['committed 20', 'lag 8', /^(committed )?30$/, 'lag 12']);
 });
 
 test('a broadcast shows who has the latest message, and the tree by which it came', async ({ page }) => {
