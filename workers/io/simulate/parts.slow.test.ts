@@ -51,7 +51,7 @@ test.each([
 
 /** Simulates, exports, cuts off the first third, and reads back. Hosts are 10.0.0.1, … in the order of the parts. */
 function readBack(parts: Parts): Scenario {
-  const packets = packetsIn(captured(expandShort({ parts }, registry).scenario, 9000));
+  const packets = packetsIn(captured(expandShort({ parts, transport: 'tcp' }, registry).scenario, 9000));
   return simulated(readCapture('late.pcap', asPcap(packets.slice(packets.length / 3), true, 1))!, registry);
 }
 
