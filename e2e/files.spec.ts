@@ -150,8 +150,7 @@ test('a broken file is refused in one sentence that says where, and what was ope
 
 test('what a person has done can be left for a file and is not lost on the way to a refusal', async ({ page }) => {
   await openScenario(page, 'routing-ring', '1 s');
-  const title = await page.getByRole('heading', { level: 1 }).innerText();
-  await button(page, title.trim()).click();
+  await button(page, 'Make your own').click();
   await page.getByRole('menu').waitFor();
   const chooser = page.waitForEvent('filechooser');
   await page.getByRole('menuitem', { name: /Open a file/ }).click();
