@@ -61,7 +61,7 @@ export const examples: { readonly [command: string]: readonly string[] } = {
     'maelstrom test --challenge 3d --bin node.wasm',
     'maelstrom test --challenge 3c --bin node.js --seeds 1..100 --shrink --out failure.json',
   ],
-  try: ['try raft-disruptive', 'try my-scenario.yaml --json'],
+  try: ['try raft-disruptive', 'try routing-abilene --json'],
   replay: ['replay failure.json'],
   grade: ['grade week-6.lesson.json results/*.json --csv marks.csv', 'grade who-leads ada.result.json --json'],
   check: ['check tape.jsonl'],

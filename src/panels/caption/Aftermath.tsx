@@ -22,7 +22,9 @@ export function summariseFault(session: Session): Summary | null {
   const chunk = session.player.chunk();
   if (!followed || !chunk) return null;
   const keyLine = followed.keyEvent && describe(followed.keyEvent, sceneOf(session, chunk, null)).sentence;
-  return summarise(followed, info.subject?.unit ?? 'packets', sessionNames(session), keyLine);
+  const summary = summarise(followed, info.subject?.unit ?? 'packets', sessionNames(session), keyLine);
+  const needsRouting = info.scenario.runs && summary.main.some(({ key }) => key === 'consequence.packets.idle');
+  return needsRouting ? { ...summary, more: [{ key: 'consequence.choose-routing', args: {} }] } : summary;
 }
 
 function Sentences({ list }: { readonly list: readonly Sentence[] }): ReactNode {

@@ -29,6 +29,7 @@ export const texts = {
   'consequence.packets': '<b>{count}</b> {count:message has|messages have} been lost since.',
   'consequence.packets.none': 'No message has been lost since.',
   'consequence.packets.idle': 'No traffic is measured: no message has arrived or been lost since.',
+  'consequence.choose-routing': 'To see how long traffic is lost, choose a routing protocol under “Runs”.',
   'consequence.route.lost': 'Traffic from <n>{from}</n> to <n>{to}</n> was lost for <b>{span}</b>.',
   'consequence.route.unused': 'The route from <n>{from}</n> to <n>{to}</n> was broken for <b>{span}</b>.',
   'consequence.route.new': 'The route is now <b>{hops}</b>.',

@@ -27,6 +27,7 @@ export const texts = {
   'consequence.packets': '此后丢失了 <b>{count}</b> 条消息。',
   'consequence.packets.none': '此后没有丢失消息。',
   'consequence.packets.idle': '没有可测量的流量：此后没有消息送达，也没有消息丢失。',
+  'consequence.choose-routing': '想知道流量会中断多久，请在“运行”里选一个路由协议。',
   'consequence.route.lost': '从 <n>{from}</n> 到 <n>{to}</n> 的流量中断了 <b>{span}</b>。',
   'consequence.route.unused': '从 <n>{from}</n> 到 <n>{to}</n> 的路由中断了 <b>{span}</b>。',
   'consequence.route.new': '现在改走 <b>{hops}</b>。',
