@@ -48,8 +48,9 @@ export function endShutdown(world: World, node: number): void {
   const record = world.nodes[node]!;
   if (record.shutdown === null) return;
   record.shutdown = null;
-  for (const process of record.processes)
+  for (const process of record.processes) {
     Object.assign(world.processes[process]!, { hasExited: false, isExiting: false });
+  }
   const before = world.eventQueue.size;
   world.eventQueue.rewrite((entry) => (isExitOf(entry, node) ? null : entry));
   world.foreground -= before - world.eventQueue.size;
