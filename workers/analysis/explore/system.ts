@@ -43,7 +43,7 @@ export class System {
     );
     this.members = runs.map(({ spec, node }) => {
       const { protocol, settings } = entries.get(spec.protocol)!;
-      const config: Json = { ...defaultsOf(settings), ...spec.config };
+      const config: Json = { ...defaultsOf(settings, spec.config), ...spec.config };
       const peers = runs.filter((other) => other.spec.protocol === spec.protocol).map((other) => other.node);
       return {
         node,

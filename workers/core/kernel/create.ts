@@ -13,7 +13,7 @@ import { SWEEP_MIN } from './timers.ts';
 import { findNode, processNamed, schedule, scheduleRequest, type Setup, type World } from './world.ts';
 
 function processConfig(entry: ProtocolEntry, spec: ProcessSpec): Json {
-  return { ...defaultsOf(entry.settings), ...spec.config };
+  return { ...defaultsOf(entry.settings, spec.config), ...spec.config };
 }
 
 /** The processes of a node, lowest layer first. */

@@ -34,6 +34,7 @@ export function rangeOf(settings: Settings | undefined, name: string): Range | u
     least: _least,
     fixed: _fixed,
     isAdded: _isAdded,
+    presets: _presets,
     group: _group,
     live: _live,
     filled: _filled,

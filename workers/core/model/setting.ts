@@ -58,6 +58,8 @@ export type Setting = Shape & {
   readonly fixed?: true;
   /** Added after a release. At its default it is left off the tape, so that earlier recordings keep their digests. */
   readonly isAdded?: true;
+  /** For a choice such as `like`: the defaults that each value gives to other settings. */
+  readonly presets?: { readonly [choice: string]: JsonObject };
   /** The smallest allowed value above 0, for a setting that 0 turns off. */
   readonly least?: number;
   /** Narrower bounds that follow from the values of other settings; null if there are none. */
@@ -335,11 +337,15 @@ export function misfitWithOthers(setting: Setting, config: JsonObject, key: stri
 /**
  * The default configuration. Keys keep the order of the declaration, because a configuration appears on the tape when
  * an intervention changes it.
+ * @param given values that choose among `presets`
  */
-export function defaultsOf<const S extends Settings>(settings: S): ConfigOf<S> {
-  return Object.fromEntries(
-    Object.entries<Setting>(settings).map(([name, setting]) => [name, setting.default]),
-  ) as ConfigOf<S>;
+export function defaultsOf<const S extends Settings>(settings: S, given: JsonObject = {}): ConfigOf<S> {
+  const entries = Object.entries<Setting>(settings);
+  const chosen = entries.flatMap(([name, { presets }]) => {
+    const choice = given[name];
+    return presets && typeof choice === 'string' && Object.hasOwn(presets, choice) ? [presets[choice]] : [];
+  });
+  return Object.assign(Object.fromEntries(entries.map(([name, setting]) => [name, setting.default])), ...chosen);
 }
 
 /** Some of the settings, in the order of `names`. */

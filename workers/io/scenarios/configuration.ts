@@ -97,7 +97,7 @@ export function checkConfiguration(
   nameOf: (key: string) => string,
 ): void {
   checkValues(config, settings, nodes, nameOf);
-  const whole = { ...defaultsOf(settings), ...config };
+  const whole = { ...defaultsOf(settings, config), ...config };
   for (const [key, setting] of Object.entries(settings)) {
     const misfit = misfitWithOthers(setting, whole, key, nameOf(key));
     if (misfit) throw refusal(misfit);

@@ -2,6 +2,7 @@ import type { Json } from '../../core/util/json.ts';
 import { LINKS } from '../../core/model/parameter.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Parameter, ProcessSpec, Scenario } from '../../core/model/scenario.ts';
+import { defaultsOf } from '../../core/model/setting.ts';
 import { parseDuration } from '../../core/model/time.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { checkConfiguration, checkSimulated } from './configuration.ts';
@@ -106,13 +107,28 @@ function withParameter(scenario: Scenario, name: string, value: Json, registry: 
     parameter.exchanges && typeof value === 'string'
       ? exchanged(sized, value, parameter.choices ?? [], registry)
       : sized;
+  const processes = configured(running.processes, parameter, value);
+  const parameters = scenario.parameters.map((other) => (other === parameter ? { ...other, default: value } : other));
   return {
     ...running,
     topology: linked(sized.topology, parameter, value),
-    processes: configured(running.processes, parameter, value),
-    parameters: scenario.parameters.map((other) => (other === parameter ? { ...parameter, default: value } : other)),
+    processes,
+    parameters: showingPresets(parameters, parameter, processes, registry),
     opening: openingOf(scenario, parameter, value),
   };
+}
+
+/** After a choice with `presets`, the other parameters show the defaults that it brings. */
+function showingPresets(
+  parameters: readonly Parameter[],
+  { sets: [choice] }: Parameter,
+  processes: readonly ProcessSpec[],
+  registry: Registry,
+): readonly Parameter[] {
+  const settings = registry.find(({ protocol }) => protocol.name === choice?.protocol)?.settings;
+  const spec = processes.find(({ protocol }) => protocol === choice?.protocol);
+  if (!choice || !spec || !settings?.[choice.config]?.presets) return parameters;
+  return showing(parameters, spec.protocol, { ...defaultsOf(settings, spec.config), ...spec.config });
 }
 
 /** The links, where the parameter sets them. */

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Declarations, ShortForm } from '../../../../workers/service/contract.ts';
 import { linkSettings } from '../../../../workers/core/model/parameter.ts';
+import { defaultsOf } from '../../../../workers/core/model/setting.ts';
 import type { Json, JsonObject } from '../../../../workers/core/util/json.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
@@ -117,13 +118,15 @@ function PartSections({ editing, form, names }: SelectionProps): ReactNode {
   const [kind, ...others] = names.map((name) => kindOf(document, name, kinds));
   const shared = Object.entries(kind?.settings ?? {}).filter(([key]) => others.every((each) => each?.settings[key]));
   const values = partsOf(document).get(first) ?? {};
+  const defaults = defaultsOf(kind?.settings ?? {}, values);
+  const settings = Object.fromEntries(shared.map(([key, shape]) => [key, { ...shape, default: defaults[key]! }]));
   const change = (key: string, value: Json | undefined): void =>
     editing.change((before) => names.reduce((changed, name) => withSetting(changed, name, key, value), before));
   return (
     <>
       {shared.length > 0 ? (
         <Section title={text('system.settings')}>
-          <SettingFields settings={Object.fromEntries(shared)} values={values} change={change} />
+          <SettingFields settings={settings} values={values} change={change} />
         </Section>
       ) : null}
       {Object.keys((names.length === 1 && kind?.arrows) || {}).map((arrow) => (

@@ -2,6 +2,7 @@
 import { rangeOf } from '../../../core/model/parameter.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Parameter, ProcessSpec } from '../../../core/model/scenario.ts';
+import { defaultsOf } from '../../../core/model/setting.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { compose, type Composition, type Transport } from '../../../protocols/systems/parts/compose.ts';
@@ -87,11 +88,10 @@ export function readPartRegions(reader: Reader, document: JsonObject, names: Nam
 export function partParameters({ parts }: System): readonly Parameter[] {
   return parts.flatMap(({ name: part, is, settings: given }) => {
     const { settings } = partKinds[is];
+    const defaults = defaultsOf(settings, given);
     return Object.keys(settings).flatMap((key, at): Parameter[] => {
       const range = (at < OFFERED || key in given) && rangeOf(settings, key);
-      return range
-        ? [{ ...range, name: `${part}.${key}`, default: given[key] ?? settings[key]!.default, sets: [] }]
-        : [];
+      return range ? [{ ...range, name: `${part}.${key}`, default: given[key] ?? defaults[key]!, sets: [] }] : [];
     });
   });
 }

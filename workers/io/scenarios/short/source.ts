@@ -2,7 +2,7 @@
 import { compareAddresses } from '../../../core/model/intervention.ts';
 import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
 import { withoutSuggestion, type Parameter, type Scenario, type Source } from '../../../core/model/scenario.ts';
-import type { Setting, Settings } from '../../../core/model/setting.ts';
+import { defaultsOf, type Setting, type Settings } from '../../../core/model/setting.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { isSame } from '../../../core/util/canonical.ts';
@@ -25,6 +25,8 @@ type Target = {
   readonly key: string;
   /** The value in the scenario; null where there is no single one. */
   readonly present: Json;
+  /** The default, where `like` may have changed it. */
+  readonly usual?: Json;
   readonly set: (document: JsonObject, value: Json) => JsonObject;
 };
 
@@ -38,9 +40,10 @@ function targetsAt(
   values: JsonObject | null,
   set: (key: string) => Target['set'],
 ): [string, Target][] {
+  const defaults = defaultsOf(settings, values ?? {});
   return Object.entries(settings).map(([key, shape]) => [
     `${prefix}${key}`,
-    { shape, key, present: values && (values[key] ?? shape.default), set: set(key) },
+    { shape, key, present: values && (values[key] ?? defaults[key]!), usual: defaults[key]!, set: set(key) },
   ]);
 }
 
@@ -95,7 +98,8 @@ function partTargets(document: JsonObject): [string, Target][] {
   return Object.entries(objectOf(document['parts'])).flatMap(([name, written]) => {
     const part = typeof written === 'string' ? { is: written } : objectOf(written);
     const is = kindNames.find((kind) => kind === part['is']);
-    return targetsAt(`${name}.`, is ? partKinds[is].settings : {}, {}, (key) => (before, value) => {
+    const settings = is ? partKinds[is].settings : {};
+    return targetsAt(`${name}.`, settings, { like: part['like'] ?? null }, (key) => (before, value) => {
       const now = objectOf(before['parts'])[name];
       return withValue(before, ['parts', name], { ...(isObject(now) ? now : part), [key]: value });
     });
@@ -228,10 +232,10 @@ export function declaring(scenario: Scenario, names: readonly string[], registry
   if (!document) return scenario;
   const targets = targetsOf(scenario, document, registry);
   const more = missing.map((name): Parameter => {
-    const { shape } = targetOf(name, targets);
+    const { shape, usual } = targetOf(name, targets);
     const range = rangeOf({ [name]: shape }, name);
     if (!range) throw new InputError('short.structured', { name });
-    return { ...range, name, default: shape.default, sets: [] };
+    return { ...range, name, default: usual ?? shape.default, sets: [] };
   });
   return { ...scenario, parameters: [...scenario.parameters, ...more] };
 }

@@ -134,7 +134,7 @@ export function readSettings(
 
 /** Reports the settings that do not go with the others. */
 export function checkBounds(reader: Reader, settings: Settings, config: JsonObject, path: Path): void {
-  const whole = { ...defaultsOf(settings), ...config };
+  const whole = { ...defaultsOf(settings, config), ...config };
   for (const [key, setting] of Object.entries(settings)) {
     reader.attempt([...path, key], (name) => {
       const misfit = misfitWithOthers(setting, whole, key, name);

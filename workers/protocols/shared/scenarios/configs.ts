@@ -10,7 +10,7 @@ export function configsOf<S extends Settings>(
 ): ReadonlyMap<NodeId, ConfigOf<S>> {
   const configs = new Map<NodeId, ConfigOf<S>>();
   for (const spec of processes.filter((process) => process.protocol === protocol)) {
-    const config = { ...defaultsOf(settings), ...spec.config };
+    const config = { ...defaultsOf(settings, spec.config), ...spec.config };
     const nodes = spec.nodes === 'all' ? topology.nodes.map(({ id }) => id) : spec.nodes;
     for (const node of nodes) configs.set(node, config);
   }

@@ -1,4 +1,5 @@
 /** Settings of a part that were given and change nothing. */
+import { defaultsOf } from '../../../core/model/setting.ts';
 import { unweighted, withoutSlowStart } from '../../balancing/public.ts';
 import { partKinds } from './kinds.ts';
 import { endsOf, instancesOf, isReplicated, numberOf, settingOf, type Part } from './part.ts';
@@ -66,8 +67,8 @@ function commonRules(part: Part): readonly Rule[] {
 
 /** Each such setting, with what it lacks. */
 export function ineffective(parts: readonly Part[], part: Part): readonly (readonly [name: string, needs: string])[] {
-  const isGiven = (name: string): boolean =>
-    name in part.settings && part.settings[name] !== partKinds[part.is].settings[name]?.default;
+  const defaults = defaultsOf(partKinds[part.is].settings, part.settings);
+  const isGiven = (name: string): boolean => name in part.settings && part.settings[name] !== defaults[name];
   return [...commonRules(part), ...(part.is === 'balancer' ? balancerRules : calleeRules)(parts, part)].flatMap(
     ([names, needs, has]) => (has ? [] : names.filter(isGiven).map((name) => [name, needs] as const)),
   );

@@ -19,7 +19,12 @@ export type Remark<Key extends string> = {
 };
 
 export function settingOf({ is, settings }: Part, name: string): Json | undefined {
-  return settings[name] ?? partKinds[is].settings[name]?.default;
+  return settings[name] ?? presetFor({ is, settings })[name] ?? partKinds[is].settings[name]?.default;
+}
+
+/** The defaults that the part has from its `like`. */
+function presetFor({ is, settings: { like } }: Pick<Part, 'is' | 'settings'>): JsonObject {
+  return (typeof like === 'string' && partKinds[is].settings['like']?.presets?.[like]) || {};
 }
 
 export function numberOf(part: Part, name: string): number {
@@ -35,7 +40,7 @@ export function shareOf(part: Part, at: number): number {
 export function settingsFor(part: Part, declared: { readonly [name: string]: { readonly default: Json } }): JsonObject {
   const names = Object.keys(partKinds[part.is].settings).sort();
   const differs = (name: string): boolean =>
-    Object.hasOwn(declared, name) && settingOf(part, name) !== declared[name]!.default;
+    Object.hasOwn(declared, name) && (settingOf(part, name) !== declared[name]!.default || name in presetFor(part));
   return Object.fromEntries(names.filter(differs).map((name) => [name, settingOf(part, name)!]));
 }
 
