@@ -7,7 +7,16 @@ import type { ConnectionCounts } from '../model/packet.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../model/time.ts';
 import { emptyNumberMap, numberMapFirst, numberMapGet, numberMapRemove, numberMapSet } from '../util/number-map.ts';
 import { forgetTimer, setTimer, SOCKET_TIMER } from './timers.ts';
-import { schedule, type Delay, type Packet, type Place, type ProcessRecord, type Socket, type World } from './world.ts';
+import {
+  processNamed,
+  schedule,
+  type Delay,
+  type Packet,
+  type Place,
+  type ProcessRecord,
+  type Socket,
+  type World,
+} from './world.ts';
 
 /** The data in one Ethernet frame, after the headers of IP and TCP with timestamps. */
 const SEGMENT = 1448;
@@ -156,6 +165,20 @@ export function planSending(world: World, socket: Socket): void {
   const isBackground = socket.unsent.size === 1 && first.background;
   if (set?.time === due && (isBackground || !set.background)) return;
   setTimer(world, socket.process, name, due - world.time, isBackground, trueClock);
+}
+
+/**
+ * A new connection does not wait for the timeouts of an old one. One connection stands for all between two processes,
+ * so each end that has timed out tries again now.
+ */
+export function endBackOff(world: World, socket: Socket | undefined): void {
+  if (!socket) return;
+  const { node, name } = world.processes[socket.process]!;
+  const other = processNamed(world, world.nodes[socket.peer]!, name);
+  for (const end of [socket, other === undefined ? undefined : world.processes[other]!.sockets?.get(node)]) {
+    if (!end || end.tries <= 1 || end.unsent.size === 0 || world.time - end.triedAt < TIMEOUT_MIN) continue;
+    setTimer(world, end.process, timerName(world, end.peer), 0, false, trueClock);
+  }
 }
 
 /** Why a socket's timer sends: after the handshake or another wait, after a gap, or after a timeout. */

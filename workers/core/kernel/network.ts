@@ -337,17 +337,19 @@ export function passOn(world: World, from: number, via: number): Exit | null {
   return exit && { ...exit, via };
 }
 
-/** The links that a flow's packets cross with the current forwarding tables; null if the packets do not arrive. */
-export function wayOf(world: World, key: DrawWords, flow: Flow): readonly LinkId[] | null {
+/**
+ * The links that a flow's packets cross with the current forwarding tables; null if the packets do not arrive.
+ * @param answering a node that counts as up, because its operating system answers
+ */
+export function wayOf(world: World, key: DrawWords, flow: Flow, answering = -1): readonly LinkId[] | null {
   const links: LinkId[] = [];
   let [at, via] = [flow.source, -1];
   while (at !== flow.destination) {
     const exit: Exit | null = via >= 0 && via !== at ? passOn(world, at, via) : routeFrom(world, key, at, flow);
     const link = exit && world.links[exit.direction >> 1]!;
     // A path with more links than the network has is a loop.
-    if (!link || !isDirectionUsable(world, link, exit.direction & 1 ? 1 : 0) || links.length > world.links.length) {
-      return null;
-    }
+    if (!link || links.length > world.links.length) return null;
+    if (!isDirectionUsable(world, link, exit.direction & 1 ? 1 : 0, answering)) return null;
     links.push(link.spec.id);
     [at, via] = [link.ends[exit.direction & 1 ? 0 : 1], exit.via];
   }
@@ -418,8 +420,10 @@ export function scheduleDrop(
 }
 
 /** Whether this direction of a link works: it is not cut, and both ends are running. */
-export function isDirectionUsable(world: World, link: LinkRecord, side: 0 | 1): boolean {
-  return !link.removed && link.cut[side] === null && isUp(world, link.ends[0]) && isUp(world, link.ends[1]);
+export function isDirectionUsable(world: World, link: LinkRecord, side: 0 | 1, answering = -1): boolean {
+  if (link.removed || link.cut[side] !== null) return false;
+  const { ends } = link;
+  return (isUp(world, ends[0]) || ends[0] === answering) && (isUp(world, ends[1]) || ends[1] === answering);
 }
 
 /** Whether a node is running and has not been removed. */

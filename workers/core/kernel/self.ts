@@ -7,11 +7,20 @@ import type { Effect, NoteArgs } from '../model/event.ts';
 import type { Json } from '../util/json.ts';
 import { RESET, type PacketId, type CarriedMessage } from '../model/packet.ts';
 import { numberMapFirst, numberMapRemove } from '../util/number-map.ts';
-import type { DrawKey, Interface, Routes, Self } from '../model/protocol.ts';
+import type { DrawKey, Handshake, Interface, Routes, Self } from '../model/protocol.ts';
 import { emptyTable, tableDifferences } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId, Topology } from '../model/topology.ts';
-import { acknowledge, isBlocked, keepUnsent, openSocket, openWindow, planSending, segmentsFor } from './connections.ts';
+import {
+  acknowledge,
+  endBackOff,
+  isBlocked,
+  keepUnsent,
+  openSocket,
+  openWindow,
+  planSending,
+  segmentsFor,
+} from './connections.ts';
 import { sync, write } from './disk.ts';
 import { drawWords } from './draw-words.ts';
 import { drawBelow, Purpose, type DrawWords } from './draws.ts';
@@ -137,6 +146,18 @@ export class ProcessSelf implements Self<Json, Json, string> {
     if (index < 0) return false;
     const record = this.#world.links[index]!;
     return isDirectionUsable(this.#world, record, record.spec.ends[0] === from ? 0 : 1);
+  }
+
+  handshake(node: NodeId): Handshake {
+    const world = this.#world;
+    const [own, peer] = [this.#process.node, findNode(world, node)];
+    const { up, answers, shutdown, removed } = world.nodes[peer] ?? { removed: true };
+    const leads = (source: number, destination: number): boolean =>
+      wayOf(world, this.#key, { source, destination }, peer) !== null;
+    if (removed || !(up || answers) || !leads(own, peer) || !leads(peer, own)) return 'unanswered';
+    if (!up || shutdown) return 'refused';
+    endBackOff(world, this.#process.sockets?.get(peer));
+    return 'accepted';
   }
 
   bug(name: string): boolean {

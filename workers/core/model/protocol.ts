@@ -33,6 +33,9 @@ export type Interface = {
   readonly up: boolean;
 };
 
+/** `refused`: the machine runs, and its process does not. `unanswered`: the machine is off, or cannot be reached. */
+export type Handshake = 'accepted' | 'refused' | 'unanswered';
+
 /** The key of a random draw: integers, node ids and names of purposes. */
 export type DrawKey = readonly (number | string)[];
 
@@ -58,6 +61,11 @@ export interface Self<Config, Message, Timer extends string> {
   map(): Topology;
   /** Whether a link physically works in one direction, for centralised algorithms. */
   isLinkUsable(link: LinkId, from: NodeId): boolean;
+  /**
+   * What a new TCP connection to a node would meet now, in place of its packets. A paused node accepts, because its
+   * operating system does. Exploring lacks this function.
+   */
+  handshake?(node: NodeId): Handshake;
   /** Whether a bug switch is on. */
   bug(name: string): boolean;
   /** A random integer in [0, below), keyed by seed, node, process and the number of the process's earlier draws. */

@@ -225,6 +225,21 @@ describe('a database with replicas', () => {
     });
     expect([metrics['failovers'], metrics['requestsDone'], violations]).toEqual([1, 120, []]);
   });
+
+  test.each([
+    ['the primary', ['db-1'], 'kept'],
+    ['the primary’s machine', ['db-1'], 'synced'],
+    ['both replicas', ['db-2', 'db-3'], 'kept'],
+  ] as const)('reads from replicas go on without %s', (_what, nodes, disk) => {
+    const parts: Written = {
+      users: users({ requests: 400, writes: 0.2, timeout: SECOND, calls: ['db'] }),
+      db: { is: 'database', count: 3, readFrom: 'replicas' },
+    };
+    const events = nodes.map((node) => [2, { kind: 'crash', node, disk }] as const);
+    const { notes } = run(parts, { seconds: 25, events }, ['service.done']);
+    const late = notes('service.done').filter(({ trace }) => Number(String(trace).split('/')[1]) > 300);
+    expect(late).toHaveLength(100);
+  });
 });
 
 test('a Raft cluster answers reads and writes, also after its leader has crashed', () => {

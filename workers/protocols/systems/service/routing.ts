@@ -25,7 +25,14 @@ export function nodeFor(self: Process, { peers }: Instance, { target, scope }: C
   if (route === 'random') return nodes[self.draw(['node', id], nodes.length)]!;
   if (route === 'key') return nodes[hashOf(scope.key) % nodes.length]!;
   if (route !== 'replicas' || scope.write) return nodes[primary]!;
-  return nodes[(primary + 1 + self.draw(['node', id], nodes.length - 1)) % nodes.length]!;
+  const replicas = [...nodes.slice(primary + 1), ...nodes.slice(0, primary)];
+  return replicaFor(self, replicas, id) ?? nodes[primary]!;
+}
+
+/** A replica at random. One that takes no connection is passed over, as by libpq with `load_balance_hosts=random`. */
+function replicaFor(self: Process, replicas: readonly NodeId[], id: number): NodeId | undefined {
+  const accepting = replicas.filter((node) => (self.handshake?.(node) ?? 'accepted') === 'accepted');
+  return accepting.length === 0 ? undefined : accepting[self.draw(['node', id], accepting.length)];
 }
 
 /** FNV-1a, without the low bits, which mix badly. */
