@@ -137,10 +137,7 @@ test('a packet that is held stays where it is until it is let go', async ({ page
   await page.keyboard.press('ArrowRight');
   await settle(page);
   const packets = await drawer(page, 'Packets');
-  await packets
-    .getByRole('row', { name: /held by you/ })
-    .getByRole('button')
-    .click();
+  await packets.getByRole('row', { name: /held/ }).getByRole('button').click();
   await page.getByRole('region', { name: 'Inspector' }).getByRole('button', { name: 'Release' }).click();
   await expect(caption(page)).toContainText(/You released Probe \(packet/);
 });
@@ -292,4 +289,14 @@ test('a link gets another cost in its inspector, and the routers answer', async 
   await page.keyboard.press('Enter');
   await expect(caption(page)).toContainText('You set cost = 7');
   await expect(button(page, /^Undo: cost = 7 on/)).toBeEnabled();
+});
+
+test('a node is paused from its menu, and resumes by a key', async ({ page }) => {
+  await choose(page, await placeOfNode(node(page, 'DNVR')), 'Pause node');
+  await isRecorded(page, /You paused DNVR/, 'Pause DNVR');
+  await expect(node(page, 'DNVR')).toHaveAccessibleName(/paused/);
+  await node(page, 'DNVR').focus();
+  await page.keyboard.press('Shift+K');
+  await expect(caption(page)).toContainText(/You let DNVR resume/);
+  await expect(node(page, 'DNVR')).not.toHaveAccessibleName(/paused/);
 });

@@ -217,7 +217,7 @@ function addSweep({ command, terminal, catalog, workerPool, finished }: Adding):
 function addChecking({ command, terminal, catalog, workerPool, finished }: Adding): void {
   command('hunt [scenario]', 'tries many seeds with random faults, on all cores')
     .option('--seeds <range>', 'the seeds to try', '1..100')
-    .option('--faults <kinds>', `which may happen: ${faultKinds.join(', ')} (default: all but disk-lost)`)
+    .option('--faults <kinds>', `which may happen: ${faultKinds.join(', ')} (default: all but disk-lost and pause)`)
     .option(
       '--set <name=value>',
       'a parameter of the scenario; a comma makes a list; @FILE reads a trace; may repeat',

@@ -16,6 +16,7 @@ export const texts = {
   'hunt.fault.duplicate': 'Packets are duplicated',
   'hunt.fault.skew': 'Clocks are skewed',
   'hunt.fault.disk-lost': 'Nodes lose their disks (more than the protocols promise to survive)',
+  'hunt.fault.pause': 'Nodes pause, as in a long garbage collection',
   'hunt.fault.stale': 'Old messages arrive while links break',
   'hunt.start': 'Start',
   'hunt.stop': 'Stop',

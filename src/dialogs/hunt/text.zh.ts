@@ -15,6 +15,7 @@ export const texts = {
   'hunt.fault.duplicate': '数据包重复',
   'hunt.fault.skew': '时钟有偏差',
   'hunt.fault.disk-lost': '节点丢失磁盘（超出协议承诺能承受的范围）',
+  'hunt.fault.pause': '节点停顿，比如长时间的垃圾回收',
   'hunt.fault.stale': '链路陆续断开，旧消息这时才到',
   'hunt.start': '开始',
   'hunt.stop': '停止',

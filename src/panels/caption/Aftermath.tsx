@@ -89,11 +89,12 @@ function Countdown({ session, wait: { until } }: { readonly session: Session; re
   );
 }
 
-type Repair = Extract<Intervention, { kind: 'restore' | 'heal' | 'restart' }>;
+type Repair = Extract<Intervention, { kind: 'restore' | 'heal' | 'restart' | 'resume' }>;
 
 function findRepair(action: Intervention): Repair | null {
   if (action.kind === 'cut') return { kind: 'restore', link: action.link };
   if (action.kind === 'partition') return { kind: 'heal', links: action.cuts.map(({ link }) => link) };
+  if (action.kind === 'pause') return { kind: 'resume', node: action.node };
   return action.kind === 'crash' || action.kind === 'stop' ? { kind: 'restart', node: action.node } : null;
 }
 

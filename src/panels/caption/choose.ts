@@ -72,6 +72,7 @@ export function inputWeight({ input }: TapeEvent): number {
     case 'intervention':
       return 100;
     case 'exit':
+    case 'resume':
       return 90;
     case 'link':
       return 70;
@@ -83,6 +84,7 @@ export function inputWeight({ input }: TapeEvent): number {
     case 'told':
       return 20;
     case 'receive':
+    case 'wait':
       return 15;
     case 'timer':
       return 8;

@@ -126,6 +126,10 @@ function describeInput(event: TapeEvent, scene: CaptionContext): Said {
       return { sentence: { key: 'caption.stop', args }, why: null };
     case 'exit':
       return { sentence: { key: input.killed ? 'caption.exit.killed' : 'caption.exit', args }, why: null };
+    case 'wait':
+      return { sentence: { key: `caption.wait.${input.what}`, args }, why: null };
+    case 'resume':
+      return { sentence: { key: 'caption.pause-over', args }, why: null };
     case 'intervention':
       return done(input, event, scene);
   }
@@ -160,6 +164,8 @@ function inputArgs({ process, input }: TapeEvent, scene: CaptionContext): NoteAr
     case 'stop':
       return { process: named };
     case 'exit':
+    case 'wait':
+    case 'resume':
     case 'intervention':
       return {};
   }

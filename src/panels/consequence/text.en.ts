@@ -5,6 +5,7 @@ export const texts = {
   'consequence.step-through': 'Step through it',
   'consequence.repair.restore': 'Restore the link',
   'consequence.repair.heal': 'Restore the links',
+  'consequence.repair.resume': 'Resume the node',
   'consequence.repair.restart': 'Restart the node',
   'consequence.unit.packets': 'packets',
   'consequence.unit.probes': 'probes',

@@ -4,6 +4,7 @@ export const texts = {
   'consequence.step-through': '逐步回看',
   'consequence.repair.restore': '恢复这条链路',
   'consequence.repair.heal': '恢复这些链路',
+  'consequence.repair.resume': '让这个节点继续运行',
   'consequence.repair.restart': '重启这个节点',
   'consequence.unit.packets': '数据包',
   'consequence.unit.probes': '探测包',

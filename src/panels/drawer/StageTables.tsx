@@ -104,13 +104,13 @@ function Nodes({ session, frame }: Props): ReactNode {
               {names.long(node.spec.id)}
             </button>
           </td>
-          <td>{text(node.up ? 'node.up' : 'node.crashed')}</td>
+          <td>{text(node.paused ? 'node.paused' : node.up ? 'node.up' : 'node.crashed')}</td>
           <td>{shows(node, names)}</td>
           <td className="n">
             <Commands
               session={session}
               actions={actionsOnNode(node)}
-              only={['crash', 'restart-node']}
+              only={['crash', 'restart-node', 'resume-node']}
               of={names.long(node.spec.id)}
             />
           </td>

@@ -16,7 +16,7 @@ export const texts = {
   'drawer.packets.to': 'Destination',
   'drawer.packets.size': 'Size',
   'drawer.packets.arrives': 'Arrives',
-  'drawer.packets.in-hand': 'held by you',
+  'drawer.packets.in-hand': 'held',
   'drawer.packets.packet': 'Packet',
 
   'drawer.branches.first': 'Original run',
@@ -63,6 +63,7 @@ export const texts = {
   'stage-table.shows': 'State',
   'stage-table.commands': 'Actions',
   'node.up': 'up',
+  'node.paused': 'paused',
   'node.crashed': 'down',
   'drawer.branches.compare': 'Compare',
   'drawer.branches.compare-ends': 'Compare outcomes',

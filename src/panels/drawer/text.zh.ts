@@ -16,7 +16,7 @@ export const texts = {
   'drawer.packets.to': '目的节点',
   'drawer.packets.size': '大小',
   'drawer.packets.arrives': '到达时间',
-  'drawer.packets.in-hand': '被你按住',
+  'drawer.packets.in-hand': '已扣住',
   'drawer.packets.packet': '数据包',
 
   'drawer.branches.first': '原始场景',
@@ -63,6 +63,7 @@ export const texts = {
   'stage-table.shows': '状态',
   'stage-table.commands': '操作',
   'node.up': '运行中',
+  'node.paused': '已暂停',
   'node.crashed': '已停机',
   'drawer.branches.compare': '比较',
   'drawer.branches.compare-ends': '比较结果',

@@ -48,6 +48,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
       ? spec.label
       : text(up ? 'inspector.node.up' : 'inspector.node.down', { label: spec.label, what });
   const subtitle =
+    (node.paused ? text('inspector.node.paused') : null) ??
     roleLine(node, text, sessionNames(session)) ??
     (up || spec.name !== undefined ? plain : text('inspector.node.crashed'));
   // What a run is about, and what can be asked of it, stands before the connections that carry it.
@@ -70,7 +71,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
         <ActionButtons
           session={session}
           actions={actionsOnNode(node)}
-          only={['crash', 'power-failure', 'restart-node']}
+          only={['crash', 'power-failure', 'restart-node', 'resume-node']}
         />
       </InspectorHeader>
       {session.store.getState().info.scenario.runs ? <RoleSection session={session} only={spec.id} /> : null}

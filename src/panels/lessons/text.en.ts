@@ -29,6 +29,8 @@ export const texts = {
   'lesson.tool.restore': 'Restore',
   'lesson.tool.crash': 'Crash',
   'lesson.tool.stop': 'Shut down gracefully',
+  'lesson.tool.pause': 'Pause node',
+  'lesson.tool.resume': 'Resume node',
   'lesson.tool.restart': 'Restart node',
   'lesson.tool.set-clock': 'Change a clock',
   'lesson.tool.set-link': 'Change a link',

@@ -29,6 +29,8 @@ export const texts = {
   'lesson.tool.restore': '恢复',
   'lesson.tool.crash': '崩溃',
   'lesson.tool.stop': '优雅停机',
+  'lesson.tool.pause': '暂停节点',
+  'lesson.tool.resume': '恢复节点',
   'lesson.tool.restart': '重启节点',
   'lesson.tool.set-clock': '调整时钟',
   'lesson.tool.set-link': '修改链路',

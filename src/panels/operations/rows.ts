@@ -101,6 +101,8 @@ function brokenBy(action: Intervention): readonly string[] {
     case 'crash':
     case 'stop':
       return [`node ${action.node}`];
+    case 'pause':
+      return [`pause ${action.node}`];
     case 'cut':
       return [`link ${action.link}`];
     case 'partition':
@@ -114,6 +116,9 @@ function mendedBy(action: Intervention): readonly string[] {
   switch (action.kind) {
     case 'restart':
       return [`node ${action.node}`];
+    case 'resume':
+    case 'crash':
+      return [`pause ${action.node}`];
     case 'restore':
       return [`link ${action.link}`];
     case 'heal':
@@ -124,7 +129,14 @@ function mendedBy(action: Intervention): readonly string[] {
 }
 
 /** Actions that harm nobody, or only mend. */
-const harmless: ReadonlySet<Intervention['kind']> = new Set(['request', 'configure', 'restart', 'restore', 'heal']);
+const harmless: ReadonlySet<Intervention['kind']> = new Set([
+  'request',
+  'configure',
+  'restart',
+  'resume',
+  'restore',
+  'heal',
+]);
 
 /**
  * Faults with their ends; those that overlap lie in lanes. A fault of several links is over when the last of them is
@@ -140,7 +152,8 @@ export function faultsOf(marks: readonly Mark[]): readonly FaultSpan[] {
     const ends = brokenBy(action).map(
       (broken) => actions.slice(at + 1).find((later) => mendedBy(later.action).includes(broken))?.time ?? Infinity,
     );
-    const until = Math.max(time, ...ends);
+    const latest = time + ((action.kind === 'pause' ? action.for : undefined) ?? Infinity);
+    const until = Math.min(latest, Math.max(time, ...ends));
     const free = busyUntil.findIndex((busy) => busy <= time);
     const lane = free < 0 ? busyUntil.length : free;
     busyUntil[lane] = until;

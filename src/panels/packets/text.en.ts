@@ -46,7 +46,7 @@ export const texts = {
   'packets.lost': 'lost',
   'packets.changed': 'changed',
   'packets.damaged': 'damaged',
-  'packets.held': 'held by you',
+  'packets.held': 'held',
   'packets.bytes': 'On the wire',
   'packets.nth': 'No. {number}',
   'packets.size_one': '{count} byte',

@@ -46,7 +46,7 @@ export const texts: { readonly [Key in keyof typeof english]: string } = {
   'packets.lost': '丢失',
   'packets.changed': '已改写',
   'packets.damaged': '已损坏',
-  'packets.held': '被你按住',
+  'packets.held': '已扣住',
   'packets.bytes': '线路上的字节',
   'packets.nth': '第 {number} 个',
   'packets.size_one': '{count} 字节',

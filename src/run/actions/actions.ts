@@ -26,17 +26,20 @@ export type OfferedAction = {
 
 /** @param frame the network around it, where that is known: a copy of a node has its links */
 export function actionsOnNode(
-  { spec, up, clock, processes }: NodeAt,
+  { spec, up, paused, clock, processes }: NodeAt,
   frame: Frame | null = null,
 ): readonly OfferedAction[] {
   const { id: node } = spec;
   // Where there is a log or a promise to lose, some crashes take more than memory.
   const hasDisk = up && processes.some(({ process, view }) => view.strip || appearanceOf(process)?.remembers);
+  const pause: OfferedAction = paused
+    ? { id: 'resume-node', icon: 'play', shortcut: '⇧K', intervention: { kind: 'resume', node } }
+    : { id: 'pause-node', icon: 'pause', shortcut: '⇧K', intervention: { kind: 'pause', node } };
   return [
     up
       ? { id: 'crash', icon: 'crash', shortcut: 'K', intervention: { kind: 'crash', node } }
       : { id: 'restart-node', icon: 'restart', shortcut: 'K', intervention: { kind: 'restart', node } },
-    ...(up ? [{ id: 'stop', icon: 'crash', intervention: { kind: 'stop', node } } as const] : []),
+    ...(up ? [{ id: 'stop', icon: 'crash', intervention: { kind: 'stop', node } } as const, pause] : []),
     ...(hasDisk
       ? ([
           { id: 'power-failure', icon: 'crash', intervention: { kind: 'crash', node, disk: 'synced' } },

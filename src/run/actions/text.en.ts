@@ -2,6 +2,8 @@
 export const texts = {
   'act.crash': 'Crash',
   'act.stop': 'Shut down gracefully',
+  'act.pause-node': 'Pause node',
+  'act.resume-node': 'Resume node',
   'act.restart-node': 'Restart node',
   'act.crash-lost': 'Crash, losing the disk',
   'act.power-failure': 'Power failure',

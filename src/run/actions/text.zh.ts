@@ -2,6 +2,8 @@
 export const texts = {
   'act.crash': '崩溃',
   'act.stop': '优雅停机',
+  'act.pause-node': '暂停节点',
+  'act.resume-node': '恢复节点',
   'act.restart-node': '重启节点',
   'act.crash-lost': '崩溃并丢失磁盘',
   'act.power-failure': '断电',

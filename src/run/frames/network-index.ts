@@ -108,6 +108,8 @@ class NetworkRecorder {
         return this.setLink(event, effect.link, effect.state);
       case 'node':
         return this.setUp(event, effect.node, effect.up);
+      case 'paused':
+        return this.setPaused(event, effect.node, effect.paused);
       case 'clock':
         return this.setClock(event, effect.node, effect.clock);
       case 'added-node':
@@ -139,6 +141,13 @@ class NetworkRecorder {
     const track = this.nodes.get(node);
     // A crash takes what the processes knew; their start events show what they begin with again.
     if (track) record(track, event, { ...latest(track), up, ...(up ? {} : { processes: [] }) });
+  }
+
+  private setPaused(event: number, node: NodeId, paused: boolean): void {
+    const track = this.nodes.get(node);
+    if (!track) return;
+    const { paused: _before, ...rest } = latest(track);
+    record(track, event, paused ? { ...rest, paused } : rest);
   }
 
   private setClock(event: number, node: NodeId, clock: Clock): void {

@@ -16,7 +16,7 @@ import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
 export type Sentence = { readonly key: TextKey; readonly args: NoteArgs };
 
 /** Actions that have texts of their own besides those of their kind. */
-type Variant = 'cut-one-way' | 'crash-lost' | 'power-failure' | 'stop-clock' | 'run-clock';
+type Variant = 'cut-one-way' | 'crash-lost' | 'power-failure' | 'stop-clock' | 'run-clock' | 'pause-for';
 
 /** What is done at the playhead, or to what the run begins with. */
 type Action = Intervention | Drawing;
@@ -30,6 +30,7 @@ function kindOf<Done extends Action>(action: Done): Done['kind'] | Variant {
   if (action.kind === 'crash' && action.disk !== undefined && action.disk !== 'kept') {
     return action.disk === 'lost' ? 'crash-lost' : 'power-failure';
   }
+  if (action.kind === 'pause' && action.for !== undefined) return 'pause-for';
   if (action.kind !== 'set-clock' || action.offset !== undefined) return action.kind;
   return action.drift === DRIFT_MIN ? 'stop-clock' : action.drift === 0 ? 'run-clock' : action.kind;
 }
@@ -51,8 +52,11 @@ function actionArgs(action: Action): NoteArgs {
     case 'crash':
     case 'stop':
     case 'restart':
+    case 'resume':
     case 'remove-node':
       return { node: action.node };
+    case 'pause':
+      return { node: action.node, span: formatDuration(action.for ?? 0) };
     case 'set-clock':
       return { node: action.node, set: clockText(action) };
     case 'drop':

@@ -23,6 +23,12 @@ export const texts = {
     '<h>{who}</h> cut the power to <n>{node}</n>: data not yet synced to disk is lost. Later steps are recalculated.',
   'caption.did.stop':
     '<h>{who}</h> asked <n>{node}</n> to shut down (SIGTERM): it finishes its work first. Later steps are recalculated.',
+  'caption.did.pause':
+    '<h>{who}</h> paused <n>{node}</n> (SIGSTOP): its messages and timers wait. Later steps are recalculated.',
+  'caption.did.pause-for':
+    '<h>{who}</h> paused <n>{node}</n> for {span}: its messages and timers wait. Later steps are recalculated.',
+  'caption.did.resume':
+    '<h>{who}</h> let <n>{node}</n> resume: it handles what has waited. Later steps are recalculated.',
   'caption.did.restart': '<h>{who}</h> restarted <n>{node}</n>. Later steps are recalculated.',
   'caption.did.set-clock': '<h>{who}</h> set the clock of <n>{node}</n>: {set}. Later steps are recalculated.',
   'caption.did.stop-clock':
@@ -71,6 +77,9 @@ export const texts = {
   'action.crash-lost': 'Crash {node}, its disk lost',
   'action.power-failure': 'Power failure at {node}',
   'action.stop': 'Shut down {node}',
+  'action.pause': 'Pause {node}',
+  'action.pause-for': 'Pause {node} for {span}',
+  'action.resume': 'Resume {node}',
   'action.restart': 'Restart {node}',
   'action.set-clock': 'Clock of {node}: {set}',
   'action.stop-clock': 'Pause the clock of {node}',

@@ -70,6 +70,7 @@ type NodeFacts = {
   readonly lit: boolean;
   readonly changed: boolean;
   readonly down: boolean;
+  readonly paused: boolean;
   readonly fresh: boolean;
   readonly culprit: boolean;
   readonly role: string;
@@ -186,6 +187,7 @@ export class NodeAppearances {
       search: this.appearance.search?.classOfNode(id) ?? '',
       searched: this.appearance.search?.description(id) ?? '',
       down: at?.up === false,
+      paused: at?.paused === true,
       role: role?.name ?? '',
       roleAppearance: role?.appearance ?? null,
       term: at ? termOfNode(at) : null,
@@ -247,6 +249,7 @@ function classOf({
   fresh,
   culprit,
   down,
+  paused,
   lit,
   changed,
   selected,
@@ -255,6 +258,7 @@ function classOf({
     fresh,
     culprit,
     crashed: down,
+    paused,
     lit,
     changed,
     sel: selected,

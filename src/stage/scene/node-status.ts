@@ -6,7 +6,8 @@ import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** A node's status in a few words; empty where the node has none. */
-export function statusOf({ processes }: NodeAt, names: DisplayNames): string {
+export function statusOf({ paused, processes }: NodeAt, names: DisplayNames): string {
+  if (paused) return translate('stage.node.paused');
   const says = processes.findLast(({ view }) => view.says !== undefined)?.view.says;
   return says ? translate(runtimeKey(says.key), says.args, names) : '';
 }

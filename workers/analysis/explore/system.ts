@@ -137,6 +137,7 @@ export class System {
       links: this.links,
       traffic: [],
       isUp: (node) => members.some((member, process) => member.node === node && stateOf(process) !== undefined),
+      isPaused: () => false,
       isLinkUsable: () => true,
       event: 0,
       disk: () => undefined,

@@ -16,7 +16,7 @@ import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
 import { oldNews } from './stale-messages.ts';
 
 /** Kinds of fault that need no link. */
-const ofNodes: readonly FaultKind[] = ['crash', 'skew', 'disk-lost'];
+const ofNodes: readonly FaultKind[] = ['crash', 'skew', 'disk-lost', 'pause'];
 
 /** An intervention, made at once or `after` some time, and the repair that follows it. */
 export type FaultAction = {
@@ -184,6 +184,9 @@ function stepsOf(kind: FaultKind, scenario: Scenario, dice: Dice, span: Span): r
       if (dice.fraction(Slot.aim) < 0.6) return [aimed(dice, span, crash)];
       return [during(span, ...crash(dice.pick(Slot.target, nodes).id))];
     }
+    case 'pause':
+      if (dice.fraction(Slot.aim) < 0.6) return [aimed(dice, span, pause)];
+      return [during(span, ...pause(dice.pick(Slot.target, nodes).id))];
     case 'skew': {
       const { id, clock = { offset: 0, drift: 0 } } = dice.pick(Slot.target, nodes);
       const offset = Math.floor(OFFSET_MAX * (2 * dice.fraction(Slot.way) - 1));
@@ -254,6 +257,13 @@ function hasWritten({ effects }: TapeEvent): boolean {
 
 function hasToldSeveral({ effects }: TapeEvent): boolean {
   return effects.filter((effect) => effect.kind === 'send').length > 1;
+}
+
+function pause(node: NodeId): Pair {
+  return [
+    { kind: 'pause', node },
+    { kind: 'resume', node },
+  ];
 }
 
 /** All links of one node. */

@@ -90,9 +90,11 @@ describe('faults', () => {
       'heal',
       'hold',
       'partition',
+      'pause',
       'release',
       'restart',
       'restore',
+      'resume',
       'set-clock',
       'set-link',
     ]);

@@ -34,6 +34,7 @@ export type PacketInFlight = {
 export type NodeFrame = {
   readonly spec: NodeSpec;
   readonly up: boolean;
+  readonly paused?: boolean;
   /** The node's clock, if the clock differs from virtual time. */
   readonly clock?: Clock;
   /** The view of each process, lowest layer first. */

@@ -65,6 +65,10 @@ export class KernelWorldView implements WorldView {
     return index >= 0 && isUp(this.#world, index);
   }
 
+  isPaused(node: NodeId): boolean {
+    return this.#world.nodes[findNode(this.#world, node)]?.isPaused === true;
+  }
+
   isLinkUsable(link: LinkId, from: NodeId): boolean {
     const index = findLink(this.#world, link);
     if (index < 0) return false;
@@ -227,7 +231,8 @@ export class Folds {
     if (this.#interested.size === 0) return;
     this.#steps++;
     this.#now = { world, event, worldView };
-    this.#show(world, event.input.kind === 'exit' ? 'intervention' : event.input.kind, event, worldView);
+    const { kind } = event.input;
+    this.#show(world, kind === 'exit' || kind === 'resume' ? 'intervention' : kind, event, worldView);
     for (const effect of event.effects) {
       if (effect.kind === 'note') this.#show(world, effect.key, event, worldView);
       else if (effect.kind === 'persist') this.#show(world, effect.kind, event, worldView);

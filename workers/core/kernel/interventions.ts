@@ -25,6 +25,7 @@ import {
   silence,
   takeOff,
 } from './packet-interventions.ts';
+import { beginPause, endPause } from './pause.ts';
 import { beginShutdown, endShutdown } from './shutdown.ts';
 import { forgetTimers, setNodeClock } from './timers.ts';
 import {
@@ -76,6 +77,10 @@ export class InterventionRunner {
         return this.#beginStop(intervention.node);
       case 'restart':
         return this.#restart(intervention.node);
+      case 'pause':
+        return this.#pause(intervention.node, intervention.for ?? Infinity);
+      case 'resume':
+        return this.#resume(intervention.node);
       case 'set-clock':
         return this.#setClock(intervention);
       case 'drop':
@@ -237,6 +242,7 @@ export class InterventionRunner {
     const world = this.#world;
     const node = world.nodes[index]!;
     endShutdown(world, index);
+    endPause(world, index, this.effects);
     node.up = false;
     node.answers = disk === 'kept';
     node.lastRoutes = node.routes;
@@ -295,6 +301,19 @@ export class InterventionRunner {
       schedule(world, world.time, { kind: 'start', process, reason: 'restart' }, world.event, false, this.#by);
     }
     for (const link of node.links) this.#lightChanged(link);
+  }
+
+  #pause(id: NodeId, span: Nanoseconds): void {
+    const index = findNode(this.#world, id);
+    const node = this.#world.nodes[index];
+    if (!node?.up || node.isPaused) return;
+    beginPause(this.#world, index, span, this.#by);
+    this.effects.push({ kind: 'paused', node: id, paused: true });
+  }
+
+  #resume(id: NodeId): void {
+    const index = findNode(this.#world, id);
+    if (index >= 0) endPause(this.#world, index, this.effects);
   }
 
   #setClock({ node, offset, drift }: { readonly node: NodeId } & Partial<ClockError>): void {

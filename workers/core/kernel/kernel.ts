@@ -2,7 +2,7 @@
  * The discrete-event simulator. Each call of `Kernel.step` handles one queue entry or one intervention, and returns one
  * event of the tape.
  */
-import type { TapeEvent } from '../model/event.ts';
+import type { Effect, TapeEvent } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import { STORY_WEIGHT } from '../model/presentation/appearance.ts';
 import { EVERY_LAYER, type StepLayer } from '../model/presentation/layers.ts';
@@ -15,6 +15,7 @@ import { Handlers, type Handled } from './handlers.ts';
 import { InterventionRunner, tellProcesses } from './interventions.ts';
 import { isDirectionUsable, isUp } from './network.ts';
 import { isAnyAwaitingRelease } from './packet-interventions.ts';
+import { endPause, findPausedNode, postpone } from './pause.ts';
 import { stepLayerOf } from './step-layer.ts';
 import { passAlarm, sweepTimers } from './timers.ts';
 import { viewOf } from './views.ts';
@@ -115,7 +116,7 @@ export class Kernel {
     }
     if (!entry || entry.time > until) return null;
     this.world.eventQueue.pop();
-    return this.#perform(entry);
+    return (this.world.pausedNodes > 0 && this.#pausedOrResumed(entry)) || this.#perform(entry);
   }
 
   /**
@@ -148,6 +149,7 @@ export class Kernel {
       case 'carried':
       case 'drop':
       case 'exit':
+      case 'resume':
         return false;
       case 'timer':
         return processes[work.process]!.timers.get(work.timer) !== entry;
@@ -206,8 +208,8 @@ export class Kernel {
       this.folds.settled(world, this.worldView, time);
     } else if (!world.rested && world.foreground > world.requests) {
       while (world.time > world.lastDisturbance + this.folds.deadlineAfter(world.overdue)) {
-        // While the user holds a packet, the deadlines start again instead of being missed.
-        if (isAnyAwaitingRelease(world)) world.lastDisturbance = world.time;
+        // While the user holds a packet or a node is paused, the deadlines start again instead of being missed.
+        if (world.pausedNodes > 0 || isAnyAwaitingRelease(world)) world.lastDisturbance = world.time;
         else if (!this.folds.overdue(world, this.worldView, busyProtocol(world, entry))) break;
       }
     }
@@ -268,6 +270,27 @@ export class Kernel {
     if (world.eventQueue.size > EVENT_QUEUE_MAX) {
       world.halt = { key: 'kernel.storm', args: { time: world.time, entries: EVENT_QUEUE_MAX } };
     }
+    this.#countStep(stepLayerOf(world, this.setup.registry, entry, handled));
+    return this.#record(entry.cause, entry.by, handled);
+  }
+
+  /** The event in which an input begins to wait at a paused node, or a pause is over; null for any other entry. */
+  #pausedOrResumed(entry: QueueEntry): TapeEvent | null {
+    const { world } = this;
+    const { work } = entry;
+    const index = work.kind === 'resume' ? work.node : findPausedNode(world, work);
+    if (index < 0) return null;
+    this.#moveTo(entry.time);
+    world.done++;
+    const effects: Effect[] = [];
+    if (work.kind === 'resume') {
+      world.foreground--;
+      endPause(world, index, effects);
+      this.#disturbed();
+    } else effects.push(...postpone(world, entry));
+    const what = 'packet' in work ? 'message' : work.kind === 'timer' ? 'timer' : 'other';
+    const input = work.kind === 'resume' ? ({ kind: 'resume' } as const) : ({ kind: 'wait', what } as const);
+    const handled = { node: world.nodes[index]!.spec.id, process: null, input, effects };
     this.#countStep(stepLayerOf(world, this.setup.registry, entry, handled));
     return this.#record(entry.cause, entry.by, handled);
   }

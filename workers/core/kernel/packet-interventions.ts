@@ -59,11 +59,12 @@ export function delay(world: World, packet: PacketId, by: Nanoseconds): Effect |
  * @returns the effect; null if the packet is not on a link, or is already held
  */
 export function hold(world: World, packet: PacketId): Effect | null {
-  return fly(world, packet, (flight) => {
-    if (isAwaitingRelease(flight)) return null;
-    const free = heldLonger(flight, world.time, 0);
-    return heldFlight(free, 0, free.arrive - (free.held?.for ?? 0), { at: world.time, for: null });
-  });
+  return fly(world, packet, (flight) => (isAwaitingRelease(flight) ? null : heldUntilReleased(flight, world.time)));
+}
+
+export function heldUntilReleased(flight: Flight, now: Nanoseconds): Flight {
+  const free = heldLonger(flight, now, 0);
+  return heldFlight(free, 0, free.arrive - (free.held?.for ?? 0), { at: now, for: null });
 }
 
 /**
@@ -71,11 +72,12 @@ export function hold(world: World, packet: PacketId): Effect | null {
  * @returns the effect; null if the packet is not held
  */
 export function release(world: World, packet: PacketId): Effect | null {
-  return fly(world, packet, (flight) => {
-    if (!flight.held || !isAwaitingRelease(flight)) return null;
-    const lasted = world.time - flight.held.at;
-    return heldFlight(flight, 0, flight.arrive + lasted, { at: flight.held.at, for: lasted });
-  });
+  return fly(world, packet, (flight) => (isAwaitingRelease(flight) ? released(flight, world.time) : null));
+}
+
+export function released(flight: Flight, now: Nanoseconds): Flight {
+  const { at } = flight.held!;
+  return heldFlight(flight, 0, flight.arrive + now - at, { at, for: now - at });
 }
 
 /** Whether any packet is held. */
@@ -227,7 +229,7 @@ function dropped(
   );
 }
 
-function flightEffect(world: World, { packet, flight }: Transit): Effect {
+export function flightEffect(world: World, { packet, flight }: Transit): Effect {
   const to = world.nodes[packet.destination]!.spec.id;
   return {
     kind: 'flight',

@@ -136,6 +136,8 @@ export type Work =
   | { readonly kind: 'stop'; readonly process: number }
   /** The end of a node's graceful stop. */
   | { readonly kind: 'exit'; readonly node: number }
+  /** The end of a node's pause. */
+  | { readonly kind: 'resume'; readonly node: number }
   | Transit
   /** Delivers a packet to a process on the sender's node. */
   | { readonly kind: 'local'; readonly packet: Packet }
@@ -193,6 +195,7 @@ export type NodeRecord = {
   lastRoutes: Routes | null;
   /** During a graceful stop: the intervention that began it, and whether the node is to start again afterwards. */
   shutdown: { readonly by: string; readonly restarts: boolean } | null;
+  isPaused: boolean;
   clock: Clock;
   removed: boolean;
   /** The number of packets sent so far. The next packet's id is `NODE.(sent + 1)`. */
@@ -302,6 +305,8 @@ export type World = {
   linkIndices: ReadonlyMap<string, number>;
   /** Incremented whenever a node or link is added or removed; invalidates cached lists of peers. */
   membership: number;
+  /** The number of paused nodes: while it is 0, no entry is looked at for a pause. */
+  pausedNodes: number;
   eventQueue: EventQueue;
   /** The number of foreground entries in the event queue. The run is quiescent when this has been 0 for `settling`. */
   foreground: number;

@@ -12,11 +12,13 @@ const FAULTS_AND_REPAIRS: readonly Intervention['kind'][] = [
   'partition',
   'crash',
   'stop',
+  'pause',
   'remove-link',
   'remove-node',
   'restore',
   'heal',
   'restart',
+  'resume',
   'add-link',
 ];
 

@@ -52,6 +52,10 @@ export type Input<Message = Json, Request = Json> =
   | { readonly kind: 'stop' }
   /** A graceful stop has ended, and the node is down. `killed`: a process had not exited in time. */
   | { readonly kind: 'exit'; readonly killed: boolean }
+  /** An input finds its node paused, and waits. */
+  | { readonly kind: 'wait'; readonly what: 'message' | 'timer' | 'other' }
+  /** The time of a node's pause is over. */
+  | { readonly kind: 'resume' }
   | { readonly kind: 'intervention'; readonly intervention: AddressedIntervention; readonly applied: boolean };
 
 /** One thing that an event did. An event has a list of effects. */
@@ -87,6 +91,7 @@ export type Effect<Message = Json> =
   | { readonly kind: 'node'; readonly node: NodeId; readonly up: boolean }
   /** A graceful stop has begun; with `restarts`, a restart waits for its end. */
   | { readonly kind: 'stopping'; readonly node: NodeId; readonly restarts: boolean }
+  | { readonly kind: 'paused'; readonly node: NodeId; readonly paused: boolean }
   | { readonly kind: 'clock'; readonly node: NodeId; readonly clock: Clock }
   /** A packet in flight was delayed, held, released or duplicated. */
   | {

@@ -11,15 +11,18 @@ export const faultKinds = [
   'skew',
   'disk-lost',
   'stale',
+  'pause',
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
 
 /**
  * The faults of a hunt by default. `disk-lost` is left out, because a lost disk breaks every promise that was stored on
- * the disk.
+ * the disk. `pause` is left out, because one more kind would give every seed other faults than earlier releases did.
  */
-export const survivableFaults: readonly FaultKind[] = faultKinds.filter((kind) => kind !== 'disk-lost');
+export const survivableFaults: readonly FaultKind[] = faultKinds.filter(
+  (kind) => kind !== 'disk-lost' && kind !== 'pause',
+);
 
 /** The faults of a hunt by default, without those that are fatal to one of its protocols. */
 export function usualFaults(

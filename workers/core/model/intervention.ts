@@ -41,6 +41,9 @@ export type Intervention =
   | { readonly kind: 'stop'; readonly node: NodeId }
   /** Starts a node that is down. A node that is still stopping starts as soon as it has stopped. */
   | { readonly kind: 'restart'; readonly node: NodeId }
+  /** Freezes a node's programs, as SIGSTOP does: for the time `for`, or else until a `resume`. */
+  | { readonly kind: 'pause'; readonly node: NodeId; readonly for?: Nanoseconds }
+  | { readonly kind: 'resume'; readonly node: NodeId }
   /** Sets a node's clock: the offset from virtual time, the drift, or both. */
   | ({ readonly kind: 'set-clock'; readonly node: NodeId } & Partial<ClockError>)
   | { readonly kind: 'drop'; readonly packet: PacketId }

@@ -26,6 +26,7 @@ export interface WorldView {
   /** Ids of the nodes that are part of the network now, in their defined order. */
   readonly nodes: readonly NodeId[];
   isUp(node: NodeId): boolean;
+  isPaused(node: NodeId): boolean;
   /** The current links, with their current parameters. */
   readonly links: readonly LinkSpec[];
   /**

@@ -147,6 +147,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    * carried protocols need no change. A message that is sent over an explicit link bypasses the carrier.
    */
   readonly carriedProtocols?: (config: Config) => readonly string[];
+  /** The protocol is part of the operating system, like TCP, so it runs on while its node is paused. */
+  readonly isOperatingSystem?: true;
   /** For a carrier: the messages in its send and receive buffers. */
   readonly buffered?: (state: State) => readonly CarriedMessage[];
   /**

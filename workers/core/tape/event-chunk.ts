@@ -61,6 +61,7 @@ function openingOf(kernel: Kernel, watch: NodeId | null): Opening {
       .map((node): NodeFrame => ({
         spec: node.spec,
         up: node.up,
+        ...(node.isPaused && { paused: true }),
         ...(!isTrue(node.clock) && { clock: node.clock }),
         processes: viewsOf(world, node.processes),
       })),

@@ -305,7 +305,8 @@ export class Framer {
 
   /** The frame of a copy, when it is made. Its name is that of its original with one more number. */
   #copy({ event, time, input }: TapeEvent, packet: PacketId): readonly Frame[] {
-    const isMade = input.kind !== 'intervention' || input.intervention.do.kind === 'duplicate';
+    const isOfPause = input.kind === 'wait' || input.kind === 'resume';
+    const isMade = input.kind === 'intervention' ? input.intervention.do.kind === 'duplicate' : !isOfPause;
     const original = isMade ? this.#underway.get(originalOf(packet)) : undefined;
     if (!original) return [];
     const frame: Frame = { ...original.frame, event, time, packet, copied: true };

@@ -148,6 +148,8 @@ export const interventionSchema = v.variant('kind', [
   object({ kind: v.literal('crash'), node: name, disk: v.exactOptional(v.picklist(['kept', 'synced', 'lost'])) }),
   object({ kind: v.literal('stop'), node: name }),
   object({ kind: v.literal('restart'), node: name }),
+  object({ kind: v.literal('pause'), node: name, for: v.exactOptional(time) }),
+  object({ kind: v.literal('resume'), node: name }),
   object({
     kind: v.literal('set-clock'),
     node: name,

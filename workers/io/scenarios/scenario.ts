@@ -137,6 +137,8 @@ export function checkIntervention(action: Intervention, names: KnownNames, path:
     case 'crash':
     case 'stop':
     case 'restart':
+    case 'pause':
+    case 'resume':
     case 'set-clock':
     case 'remove-node':
       return assertKnown(action.node, names.nodes, `${path}.node`);

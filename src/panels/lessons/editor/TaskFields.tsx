@@ -26,6 +26,8 @@ const actions = [
   'crash',
   'stop',
   'restart',
+  'pause',
+  'resume',
   'drop',
   'delay',
   'duplicate',

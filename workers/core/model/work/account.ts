@@ -74,7 +74,7 @@ export type DroppedPacket = {
 const FAULTS_MAX = 16;
 /** Of more lost units than this, some are forgotten, and stay failed even if they turn up. */
 const LOST_MAX = 10_000;
-const REPAIRS: readonly Intervention['kind'][] = ['restore', 'heal', 'restart', 'release'];
+const REPAIRS: readonly Intervention['kind'][] = ['restore', 'heal', 'restart', 'resume', 'release'];
 const NO_FAULTS: readonly Intervention['kind'][] = ['request', 'set-breakpoint', 'clear-breakpoint'];
 const nobody: readonly NodeId[] = [];
 

@@ -186,6 +186,8 @@ export const eventKinds: { readonly [kind in Intervention['kind']]: Kind } = {
   crash: ofNodes({ disk: { type: 'text', choices: ['kept', 'synced', 'lost'], default: 'kept' } }),
   stop: ofNodes(),
   restart: ofNodes(),
+  pause: ofNodes({ for: { type: 'duration', default: 0 } }),
+  resume: ofNodes(),
   'set-clock': ofNodes(clockSettings),
   drop: ofText('packet'),
   delay: ofText('packet', { by: { type: 'duration', default: 0 } }),

@@ -87,9 +87,12 @@ function actionOf(action: Intervention, registry: Registry): JsonObject {
     case 'crash':
     case 'stop':
     case 'restart':
+    case 'resume':
     case 'remove-node':
     case 'set-clock':
       return { [action.kind]: action.node, ...writtenSettings(clockSettings, omitted(action, ['kind', 'node'])) };
+    case 'pause':
+      return { pause: action.node, ...(action.for !== undefined && { for: duration(action.for) }) };
     case 'cut':
     case 'restore':
     case 'remove-link':

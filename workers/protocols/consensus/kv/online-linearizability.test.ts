@@ -14,6 +14,7 @@ const nowhere: WorldView = {
   nodes: [],
   links: [],
   traffic: [],
+  isPaused: () => false,
   isUp: () => false,
   event: 0,
   disk: () => undefined,

@@ -58,6 +58,7 @@ function judge(name: string, happenings: readonly Happening[]): NoteArgs[] {
       nodes: [...states.keys()],
       links: [],
       traffic: [],
+      isPaused: () => false,
       isUp: () => true,
       event: 0,
       disk: () => undefined,

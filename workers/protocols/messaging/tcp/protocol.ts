@@ -233,6 +233,7 @@ export const tcp: Protocol<Config, State, Segment, string, Request> = {
   header: IP_HEADERS,
   settling: () => 0,
   size: sizeOf,
+  isOperatingSystem: true,
   carriedProtocols: ({ carries }) => carries,
   buffered: ({ connections }) => tableValues(connections).flatMap(bufferedIn),
   shouldDrop: ({ number }, { lose, from }, sender) => number !== undefined && sender === from && lose.includes(number),

@@ -28,12 +28,12 @@ const FIRST_ELECTION_TIMEOUTS = 10;
 function hasMajority({ protocol, voters }: Cluster, worldView: WorldView, leader: NodeId): boolean {
   const all = worldView.nodes.filter((node) => worldView.config(node, protocol) !== undefined);
   const reached = reachableNodes(worldView)(leader);
-  return (voters?.(worldView, leader) ?? [all]).every(
-    (servers) => 2 * servers.filter((server) => reached.has(server)).length > servers.length,
-  );
+  const answers = (server: NodeId): boolean => reached.has(server) && !worldView.isPaused(server);
+  const sets = voters?.(worldView, leader) ?? [all];
+  return answers(leader) && sets.every((servers) => 2 * servers.filter(answers).length > servers.length);
 }
 
-/** A leader that is cut off from its majority may not know it, but it serves nobody. */
+/** A leader that is paused, or cut off from its majority, may not know it, but it serves nobody. */
 function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }: Observed, before: Leader): Leader {
   const { protocol, words } = cluster;
   let leader = before;
