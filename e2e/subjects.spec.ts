@@ -1,5 +1,6 @@
 // The stage draws what a scenario is about.
-import { goTo, network, openScenario } from './support/person.ts';
+import type { Page } from 'playwright/test';
+import { button, goTo, network, openScenario, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 test('weighted servers show their weights', async ({ page }) => {
@@ -38,4 +39,65 @@ test('the clients that write to Raft stand at their servers, from their first wr
   await expect(clients).toHaveText([/x ← 4/]);
   await goTo(page, '7.1 s');
   await expect(clients).toHaveCount(4);
+});
+
+/** The pairs of elements of two kinds that lie on each other, by their texts. */
+function findOverlaps(page: Page, kinds: readonly [string, string]): Promise<readonly string[]> {
+  return page.evaluate((selectors) => {
+    const [ones, others] = selectors.map((selector) =>
+      [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility({ visibilityProperty: true })),
+    );
+    const isOn = (a: DOMRect, b: DOMRect): boolean =>
+      a.left < b.right && b.left < a.right && a.top + 2 < b.bottom && b.top + 2 < a.bottom;
+    return ones!.flatMap((one) =>
+      others!
+        .filter((other) => isOn(one.getBoundingClientRect(), other.getBoundingClientRect()))
+        .map((other) => `${one.textContent} on ${other.textContent}`),
+    );
+  }, kinds);
+}
+
+function findLinksUnderSum(): string[] {
+  const sum = document.querySelector('.sum');
+  const box = sum?.querySelector('rect')?.getBoundingClientRect();
+  return [...document.querySelectorAll<SVGPathElement>('.ln:not(.trying) .net')].flatMap((line) => {
+    const points = Array.from({ length: 50 }, (_, at) =>
+      line.getPointAtLength((at * line.getTotalLength()) / 50).matrixTransform(line.getScreenCTM()!),
+    );
+    const isUnder = box && points.some(({ x, y }) => box.left < x && x < box.right && box.top < y && y < box.bottom);
+    return isUnder ? `${sum!.textContent} on ${line.closest('[data-link]')!.getAttribute('data-link')}` : [];
+  });
+}
+
+test.describe('in a window of 1440 × 900', () => {
+  test.use({ viewport: { width: 1440, height: 900 } });
+
+  for (const [id, ...kinds] of [
+    ['broker-exactly-once', '.queues .cell', '.sheetview text:not(.queues *)'],
+    ['message-storm', '.chip', '.sheetview text'],
+    ['raft-prevote', '.islandnote > *', '.mapkey > span'],
+  ] as const) {
+    test(`${id}: no ${kinds[0]} covers a text`, async ({ page }) => {
+      await openScenario(page, id);
+      await expect(page.locator(kinds[0]).first()).toBeVisible();
+      await expect.poll(() => findOverlaps(page, kinds)).toEqual([]);
+    });
+  }
+
+  test('the sum of a link that Dijkstra tries lies on no other link', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openScenario(page, 'routing-textbook');
+    const crossed: string[] = [];
+    for (let step = 0; step < 20; step++) {
+      await button(page, 'Step forward').click();
+      await settle(page);
+      crossed.push(...(await page.evaluate(findLinksUnderSum)));
+    }
+    expect(crossed).toEqual([]);
+  });
+
+  test('consumers without room for a line a partition name their partitions in one line', async ({ page }) => {
+    await openScenario(page, 'broker-consumer-protocol');
+    await expect(network(page).first().locator('.queues .qsays')).toHaveText(['P0 P1 P2', 'P3 P4 P5']);
+  });
 });

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { valuesOf } from '../../run/settings/compared.ts';
-import { runName } from './run-name.ts';
+import { runName, shortly } from './run-name.ts';
 
 const compared = builtinScenarios.filter(({ opening }) => opening.beside);
 
@@ -28,4 +28,9 @@ test.each([
 test('the runs of every comparison have two different names', () => {
   const unnamed = compared.filter((scenario) => new Set([...namesIn(scenario), null]).size < 3);
   expect(unnamed.map(({ id }) => id)).toEqual([]);
+});
+
+test('a name loses its explanation, and a value such as JSON keeps its colons', () => {
+  expect(['Tree: no loops', 'Timeout (ms)', '生成树：没有环'].map(shortly)).toEqual(['Tree', 'Timeout', '生成树']);
+  expect(shortly('{"sku":"tea"}')).toBe('{"sku":"tea"}');
 });

@@ -16,7 +16,7 @@ const STEM = 7;
 
 /** What a name or a value explains after a colon or in brackets has no room here. */
 export function shortly(name: string): string {
-  return name.split(/[:：(（]/)[0]!.trim();
+  return name.split(/: |[：(（]/)[0]!.trim();
 }
 
 /**

@@ -479,7 +479,7 @@ export function firstShown(cells: readonly QueueCell[], fitting: number): number
 function drawBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, room: Room): void {
   const isRoomy = box.halfWidth > 12 && room.wide - box.halfWidth > 2.5 * PLACE;
   const isCrowded = queues.length > 1 && queues.length * ROW > room.high && queues.every(({ says }) => says);
-  const pitch = isCrowded ? Math.min(LINE, room.high / queues.length) : room.isCrossed ? ROW + 2 * LINE : ROW;
+  const pitch = isCrowded ? LINE : room.isCrossed ? ROW + 2 * LINE : ROW;
   // With little room two small places with their numbers say more than two without.
   const isShort =
     queues.every(({ cells }) => cells.every(({ text }) => text.length <= 2)) &&
@@ -492,6 +492,12 @@ function drawBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, r
     Math.floor((room.wide - start - (width === SMALL_PLACE ? 0 : DOTS)) / (width + GAP)),
   );
   if (fitting < 1) return;
+  // Lines that reach those of the next node would be read as that node's.
+  if (isCrowded && queues.length * LINE + WORD > room.high) {
+    const names = shortened(queues.map(({ name }) => name).join(' '), room.wide - start);
+    group.append('text').attr('class', 'qsays').attr('x', start).attr('y', 4).text(names);
+    return;
+  }
   const belowLink = room.isCrossed && queues.length === 1 ? height : 0;
   queues.forEach((queue, at) => {
     const { says } = queue;

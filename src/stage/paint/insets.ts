@@ -13,6 +13,7 @@ const ROOMY_WIDTH = 560;
 const LOW_HEIGHT = 320;
 /** A stage above an open drawer on a laptop is lower than this (px): its margins would take half of it. */
 const SHORT_HEIGHT = 420;
+const PHONE_WIDTH = 430;
 /** One run on a phone has at least this height, each of two less (px). */
 const PHONE_HEIGHT = 280;
 /** Beside a disc stand its role, its log and a few words (px). */
@@ -37,6 +38,7 @@ function tightInsets({ width, height }: Size, hasDiscs: boolean): Insets {
   if (!hasDiscs) return { top: 68, right: 30, bottom: 46, left: 26 };
   // Each of two runs side by side has its name above its chips, and a key of two lines.
   if (height >= TALL_HEIGHT) return { top: 112, right: 56, bottom: 76, left: 56 };
+  if (width > PHONE_WIDTH && height >= PHONE_HEIGHT) return { top: 88, right: 44, bottom: 72, left: 44 };
   // On a phone the tools are as large as a finger, and a disc in the corner stands below them.
   return width < ROOMY_WIDTH && height >= PHONE_HEIGHT
     ? { top: 88, right: 44, bottom: 54, left: 44 }

@@ -64,7 +64,9 @@ export function cornerOf(key: Size, { height }: Size): Box {
 }
 
 /** Where chips and tools lie over the stage: words keep clear of them. */
-export function coveredBy({ width }: Size, detail: Detail): readonly Box[] {
+export function coveredBy({ width, height }: Size, detail: Detail): readonly Box[] {
+  // Each of two runs above each other has its name before its chips, which then fill the row.
+  if (width > 4 * height) return [{ x: width / 2, y: 22, halfWidth: width / 2, halfHeight: 16 }];
   if (detail === 'full') {
     return [
       { x: 160, y: 24, halfWidth: 160, halfHeight: 20 },

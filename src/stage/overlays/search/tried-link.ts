@@ -92,16 +92,29 @@ function partsOf({ distance, cost, sum, known, outcome }: TriedLink, from: strin
 /** Letters of the numbers and of the words below them (px). */
 const LETTERS = { large: [29, 13], middle: [24, 12], small: [16, 0] } as const;
 
-function drawSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize, room: Size): void {
+function layOutSum(parts: readonly Part[], name: FaceSize['name'], link: LinkMark, scene: Scene, room: Size) {
   const [letters, words] = LETTERS[name];
-  const parts = partsOf(tried, scene.node(tried.from)?.spec.label ?? '', scene.node(tried.to)?.spec.label ?? '');
   const gap = letters * 0.4;
   const widths = parts.map(({ text, unit }) =>
     Math.max(textWidth(text, letters, true), words ? textWidth(unit, words) : 0),
   );
   const halfWidth = widths.reduce((sum, width) => sum + width + gap, gap) / 2;
   const halfHeight = words ? letters * 0.85 + words * 0.55 : letters * 0.85;
-  const { x, y } = placeOnLink(link, { halfWidth, halfHeight }, scene, room);
+  return { letters, words, gap, widths, box: placeOnLink(link, { halfWidth, halfHeight }, scene, room) };
+}
+
+function liesOnOtherLink(box: Box, own: LinkMark['curve'], { links }: Scene): boolean {
+  return links.some(({ curve }) => curve !== own && lengthInside(box, curve.from, curve.to) > 0);
+}
+
+/** A sum that would reach over another link is written small. */
+function drawSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize, room: Size): void {
+  const parts = partsOf(tried, scene.node(tried.from)?.spec.label ?? '', scene.node(tried.to)?.spec.label ?? '');
+  const usual = layOutSum(parts, name, link, scene, room);
+  const { letters, words, gap, widths, box } = liesOnOtherLink(usual.box, link.curve, scene)
+    ? layOutSum(parts, 'small', link, scene, room)
+    : usual;
+  const { x, y, halfWidth, halfHeight } = box;
   const group = select(
     layer
       .append('g')
@@ -161,7 +174,7 @@ const MISLEADING = 15_000;
 function placeOnLink(
   { curve, ends }: LinkMark,
   size: Pick<Box, 'halfWidth' | 'halfHeight'>,
-  { nodes, links }: Scene,
+  scene: Scene,
   { width, height }: Size,
 ): Box {
   const below = size.halfHeight + 12;
@@ -184,18 +197,17 @@ function placeOnLink(
       y: Math.max(size.halfHeight, Math.min(height - size.halfHeight, y + dy)),
     }));
   });
-  const lengthOn = (place: Box, { from, to }: LinkMark['curve']): number => lengthInside(place, from, to);
-  // Off its own link and on another, the sum would be read as that link's.
-  const misleads = (place: Box): boolean =>
-    lengthOn(place, curve) === 0 && links.some((link) => lengthOn(place, link.curve) > 0);
+  // On another link the sum would be read as that link's, above all where it is off its own.
+  const misleading = (place: Box): number =>
+    liesOnOtherLink(place, curve, scene) ? MISLEADING * (lengthInside(place, curve.from, curve.to) === 0 ? 2 : 1) : 0;
   // The few words beside a node are in the way too, though much less than the node itself.
   const covered = (place: Box): number =>
-    nodes.reduce(
+    scene.nodes.reduce(
       (sum, { box }) =>
         sum +
         50 * overlap(place, box) +
         overlap(place, { ...box, halfWidth: box.halfWidth + WORDS, halfHeight: box.halfHeight + LINE }),
-      misleads(place) ? MISLEADING : 0,
+      misleading(place),
     );
   return places.reduce((best, place) => (covered(place) < covered(best) ? place : best));
 }
