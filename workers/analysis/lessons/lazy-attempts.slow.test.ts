@@ -1,7 +1,9 @@
-// Each task of the course against a lazy learner: any one action, at once or at the last moment, and settings of 0.
+// Each task of the course against a lazy learner: any one action, at once or at the last moment, a drop of any
+// one packet, and settings of 0.
 import { expect, test } from 'vitest';
 import type { PlannedStep } from '../../core/contract/types.ts';
-import type { Intervention } from '../../core/model/intervention.ts';
+import { flightsOf } from '../../core/tape/event-chunk.ts';
+import type { Address, Intervention } from '../../core/model/intervention.ts';
 import type { Attempt, CourseLesson, Permission, Task } from '../../core/model/presentation/lesson.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
@@ -9,7 +11,7 @@ import { finish } from '../../dev/testing/small.ts';
 import { course } from '../../protocols/course.ts';
 import { catalog, registry } from '../../protocols/registry.ts';
 import { judgeTask, type Judging } from './judge.ts';
-import { deadlineAfter } from './moments.ts';
+import { deadlineAfter, kernelOf, placeOf, runTo, runUntil } from './moments.ts';
 import { planLesson } from './plan.ts';
 
 /** The lazy attempts that solve a task, by lesson and step. Each is a true solution. */
@@ -22,6 +24,11 @@ const SOLUTIONS: { readonly [lesson: string]: { readonly [step: number]: readonl
   'one-value': { 4: ['crash S1'] },
   'all-or-nothing': { 3: ['crash TM'] },
   'keys-and-partitions': { 5: ['stop c2', 'stop c2 midway'] },
+  // Any lost receipt brings a message twice.
+  'did-it-arrive': {
+    4: ['drop Message 1', 'drop Ack 1'],
+    6: Array.from({ length: 18 }, (_, at) => `drop Ack ${at + 1}`),
+  },
   'whose-lock': { 4: ['crash B'] },
 };
 
@@ -53,9 +60,34 @@ function actionsAllowed(permission: Permission, { topology }: Scenario): (readon
     : [];
 }
 
-function lazyAttempts({ allow = [], deadline }: Task, planned: PlannedStep, scenario: Scenario): Map<string, Attempt> {
+/** A drop of each packet that is under way from the step on, numbered by the kinds of their messages. */
+function dropAttempts({ allow = [] }: Task, planned: PlannedStep, scenario: Scenario): (readonly [string, Attempt])[] {
+  if (!allow.some((permission) => permission.kind === 'action' && permission.action === 'drop')) return [];
+  const kernel = kernelOf({ scenario, registry }, planned.interventions);
+  finish(runTo(kernel, planned.at));
+  const attempts = new Map<string, readonly [string, Attempt]>();
+  const counts = new Map<string, number>();
+  const dropUnderway = (at: Address): boolean => {
+    for (const { packet, message } of flightsOf(kernel.world).filter((flight) => !attempts.has(flight.packet))) {
+      const { kind } = message as { readonly kind: string };
+      counts.set(kind, (counts.get(kind) ?? 0) + 1);
+      const interventions = [{ id: 'i', at, do: { kind: 'drop', packet } }] as const;
+      attempts.set(packet, [`drop ${kind} ${counts.get(kind)}`, { interventions }]);
+    }
+    return false;
+  };
+  dropUnderway(planned.at);
+  finish(runUntil(kernel, deadlineAfter(planned.at.time, scenario), () => dropUnderway(placeOf(kernel).at)));
+  return [...attempts.values()];
+}
+
+function lazyAttempts(task: Task, planned: PlannedStep, scenario: Scenario): Map<string, Attempt> {
+  const { allow = [], deadline } = task;
   const end = deadline ?? deadlineAfter(planned.at.time, scenario);
-  const attempts = new Map<string, Attempt>([['nothing', { interventions: [] }]]);
+  const attempts = new Map<string, Attempt>([
+    ['nothing', { interventions: [] }],
+    ...dropAttempts(task, planned, scenario),
+  ]);
   for (const [name, action] of allow.flatMap((permission) => actionsAllowed(permission, scenario))) {
     attempts.set(name, { interventions: [{ id: 'i', at: planned.at, do: action }] });
     attempts.set(`${name} midway`, attemptWith([Math.round((planned.at.time + end) / 2), action]));
