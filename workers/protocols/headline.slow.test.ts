@@ -209,3 +209,40 @@ test('a run without messages has no figures', () => {
     reliability: null,
   });
 });
+
+function reportAt(id: string, seconds: number) {
+  const { kernel } = run(
+    builtinScenarios.find((candidate) => candidate.id === id)!,
+    seconds * 1e9,
+  );
+  return kernel.folds.report(kernel.world, seconds * 1e9)!;
+}
+
+test.each([
+  ['coordination-session', 5],
+  ['coordination-leader', 6],
+  ['coordination-fencing', 5],
+])('%s: clients that wait for a crashed or paused holder have an outage', (id, fault) => {
+  expect(reportAt(id, fault - 0.1).outages).toEqual([]);
+  expect(reportAt(id, 10).headline).toMatchObject({ state: 'stalled', since: fault * 1e9 });
+  const { headline, outages } = reportAt(id, 30);
+  expect(headline.state).toBe('healthy');
+  expect(outages[0]!.to! - outages[0]!.from).toBeGreaterThan(8e9);
+});
+
+test('a lock that is passed on in turn has no outage', () => {
+  expect(reportAt('coordination-herd', 40).outages).toEqual([]);
+});
+
+test('a refusal is a failure while no client has found the leader, and none beside a leader that is written to', () => {
+  expect(reportAt('raft-disruptive', 6).headline.state).toBe('stalled');
+  expect(reportAt('raft-wrong-side', 20)).toMatchObject({ headline: { state: 'healthy', failed: 0 }, outages: [] });
+});
+
+test('the throughput of a connection counts from the first byte sent: ten segments in slow start are no gigabit', () => {
+  expect(reportAt('message-slow-start', 0.1).headline.metrics['throughputMbps']).toBeLessThan(10);
+});
+
+test('a broadcast storm loses the messages that come after it has filled the links', () => {
+  expect(reportAt('message-storm', 0.25).headline.state).toBe('failing');
+});

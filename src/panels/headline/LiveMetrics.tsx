@@ -64,13 +64,13 @@ function State({ run, subject }: { readonly run: RunHeadline; readonly subject: 
   const text = useText();
   const { report, letter, session } = run;
   if (!report) return null;
-  const { state } = report.headline;
+  const state = subject.unit === 'packets' ? 'idle' : report.headline.state;
   const detail = stateDetail(report, subject, text);
   return (
     <>
       <span className="figurevalues" data-run={letter} data-state={state} title={detail}>
         <RunLabel session={session} />
-        <Icon name={stateIcons[state]} /> <b>{stateTitle(report, text)}</b>{' '}
+        <Icon name={stateIcons[state]} /> <b>{stateTitle(report, subject, text)}</b>{' '}
       </span>
       {letter ? null : (
         <small className="sofar" title={detail}>

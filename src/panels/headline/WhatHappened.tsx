@@ -23,11 +23,14 @@ type Line = {
 /** Older lines are left out: the rail and "Key moments" have them. */
 const LINES_MAX = 12;
 
-function outageLines(outage: RunOutage, text: Translate): readonly Line[] {
+function outageLines(outage: RunOutage, isOfLock: boolean, text: Translate): readonly Line[] {
   const { from, to, groups } = outage;
   const counts = outageCounts(outage, text);
   const who = groups.length > 0 ? text('headline.in-groups', { groups, counts }) : counts;
-  const what = counts === '' ? text('headline.story.leaderless') : text('headline.story.began', { who });
+  const what =
+    counts === ''
+      ? text(`headline.story.${isOfLock ? 'locked' : 'leaderless'}`)
+      : text('headline.story.began', { who });
   const began: Line = { time: from, kind: 'outage', what };
   if (to === null) return [began];
   return [
@@ -49,7 +52,8 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
     const what = action ? actionText(action, names) : changeText(mark, names);
     return what !== null && event <= now ? [{ time, event, kind: action ? 'hand' : 'note', what }] : [];
   });
-  const lines = [...actions, ...(report?.outages ?? []).flatMap((outage) => outageLines(outage, text))];
+  const isOfLock = report?.headline.agreement?.on === 'lock';
+  const lines = [...actions, ...(report?.outages ?? []).flatMap((outage) => outageLines(outage, isOfLock, text))];
   const { player } = session;
   return (
     <section className="happened">

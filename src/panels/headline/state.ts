@@ -19,7 +19,13 @@ export function shortInstant(time: Nanoseconds): string {
   return `${formatNumber(time / SECOND, time < 100 * SECOND ? 3 : 6)} s`;
 }
 
-export function stateTitle({ headline: { state, since } }: WorkReport, text: Translate): string {
+/** A protocol's own packets say nothing about its health: routers that count to infinity deliver them all. */
+export function stateTitle(
+  { headline: { state, since } }: WorkReport,
+  { unit }: HeadlineSubject,
+  text: Translate,
+): string {
+  if (unit === 'packets') return text('headline.no-users');
   if (isWell(state) || since === null) return text(`headline.state.${state}`);
   return text('headline.state.since', { state: text(`headline.state.${state}`), time: shortInstant(since) });
 }
@@ -27,6 +33,7 @@ export function stateTitle({ headline: { state, since } }: WorkReport, text: Tra
 function agreementLine({ headline: { agreement } }: WorkReport, text: Translate): string | null {
   if (!agreement) return null;
   const { on, value, since } = agreement;
+  if (on === 'lock') return value === null ? text('headline.lock.none') : null;
   return text(`headline.${on}.${value === null ? 'none' : 'some'}`, { value: value ?? '', time: shortInstant(since) });
 }
 
@@ -53,6 +60,7 @@ function troubleLine({ headline, groups, outages }: WorkReport, text: Translate)
 
 /** The line below the state. */
 export function stateDetail(report: WorkReport, { unit }: HeadlineSubject, text: Translate): string {
+  if (unit === 'packets') return text('headline.own-packets');
   const { state, agreement, pending, done } = report.headline;
   const last = report.outages.at(-1);
   const agreed = agreementLine(report, text);
@@ -61,6 +69,5 @@ export function stateDetail(report: WorkReport, { unit }: HeadlineSubject, text:
   const past = last && text('headline.recovered', { from: shortInstant(last.from), to: shortInstant(last.to ?? 0) });
   if (agreed || past) return [past, agreed].filter(Boolean).join(' · ');
   if (state === 'healthy') return text('headline.no-outage');
-  if (unit === 'packets') return text('headline.no-users');
   return text(pending > 0 ? 'headline.waiting' : done > 0 ? 'headline.finished' : 'headline.no-work');
 }

@@ -57,6 +57,7 @@ function stateLine(
     : `${stateNames[state]} since ${seconds(since ?? 0)}.`;
   if (!agreement) return offered === 0 ? 'No work was offered.' : said;
   const at = seconds(agreement.since);
+  if (agreement.on === 'lock') return agreement.value === null ? `${said} No running client holds the lock.` : said;
   if (agreement.on === 'decision') {
     return `${said} ${agreement.value === null ? `Undecided since ${at}` : `Decided at ${at}: ${agreement.value}`}.`;
   }

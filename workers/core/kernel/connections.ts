@@ -270,7 +270,6 @@ function take(world: World, socket: Socket, { place }: Packet): void {
   socket.received++;
   if (socket.unansweredSince < 0) socket.unansweredSince = world.time;
   counts.read += place!.size;
-  counts.firstAt ??= world.time;
   counts.lastAt = world.time;
   if (socket.early.size > 0) releaseEarly(world, socket);
 }

@@ -250,6 +250,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     acknowledge(socket, world.time);
     if (number > socket.transmitted) socket.transmitted = number;
     world.connectionCounts.segments += segments;
+    world.connectionCounts.firstAt ??= world.time;
     return true;
   }
 

@@ -11,7 +11,7 @@ export const texts = {
   'routing.column.router': 'Router',
   'routing.column.distance': 'distance',
   'routing.panel.settled': 'settled in this order',
-  'metric.convergenceTimeMs': 'Last convergence (ms)',
+  'metric.convergenceTimeMs': 'Time to last route change (ms)',
   'setting.destination': 'destination shown',
   'setting.destination.here': 'Show paths to here',
 

@@ -11,7 +11,7 @@ export const texts = {
   'routing.column.router': '路由器',
   'routing.column.distance': '距离',
   'routing.panel.settled': '按确定的先后排列',
-  'metric.convergenceTimeMs': '最近一次收敛用时（ms）',
+  'metric.convergenceTimeMs': '到最近一次路由变化（ms）',
   'setting.destination': '显示的目的节点',
   'setting.destination.here': '显示到这里的路径',
 

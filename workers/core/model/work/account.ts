@@ -29,9 +29,12 @@ export type OpenUnits = Units & {
   readonly had: readonly NodeId[];
 };
 
-/** What a consensus protocol has agreed on: `value` is the leader or the decision, and null while there is none. */
+/**
+ * What a protocol has agreed on: `value` is the leader or the decision, and null while there is none. Of a lock it is
+ * null while clients wait and no running client holds it.
+ */
 export type Agreement = {
-  readonly on: 'leader' | 'decision';
+  readonly on: 'leader' | 'decision' | 'lock';
   readonly value: string | null;
   readonly since: Nanoseconds;
   /** A longer time without a value is an outage; null: no time is. */

@@ -29,12 +29,13 @@ export const disruptive = raftScenario({
     en: {
       title: 'Raft: a returning server deposes the leader',
       watch:
-        'S5 is cut off at 1 s, and each failed election raises its term. Its links are restored at 3 s: the higher term makes a healthy leader step down.',
+        'S5 is cut off at 1 s, and each failed election raises its term. Its links are restored at 3 s: the higher term makes a healthy leader step down. The client goes on writing to S1, and is refused.',
       try: 'Watch S1 step down although it can reach every server. Then turn PreVote on.',
     },
     zh: {
       title: 'Raft：重新连上的节点逼领导者下台',
-      watch: '1 s 时 S5 被隔离，每次选举失败都让它的任期增加。3 s 时链路恢复，这个更高的任期使正常工作的领导者退位。',
+      watch:
+        '1 s 时 S5 被隔离，每次选举失败都让它的任期增加。3 s 时链路恢复，这个更高的任期使正常工作的领导者退位。客户端仍向 S1 写入，都被拒绝。',
       try: '观察 S1 明明能联系所有服务器，却仍然退位。再打开预投票（PreVote）。',
     },
   },

@@ -1,6 +1,24 @@
-import { isEventOf } from '../../shared/folds/access.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import type { AccountDraft } from '../../../core/model/work/account.ts';
+import { isEventOf, stateOf } from '../../shared/folds/access.ts';
 import { keyOf, processInputs, timedByNotes } from '../../shared/folds/headline.ts';
 import { zookeeper } from './protocol.ts';
+
+const LOCK_NOTES = new Set(['lock', 'wait', 'pause', 'resume', 'close'].map((note) => `zookeeper.${note}`));
+/** The next client in the queue takes a free lock in less time. */
+const HANDOVER_MAX = SECOND;
+
+/** A lock stays with a client that has crashed or paused until its session expires. Those who wait have an outage. */
+function followLock(work: AccountDraft, worldView: WorldView): void {
+  const steps = worldView.nodes.flatMap((node) => {
+    const state = stateOf(zookeeper, worldView, node);
+    return state?.role === 'client' && !state.paused ? [state.work.step] : [];
+  });
+  const isHeld = steps.includes('holds') || steps.includes('releases');
+  if (!isHeld && steps.includes('waits')) work.agree('lock', null, HANDOVER_MAX);
+  else if (work.agreement && (isHeld || !steps.includes('looks'))) work.agree('lock', 'passed on');
+}
 
 /**
  * The clients' requests without their pings. Those that are pending when a connection ends have failed. A client
@@ -19,7 +37,9 @@ export const zookeeperHeadline = timedByNotes({
     'zookeeper.close': (work, { node }) => work.fail(keyOf(node, 'connect')),
   },
   on: processInputs,
-  observe(work, { event }) {
+  observe(work, { event, worldView }) {
+    const changesLock = event.effects.some((effect) => effect.kind === 'note' && LOCK_NOTES.has(effect.key));
+    if (changesLock || event.process === null) followLock(work, worldView);
     if (!isEventOf(zookeeper, event)) return;
     const { node, input, effects } = event;
     if (input.kind === 'receive' && input.message.kind === 'Response') work.deliver(keyOf(node, input.message.xid));

@@ -11,7 +11,7 @@ import { reachableNodes } from './reach.ts';
 type Cluster = {
   readonly protocol: string;
   readonly words: Election;
-  /** The notes by which a server turns a proposal down. That is a failure only while the cluster has no leader. */
+  /** The notes by which a server turns a proposal down. */
   readonly refuses: readonly string[];
   /** Where a log's terms never fall, an applied entry dooms the open entries of earlier terms behind it too. */
   readonly hasRisingTerms?: true;
@@ -21,6 +21,9 @@ type Cluster = {
 
 /** The server of the newest term, for as long as it believes that it leads. */
 type Leader = { readonly node: NodeId | null; readonly term: number };
+
+/** `proposer`: the server that has accepted the last proposal. */
+type Memory = { readonly leader: Leader; readonly proposer: NodeId | null };
 
 /** The first election may take this many election timeouts before the cluster counts as stalled. */
 const FIRST_ELECTION_TIMEOUTS = 10;
@@ -54,14 +57,28 @@ function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }
   return leader;
 }
 
-/** An entry has failed when another one is applied in its place. */
-function followEntries({ words, refuses, hasRisingTerms }: Cluster, work: AccountDraft, { event }: Observed): void {
+/**
+ * An entry has failed when another one is applied in its place. A refused one has failed if the cluster has no leader,
+ * or if no server has accepted a proposal since the refusing one did: the clients have not found the new leader.
+ * @returns the server that has accepted the last proposal
+ */
+function followEntries(
+  cluster: Cluster,
+  work: AccountDraft,
+  { event }: Observed,
+  before: NodeId | null,
+): NodeId | null {
+  const { words, refuses, hasRisingTerms } = cluster;
+  const isInVain = event.input.kind === 'request' && (work.agreement?.value === null || event.node === before);
+  let proposer = before;
   const entryIn = (args: NoteArgs): string => `${numberKey(Number(args[words.index]))} ${String(args[words.tells])}`;
   for (const effect of event.effects) {
     if (effect.kind !== 'note') continue;
     const { key, args } = effect;
-    if (key === words.proposes) work.send(entryIn(args));
-    else if (refuses.includes(key) && event.input.kind === 'request' && work.agreement?.value === null) {
+    if (key === words.proposes) {
+      work.send(entryIn(args));
+      proposer = event.node;
+    } else if (refuses.includes(key) && isInVain) {
       work.send('refused');
       work.fail('refused');
     } else if (key === words.applies) {
@@ -71,18 +88,19 @@ function followEntries({ words, refuses, hasRisingTerms }: Cluster, work: Accoun
       work.failOldest((entry) => entry < next || (hasRisingTerms === true && isOfEarlierTerm(entry)));
     }
   }
+  return proposer;
 }
 
 /** Entries count from their proposal to their first application. */
-export function logHeadline(cluster: Cluster): Headline<Leader> {
+export function logHeadline(cluster: Cluster): Headline<Memory> {
   const { words, refuses } = cluster;
   return {
     unit: 'entries',
     on: ['start', words.leads, ...words.leaves, words.proposes, words.applies, ...refuses],
-    initial: { node: null, term: 0 },
-    observe(work, observed, leader) {
-      followEntries(cluster, work, observed);
-      return followLeader(cluster, work, observed, leader);
+    initial: { leader: { node: null, term: 0 }, proposer: null },
+    observe(work, observed, memory) {
+      const proposer = followEntries(cluster, work, observed, memory.proposer);
+      return { leader: followLeader(cluster, work, observed, memory.leader), proposer };
     },
   };
 }

@@ -4,7 +4,7 @@ import type { ConnectionCounts } from '../../../core/model/packet.ts';
 import { SECOND } from '../../../core/model/time.ts';
 
 function throughputMbps(all: readonly ConnectionCounts[]): number | null {
-  const active = all.filter(({ firstAt }) => firstAt !== null);
+  const active = all.filter(({ lastAt }) => lastAt !== null);
   const time = Math.max(...active.map(({ lastAt }) => lastAt!)) - Math.min(...active.map(({ firstAt }) => firstAt!));
   return time > 0 ? (sum('read')(all) * 8) / 1_000_000 / (time / SECOND) : null;
 }

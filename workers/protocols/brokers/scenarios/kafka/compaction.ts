@@ -22,6 +22,7 @@ export const compaction = kafkaScenario({
   producers: ['sensors'],
   consumers: ['display'],
   config: {
+    'group.id': 'display',
     'num.partitions': 1,
     publishRate: 20,
     messageBytes: 4,

@@ -13,13 +13,15 @@ const nothing: Counts = { segments: 0, timeouts: 0, halvings: 0, read: 0, firstA
 function count({ segments, timeouts, halvings, read, firstAt, lastAt }: Counts, event: TapeEvent<Segment>): Counts {
   const after = { segments, timeouts, halvings, read, firstAt, lastAt };
   for (const effect of event.effects) {
-    if (effect.kind === 'send' && effect.message.length > 0) after.segments++;
+    if (effect.kind === 'send' && effect.message.length > 0) {
+      after.segments++;
+      after.firstAt ??= event.time;
+    }
     if (effect.kind !== 'note') continue;
     if (effect.key === 'tcp.timeout') after.timeouts++;
     if (effect.key === 'tcp.fast-retransmit' || effect.key === 'tcp.late-is-lost') after.halvings++;
     if (effect.key === 'tcp.received' || effect.key === 'tcp.gap-closed') {
       after.read += Number(effect.args['readable'] ?? effect.args['bytes']);
-      after.firstAt ??= event.time;
       after.lastAt = event.time;
     }
   }
