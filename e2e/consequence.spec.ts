@@ -5,7 +5,6 @@ import {
   caption,
   clickAt,
   drag,
-  goTo,
   link,
   node,
   now,
@@ -23,18 +22,36 @@ async function cut(page: Page, ends: string): Promise<void> {
   await settle(page);
 }
 
-test('a cut in a network without traffic ends with what was lost and the new route', async ({ page }) => {
+async function drawRing(page: Page): Promise<void> {
   await openScenario(page, 'sheet-consequence');
   await button(page, 'Start from a shape').click();
   await page.getByLabel('Paste a list').fill('a b\nb c\nc d\nd e\ne a');
   await page.keyboard.press('Escape');
+  await settle(page);
+}
+
+test('after a cut under Dijkstra one button measures the loss, and Recent shows the network', async ({ page }) => {
+  await drawRing(page);
+  await cut(page, 'a–b');
+  await button(page, 'Measure the loss with Link-State').click();
+  await expect(caption(page)).toContainText(/Traffic from \w to \w was lost for [\d.]+\sms\. The route is now/, WORK);
+  await expect(link(page, 'a–b')).toHaveAccessibleName(/cut/);
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('No user traffic');
+  await page.getByRole('link', { name: 'Scenarios' }).click();
+  await expect(page.locator('.recent .thumb .net').first()).toBeVisible(WORK);
+});
+
+test('a cut before the first event waits for the routes, and ends with the loss and the new route', async ({
+  page,
+}) => {
+  await drawRing(page);
   await page.getByRole('button', { name: /^Runs/ }).click();
   await page.getByRole('button', { name: /^Link-State/ }).click();
   await page.keyboard.press('Escape');
   await settle(page);
-  await goTo(page, '1 s');
   await cut(page, 'a–b');
   const fault = await now(page);
+  await expect(page.locator('main')).toHaveAttribute('data-time', String(30e9));
   await expect(page.getByText('a and b have not noticed the cut yet')).toBeVisible();
   await expect(page.getByText(/databases agree/)).toBeHidden();
   await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'broken');
@@ -42,7 +59,7 @@ test('a cut in a network without traffic ends with what was lost and the new rou
   await button(page, 'Play').click();
   await expect(button(page, 'Step through it')).toBeVisible(WORK);
   await expect(button(page, 'Play')).toBeVisible();
-  await expect(caption(page)).toContainText(/Traffic from \w to \w was lost for [\d.]+ s\. The route is now \w → /);
+  await expect(caption(page)).toContainText(/Traffic from \w to \w was lost for [\d.]+\sms\. The route is now \w → /);
   await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'old');
 
   await button(page, 'Step through it').click();

@@ -1,13 +1,26 @@
 // What somebody sees who comes without an address: one story, few controls, and details on demand.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { button, clickAt, link, node, openScenario, placeOnLink, reload, settle, visit } from './support/person.ts';
+import {
+  button,
+  caption,
+  clickAt,
+  link,
+  node,
+  openScenario,
+  placeOnLink,
+  reload,
+  settle,
+  visit,
+  WORK,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const CONTROLS_MAX = 20;
 
+/** A skip link is off the screen until it has the focus. */
 const controls = (page: Page): Locator =>
-  page.locator(':is(a[href], button, input, select):not(.sheetview *)').filter({ visible: true });
+  page.locator(':is(a[href], button, input, select):not(.sheetview *, .skip)').filter({ visible: true });
 
 for (const size of [
   { width: 1280, height: 720 },
@@ -27,6 +40,21 @@ for (const size of [
     await expect(page.getByRole('heading', { name: /^Course/ })).toBeInViewport();
   });
 }
+
+test('three keys cut a link, and the result follows', async ({ page }) => {
+  await visit(page, '?paused');
+  await expect(button(page, 'Cut Denver–Kansas City')).toBeVisible();
+  for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);
+  await expect(caption(page)).toContainText(/The outage lasted .* The route is now/, WORK);
+});
+
+test('on a phone the whole result can be read', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await visit(page, '?paused');
+  await button(page, 'Cut Denver–Kansas City').click();
+  await expect(button(page, 'Step through it')).toBeVisible(WORK);
+  expect(await page.locator('.caption .say').evaluate((say) => say.scrollHeight - say.clientHeight)).toBe(0);
+});
 
 test('a cut and a reload leave the screen calm', async ({ page }) => {
   await visit(page, '?paused');

@@ -24,6 +24,14 @@ test('a button turns a rule off, and the badge names what has happened', async (
   await expect(page.locator('.chip.bad')).toHaveText('Honest nodes committed different values', WORK);
 });
 
+test('a suggestion is not offered again, and a result that is far away is reached', async ({ page }) => {
+  await openScenario(page, 'algorithm-crdt-set');
+  await suggestion(page).click();
+  await expect(suggestion(page)).toHaveCount(0);
+  await expect(page.locator('.chip.bad')).toBeVisible();
+  await expect(suggestion(page)).toHaveCount(0);
+});
+
 test('of two runs a button changes only the one that it names', async ({ page }) => {
   await openScenario(page, 'message-encodings');
   await expect(suggestion(page)).toHaveAccessibleName(/MessagePack in B$/);

@@ -16,10 +16,10 @@ export function CardPicture({ simulator, of: subject }: Props): ReactNode {
   const [wasSeen, setWasSeen] = useState(false);
   if (isInView && !wasSeen) setWasSeen(true);
   const poster = usePoster(simulator, subject, isInView);
-  const scenario = 'recording' in subject ? subject.recording.scenario : subject;
+  const scenario = 'recording' in subject ? (poster?.scenario ?? subject.recording.scenario) : subject;
   return (
     <div ref={box} className="thumb">
-      {wasSeen ? <Thumbnail scenario={scenario} poster={poster} /> : null}
+      {wasSeen && scenario.topology.nodes.length > 0 ? <Thumbnail scenario={scenario} poster={poster} /> : null}
       {poster ? <ResultFigures poster={poster} /> : null}
     </div>
   );

@@ -64,12 +64,10 @@ function RunCard({ run, kept, simulator }: CardProps): ReactNode {
   const done = run.drafts?.length ? text('gallery.draft') : doneIn(run.recording, text);
   const work = lesson ? text('gallery.lesson.kept', { title: lessonTitle }) : done;
   const when = new Date(run.at);
-  // What was drawn or built by hand is in the run's edits: its scenario has no node to lay out.
-  const beginsEmpty = scenario.topology.nodes.length === 0;
   return (
     <li>
       <a href={run.hash} onClick={followed(() => goOn(run))}>
-        {run.scenarioKeys || beginsEmpty ? (
+        {run.scenarioKeys ? (
           <div className="thumb plain">
             <Icon name="network" size={32} />
           </div>

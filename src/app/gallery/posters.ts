@@ -18,6 +18,8 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { appearanceOf, kindsIn, loadAppearances } from '../../base/protocols/appearance.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
+import { openedBranches } from '../../run/session/restart.ts';
+import { factsOf } from '../../run/state/branches.ts';
 
 /** Where every event takes the same time, the picture is taken so many steps after the opening. */
 const STEPS = 40;
@@ -31,6 +33,8 @@ const KEPT = 60;
 
 /** A moment of a run; of a network with few nodes also the packets of its story. */
 export type Poster = Opening & {
+  /** What runs at that moment. A network that was drawn or built by hand is in the edits of its run. */
+  readonly scenario: Scenario;
   readonly packets?: readonly PacketInFlight[];
   readonly result?: Measures | null;
   /** The result of the second run, where the scenario compares two. */
@@ -54,16 +58,17 @@ async function pictureOf(
   ) => Promise<{ readonly branch: BranchId; readonly event: number; readonly result?: Measures | null }>,
 ): Promise<Poster | null> {
   if (!opened.ok) return null;
-  const { run, scenario } = opened.value;
-  await loadAppearances(scenario.processes.map(({ protocol }) => protocol));
+  const { run } = opened.value;
   const { branch, event, result = null } = await where(opened.value);
+  const { scenario } = { ...opened.value, ...factsOf(openedBranches(opened.value), branch) };
+  await loadAppearances(scenario.processes.map(({ protocol }) => protocol));
   const chunk = await simulator.chunk({ run, branch, first: event + 1, length: 1, watch: null }, 'ahead');
   const isFew = scenario.topology.nodes.length <= FEW_NODES;
   const story = isFew
     ? await simulator.chunk({ run, branch, first: 0, length: SEQUENCE_EVENTS, watch: null }, 'ahead')
     : null;
   await simulator.close(run);
-  return chunk && { ...chunk.opening, result, packets: story?.events.flatMap(packetsOf) ?? [] };
+  return chunk && { ...chunk.opening, scenario, result, packets: story?.events.flatMap(packetsOf) ?? [] };
 }
 
 function packetsOf({ effects, process, event }: TapeEvent): readonly PacketInFlight[] {

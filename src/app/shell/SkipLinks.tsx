@@ -5,6 +5,7 @@ import type { Session } from '../../run/state/types.ts';
 import { isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
 
 const targets = {
+  suggestion: '.caption :is(.suggestion, .aftermath button)',
   transport: '.transport .playbtn',
   network: '.runstage:not(.two > [data-focused="false"]) [data-node][tabindex="0"]',
   parts: '.partpalette button',
@@ -22,7 +23,9 @@ export function SkipLinks({ session }: { readonly session: Session }): ReactNode
   const text = useText();
   const writing = useStore(session.store, isWriting);
   const stage = useShowsParts(session) ? 'parts' : 'network';
-  const names = ['transport', stage, ...(writing ? (['editor'] as const) : [])] as const;
+  const calm = useStore(session.store, (state) => state.calm);
+  const usual = ['transport', stage, ...(writing ? (['editor'] as const) : [])] as const;
+  const names = calm ? (['suggestion', ...usual] as const) : usual;
   return names.map((name) => (
     <a
       key={name}

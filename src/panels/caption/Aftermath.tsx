@@ -5,9 +5,10 @@ import { Text } from '../../base/i18n/Text.tsx';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { actionSentence, type Sentence } from '../../run/interventions/sentences.ts';
+import { isDrawn } from '../../run/state/branches.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import type { Session } from '../../run/state/types.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
 import { followSlowly } from '../../run/state/useFrame.ts';
 import { CaptionText } from './CaptionText.tsx';
 import { describe, describeNext } from './describe.ts';
@@ -18,13 +19,19 @@ import type { Aftermath } from './useAftermath.ts';
 
 /** What has come of a run's last fault; null if that is not known. */
 export function summariseFault(session: Session): Summary | null {
-  const { followed, info } = session.store.getState();
+  const state = session.store.getState();
+  const { followed, info } = state;
   const chunk = session.player.chunk();
   if (!followed || !chunk) return null;
   const keyLine = followed.keyEvent && describe(followed.keyEvent, sceneOf(session, chunk, null)).sentence;
   const summary = summarise(followed, info.subject?.unit ?? 'packets', sessionNames(session), keyLine);
-  const needsRouting = info.scenario.runs && summary.main.some(({ key }) => key === 'consequence.packets.idle');
-  return needsRouting ? { ...summary, more: [{ key: 'consequence.choose-routing', args: {} }] } : summary;
+  return needsRouting(state) ? { ...summary, more: [{ key: 'consequence.needs-routing', args: {} }] } : summary;
+}
+
+/** Whether a fault in a drawn network has met neither traffic nor routers. */
+export function needsRouting({ followed, info }: SessionState): boolean {
+  if (!followed || followed.rerouting || !info.scenario.runs || isDrawn(followed.action)) return false;
+  return info.subject?.unit === 'packets' && followed.done + followed.failed === 0;
 }
 
 function Sentences({ list }: { readonly list: readonly Sentence[] }): ReactNode {

@@ -13,7 +13,7 @@ import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { askWhy } from '../shared/ask-why.ts';
-import { AftermathButtons, AftermathText, summariseFault } from './Aftermath.tsx';
+import { AftermathButtons, AftermathText, needsRouting, summariseFault } from './Aftermath.tsx';
 import { useAftermath, type Aftermath } from './useAftermath.ts';
 import { useChallenges } from './Challenges.tsx';
 import type { Sentence } from '../../run/interventions/sentences.ts';
@@ -44,6 +44,10 @@ const CaptionOfTwo = lazyComponent(
 const SuggestionButton = lazyComponent(
   () => import('./SuggestionButton.tsx'),
   (module) => module.SuggestionButton,
+);
+const MeasureButton = lazyComponent(
+  () => import('./MeasureButton.tsx'),
+  (module) => module.MeasureButton,
 );
 
 /** One sentence about the event under the playhead, one line of arithmetic, and what comes next. */
@@ -81,7 +85,11 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
       <ProblemBanner session={session} />
       <div
         ref={opening ? keepHeight : null}
-        className={classes('caption', { wrong: violation !== null, running: !violation && !opening })}
+        className={classes('caption', {
+          wrong: violation !== null,
+          running: !violation && !opening,
+          result: subject === 'aftermath' && aftermath?.kind === 'result',
+        })}
       >
         {drawn ? (
           <Description said={drawn} broken={null} />
@@ -95,7 +103,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
           <Description said={said} broken={violation} />
         )}
         <WrongStep session={session} violations={violations} event={event} />
-        {aftermath ? <AftermathButtons aftermath={aftermath} /> : null}
+        <AfterFault runs={runs} aftermath={aftermath} />
         {violation ? <PlayOn session={session} violation={violation} /> : null}
         {subject === 'step' ? <Next session={session} topic={topic} scene={scene} lost={lost} /> : null}
         {/* What is always there stands at the edge, and what changes its width farthest from it: nothing moves under the pointer. */}
@@ -118,6 +126,15 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
       />
     </NamesContext>
   );
+}
+
+type AfterFaultProps = { readonly runs: readonly RunOnPage[]; readonly aftermath: Aftermath | null };
+
+function AfterFault({ runs, aftermath }: AfterFaultProps): ReactNode {
+  const { session } = runs[0]!;
+  const isUnmeasured = useStore(session.store, needsRouting);
+  if (isUnmeasured && runs.length === 1) return <MeasureButton session={session} />;
+  return aftermath ? <AftermathButtons aftermath={aftermath} /> : null;
 }
 
 type SuggestedProps = {

@@ -6,7 +6,7 @@ import { Icon, type IconName } from '../../base/ui/icons.tsx';
 import { OpenMenuContext } from '../../base/ui/open-menu.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import { performSuggestion, untouchedBranch } from './perform-suggestion.ts';
+import { hasSuggestion, performSuggestion, untouchedBranch } from './perform-suggestion.ts';
 import { suggestionLabel } from './suggestion-label.ts';
 
 const icons: { readonly [kind: string]: IconName } = {
@@ -38,9 +38,11 @@ export function SuggestionButton({ runs, opening }: Props): ReactNode {
   const scenario = useStore(first.store, ({ info }) => info.scenario);
   const isFirstUntouched = useStore(first.store, (now) => now.branch === untouchedBranch(now));
   const isLastUntouched = useStore(runs.at(-1)!.session.store, (now) => now.branch === untouchedBranch(now));
+  const isFirstChanged = useStore(first.store, hasSuggestion);
+  const isLastChanged = useStore(runs.at(-1)!.session.store, hasSuggestion);
   const { suggestion } = scenario;
   const isWaiting = isFirstUntouched && isLastUntouched && state !== 'shown' && !first.store.getState().info.recorded;
-  if (!suggestion || !(opening || isWaiting)) return null;
+  if (!suggestion || isFirstChanged || isLastChanged || !(opening || isWaiting)) return null;
   const perform = async (): Promise<void> => {
     setState('busy');
     const sessions = runs.map(({ session }) => session);

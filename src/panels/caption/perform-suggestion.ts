@@ -9,6 +9,12 @@ export function untouchedBranch({ branches, branch }: SessionState): BranchId {
   return lineage(branches, branch).find(isSourceEdit)?.branch ?? 0;
 }
 
+/** Whether the branch in view has what the suggestion does. */
+export function hasSuggestion(state: SessionState): boolean {
+  const line = lineage(state.branches, state.branch).map(({ branch }) => branch);
+  return line.slice(0, line.indexOf(untouchedBranch(state))).some((branch) => branch === state.suggestedIn);
+}
+
 /**
  * What was done before stays in its own branch, and Undo takes the suggestion back.
  * @param runs the run on the page, or A and B
@@ -27,6 +33,7 @@ export async function performSuggestion(runs: readonly Session[], suggestion: Su
   const { edits, time } = planned.value;
   if (changesRun(suggestion)) for (const run of runs) run.switchBranch(untouchedBranch(run.store.getState()));
   for (const edit of edits) await session.edit(edit, suggestion.in !== undefined);
+  if (changesRun(suggestion)) store.setState({ suggestedIn: store.getState().branch });
   // After an intervention the playhead stands at its event.
   if (edits.at(-1)?.kind !== 'add') player.seekTime(time);
   const { select, open } = suggestion;

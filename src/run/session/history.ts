@@ -68,16 +68,19 @@ export class RunHistory {
 
   /**
    * Does something to the run at its playhead. What the network is made of, before anything has happened in it, is what
-   * the run begins with. @returns where to look at it
+   * the run begins with.
+   * @param time a later time than the playhead's
+   * @returns where to look at it
    */
-  async act(intervention: Intervention): Promise<Stop | null> {
+  async act(intervention: Intervention, time = 0): Promise<Stop | null> {
     const { screen, load } = this.options;
     const { branch, playhead } = screen;
     const chunk = screen.chunk();
     if (this.closed || !chunk || branch === null) return null;
     const drawing = playhead.event === -1 ? drawingOf(intervention, this.state.info.scenario) : null;
     if (drawing) return this.makeBranch(this.trunk(branch), { kind: 'draw', do: drawing });
-    const at = await addressAt(chunk, playhead, (event) => load(branch, event));
+    const at =
+      time > 0 ? { time, done: 0, order: 0 } : await addressAt(chunk, playhead, (event) => load(branch, event));
     return this.makeBranch(trunkAt(this.state.branches, branch, at), { kind: 'add', at, do: intervention });
   }
 

@@ -14,6 +14,7 @@ import type {
   Simulator,
   Task,
 } from '../../../workers/service/contract.ts';
+import { hasConsequence } from '../../../workers/core/model/consequence.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { senderOf } from '../../../workers/core/model/packet.ts';
@@ -256,7 +257,16 @@ export class OpenSession implements Session {
   /** Makes the branch in which something is done, in this run alone. @returns where to go on */
   async record(intervention: Intervention): Promise<Stop | null> {
     const anew = await this.restartFor(intervention);
-    return anew ? this.history.edit(anew) : this.history.act(intervention);
+    return anew ? this.history.edit(anew) : this.history.act(intervention, await this.postpone(intervention));
+  }
+
+  /** The start-up of routers is no loss, so a fault before a sheet's first event waits for it. @returns 0 for "now" */
+  private async postpone(action: Intervention): Promise<number> {
+    const placed = this.runs.flatMap((run) => run.state.info.scenario.runs?.what ?? []);
+    const isFault = hasConsequence(action) && !isDrawn(action);
+    if (!isFault || placed.length === 0 || this.player.playhead.event !== -1) return 0;
+    const offers = await this.simulator.offers();
+    return Math.max(0, ...offers.map(({ what, convergedBy }) => (placed.includes(what) ? (convergedBy ?? 0) : 0)));
   }
 
   /** Only on a sheet can a run begin again with other nodes: what that needs is loaded there. */

@@ -111,6 +111,8 @@ export type SessionState = {
   readonly startsPaused?: boolean;
   /** The address names a moment: the caption speaks of that, not of the scenario. */
   readonly skipsOpening?: boolean;
+  /** The branch that the scenario's suggestion has made. */
+  readonly suggestedIn?: BranchId;
   /** The first screen, before anybody has asked for details: it shows few controls. */
   readonly calm?: boolean;
   readonly speed: Speed;

@@ -59,9 +59,26 @@ function addressAfter(interventions: readonly AddressedIntervention[], time: Nan
   return { time, done: 0, order: Math.max(0, ...orders) };
 }
 
+/** So many instants before a violation are played. */
+const STEPS_BEFORE = 3;
+
+/** A run that is played step by step would take minutes to reach a promised violation, and begins just before it. */
+function* findStart(run: SuggestedRun, { expect = [] }: Suggestion): Steps<Nanoseconds> {
+  const isPromised = expect.some((each) => typeof each !== 'string' && each.kind === 'check' && each.violated);
+  if (!isPromised || run.scenario.opening.speed !== 'even') return run.at.time;
+  const kernel = kernelOf(run, run.interventions);
+  const times: Nanoseconds[] = [];
+  const isViolated = yield* runUntil(kernel, run.scenario.horizon, ({ time }) => {
+    if (time !== times.at(-1)) times.push(time);
+    return kernel.world.violations.length > 0;
+  });
+  return Math.max(run.at.time, (isViolated && times.at(-1 - STEPS_BEFORE)) || 0);
+}
+
 /** @param now the time of the playhead @throws InputError where the suggestion does not fit the scenario */
 export function* planSuggestion(run: LessonRun, suggestion: Suggestion, now: Nanoseconds): Steps<PlannedSuggestion> {
-  const { at, added } = yield* suggestedRun(run, suggestion, now);
+  const suggested = yield* suggestedRun(run, suggestion, now);
+  const { at, added } = suggested;
   const { set = {}, bugs, seed, without = [] } = suggestion;
   const settings = { kind: 'settings', set, ...(bugs && { bugs }), ...(seed !== undefined && { seed }) } as const;
   const edits: BranchEdit[] = [
@@ -69,7 +86,7 @@ export function* planSuggestion(run: LessonRun, suggestion: Suggestion, now: Nan
     ...without.map((id) => ({ kind: 'remove', id }) as const),
     ...added.map((each) => ({ kind: 'add', at: each.at, do: each.do }) as const),
   ];
-  return { edits, time: at.time };
+  return { edits, time: added.length > 0 ? at.time : yield* findStart(suggested, suggestion) };
 }
 
 type Ending = { readonly figures: Figures; readonly holds: (fact: Fact) => boolean };

@@ -3,6 +3,7 @@ import type { CaptureOptions, PickedFile } from '../model/attachment.ts';
 import type { Json } from '../util/json.ts';
 import type { PlacementText, RoleChoice } from '../model/placement.ts';
 import type { Runs } from '../model/scenario.ts';
+import type { Nanoseconds } from '../model/time.ts';
 import type { NodeId } from '../model/topology.ts';
 
 /**
@@ -83,6 +84,8 @@ export type Offer = PlacementText & {
   readonly family: string;
   readonly least: number;
   readonly nodeRoles: readonly RoleChoice[];
+  /** As in `Placement`; null where no routers exchange routes. */
+  readonly convergedBy: Nanoseconds | null;
 };
 
 /** What the file dialog shows of a file before opening it. */

@@ -4,6 +4,7 @@ import type { InEachLanguage } from './presentation/language.ts';
 import type { NetworkChange } from './intervention.ts';
 import type { ParameterDraft } from './parameter.ts';
 import type { NodeRole, Runs, Scenario, Source } from './scenario.ts';
+import type { Nanoseconds } from './time.ts';
 import type { NodeId, Topology } from './topology.ts';
 
 /**
@@ -38,6 +39,8 @@ export type Placement = PlacementText & {
    * `whole` restricts link costs to integers from 1 to 65,535.
    */
   readonly routes?: { readonly costs: 'any' | 'whole' };
+  /** A time by which the routers have converged. A fault that a user makes before the run begins happens then. */
+  readonly convergedBy?: Nanoseconds;
   /** The roles among which each node can choose. The last one is that of all nodes without another (`rolesOf`). */
   readonly nodeRoles?: readonly RoleChoice[];
   /**

@@ -117,15 +117,10 @@ function textOf(
 
 /** What a person may choose from, for a network on the page. */
 export function offersOf(registry: Registry): readonly Offer[] {
-  return offered(registry).map(({ placement: { name, title, roles, watch, least, nodeRoles = [] }, family }) => ({
-    what: name,
-    family,
-    title,
-    roles,
-    watch,
-    least,
-    nodeRoles,
-  }));
+  return offered(registry).map(({ placement, family }) => {
+    const { name, title, roles, watch, least, nodeRoles = [], convergedBy = null } = placement;
+    return { what: name, family, title, roles, watch, least, nodeRoles, convergedBy };
+  });
 }
 
 /** What finds the routes of any network. The first one does where nobody has chosen. */

@@ -16,6 +16,7 @@ export const distanceVectorPlacement: Placement = {
   },
   least: 1,
   routes: { costs: 'whole' },
+  convergedBy: 120 * SECOND,
   place: (_network, destination) => ({
     processes: [{ protocol: 'distance-vector', nodes: 'all', config: { destination, equalPaths: true } }],
     parameters: (['splitHorizon', 'infinity'] as const).map((config) => ({

@@ -26,6 +26,7 @@ export const linkStatePlacement: Placement = {
   least: 1,
   most: ROUTERS_MAX,
   routes: { costs: 'whole' },
+  convergedBy: 30 * SECOND,
   place: ({ nodes }) => ({
     processes: [
       { protocol: 'link-state', nodes: 'all', config: nodes.length < PACED_FROM ? {} : { floodPacing: FLOOD_PACING } },

@@ -16,6 +16,7 @@ export const pathVectorPlacement: Placement = {
   },
   least: 1,
   routes: { costs: 'whole' },
+  convergedBy: 120 * SECOND,
   place: (_network, destination) => ({
     processes: [
       {
