@@ -3,9 +3,8 @@ import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { Kernel } from '../../workers/core/kernel/kernel.ts';
 import type { TapeEvent } from '../../workers/core/model/event.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
-import { testedScenarios } from '../../workers/dev/testing/scenarios.ts';
 import { setupOf } from '../../workers/dev/testing/small.ts';
-import { registry } from '../../workers/protocols/registry.ts';
+import { builtinScenarios, registry } from '../../workers/protocols/registry.ts';
 import { loadProtocols } from '../base/i18n/text.ts';
 import type { Frame } from '../run/state/types.ts';
 import { Arrangement } from './arrangement.ts';
@@ -29,7 +28,7 @@ const stages: readonly Size[] = [
 /** The events after which the picture is taken, if the run has so many. */
 const MOMENTS = [100, 1500];
 
-beforeAll(() => loadProtocols(testedScenarios.flatMap(({ processes }) => processes.map(({ protocol }) => protocol))));
+beforeAll(() => loadProtocols(builtinScenarios.flatMap(({ processes }) => processes.map(({ protocol }) => protocol))));
 
 function takeFrames(scenario: Scenario) {
   const kernel = new Kernel(setupOf(scenario, registry, scenario.interventions));
@@ -124,7 +123,7 @@ function findOverlaps({ scene, labels }: Awaited<ReturnType<typeof arrange>>): r
   ];
 }
 
-describe.each(testedScenarios.map((scenario) => [scenario.id, scenario] as const))('%s', (_id, scenario) => {
+describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as const))('%s', (_id, scenario) => {
   let frames: ReturnType<typeof takeFrames> = [];
   const pictures: (Awaited<ReturnType<typeof arrange>> & { readonly stage: string })[] = [];
   beforeAll(async () => {
