@@ -196,6 +196,10 @@ function addSweep({ command, terminal, catalog, workerPool, finished }: Adding):
       'a setting of --set with its values: a,b,c or FROM..TO:STEP, with units; once, or twice for several curves',
       repeated,
     )
+    .option(
+      '--limit [name]',
+      'no --vary: find the last value of a setting at which the expectations hold (default: the load)',
+    )
     .option('--metric <name>', 'a figure of the headline or a metric; may repeat (default: the headline)', repeated)
     .option('--seeds <range>', 'the seeds of each point', '1..5')
     .option('--set <name=value>', 'a setting that stays the same; may repeat', repeated)

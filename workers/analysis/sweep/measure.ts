@@ -71,7 +71,10 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
   const expected = judged.flatMap(({ text, value }) =>
     typeof value === 'string' ? [] : [[parseExpectation(text)!.name, value] as const],
   );
+  const report = kernel.folds.report(kernel.world, measuredAt(kernel, end))!;
+  const bottleneck = kernel.folds.system(kernel.world, 'whole', report)?.bottleneck?.name;
   return {
+    ...(bottleneck !== undefined && { bottleneck }),
     metrics: { ...Object.fromEntries(expected), ...kernel.folds.metricValues(kernel.world, last.time), ...headline },
     ...(judged.length > 0 && { missed: judged.filter(({ met }) => !met).map(({ text }) => text) }),
     steady: isSteady(measured.map(({ delays }) => ({ count: delays.histogram.count, sum: delays.sum }))),

@@ -1,4 +1,5 @@
 /** From what was typed to the points of a sweep. Everything here throws an InputError for what does not fit. */
+import { checkExpectation } from '../../io/scenarios/expectations.ts';
 import type { SweepAxis, SweepPlan, SweepRequest, Variable, Varied, WarmUp } from '../../core/contract/sweep.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Parameter, Scenario } from '../../core/model/scenario.ts';
@@ -124,6 +125,7 @@ export function planSweep(scenario: Scenario, request: Omit<SweepRequest, 'scena
   if (!Number.isInteger(seeds) || seeds < 1) throw new InputError('sweep.seeds', { found: shown(seeds) });
   const axes = readAxes(scenario, vary, seeds, registry);
   for (const { settings } of pointsOf(axes)) applySettings(scenario, { set: settings }, registry);
+  for (const text of request.expect ?? []) checkExpectation(text, scenario, registry, 'expect');
   const until = request.until.trim() === '' ? null : readUntil(request.until);
   return { axes, until, warmUp: readWarmUp(request.warmUp) };
 }
@@ -162,4 +164,14 @@ export function variablesOf(scenario: Scenario, registry: Registry): readonly Va
   ]
     .filter(({ type }) => type !== 'trace')
     .map((parameter) => ({ parameter, suggested: suggestedFor(parameter) }));
+}
+
+/** The setting whose limit is searched: by default the load of all clients. @throws InputError unless it is one number */
+export function findLimited(scenario: Scenario, name: string | undefined, registry: Registry): Parameter {
+  const chosen =
+    name ?? (undeclaredParameters(scenario, registry).some((each) => each.name === 'scale') ? 'scale' : 'load');
+  checkParameterNames(scenario, [chosen], registry);
+  const parameter = parameterOf(declaring(scenario, [chosen], registry), chosen);
+  if (!isNumeric(parameter) || parameter.list) throw new InputError('sweep.limit', { name: chosen });
+  return parameter;
 }

@@ -98,6 +98,7 @@ function bottleneckLine({ name, kind, reason, count, utilisation }: Bottleneck):
     leaderless: 'has no leader with a majority',
     refusing: `refused ${count} requests`,
     waiting: `is where work waits longest${count > 0 ? `, ${count} at the end` : ''}`,
+    pool: `has too small a pool of connections${count > 0 ? `, for which ${count} wait at the end` : ''}`,
     busy: `is ${Math.round(100 * utilisation)}% busy`,
   };
   return `Bottleneck: ${kind === 'link' ? 'the link ' : ''}${name} ${why[reason]}.`;

@@ -11,7 +11,7 @@ import {
   valuesMeeting,
   type Point,
 } from '../../analysis/sweep/report/points.ts';
-import type { SweepAxis, SweepRun } from '../../core/contract/sweep.ts';
+import type { Limit, SweepAxis, SweepRun } from '../../core/contract/sweep.ts';
 import { EXPECTATIONS_MAX } from '../../core/model/expectation.ts';
 import { writeDuration } from '../../core/model/time.ts';
 import { expectationSchema } from '../../io/scenarios/scenario-schema.ts';
@@ -34,6 +34,7 @@ const run = object({
   metrics: v.record(name, v.nullable(v.number())),
   steady: v.nullable(v.boolean()),
   missed: v.exactOptional(list(expectationSchema, EXPECTATIONS_MAX)),
+  bottleneck: v.exactOptional(v.string()),
   violation: v.nullable(name),
   halted: v.nullable(name),
 });
@@ -70,6 +71,7 @@ export type SweepResult = Omit<Document, 'points' | 'expectations' | 'axes' | 'r
   readonly axes: readonly SweepAxis[];
   readonly runs: readonly SweepRun[];
   readonly expect?: readonly string[];
+  readonly limit?: Limit;
 };
 
 /** @throws CommandError where a file is no result, or the results are not shares of one sweep */
@@ -109,7 +111,24 @@ function expectationsOf({ axes, runs, expect = [] }: SweepResult) {
   );
 }
 
+function limitLines(
+  { name, isHighest, label, throughputPerS, beyond }: Limit,
+  expect: readonly string[],
+): readonly string[] {
+  const rate = throughputPerS === null ? '' : ` (${rounded(throughputPerS)} done a second)`;
+  const which = `the ${isHighest ? 'highest' : 'lowest'} ${beyond ? 'value' : 'that was tried'}`;
+  const givesWay = beyond?.bottleneck ? ` ${beyond.bottleneck} gives way first.` : '';
+  return [
+    `Expected in every seed: ${expect.join(', ')}.`,
+    label === null
+      ? `No value of ${name} that was tried meets that.`
+      : `Limit: ${name}=${label}, ${which} that meets that${rate}.`,
+    ...(beyond ? [`Missed at ${name}=${beyond.label}: ${beyond.missed.join(', ')}.${givesWay}`] : []),
+  ];
+}
+
 function expectationLines(result: SweepResult): readonly string[] {
+  if (result.limit) return limitLines(result.limit, result.expect ?? []);
   const [{ name: along, values }, across] = [result.axes[0]!, result.axes[1]];
   return expectationsOf(result).map(({ text, curve, met, metAt, lastMet }) => {
     const isBeginning = metAt.every((label, at) => label === values[at]!.label);

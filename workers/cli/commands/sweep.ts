@@ -1,4 +1,11 @@
-import { readAxes, readUntil, readWarmUp } from '../../analysis/sweep/plan.ts';
+import {
+  holdsIn,
+  labelValue,
+  searchLimit,
+  summariseTrials,
+  usualExpectations,
+} from '../../analysis/sweep/report/limit.ts';
+import { findLimited, readAxes, readUntil, readWarmUp } from '../../analysis/sweep/plan.ts';
 import {
   hasFewSamples,
   headlineMetrics,
@@ -8,7 +15,7 @@ import {
   sweepCsv,
   unsteadyRuns,
 } from '../../analysis/sweep/report/points.ts';
-import type { SweepRun, Varied } from '../../core/contract/sweep.ts';
+import type { Measurement, SweepRun, Varied } from '../../core/contract/sweep.ts';
 import { protocolsOf } from '../../core/kernel/folds.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
 import { withExpectations } from '../../io/scenarios/expectations.ts';
@@ -29,6 +36,7 @@ import { checkHeap, warn } from './warnings.ts';
 
 export type SweepOptions = {
   readonly vary?: readonly string[];
+  readonly limit?: string | true;
   readonly metric?: readonly string[];
   readonly seeds: string;
   readonly set?: readonly string[];
@@ -135,9 +143,74 @@ async function swept(name: string, options: SweepOptions, catalog: Catalog, cont
   };
 }
 
+/** The points are not known beforehand: each follows from the verdicts so far. */
+async function searched(name: string, options: SweepOptions, catalog: Catalog, context: Context): Promise<SweepResult> {
+  const other = (['vary', 'shard'] as const).find((key) => options[key] !== undefined);
+  if (other)
+    throw new CommandError('--limit chooses its own values, one after the other, and takes no --{other}', { other });
+  const loaded = await findScenario(name, catalog, { terminal: context.terminal });
+  const { registry } = loaded;
+  const base = applySettings(
+    loaded.scenario,
+    { set: settingsOf(loaded, options.set ?? []), bugs: options.bug ?? [] },
+    registry,
+  );
+  const scenario = withExpectations(base, options.expect ?? (base.expect?.length ? [] : usualExpectations), registry);
+  const parameter = findLimited(scenario, options.limit === true ? undefined : options.limit, registry);
+  const seeds = seedsOf(options.seeds);
+  const method = {
+    until: options.until === undefined ? null : readUntil(options.until),
+    warmUp: readWarmUp(options.warmUp),
+  };
+  const metrics = metricsOf(options.metric, [{ scenario, registry }]);
+  const warnings = warn(warningsOf(scenario, registry), context.terminal);
+  const trials = new Map<number, readonly (Measurement & { readonly seed: number })[]>();
+  const start = performance.now();
+  await searchLimit(parameter, async (value) => {
+    if (context.signal?.aborted) return false;
+    context.terminal.progress?.(`trying ${parameter.name}=${labelValue(parameter, value)}`);
+    const point = applySettings(scenario, { set: { [parameter.name]: value } }, registry);
+    checkHeap(point, registry, method.until ?? point.horizon);
+    const runs: (Measurement & { readonly seed: number })[] = [];
+    await inBatches(share(seeds, shardOf(undefined)), 1, context, async (workerPool, [seed]) => {
+      runs.push({ ...(await workerPool.measure({ ...point, seed: seed! }, method)), seed: seed! });
+    });
+    if (!context.signal?.aborted)
+      trials.set(
+        value,
+        runs.toSorted((a, b) => a.seed - b.seed),
+      );
+    return holdsIn(runs);
+  });
+  const { axes, runs, limit } = summariseTrials(parameter, trials);
+  return {
+    sweep: 1,
+    scenario: scenario.id,
+    of: fingerprintOf(scenario),
+    ...(context.signal?.aborted ? { interrupted: true } : { limit }),
+    axes,
+    metrics,
+    expect: scenario.expect ?? [],
+    seeds,
+    ...method,
+    shardCount: 1,
+    shards: [1],
+    seconds: Math.round(performance.now() - start) / 1000,
+    warnings,
+    runs: runs.map((run) => ({
+      ...run,
+      metrics: Object.fromEntries(metrics.map((metric) => [metric, run.metrics[metric] ?? null])),
+    })),
+  };
+}
+
 /** What a reader must know before trusting the figures. */
-function cautionsOf({ axes, runs, metrics, shards, shardCount }: SweepResult, isMerged: boolean): WrittenWarning[] {
-  const points = pointsOf(axes, runs);
+function cautionsOf(
+  { axes, runs, metrics, shards, shardCount, limit }: SweepResult,
+  isMerged: boolean,
+): WrittenWarning[] {
+  // A search overloads the system on purpose, so only the limit itself has to be trustworthy.
+  const points = pointsOf(axes, runs).filter(({ labels }) => !limit || labels[0] === limit.label);
   const isOfHeadline = headlineMetrics.some((metric) => metrics.includes(metric));
   const unsteady = points.filter((point) => unsteadyRuns(point) > 0).length;
   const few = points.filter(hasFewSamples).length;
@@ -171,7 +244,11 @@ export async function sweep(
   const signal = options.merge ? undefined : terminal.catchInterrupt?.();
   const found = options.merge
     ? mergedFiles(options.merge)
-    : await swept(name ?? '', options, catalog, { terminal, newWorkerPool, signal });
+    : await (options.limit === undefined ? swept : searched)(name ?? '', options, catalog, {
+        terminal,
+        newWorkerPool,
+        signal,
+      });
   const cautions = cautionsOf(found, options.merge !== undefined);
   // The cautions of one share do not hold for the whole.
   const warnings = [...found.warnings.filter(({ code }) => !code.startsWith('sweep-')), ...cautions];
@@ -186,6 +263,7 @@ export async function sweep(
   }
   for (const { text } of cautions) terminal.fail(`netsplit: ${text}`);
   if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.runs.length} runs: the result is partial`);
+  if (result.limit) return result.limit.value === null ? 1 : 0;
   if (
     result.runs.some(({ violation, halted, missed = [] }) => violation !== null || halted !== null || missed.length > 0)
   ) {

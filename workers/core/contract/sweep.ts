@@ -25,6 +25,8 @@ export type SweepRequest = Pick<OpenRequest, 'scenario'> & {
   readonly seeds: number;
   readonly until: string;
   readonly warmUp: string;
+  /** Expectations in the place of the scenario's own. */
+  readonly expect?: readonly string[];
 };
 
 export type SweepPlan = SweepMethod & { readonly axes: readonly SweepAxis[] };
@@ -39,6 +41,8 @@ export type Measurement = {
   readonly steady: boolean | null;
   /** Of a scenario with expectations: those that the run has missed. */
   readonly missed?: readonly string[];
+  /** Of a system of parts: where its requests wait or are refused at the end. */
+  readonly bottleneck?: string;
   /** The first invariant that was violated. */
   readonly violation: string | null;
   /** Why the run stopped itself. Such a run has no metrics. */
@@ -47,3 +51,23 @@ export type Measurement = {
 
 /** One run of a sweep. `point` counts the combinations of values, those of the first setting fastest. */
 export type SweepRun = Measurement & { readonly point: number; readonly seed: number };
+
+/**
+ * The last value of a setting at which the expectations hold, as `value`; null where they hold at none that was tried.
+ * `beyond` is the nearest value at which they do not, with what is missed there and the part that gives way.
+ */
+export type Limit = {
+  readonly name: string;
+  /** Lower values are easier, as those of a rate. */
+  readonly isHighest: boolean;
+  readonly value: number | null;
+  readonly label: string | null;
+  /** The median of the seeds at `value`. */
+  readonly throughputPerS: number | null;
+  readonly beyond: {
+    readonly value: number;
+    readonly label: string;
+    readonly missed: readonly string[];
+    readonly bottleneck: string | null;
+  } | null;
+};

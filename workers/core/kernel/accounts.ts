@@ -119,7 +119,9 @@ export class AccountFold implements Fold<Kept> {
 
   read({ account }: Kept, time: Nanoseconds): AccountReading {
     const reading = readAccount(account, this.#rules, time);
-    return { ...reading, groups: reading.groups.map((group) => ({ ...group, name: this.#nameOf(group.name) })) };
+    const all = reading.groups.map((group) => ({ ...group, name: this.#nameOf(group.name) }));
+    const details = all.filter(({ name }) => this.headline.isDetail?.(name));
+    return { ...reading, groups: all.filter((group) => !details.includes(group)), details };
   }
 
   #nameOf(group: string): string {
@@ -197,7 +199,12 @@ export function reportWork(
       agreement: own.agreement && { on: own.agreement.on, value: own.agreement.value, since: own.agreement.since },
       metrics,
     },
-    groups: names.map((name) => ({ name, ...summarise(partsOfGroup(name)) })),
+    groups: [
+      ...names.map((name) => ({ name, ...summarise(partsOfGroup(name)) })),
+      ...(own.details ?? [])
+        .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+        .map((group) => ({ name: group.name, ...summarise([group]) })),
+    ],
     outages: mergeOutages(all),
   };
 }

@@ -56,6 +56,8 @@ export interface Headline<Memory extends Json = Json> {
   readonly startsAtOnce?: (scenario: Scenario) => boolean;
   /** Whether nobody is meant to take a group's units, so that they are never overdue. */
   readonly isUnread?: (scenario: Scenario, group: string) => boolean;
+  /** Whether a group is a view into the others' work, as an endpoint is. It counts in no total, state or outage. */
+  readonly isDetail?: (group: string) => boolean;
   /** The name under which a group is shown. */
   readonly groupName?: (scenario: Scenario, group: string) => string;
   /** The input kinds and note keys of the events that `observe` is given, besides interventions. */

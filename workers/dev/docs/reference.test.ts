@@ -1,4 +1,5 @@
 // The pages under docs/ that are written from the program. `npx vitest run workers/dev/docs -u` writes them again.
+import { partsPage } from './parts.ts';
 import { expect, test } from 'vitest';
 import { program } from '../../cli/command.ts';
 import { graphProtocolsOf } from '../../io/scenarios/placement.ts';
@@ -29,4 +30,8 @@ test('docs/scenarios.md lists the families', async () => {
 
 test.each(families)('docs/scenarios/ has the scenarios and settings of $id', async (family) => {
   await expect(familyPage(family, texts)).toMatchFileSnapshot(`../../../docs/scenarios/${family.id}.md`);
+});
+
+test('docs/parts.md has every setting of every part', async () => {
+  await expect(partsPage(texts)).toMatchFileSnapshot('../../../docs/parts.md');
 });

@@ -1,9 +1,10 @@
 /** The JSON Schema of the short form, made of the declarations by which that form is read. */
+import { ROLLING_RESTART, rollingRestartSettings } from '../scenarios/short/rolling-restart.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Fields, Settings, Shape } from '../../core/model/setting.ts';
 import { quantityOf } from '../../core/model/units.ts';
 import type { JsonObject } from '../../core/util/json.ts';
-import { kindNames, partKinds } from '../../protocols/systems/parts/kinds.ts';
+import { autoscalingSettings, callOptions, kindNames, partKinds } from '../../protocols/systems/parts/kinds.ts';
 import { clockSettings, eventKinds } from '../scenarios/short/events.ts';
 import { suggestedViews } from '../../core/model/presentation/suggestion.ts';
 import { openingKeys, plainKeys, TEXT_KEYS } from '../scenarios/short/expand.ts';
@@ -58,10 +59,29 @@ function propertiesOf(settings: Settings | Fields): JsonObject {
 function parts(): JsonObject {
   const ofKinds = kindNames.map((kind) => {
     const arrows = Object.fromEntries(Object.keys(partKinds[kind].arrows).map((arrow) => [arrow, names]));
-    const properties = { is: { const: kind }, region: names, ...arrows, ...propertiesOf(partKinds[kind].settings) };
+    const plain = propertiesOf(partKinds[kind].settings);
+    const or = (key: string, other: JsonObject): JsonObject =>
+      key in plain ? { [key]: { anyOf: [plain[key]!, other] } } : {};
+    const point = objectOf({ at: reference('duration'), rate: plain['rate'] ?? {} }, ['at', 'rate']);
+    const properties = {
+      is: { const: kind },
+      region: names,
+      ...arrows,
+      ...plain,
+      ...or('work', reference('work')),
+      ...(kind === 'clients' && { ...or('rate', listOf(point)), calls: { anyOf: [names, tableOf({})] } }),
+      ...(kind === 'service' && or('count', objectOf(propertiesOf(autoscalingSettings), ['max']))),
+      ...(partKinds[kind].hasSteps && { steps: reference('steps'), endpoints: tableOf(reference('steps')) }),
+    };
     return objectOf(properties, ['is']);
   });
   return tableOf({ anyOf: [{ enum: kindNames }, ...ofKinds] });
+}
+
+function steps(): JsonObject {
+  const work = objectOf({ work: reference('work'), errors: {} }, ['work']);
+  const parallel = objectOf({ parallel: listOf(reference('call')) }, ['parallel']);
+  return oneOrList({ anyOf: [work, reference('call'), parallel, objectOf({ publish: name }, ['publish'])] });
 }
 
 function links(): JsonObject {
@@ -88,7 +108,10 @@ function event(): JsonObject {
     const own = keys.map((key) => [key, (kind === 'damage' ? undefined : values[key]) ?? {}]);
     return objectOf({ ...common, [kind]: {}, ...Object.fromEntries(own) }, [kind]);
   });
-  return { anyOf: [...ofKinds, objectOf({ ...common, do: { type: 'object' } }, ['do'])] };
+  const rolling = objectOf({ ...common, [ROLLING_RESTART]: names, ...propertiesOf(rollingRestartSettings) }, [
+    ROLLING_RESTART,
+  ]);
+  return { anyOf: [...ofKinds, rolling, objectOf({ ...common, do: { type: 'object' } }, ['do'])] };
 }
 
 function suggestion(label: JsonObject): JsonObject {
@@ -132,6 +155,13 @@ export function shortSchema(registry: Registry): JsonObject {
     definitions: {
       duration: { anyOf: [{ const: 0 }, { type: 'string', pattern: '^[+-]?[0-9.]+ *(ns|us|µs|μs|ms|s|min|h)$' }] },
       withUnit: { type: 'string', pattern: '^[+-]?[0-9.]+ *[^0-9 ]+$' },
+      work: {
+        anyOf: [reference('duration'), tableOf({ anyOf: [reference('duration'), tableOf({ type: 'number' })] })],
+      },
+      call: {
+        anyOf: [name, objectOf({ call: name, otherwise: reference('call'), ...propertiesOf(callOptions) }, ['call'])],
+      },
+      steps: steps(),
       run: run(registry),
       event: event(),
     },

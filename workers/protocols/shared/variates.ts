@@ -43,7 +43,7 @@ export type Draws = (n: number, below: number) => number;
 const PARTS = 0x1000000000000;
 
 /** In (0, 1]. */
-function even(draws: Draws, n: number): number {
+export function even(draws: Draws, n: number): number {
   return (draws(n, PARTS) + 1) / PARTS;
 }
 

@@ -23,7 +23,12 @@ export const topics: readonly Topic[] = [
   {
     name: { en: 'Connection pool', zh: '连接池' },
     aliases: 'pool exhaustion, HikariCP, PgBouncer, max_connections, 连接耗尽',
-    scenarios: ['system-connection-pool'],
+    scenarios: ['system-connection-pool', 'system-scale-out'],
+  },
+  {
+    name: { en: 'Scaling out', zh: '水平扩容' },
+    aliases: 'HorizontalPodAutoscaler, HPA, traffic spike, 弹性伸缩, 突发流量',
+    scenarios: ['system-late-autoscaler', 'system-scale-out'],
   },
   {
     name: { en: 'Fan-out', zh: '扇出' },
@@ -40,5 +45,6 @@ export const topics: readonly Topic[] = [
 export const variants = [
   ['system-checkout', 'system-chain-or-queue'],
   ['system-metastable', 'system-retry-amplification', 'system-cache-stampede'],
+  ['system-late-autoscaler', 'system-scale-out'],
   ['system-fan-out', 'system-connection-pool', 'system-raft-regions'],
 ];

@@ -26,7 +26,7 @@ export type PartLoad = {
 export type Bottleneck = {
   readonly name: string;
   readonly kind: 'part' | 'link';
-  readonly reason: 'down' | 'unreachable' | 'leaderless' | 'refusing' | 'waiting' | 'busy';
+  readonly reason: 'down' | 'unreachable' | 'leaderless' | 'refusing' | 'waiting' | 'pool' | 'busy';
   readonly count: number;
   readonly utilisation: number;
 };

@@ -45,6 +45,8 @@ export type GroupReading = {
 export type AccountReading = {
   readonly time: Nanoseconds;
   readonly groups: readonly GroupReading[];
+  /** The groups that have figures of their own, and count nowhere else. */
+  readonly details?: readonly GroupReading[];
   readonly agreement: Agreement | null;
   /** The times without a leader. */
   readonly outages: readonly Outage[];

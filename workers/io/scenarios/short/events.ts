@@ -1,4 +1,6 @@
 /** The keys `events` and `workload`: what happens to a run, and when. */
+import { readRollingRestart, ROLLING_RESTART } from './rolling-restart.ts';
+import { instancesOf } from '../../../protocols/systems/parts/part.ts';
 import { DRIFT_MAX, DRIFT_MIN } from '../../../core/model/clock.ts';
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
 import type { ProtocolEntry, Registry } from '../../../core/model/protocol.ts';
@@ -15,7 +17,7 @@ import { directionSettings, linkValues, readEnds, type Links } from './links.ts'
 import { readNode, type Names } from './nodes.ts';
 import { isList, itemsOf, omitted, picked, type Path, type Reader } from './reader.ts';
 import { readNumber, readSettings, readValue } from './values.ts';
-import type { PartChanges } from './parts.ts';
+import type { PartChanges } from './part-changes.ts';
 
 /** What events may refer to. An event that adds a node or a link adds to `names` and `links`. */
 export type Context = {
@@ -121,12 +123,20 @@ function requests({ subject, at, given, path }: Event, context: Context): readon
 function configure({ subject, at, given, path }: Event, context: Context): readonly JsonObject[] {
   const { reader, names, processes, registry, parts } = context;
   if (names.isIncomplete) return [];
-  const process = reader.choice(subject, at, [...(parts?.names ?? []), ...protocolsOn(undefined, processes)]);
+  const isInstance = typeof subject === 'string' && parts?.find(subject) !== undefined;
+  const process = isInstance
+    ? subject
+    : reader.choice(subject, at, [...(parts?.names ?? []), ...protocolsOn(undefined, processes)]);
   if (process === undefined) return [];
   if (given['set'] === undefined) reader.report([...path, 'set'], 'value.missing');
-  if (parts?.names.includes(process)) {
-    if (given['on'] !== undefined) reader.unknownKey([...path, 'on'], ['set']);
-    return parts.configure(reader, process, given['set'], [...path, 'set']);
+  if (parts?.find(process)) {
+    const subjects = given['on'] === undefined ? [process] : names.list(given['on'], [...path, 'on']);
+    const own = instancesOf(parts.find(process)!);
+    return subjects.flatMap((name) =>
+      name === process || own.includes(name)
+        ? parts.configure(reader, name, given['set'], [...path, 'set'])
+        : (reader.unknownName(name, [...path, 'on'], own) ?? []),
+    );
   }
   const settings = entryOf(process, registry)?.settings ?? {};
   const set = readSettings(reader, settings, given['set'], [...path, 'set'], names);
@@ -217,7 +227,7 @@ export const eventKinds: { readonly [kind in Intervention['kind']]: Kind } = {
 };
 
 const COMMON_KEYS = ['at', 'id', 'done', 'order'];
-const KINDS = [...Object.keys(eventKinds), 'do'];
+const KINDS = [...Object.keys(eventKinds), ROLLING_RESTART, 'do'];
 const isKind = (key: string): key is Intervention['kind'] => Object.hasOwn(eventKinds, key);
 
 /** What an intervention in the full form adds may be named by later events. */
@@ -279,13 +289,22 @@ export function readEvents(
   let count = 0;
   const timed = itemsOf(value, ['events']).flatMap(([item, path], index) => {
     if (!isObject(item)) return reader.report(path, 'short.object', { found: shown(item) }) ?? [];
-    return [{ item, path, index, time: readTime(reader, item, path) }];
+    const time = readTime(reader, item, path);
+    if (!(ROLLING_RESTART in item)) return [{ item, path, index, time, suffix: '' }];
+    return readRollingRestart(item, path, context).map(({ after, event }, at) => ({
+      item: event,
+      path,
+      index,
+      time: time + after,
+      suffix: `-${at + 1}`,
+    }));
   });
   // In the order of time, because an event may rely on what earlier ones have added or set.
   const read = timed
     .toSorted((a, b) => a.time - b.time)
-    .flatMap(({ item, path, index, time }) => {
-      const id = item['id'] === undefined ? eventId(index) : (reader.name(item['id'], [...path, 'id']) ?? '');
+    .flatMap(({ item, path, index, time, suffix }) => {
+      const id =
+        (item['id'] === undefined ? eventId(index) : (reader.name(item['id'], [...path, 'id']) ?? '')) + suffix;
       const [done = 0, first = nextOrder.get(time) ?? 0] = ['done', 'order'].map((key) =>
         readNumber(reader, { type: 'integer', minimum: 0 }, item[key], [...path, key]),
       );

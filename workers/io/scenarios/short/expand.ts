@@ -1,4 +1,5 @@
 /** Expands the short form of a scenario into the full form. docs/scenario-files.md describes both. */
+import { PartChanges } from './part-changes.ts';
 import * as v from 'valibot';
 import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
 import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
@@ -21,7 +22,7 @@ import { recordedKey, recordedWarnings } from './recorded.ts';
 import { readSuggestion } from './suggestion.ts';
 import { readSettings } from './values.ts';
 import { laidOut } from './layout.ts';
-import { PartChanges, partParameters, readPartRegions, readParts, type System } from './parts.ts';
+import { partParameters, readPartRegions, readParts, type System } from './parts.ts';
 import type { ShortForm } from '../../../core/contract/types.ts';
 import { PARAMETERS_MAX, scenarioSchema, speedSchema } from '../scenario-schema.ts';
 import type { Topology } from '../../../core/model/topology.ts';

@@ -1,41 +1,100 @@
 /** The key `parts`: a system of clients, services, stores and brokers. */
-import { rangeOf } from '../../../core/model/parameter.ts';
-import type { Registry } from '../../../core/model/protocol.ts';
-import type { Parameter, ProcessSpec } from '../../../core/model/scenario.ts';
 import { defaultsOf } from '../../../core/model/setting.ts';
+import { rangeOf } from '../../../core/model/parameter.ts';
+import type { Parameter } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { listCallsInSteps } from '../../../protocols/systems/parts/calls.ts';
 import { compose, type Composition, type Transport } from '../../../protocols/systems/parts/compose.ts';
-import { kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
+import { kindNames, partKinds, type KindName } from '../../../protocols/systems/parts/kinds.ts';
 import { endOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { NODES_MAX } from '../../graphs/graph.ts';
-import { isSame } from '../../../core/util/canonical.ts';
+import { readEndpoints, readMix, type ReadEnd } from './endpoints.ts';
 import { placeInRegion, type Names } from './nodes.ts';
-import { itemsOf, objectOf, type Path, type Reader } from './reader.ts';
+import { readAutoscaling, readCurve, readWork } from './part-values.ts';
+import { isList, itemsOf, objectOf, type Path, type Reader } from './reader.ts';
 import { checkBounds, readSettings } from './values.ts';
 
 const PARTS_MAX = 100;
 /** Besides the settings that are given, so many of each kind's first ones are parameters. */
 const OFFERED = 3;
 
-export type System = Composition & { readonly parts: readonly Part[]; readonly transport: Transport };
+export type System = Composition & {
+  readonly parts: readonly Part[];
+  readonly written: JsonObject;
+  readonly transport: Transport;
+};
 
-function readPart(reader: Reader, name: string, written: Json, known: readonly string[]): Part | undefined {
-  const path = ['parts', name];
+/** The settings whose values are more than a number, each as what it stands for. */
+function readStructured(
+  reader: Reader,
+  is: KindName,
+  given: JsonObject,
+  path: Path,
+): { readonly [key: string]: JsonObject } {
+  const { work, rate, count } = given;
+  return {
+    ...(isObject(work) && 'work' in partKinds[is].settings && { work: readWork(reader, work, [...path, 'work']) }),
+    ...(isList(rate) && is === 'clients' && { rate: readCurve(reader, rate, [...path, 'rate']) }),
+    ...(isObject(count) && is === 'service' && { count: readAutoscaling(reader, count, [...path, 'count']) }),
+  };
+}
+
+export function readPart(
+  reader: Reader,
+  name: string,
+  written: Json,
+  known: readonly string[],
+  path: Path = ['parts', name],
+): Part | undefined {
   const given = typeof written === 'string' ? { is: written } : reader.object(written, path);
   const is = reader.choice(given['is'], [...path, 'is'], kindNames);
   if (is === undefined) return undefined;
   const kind = partKinds[is];
   const arrows = Object.keys(kind.arrows);
-  const settings = readSettings(reader, kind.settings, given, path, null, ['is', 'region', ...arrows]);
+  const structured = readStructured(reader, is, given, path);
+  const others = [
+    'is',
+    'region',
+    ...arrows,
+    ...(kind.hasSteps ? ['endpoints', 'steps'] : []),
+    ...Object.keys(structured),
+  ];
+  const settings = Object.assign(
+    readSettings(reader, kind.settings, given, path, null, others),
+    ...Object.values(structured),
+  );
   checkBounds(reader, kind.settings, settings, path);
-  const endsOf = (arrow: string): readonly string[] =>
-    itemsOf(given[arrow], [...path, arrow]).flatMap(([item, at]) => {
-      const end = reader.name(item, at);
-      if (end === undefined || known.includes(endOf(end).part)) return end ?? [];
-      return reader.unknownName(endOf(end).part, at, known) ?? [];
-    });
-  return { name, is, settings, ...Object.fromEntries(arrows.map((arrow) => [arrow, endsOf(arrow)])) };
+  const readEnd: ReadEnd = (item, at) => {
+    const end = reader.name(item, at);
+    return end === undefined || known.includes(endOf(end).part) ? end : reader.unknownName(endOf(end).part, at, known);
+  };
+  const readEnds = (arrow: string): readonly string[] =>
+    itemsOf(given[arrow], [...path, arrow]).flatMap(([item, at]) => readEnd(item, at) ?? []);
+  const { calls: mix } = given;
+  const endpoints =
+    is === 'clients' && isObject(mix)
+      ? readMix(
+          reader,
+          mix,
+          [...path, 'calls'],
+          readEnd,
+          readEnds('publishes').map((publish) => ({ publish })),
+        )
+      : kind.hasSteps && ('endpoints' in given || 'steps' in given) && readEndpoints(reader, given, path, readEnd);
+  if (!endpoints) return { name, is, settings, ...Object.fromEntries(arrows.map((arrow) => [arrow, readEnds(arrow)])) };
+  const steps = endpoints.flatMap((endpoint) => endpoint.steps);
+  const calls = [...new Set(listCallsInSteps(steps).map(({ to }) => to))];
+  const publishes = [...new Set(steps.flatMap((step) => ('publish' in step ? step.publish : [])))];
+  return {
+    name,
+    is,
+    settings,
+    endpoints,
+    calls,
+    publishes,
+    consumes: arrows.includes('consumes') ? readEnds('consumes') : [],
+  };
 }
 
 /**
@@ -53,7 +112,8 @@ export function readParts(reader: Reader, value: Json, names: Names, transport: 
   const composed = reader.findings.length === errors ? compose(parts, transport) : { problems: [] };
   if ('problems' in composed) {
     for (const { part, at, key, args } of composed.problems) {
-      reader.report(at === null ? ['parts', part] : ['parts', part, at], key, args);
+      const place = [at, 'endpoints', 'steps'].find((each) => each !== null && each in objectOf(objectOf(value)[part]));
+      reader.report(at === null ? ['parts', part] : ['parts', part, place ?? at], key, args);
     }
     for (const name of known) names.add({ id: name, label: name }, ['parts', name]);
     names.isIncomplete = true;
@@ -64,7 +124,7 @@ export function readParts(reader: Reader, value: Json, names: Names, transport: 
   }
   for (const { id, part } of composed.nodes) names.add({ id, label: id }, ['parts', part]);
   for (const name of known) names.addGroup(name, nodesOf(composed, name), ['parts', name]);
-  return { ...composed, parts, transport };
+  return { ...composed, parts, written: objectOf(value), transport };
 }
 
 const nodesOf = ({ nodes }: Composition, name: string): readonly NodeId[] =>
@@ -85,66 +145,14 @@ export function readPartRegions(reader: Reader, document: JsonObject, names: Nam
   }
 }
 
-export function partParameters({ parts }: System): readonly Parameter[] {
+export function partParameters({ parts, written }: System): readonly Parameter[] {
   return parts.flatMap(({ name: part, is, settings: given }) => {
     const { settings } = partKinds[is];
     const defaults = defaultsOf(settings, given);
     return Object.keys(settings).flatMap((key, at): Parameter[] => {
-      const range = (at < OFFERED || key in given) && rangeOf(settings, key);
+      const isStructured = typeof objectOf(written[part])[key] === 'object' && !('list' in settings[key]!);
+      const range = (at < OFFERED || key in given) && !isStructured && rangeOf(settings, key);
       return range ? [{ ...range, name: `${part}.${key}`, default: given[key] ?? defaults[key]!, sets: [] }] : [];
     });
   });
-}
-
-/** Follows the settings of the parts through the events that change them. */
-export class PartChanges {
-  #parts: readonly Part[];
-  #processes: readonly ProcessSpec[];
-  readonly #transport: Transport;
-  readonly #registry: Registry;
-
-  constructor({ parts, processes, transport }: System, registry: Registry) {
-    this.#transport = transport;
-    this.#parts = parts;
-    this.#processes = processes;
-    this.#registry = registry;
-  }
-
-  get names(): readonly string[] {
-    return this.#parts.map(({ name }) => name);
-  }
-
-  /** The `configure` interventions that give a part other settings: whatever the change makes of the processes. */
-  configure(reader: Reader, name: string, written: Json | undefined, path: Path): readonly JsonObject[] {
-    const part = this.#parts.find((each) => each.name === name)!;
-    const set = readSettings(reader, partKinds[part.is].settings, written, path, null);
-    const parts = this.#parts.with(this.#parts.indexOf(part), { ...part, settings: { ...part.settings, ...set } });
-    const composed = compose(parts, this.#transport);
-    const changes = 'problems' in composed ? null : this.#changesTo(composed.processes);
-    if (changes === null || 'problems' in composed) {
-      return reader.report(path, 'settings.fixed', { name: `${name}.${Object.keys(set).join(', ')}` }) ?? [];
-    }
-    this.#parts = parts;
-    this.#processes = composed.processes;
-    return changes;
-  }
-
-  /** @returns null where the processes differ in what cannot change during a run */
-  #changesTo(processes: readonly ProcessSpec[]): readonly JsonObject[] | null {
-    const placesOf = (specs: readonly ProcessSpec[]): Json => specs.map(({ protocol, nodes }) => [protocol, nodes]);
-    if (!isSame(placesOf(processes), placesOf(this.#processes))) return null;
-    const changes: JsonObject[] = [];
-    for (const [at, { protocol: process, nodes, config }] of processes.entries()) {
-      const settings = this.#registry.find(({ protocol }) => protocol.name === process)?.settings ?? {};
-      const before = this.#processes[at]!.config;
-      const changed = Object.entries(settings).filter(
-        ([key, { default: usual }]) => !isSame(config[key] ?? usual, before[key] ?? usual),
-      );
-      if (changed.some(([, { fixed }]) => fixed)) return null;
-      if (changed.length === 0) continue;
-      const set = Object.fromEntries(changed.map(([key, setting]) => [key, config[key] ?? setting.default]));
-      changes.push(...(nodes === 'all' ? [{ process, set }] : nodes.map((node) => ({ node, process, set }))));
-    }
-    return changes;
-  }
 }

@@ -10,14 +10,15 @@ import { InputError, shown } from '../../text/input-error.ts';
 import { nearest } from '../../text/nearest.ts';
 import { expandShort, plainKeys, type Expanded } from './expand.ts';
 import { linksObject, linkValues, SHAPES } from './links.ts';
-import { itemsOf, objectOf, omitted } from './reader.ts';
+import { listPartValues, readPartValue, withPartValue, type PartValue } from './part-targets.ts';
+import { itemsOf, objectOf, omitted, Reader } from './reader.ts';
 import { entriesOfRun, isExact, runnablesOf } from './run.ts';
-import { writtenValue } from './values.ts';
+import { readValue, writtenValue } from './values.ts';
 import { rangeOf } from '../../../core/model/parameter.ts';
 import { generalParameters } from '../general-settings.ts';
 import { bottleneckLoad } from '../../../protocols/systems/parts/capacity.ts';
 import { numberOf } from '../../../protocols/systems/parts/part.ts';
-import { kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
+import { partKinds } from '../../../protocols/systems/parts/kinds.ts';
 
 /** A value of the source that can be set by name. */
 type Target = {
@@ -25,7 +26,7 @@ type Target = {
   readonly key: string;
   /** The value in the scenario; null where there is no single one. */
   readonly present: Json;
-  /** The default, where `like` may have changed it. */
+  /** What a parameter for it shows at first. */
   readonly usual?: Json;
   readonly set: (document: JsonObject, value: Json) => JsonObject;
 };
@@ -93,17 +94,39 @@ function runTargets({ processes }: Scenario, document: JsonObject, registry: Reg
   ];
 }
 
-/** A setting that a part is given is a parameter of the scenario, which has the present value. */
+/** `scale` without a part's name is that of all clients. */
 function partTargets(document: JsonObject): [string, Target][] {
-  return Object.entries(objectOf(document['parts'])).flatMap(([name, written]) => {
-    const part = typeof written === 'string' ? { is: written } : objectOf(written);
-    const is = kindNames.find((kind) => kind === part['is']);
-    const settings = is ? partKinds[is].settings : {};
-    return targetsAt(`${name}.`, settings, { like: part['like'] ?? null }, (key) => (before, value) => {
-      const now = objectOf(before['parts'])[name];
-      return withValue(before, ['parts', name], { ...(isObject(now) ? now : part), [key]: value });
-    });
-  });
+  const partIn = (within: JsonObject, name: string): JsonObject => {
+    const written = objectOf(within['parts'])[name];
+    return typeof written === 'string' ? { is: written } : objectOf(written);
+  };
+  const withinPart = (before: JsonObject, name: string, path: PartValue['path'], value: Json): JsonObject =>
+    withValue(before, ['parts', name], withPartValue(partIn(before, name), path, value));
+  const names = Object.keys(objectOf(document['parts']));
+  const clients = names.filter((name) => partIn(document, name)['is'] === 'clients');
+  const own = names.flatMap((name) =>
+    listPartValues(partIn(document, name)).map(({ name: inner, path, shape }): [string, Target] => {
+      const [key, written] = [String(path.at(-1)), readPartValue(partIn(document, name), path)];
+      const given = written === undefined ? shape.default : readValue(new Reader(), shape, written, path, null);
+      return [
+        `${name}.${inner}`,
+        {
+          shape,
+          key,
+          present: given ?? null,
+          usual: given ?? shape.default,
+          set: (before, value) => withinPart(before, name, path, value),
+        },
+      ];
+    }),
+  );
+  const scale: Target = {
+    shape: partKinds.clients.settings['scale']!,
+    key: 'scale',
+    present: 1,
+    set: (before, value) => clients.reduce((changed, name) => withinPart(changed, name, ['scale'], value), before),
+  };
+  return clients.length > 0 ? [['scale', scale], ...own] : own;
 }
 
 /** The counts among `nodes` and `regions`. */

@@ -8,6 +8,11 @@ export const texts = {
   'warning.parts-fan-out': '{part} has a fan-out of {fanOut}, but can call only {instances} instances at once.',
   'warning.parts-shares':
     '{part} has {shares} callShares for {calls} calls. They are matched in their order, and a call without one is always made.',
+  'warning.parts-own-keys':
+    '{part} has other keys or another skew than the clients, so it draws a key of its own for each call.',
+  'warning.parts-message-endpoint': '{part} has several endpoints; its messages are handled by the first, {name}.',
+  'warning.parts-trace-work':
+    'The column “work” of {part}.trace is not used: the services have their own times of work.',
   'warning.parts-unread': '{part} consumes the topic {topic}, to which nobody publishes.',
   'warning.parts-setting': '{part}.{name} has no effect without “{needs}”.',
   'warning.imported':

@@ -20,6 +20,7 @@ const PROXY: Header = ['Via', '1.1 balancer'];
 // A person can change a status to any other on its way. The phrase may be empty (RFC 9112, section 4).
 export const phrases: { readonly [status in Status]?: string } = {
   200: 'OK',
+  404: 'Not Found',
   429: 'Too Many Requests',
   500: 'Internal Server Error',
   502: 'Bad Gateway',
@@ -64,7 +65,10 @@ function requestHead({
     );
   }
   if (bytes > 0) headers.push(['Content-Length', bytes]);
-  return { start: [bytes > 0 ? 'POST' : 'GET', `/?key=${encoded(key)}`, 'HTTP/1.1'], headers };
+  return {
+    start: [bytes > 0 ? 'POST' : 'GET', `/${encoded(context?.endpoint ?? '')}?key=${encoded(key)}`, 'HTTP/1.1'],
+    headers,
+  };
 }
 
 function responseHead({ client, request, attempt, leg, stream, status, server, queue, bytes }: ResponseMessage): Head {

@@ -41,7 +41,9 @@ export function sizeOf(message: Message): number {
   }
   const { key, demand, answer, context } = message;
   const values = encodedLength(key) + lengthAsText(demand) + lengthAsText(answer) + (leg === 2 ? PROXY : 0);
-  const traced = context ? CONTEXT + encodedLength(context.trace) + lengthAsText(context.timeout) : 0;
+  const traced = context
+    ? CONTEXT + encodedLength(context.trace) + encodedLength(context.endpoint ?? '') + lengthAsText(context.timeout)
+    : 0;
   const body = bytes > 0 ? 'POST'.length - 'GET'.length + headerLength('Content-Length') + lengthAsText(bytes) : 0;
   return REQUEST + identity + values + traced + body + bytes;
 }

@@ -1,4 +1,5 @@
 /** Clients, balancers and servers, and the HTTP messages that go between them. */
+import type { Replicas } from '../../shared/requests/autoscaler.ts';
 import type { NumberMap } from '../../../core/util/number-map.ts';
 import type { Table } from '../../../core/util/table.ts';
 import type { Json } from '../../../core/util/json.ts';
@@ -30,6 +31,12 @@ export type RequestContext = {
   readonly write: boolean;
   /** How long the caller will wait; 0: for ever. */
   readonly timeout: Nanoseconds;
+  /** What the callee is to do; absent where it does only one thing. */
+  readonly endpoint?: string;
+  /** Of a caller with a pool: the connections that it uses with this one, and those that it keeps open. */
+  readonly pool?: readonly [inUse: number, open: number];
+  /** The balancer that has forwarded the request to another, and so gets the reply. */
+  readonly via?: NodeId;
 };
 
 /** What a request is, wherever it is. */
@@ -74,10 +81,10 @@ export type Message =
   | { readonly kind: 'HealthReply'; readonly number: number; readonly queue: number };
 
 /**
- * 429: too many requests; 500: the server failed; 502: its connection was closed; 503: no room, or nobody to send it
+ * 404: not in the cache; 429: too many requests; 500: the server failed; 502: its connection was closed; 503: no room, or nobody to send it
  * to; 504: no answer in time.
  */
-export type Status = 200 | 429 | 500 | 502 | 503 | 504;
+export type Status = 200 | 404 | 429 | 500 | 502 | 503 | 504;
 
 export type ClientState = {
   readonly role: 'client';
@@ -128,22 +135,12 @@ export type PendingRetry = KeptRequest & {
   readonly due: Nanoseconds;
 };
 
-type Counted = { readonly at: Nanoseconds; readonly count: number };
-
 /** How many servers there are, and what the autoscaler has seen. */
-export type Scale = {
+export type Scale = Replicas & {
   readonly on: boolean;
-  /** The first so many servers get requests. */
-  readonly ready: number;
-  /** When each of those after them will be ready. */
-  readonly starting: readonly Nanoseconds[];
   /** Requests since the last sync. */
   readonly requests: number;
   readonly syncedAt: Nanoseconds;
-  /** What the rule proposed of late. */
-  readonly proposals: readonly Counted[];
-  /** By how many the count grew or shrank of late. */
-  readonly changes: readonly Counted[];
 };
 
 export type BalancerState = {

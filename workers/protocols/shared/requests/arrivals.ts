@@ -39,6 +39,35 @@ export function arrivalGap(
   }
 }
 
+/** The rate at a time. It is a straight line between two points, and stays before the first and after the last. */
+export type RatePoint = { readonly at: Nanoseconds; readonly rate: number };
+
+/**
+ * When the area under a curve, counted from a time, has grown to so many requests. A gap that is drawn for one request
+ * a second thus becomes the gap at a changing rate (Çinlar's inversion).
+ * @returns null if the rate falls to 0 for good before that
+ */
+export function timeAfterRequests(
+  curve: readonly RatePoint[],
+  from: Nanoseconds,
+  requests: number,
+): Nanoseconds | null {
+  let [time, left] = [from, requests];
+  for (let next = curve.findIndex(({ at }) => at > from); next >= 0 && next < curve.length; next++) {
+    const [start, end] = [curve[next - 1] ?? curve[0]!, curve[next]!];
+    const slope = end.at === start.at ? 0 : ((end.rate - start.rate) * SECOND) / (end.at - start.at);
+    const rate = end.rate - (slope * (end.at - time)) / SECOND;
+    const area = (((rate + end.rate) / 2) * (end.at - time)) / SECOND;
+    if (area > left) {
+      const reached = Math.sqrt(Math.max(0, rate * rate + 2 * slope * left));
+      return left === 0 ? time : time + Math.round((2 * left * SECOND) / (rate + reached));
+    }
+    [time, left] = [end.at, left - area];
+  }
+  const { rate } = curve.at(-1)!;
+  return rate > 0 ? time + Math.round((left * SECOND) / rate) : null;
+}
+
 /** Whether a source has made its share of the requests. @param requests of all sources together; 0: without end */
 export function hasMadeAll(requests: number, { begun, place, clients }: Source): boolean {
   return requests > 0 && begun * clients + place >= requests;

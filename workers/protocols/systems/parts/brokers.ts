@@ -2,7 +2,7 @@
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { controllersOn, kafkaSettings, mqttSettings, quorumRaftOn, rabbitmqSettings } from '../../brokers/public.ts';
-import { endOf, endsOf, groupOf, instancesOf, numberOf, settingOf, settingsFor, type Part } from './part.ts';
+import { callersOf, endOf, groupOf, instancesOf, numberOf, settingOf, settingsFor, type Part } from './part.ts';
 
 /** A system has at most one. */
 export function brokerOf(parts: readonly Part[]): Part | undefined {
@@ -24,8 +24,12 @@ function usualTopic(broker: Part): string {
   return listed(broker, 'topics')[0]?.name ?? broker.name;
 }
 
+export function topicOf(broker: Part, arrow: string): string {
+  return endOf(arrow).topic ?? usualTopic(broker);
+}
+
 export function publishedBy(broker: Part, { publishes = [] }: Part): readonly string[] {
-  return publishes.map((text) => endOf(text).topic ?? usualTopic(broker));
+  return publishes.map((text) => topicOf(broker, text));
 }
 
 /** Topics, filters or queues. Without a name, a group has a queue of its own, or a subscription, that gets everything. */
@@ -48,7 +52,7 @@ export function usesRaft(part: Part): boolean {
 export function slotsOf(parts: readonly Part[], part: Part): number {
   const workers = numberOf(part, 'workers');
   const broker = brokerOf(parts);
-  const isCalled = parts.some((other) => endsOf(parts, other, 'calls').includes(part));
+  const isCalled = callersOf(parts, part).length > 0;
   if (!broker || !part.consumes?.length || isCalled) return workers;
   if (broker.is === 'mqtt') return 1;
   if (broker.is === 'rabbitmq') return Math.min(workers, numberOf(broker, 'prefetch') || Infinity);

@@ -1,8 +1,20 @@
 /** How busy a system is, by the utilisation law: requests a second × time of work ÷ workers. Retries are not counted. */
+import { countWorkers } from './services.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { LinkSpec } from '../../../core/model/topology.ts';
 import { slotsOf } from './brokers.ts';
-import { endOf, endsOf, groupOf, instancesOf, isReplicated, numberOf, settingOf, shareOf, type Part } from './part.ts';
+import {
+  callersOf,
+  endOf,
+  endsOf,
+  groupOf,
+  instancesOf,
+  isReplicated,
+  numberOf,
+  settingOf,
+  shareOf,
+  type Part,
+} from './part.ts';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -14,7 +26,10 @@ function needsRun(parts: readonly Part[], part: Part): boolean {
   );
   return (
     (calls.length > 0 && (is === 'cache' || settingOf(part, 'blocking') === true)) ||
-    numberOf(part, 'users') > 0 ||
+    part.endpoints !== undefined ||
+    ['curve', 'trace', 'autoscaling'].some((name) => name in part.settings) ||
+    ['users', 'hedge', 'pool'].some((name) => numberOf(part, name) > 0) ||
+    numberOf(part, 'shards') > 1 ||
     settingOf(part, 'readFrom') === 'replicas' ||
     (isReplicated(part) && settingOf(part, 'replication') !== 'asynchronous') ||
     [...publishes, ...consumes].some((arrow) => endOf(arrow).topic !== null) ||
@@ -36,10 +51,10 @@ function ratesOf(parts: readonly Part[]): ReadonlyMap<Part, number> | null {
   const rateOf = (part: Part): number => {
     if (rates.has(part)) return rates.get(part)!;
     rates.set(part, Number.NaN);
-    const callers = parts.filter((other) => endsOf(parts, other, 'calls').includes(part));
+    const callers = callersOf(parts, part);
     const publishers = part.consumes?.length ? parts.filter(({ publishes }) => publishes?.length) : [];
     const rate =
-      (part.is === 'clients' ? numberOf(part, 'rate') : 0) +
+      (part.is === 'clients' ? numberOf(part, 'rate') * numberOf(part, 'scale') : 0) +
       sum(callers.map((caller) => rateOf(caller) * callsPerRequest(parts, caller, part))) +
       sum(publishers.map((publisher) => rateOf(publisher) * publisher.publishes!.length));
     rates.set(part, rate);
@@ -49,7 +64,7 @@ function ratesOf(parts: readonly Part[]): ReadonlyMap<Part, number> | null {
 }
 
 function workersOf(parts: readonly Part[], part: Part): number {
-  return part.is === 'database' ? numberOf(part, 'connections') : instancesOf(part).length * slotsOf(parts, part);
+  return part.is === 'database' ? countWorkers(part) : instancesOf(part).length * slotsOf(parts, part);
 }
 
 /** The mean round trip between a caller and a database's primary; NaN where routers lie between them. */

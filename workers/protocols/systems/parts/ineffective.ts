@@ -1,15 +1,12 @@
 /** Settings of a part that were given and change nothing. */
 import { defaultsOf } from '../../../core/model/setting.ts';
+import { listCalls } from './calls.ts';
 import { unweighted, withoutSlowStart } from '../../balancing/public.ts';
 import { partKinds } from './kinds.ts';
-import { endsOf, instancesOf, isReplicated, numberOf, settingOf, type Part } from './part.ts';
+import { callersOf, endsOf, instancesOf, isReplicated, numberOf, settingOf, type Part } from './part.ts';
 
 /** These settings have an effect only if the part `has` what they need. */
 type Rule = readonly [names: readonly string[], needs: string, has: boolean];
-
-function callersOf(parts: readonly Part[], part: Part): readonly Part[] {
-  return parts.filter((other) => endsOf(parts, other, 'calls').includes(part));
-}
 
 /** Whether a call to this part can carry a deadline. A balancer passes on that of its caller. */
 function getsDeadline(parts: readonly Part[], part: Part): boolean {
@@ -46,18 +43,24 @@ function calleeRules(parts: readonly Part[], part: Part): readonly Rule[] {
   return [[['deadlines'], `${caller.name}.timeout`, getsDeadline(parts, part)]];
 }
 
-function commonRules(part: Part): readonly Rule[] {
+function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
   const hasCalls = (part.calls ?? []).length > 0;
   const hasShape = ['log-normal', 'pareto'].some((name) => name === settingOf(part, 'distribution'));
+  const hasPool = numberOf(part, 'pool') > 0 || listCalls(part).some(({ options }) => 'pool' in options);
+  const isOpenLoop = !(numberOf(part, 'users') > 0);
   return [
-    [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking', 'coalescing'], 'calls', hasCalls],
+    [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking', 'coalescing', 'hedge'], 'calls', hasCalls],
+    [['pool'], 'calls: DATABASE', endsOf(parts, part, 'calls').some(({ is }) => is === 'database')],
+    [['poolMin', 'poolTimeout'], 'pool', hasPool],
+    [['distribution', 'shape'], 'work: 10ms', !('percentiles' in part.settings)],
+    [['rate', 'arrivals'], 'trace: []', !isOpenLoop || [part.settings['trace'] ?? []].flat().length === 0],
     [['blocking'], 'async: false', settingOf(part, 'async') !== true],
     [['backOff', 'retryBudget'], 'retries', numberOf(part, 'retries') > 0],
     [['breakerTime'], 'breaker', numberOf(part, 'breaker') > 0],
     [['rateBurst'], 'rateLimit', numberOf(part, 'rateLimit') > 0],
     [['burst'], 'arrivals: bursty', settingOf(part, 'arrivals') === 'bursty'],
     [['think'], 'users', numberOf(part, 'users') > 0],
-    [['rate', 'arrivals'], 'users: 0', !(numberOf(part, 'users') > 0)],
+    [['rate', 'arrivals', 'trace'], 'users: 0', isOpenLoop],
     [['coldFactor'], 'warmUp', numberOf(part, 'warmUp') > 0],
     [['shape'], 'distribution: log-normal | pareto', hasShape],
     [['group'], 'consumes', (part.consumes ?? []).length > 0],
@@ -69,7 +72,7 @@ function commonRules(part: Part): readonly Rule[] {
 export function ineffective(parts: readonly Part[], part: Part): readonly (readonly [name: string, needs: string])[] {
   const defaults = defaultsOf(partKinds[part.is].settings, part.settings);
   const isGiven = (name: string): boolean => name in part.settings && part.settings[name] !== defaults[name];
-  return [...commonRules(part), ...(part.is === 'balancer' ? balancerRules : calleeRules)(parts, part)].flatMap(
+  return [...commonRules(parts, part), ...(part.is === 'balancer' ? balancerRules : calleeRules)(parts, part)].flatMap(
     ([names, needs, has]) => (has ? [] : names.filter(isGiven).map((name) => [name, needs] as const)),
   );
 }

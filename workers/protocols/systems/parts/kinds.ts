@@ -1,10 +1,10 @@
 /** The kinds of parts that a system is made of: what can be set of each, and which arrows may leave it. */
-import { picked, type Setting, type Settings } from '../../../core/model/setting.ts';
+import { picked, type Fields, type Setting, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { kafkaSettings, mqttSettings, rabbitmqSettings } from '../../brokers/public.ts';
 import { raftSettings } from '../../consensus/public.ts';
 import { replicationSettings } from '../../applications/public.ts';
-import { serviceSettings as service } from '../service/settings.ts';
+import { autoscalingFields, serviceSettings as service, targetFields } from '../service/settings.ts';
 
 /** `unit` says how a number is written: a `rate` as `200/s`, a `share` from 0 to 1 as `5%`. */
 export type PartSetting = Setting & { readonly unit?: 'rate' | 'share' };
@@ -33,6 +33,8 @@ export type KindName = (typeof kindNames)[number];
 export type PartKind = {
   /** The most used first. */
   readonly settings: PartSettings;
+  /** The part may have `endpoints`, or `steps` for its only one. */
+  readonly hasSteps?: true;
   /** The kinds of parts at which each arrow may end. */
   readonly arrows: { readonly [arrow in Arrow]?: readonly KindName[] };
 };
@@ -58,8 +60,27 @@ const working = {
 const calling = {
   ...picked(service, ['timeout', 'retries', 'backOff']),
   retryBudget,
-  ...picked(service, ['breaker', 'breakerTime']),
+  ...picked(service, ['breaker', 'breakerTime', 'hedge', 'preferLocal']),
+  /** The connections of each instance to each server of a database; 0: it shares the database's own. */
+  pool: { type: 'integer', default: 0, minimum: 0, maximum: 100_000 },
+  ...picked(service, ['poolMin', 'poolTimeout']),
 } as const;
+
+const { timeout, retries, optional, share, write, async, hedge, fanOut, pool } = targetFields;
+/** What a step may say of its call. Without them, the caller's settings hold. */
+export const callOptions = { timeout, retries, optional, share, write, async, hedge, fanOut, pool } satisfies Fields;
+
+/** `count` of a service with an autoscaler. The defaults are those of Kubernetes, which has none for `startup`. */
+export const autoscalingSettings = {
+  min: count(1),
+  max: count(10),
+  /** The utilisation of the workers, or a rate for each instance, such as `100/s`. */
+  target: { type: 'number', default: 0.8, minimum: 0.01, maximum: 1 },
+  startup: { ...autoscalingFields.startup, default: 10 * SECOND },
+  period: { ...autoscalingFields.period, default: 15 * SECOND },
+  tolerance: { ...autoscalingFields.tolerance, default: 0.1 },
+  stabilisation: { ...autoscalingFields.stabilisation, default: 300 * SECOND },
+} as const satisfies Settings;
 
 /** The settings of a broker that the page has names for, except those of the workload: services make the messages. */
 function ofBroker(settings: Settings, without: readonly string[]): Settings {
@@ -81,7 +102,11 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       count: count(1),
       rate: { ...service.rate, unit: 'rate' },
       ...picked(service, ['arrivals', 'burst', 'users', 'think', 'requests', 'start']),
+      /** The load is so many times what `rate`, `users` or `trace` say. */
+      scale: { type: 'number', default: 1, minimum: 0.001, maximum: 1_000_000 },
+      trace: service.trace,
       keys: { ...service.keys, default: 1000 },
+      skew: service.skew,
       writes: { ...service.writes, unit: 'share' },
       ...calling,
       timeout: { ...service.timeout, default: 10 * SECOND },
@@ -103,7 +128,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       ...picked(service, ['requestsMax', 'connectionsMax', 'pendingMax']),
       ...rateLimit,
     },
-    arrows: { calls: ['service'] },
+    arrows: { calls: ['service', 'balancer'] },
   },
   service: {
     settings: {
@@ -113,9 +138,11 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       ...picked(service, ['parallel', 'async', 'blocking', 'fanOut']),
       callShares,
       ...calling,
+      deregisterAfter: service.deregisterAfter,
       /** The consumer group; empty: the part's name. */
       group: { type: 'text', default: '' },
     },
+    hasSteps: true,
     arrows: { calls: called, publishes: brokers, consumes: brokers },
   },
   cache: {
@@ -130,6 +157,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       workers: { ...service.workers, default: 1 },
       work: { ...service.work, default: MILLISECOND / 10 },
       ...calling,
+      deregisterAfter: service.deregisterAfter,
     },
     arrows: { calls: called },
   },
@@ -139,11 +167,16 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       count: count(1, 9),
       connections: { ...service.workers, default: 10 },
       ...picked(working, ['work', 'distribution', 'shape', 'queueLimit', 'errors', 'deadlines', 'responseBytes']),
+      /** The queries that run at once; 0: one on each connection. */
+      workers: { ...service.workers, default: 0, minimum: 0 },
+      /** A request's key chooses the shard, and each shard has `count` servers. */
+      shards: count(1, 64),
       replication: replicationSettings.mode,
       readFrom: { type: 'text', choices: ['primary', 'replicas'], default: 'primary' },
       /** A monitor on a node of its own promotes a replica. */
       failover: { type: 'boolean', default: true },
     },
+    hasSteps: true,
     arrows: {},
   },
   kafka: {

@@ -1,14 +1,33 @@
 /** A part of a system as somebody has described it, and what follows from that alone. */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Json, JsonObject } from '../../../core/util/json.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { numbered } from '../../shared/scenarios/topology.ts';
 import { partKinds, type Arrow, type KindName } from './kinds.ts';
 
-/** `settings` has only what was given, each value valid by the kind's declaration. */
-export type Part = { readonly name: string; readonly is: KindName; readonly settings: JsonObject } & {
-  readonly [arrow in Arrow]?: readonly string[];
-};
+/** A call to `PART` or `PART/ENDPOINT`. `options` are among `callOptions`. */
+export type PartCall = { readonly to: string; readonly options: JsonObject; readonly otherwise?: PartCall };
+
+/** `work` is a step of the protocol `service` as it stands. */
+export type PartStep =
+  | { readonly work: JsonObject }
+  | { readonly calls: readonly PartCall[] }
+  | { readonly publish: string };
+
+/** Of clients, one kind of request with its `share`. */
+export type PartEndpoint = { readonly name: string; readonly share?: number; readonly steps: readonly PartStep[] };
+
+/**
+ * `settings` has only what was given, each value valid by the kind's declaration. Where `work`, `rate` or `count` was
+ * more than a number, it is the mean or the largest value, and `percentiles`, `curve` or `autoscaling` has the whole.
+ * With `endpoints`, the arrows list what their steps name.
+ */
+export type Part = {
+  readonly name: string;
+  readonly is: KindName;
+  readonly settings: JsonObject;
+  readonly endpoints?: readonly PartEndpoint[];
+} & { readonly [arrow in Arrow]?: readonly string[] };
 
 /** Something about a part. `at` is the arrow or setting concerned, and `key` a text in `workers/io/text/`. */
 export type Remark<Key extends string> = {
@@ -44,26 +63,51 @@ export function settingsFor(part: Part, declared: { readonly [name: string]: { r
   return Object.fromEntries(names.filter(differs).map((name) => [name, settingOf(part, name)!]));
 }
 
-/** One instance has the part's name, and several have numbers: `api-1`, `api-2`. */
-export function instancesOf(part: Part): readonly NodeId[] {
+const numberedIfSeveral = (name: string, count: number): readonly string[] =>
+  count === 1 ? [name] : numbered(`${name}-`, count);
+
+/** One instance has the part's name, and several have numbers: `api-1`, `api-2`. So have shards, and their servers: `db-1-2`. */
+export function listShards(part: Part): readonly { readonly name: string; readonly servers: readonly NodeId[] }[] {
   const count = Number(settingOf(part, 'count') ?? settingOf(part, 'brokers') ?? 1);
-  return count === 1 ? [part.name] : numbered(`${part.name}-`, count);
+  const names = numberedIfSeveral(part.name, Number(settingOf(part, 'shards') ?? 1));
+  return names.map((name) => ({ name, servers: numberedIfSeveral(name, count) }));
+}
+
+export function instancesOf(part: Part): readonly NodeId[] {
+  return listShards(part).flatMap(({ servers }) => servers);
 }
 
 export function isReplicated(part: Part): boolean {
   return part.is === 'database' && numberOf(part, 'count') > 1;
 }
 
-export function monitorOf(part: Part): NodeId | null {
-  return isReplicated(part) && settingOf(part, 'failover') === true ? `${part.name}-monitor` : null;
+export function monitorOf(part: Part, shard: string): NodeId | null {
+  return isReplicated(part) && settingOf(part, 'failover') === true ? `${shard}-monitor` : null;
+}
+
+/** The nodes that work together: a broker's, a Raft cluster's, or the servers of a shard with their monitor. */
+export function listClusters(part: Part): readonly (readonly NodeId[])[] {
+  return listShards(part).map(({ name, servers }) => servers.concat(monitorOf(part, name) ?? []));
+}
+
+/** A part has a control plane if it has an autoscaler, or if its callers are told of dead instances. */
+export function controlPlaneOf(part: Part): NodeId | null {
+  return 'autoscaling' in part.settings || numberOf(part, 'deregisterAfter') > 0 ? `${part.name}-control` : null;
+}
+
+/** The instances beyond an autoscaler's minimum. */
+export function listStandby(part: Part): readonly NodeId[] {
+  const { autoscaling } = part.settings;
+  return isObject(autoscaling) ? instancesOf(part).slice(Number(autoscaling['min'])) : [];
 }
 
 export function nodesOfPart(part: Part): readonly NodeId[] {
-  const monitor = monitorOf(part);
-  return monitor === null ? instancesOf(part) : [...instancesOf(part), monitor];
+  return listClusters(part)
+    .flat()
+    .concat(controlPlaneOf(part) ?? []);
 }
 
-/** The end of an arrow: `orders`, or `bus/orders` with a topic. */
+/** The end of an arrow: `orders`, or `bus/orders` with a topic or an endpoint. */
 export function endOf(text: string): { readonly part: string; readonly topic: string | null } {
   const slash = text.indexOf('/');
   return slash < 0 ? { part: text, topic: null } : { part: text.slice(0, slash), topic: text.slice(slash + 1) };
@@ -73,6 +117,10 @@ export function endOf(text: string): { readonly part: string; readonly topic: st
 export function endsOf(parts: readonly Part[], from: Part, arrow: Arrow): readonly Part[] {
   const names = new Set((from[arrow] ?? []).map((text) => endOf(text).part));
   return [...names].flatMap((name) => parts.find((part) => part.name === name) ?? []);
+}
+
+export function callersOf(parts: readonly Part[], part: Part): readonly Part[] {
+  return parts.filter((other) => other.calls?.some((text) => endOf(text).part === part.name));
 }
 
 export function groupOf(part: Part): string {

@@ -1,4 +1,7 @@
 /** Why a system cannot run, and what its author should know of one that can. */
+import { isObject } from '../../../core/util/json.ts';
+import { ownKeys, statesKeys } from './keys.ts';
+import { listCallsInSteps, listEndpointNames } from './calls.ts';
 import { brokerOf, consumedBy, publishedBy, slotsOf, usesRaft } from './brokers.ts';
 import { ineffective } from './ineffective.ts';
 import { partKinds, type Arrow } from './kinds.ts';
@@ -20,6 +23,9 @@ export type Problem = Remark<`parts.${
   | 'arrow'
   | 'no-topic'
   | 'cycle'
+  | 'endpoint'
+  | 'which-endpoint'
+  | 'scaled-consumer'
   | 'one-broker'
   | 'one-raft'
   | 'one-replicated'
@@ -29,7 +35,7 @@ export type Problem = Remark<`parts.${
   | 'weights'
   | 'node-twice'}`>;
 export type PartWarning =
-  Remark<`warning.parts-${'idle' | 'unused' | 'nothing' | 'workers' | 'fan-out' | 'unread' | 'setting' | 'shares'}`>;
+  Remark<`warning.parts-${'idle' | 'unused' | 'nothing' | 'workers' | 'fan-out' | 'unread' | 'setting' | 'shares' | 'own-keys' | 'message-endpoint' | 'trace-work'}`>;
 
 const arrows: readonly Arrow[] = ['calls', 'publishes', 'consumes', 'connects'];
 
@@ -63,6 +69,12 @@ function arrowProblems(parts: readonly Part[], part: Part, arrow: Arrow): readon
     if (!kinds.includes(end.is)) {
       return remarkIf(true, part, arrow, 'parts.arrow', { arrow, name, kind: end.is, kinds });
     }
+    const known = arrow === 'calls' && part.is !== 'balancer' ? listEndpointNames(parts, end) : [];
+    if (known.length > 0) {
+      return topic === null
+        ? remarkIf(known.length > 1, part, arrow, 'parts.which-endpoint', { name, known, first: known[0]! })
+        : remarkIf(!known.includes(topic), part, arrow, 'parts.endpoint', { text, name, known });
+    }
     const hasTopics = arrow === 'publishes' || arrow === 'consumes';
     return remarkIf(topic === '' || (topic !== null && !hasTopics), part, arrow, 'parts.no-topic', { text });
   });
@@ -78,7 +90,13 @@ function partProblems(parts: readonly Part[], part: Part): readonly Problem[] {
   return [
     ...remarkIf(/[/#+*]/.test(part.name), part, null, 'parts.name'),
     ...remarkIf(twice !== undefined, part, null, 'parts.node-twice', { node: twice ?? null }),
-    ...remarkIf(calledFrom(parts, part).has(part), part, 'calls', 'parts.cycle'),
+    ...remarkIf(callsItself(parts, part), part, 'calls', 'parts.cycle'),
+    ...remarkIf(
+      'autoscaling' in part.settings && Boolean(part.consumes?.length),
+      part,
+      'count',
+      'parts.scaled-consumer',
+    ),
     ...remarkIf(part.is === 'balancer' && servers === 0, part, null, 'parts.no-servers'),
     ...remarkIf(weighed !== servers, part, 'weights', 'parts.weights', { weights: weighed, servers }),
     ...remarkIf(
@@ -91,11 +109,22 @@ function partProblems(parts: readonly Part[], part: Part): readonly Problem[] {
   ];
 }
 
-/** The parts that a part calls, directly or through others. */
-function calledFrom(parts: readonly Part[], start: Part): ReadonlySet<Part> {
-  const reached = new Set(endsOf(parts, start, 'calls'));
-  for (const part of reached) for (const next of endsOf(parts, part, 'calls')) reached.add(next);
-  return reached;
+/** Whether a request to one of a part's endpoints leads to another request to that endpoint. */
+function callsItself(parts: readonly Part[], start: Part): boolean {
+  const byName = new Map(parts.map((part) => [part.name, part]));
+  const calledBy = (text: string): readonly string[] => {
+    const { part: name, topic } = endOf(text);
+    const { is, calls = [], endpoints } = byName.get(name)!;
+    if (is === 'balancer') return calls.map((server) => (topic === null ? server : `${server}/${topic}`));
+    const endpoint = endpoints?.find((each) => each.name === topic) ?? endpoints?.[0];
+    return endpoint ? listCallsInSteps(endpoint.steps).map(({ to }) => to) : calls;
+  };
+  const names = start.is === 'clients' ? [] : (start.endpoints ?? []).map(({ name }) => `${start.name}/${name}`);
+  return [start.name, ...names].some((text) => {
+    const reached = new Set(calledBy(text));
+    for (const each of reached) for (const next of calledBy(each)) reached.add(next);
+    return reached.has(text);
+  });
 }
 
 /** The checks of brokers, of Raft and of replication each judge one cluster. */
@@ -135,12 +164,32 @@ export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {
       }),
       ...remarkIf(fanOut > widest, part, 'fanOut', 'warning.parts-fan-out', { fanOut, instances: widest }),
       ...remarkIf(shares > 0 && shares !== calls, part, 'callShares', 'warning.parts-shares', { shares, calls }),
+      ...remarkIf(hasOtherKeys(parts, part), part, 'keys', 'warning.parts-own-keys'),
+      ...remarkIf(
+        Boolean(part.consumes?.length) && (part.endpoints?.length ?? 0) > 1,
+        part,
+        'consumes',
+        'warning.parts-message-endpoint',
+        { name: part.endpoints?.[0]?.name ?? '' },
+      ),
+      ...remarkIf(
+        [part.settings['trace'] ?? []].flat().some((each) => isObject(each) && 'work' in each),
+        part,
+        'trace',
+        'warning.parts-trace-work',
+      ),
       ...unwritten(parts, part).flatMap((topic) => remarkIf(true, part, 'consumes', 'warning.parts-unread', { topic })),
       ...ineffective(parts, part).flatMap(([name, needs]) =>
         remarkIf(true, part, name, 'warning.parts-setting', { name, needs }),
       ),
     ];
   });
+}
+
+/** Whether a cache ignores the keys that clients state. */
+function hasOtherKeys(parts: readonly Part[], part: Part): boolean {
+  const isStated = parts.some((other) => other.is === 'clients' && statesKeys(other));
+  return part.is === 'cache' && isStated && ownKeys(parts, part) !== null;
 }
 
 /** Kafka's topics that a part reads and nobody writes. The other brokers have warnings of their own for that. */

@@ -1,34 +1,32 @@
 /** The processes of clients, balancers, services, caches, databases and Raft clusters. */
+import { requestKeys } from './keys.ts';
+import { callSettings } from './calls.ts';
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
+import type { Traced } from '../../../core/model/trace.ts';
+import type { RatePoint } from '../../shared/requests/arrivals.ts';
 import { raftOn, raftSettings } from '../../consensus/public.ts';
 import { serviceSettings } from '../service/settings.ts';
 import { brokerOf, publishedBy, slotsOf } from './brokers.ts';
 import {
+  callersOf,
+  controlPlaneOf,
   endsOf,
+  listClusters,
+  listShards,
+  listStandby,
   instancesOf,
   isReplicated,
   monitorOf,
-  nodesOfPart,
   numberOf,
   settingOf,
   settingsFor,
-  shareOf,
   type Part,
 } from './part.ts';
 
-function targetOf(part: Part): JsonObject {
-  const target = { part: part.name, nodes: instancesOf(part) };
-  switch (part.is) {
-    case 'cache':
-      return { ...target, route: 'key', keys: numberOf(part, 'keys'), skew: numberOf(part, 'skew') };
-    case 'database':
-      return { ...target, route: settingOf(part, 'readFrom')! };
-    default:
-      return { ...target, route: part.is === 'raft' ? 'kv' : 'random' };
-  }
-}
+/** A balancer counts the keys only to show where they lie. */
+const SHOWN_KEYS_MAX = 1_000_000;
 
 function balancerConfig(parts: readonly Part[], part: Part): JsonObject {
   const { timeout: _timeout, retries: _retries, ejectMost: _share, ...own } = settingsFor(part, serviceSettings);
@@ -40,20 +38,48 @@ function balancerConfig(parts: readonly Part[], part: Part): JsonObject {
     attempts: numberOf(part, 'retries') + 1,
     ...('ejectMost' in part.settings && { ejectMost: 100 * numberOf(part, 'ejectMost') }),
     attemptTimeout: numberOf(part, 'timeout'),
-    keys: Math.max(0, ...users),
+    keys: Math.min(SHOWN_KEYS_MAX, Math.max(0, ...users)),
+  };
+}
+
+/** The load of clients, times their `scale`. */
+function loadSettings(part: Part): JsonObject {
+  const scale = numberOf(part, 'scale');
+  const { curve, trace } = part.settings as {
+    readonly curve?: readonly RatePoint[];
+    readonly trace?: readonly Traced[];
+  };
+  const sooner = (time: number): number => Math.round(time / scale);
+  const users = numberOf(part, 'users');
+  return {
+    ...(scale !== 1 && {
+      rate: scale * numberOf(part, 'rate'),
+      users: users && Math.max(1, Math.round(scale * users)),
+    }),
+    ...(curve && { curve: curve.map(({ at, rate }) => ({ at, rate: scale * rate })) }),
+    ...(trace && {
+      trace: trace.map((each) => (typeof each === 'number' ? sooner(each) : { ...each, time: sooner(each.time) })),
+    }),
   };
 }
 
 function instanceConfig(parts: readonly Part[], part: Part): JsonObject {
   const nodes = instancesOf(part);
   const broker = part.publishes?.length || part.consumes?.length ? brokerOf(parts) : undefined;
-  const { keys: _keys, replication: _mode, ...own } = settingsFor(part, serviceSettings);
+  const {
+    keys: _keys,
+    skew: _skew,
+    replication: _mode,
+    deregisterAfter: _after,
+    ...own
+  } = settingsFor(part, serviceSettings);
+  const { percentiles } = part.settings;
+  const controlPlane = controlPlaneOf(part);
   const common = {
     ...own,
-    calls: (part.calls ?? []).map((name, at) => ({
-      ...targetOf(parts.find((other) => other.name === name)!),
-      ...(shareOf(part, at) < 1 && { share: shareOf(part, at) }),
-    })),
+    ...(percentiles && { percentiles }),
+    ...(controlPlane && { controlPlane }),
+    ...callSettings(parts, part),
     ...(broker && {
       broker: broker.is,
       publishes: publishedBy(broker, part),
@@ -64,39 +90,67 @@ function instanceConfig(parts: readonly Part[], part: Part): JsonObject {
     case 'clients': {
       // Routers need a moment to learn their routes.
       const isRouted = parts.some(({ is }) => is === 'router');
+      const { keys, skew } = requestKeys(parts, part);
       return {
         ...(isRouted && { start: SECOND }),
         ...common,
+        ...loadSettings(part),
         clients: nodes,
-        keys: numberOf(part, 'keys'),
+        keys,
+        ...(skew > 0 && { skew }),
       };
     }
     case 'cache':
       return { ...common, caches: nodes };
-    case 'database':
+    case 'database': {
+      const [connections, workers] = [numberOf(part, 'connections'), countWorkers(part)];
       return {
         ...common,
         databases: nodes,
-        workers: numberOf(part, 'connections'),
+        workers,
+        ...(workers < connections && { maxConnections: connections }),
         ...(isReplicated(part) && { replication: 'replication' }),
       };
+    }
     default:
       return { ...common, workers: slotsOf(parts, part) };
   }
 }
 
+/** The queries that a database's server runs at once. */
+export function countWorkers(database: Part): number {
+  return Math.min(numberOf(database, 'connections'), numberOf(database, 'workers') || Infinity);
+}
+
+/** Kubernetes takes a pod out after three failed probes, and a crashed one sooner. */
+const DEREGISTER_USUAL = 10 * SECOND;
+
+function controlPlaneProcesses(parts: readonly Part[], part: Part): readonly ProcessSpec[] {
+  const node = controlPlaneOf(part);
+  if (node === null) return [];
+  const config = {
+    part: node,
+    instances: instancesOf(part),
+    callers: callersOf(parts, part).flatMap(instancesOf),
+    deregisterAfter: part.settings['deregisterAfter'] ?? DEREGISTER_USUAL,
+    autoscaling: part.settings['autoscaling'] ?? null,
+  };
+  return [{ protocol: 'service', nodes: [node], config }];
+}
+
 export function serviceProcesses(parts: readonly Part[]): readonly ProcessSpec[] {
   return parts
     .filter(({ is }) => ['clients', 'balancer', 'service', 'cache', 'database'].includes(is))
-    .map((part) => ({
-      protocol: 'service',
-      nodes: instancesOf(part),
-      config: {
+    .flatMap((part) => {
+      const standby = [...new Set([part, ...endsOf(parts, part, 'calls')])].flatMap(listStandby);
+      const config = {
         part: part.name,
         ...(part.is === 'balancer' ? balancerConfig(parts, part) : instanceConfig(parts, part)),
         retryBudget: 100 * Number(settingOf(part, 'retryBudget') ?? 0),
-      },
-    }));
+        ...(standby.length > 0 && { standby }),
+      };
+      return [{ protocol: 'service', nodes: instancesOf(part), config }, ...controlPlaneProcesses(parts, part)];
+    });
 }
 
 /** A database's replication, and a Raft cluster's key-value store with a client on each node that calls it. */
@@ -104,11 +158,18 @@ export function storeProcesses(parts: readonly Part[]): readonly ProcessSpec[] {
   return parts.flatMap((part): readonly ProcessSpec[] => {
     const servers = instancesOf(part);
     if (isReplicated(part)) {
-      const config = { servers, monitor: monitorOf(part) ?? '', mode: settingOf(part, 'replication')! };
-      return [{ protocol: 'replication', nodes: nodesOfPart(part), config }];
+      return listShards(part).map((shard, at) => ({
+        protocol: 'replication',
+        nodes: listClusters(part)[at]!,
+        config: {
+          servers: shard.servers,
+          monitor: monitorOf(part, shard.name) ?? '',
+          mode: settingOf(part, 'replication')!,
+        },
+      }));
     }
     if (part.is !== 'raft') return [];
-    const callers = parts.filter((other) => endsOf(parts, other, 'calls').includes(part)).flatMap(instancesOf);
+    const callers = callersOf(parts, part).flatMap(instancesOf);
     const raft = settingsFor(part, raftSettings);
     if (callers.length === 0) return [raftOn(servers, raft)];
     const store = { servers, keys: [], start: 0, timeout: numberOf(part, 'requestTimeout') };

@@ -1,6 +1,7 @@
 /** Which nodes of a system are linked, and in which column each part stands. */
 import type { NodeId } from '../../../core/model/topology.ts';
-import { endsOf, instancesOf, nodesOfPart, type Part } from './part.ts';
+import { joinNames } from '../../../core/util/names.ts';
+import { callersOf, controlPlaneOf, endsOf, instancesOf, listClusters, nodesOfPart, type Part } from './part.ts';
 
 export type Pair = readonly [NodeId, NodeId];
 
@@ -14,14 +15,19 @@ function mesh(nodes: readonly NodeId[]): readonly Pair[] {
 
 /** Without routers, all nodes that talk to each other are linked directly. */
 function directPairs(parts: readonly Part[]): readonly Pair[] {
-  return parts.flatMap((part) => {
+  const pairs = parts.flatMap((part) => {
     const ends = new Set((['calls', 'publishes', 'consumes'] as const).flatMap((arrow) => endsOf(parts, part, arrow)));
     const isCluster = ['database', 'kafka', 'rabbitmq', 'raft'].includes(part.is);
+    const controlPlane = controlPlaneOf(part);
     return [
       ...between(instancesOf(part), [...ends].flatMap(instancesOf)),
-      ...(isCluster ? mesh(nodesOfPart(part)) : []),
+      ...(isCluster ? listClusters(part).flatMap(mesh) : []),
+      ...(controlPlane ? between([controlPlane], [part, ...callersOf(parts, part)].flatMap(instancesOf)) : []),
     ];
   });
+  // Parts may call each other, and a service its own endpoints.
+  const seen = new Set<string>();
+  return pairs.filter((pair) => pair[0] !== pair[1] && seen.size < seen.add(joinNames(pair.toSorted())).size);
 }
 
 /**

@@ -2,11 +2,19 @@
 import { headerLength, sizeOf as sizeOfHttp } from '../../balancing/balance/size.ts';
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { fieldsOfHead, headOf, lengthAsText, lengthOfHead, encoded, type Head } from '../../balancing/balance/codec.ts';
-import type { Message } from './state.ts';
+import type { ControlMessage, Message } from './state.ts';
+
+const isControl = (message: Message): message is ControlMessage =>
+  message.kind === 'Probe' || message.kind === 'Report' || message.kind === 'Members';
 
 function headWith(message: Exclude<Message, { kind: 'Reset' }>): Head {
   if (message.kind === 'Release') {
     return { start: ['DELETE', `/connections/${message.connection}`, 'HTTP/1.1'], headers: [['Host', 'service']] };
+  }
+  if (isControl(message)) {
+    const { kind, ...fields } = message;
+    const headers = Object.entries(fields).map(([name, value]) => [`X-${name}`, encoded(String(value))] as const);
+    return { start: ['POST', `/${kind.toLowerCase()}`, 'HTTP/1.1'], headers: [['Host', 'service'], ...headers] };
   }
   const head = headOf(message);
   if (message.kind !== 'Response' || message.connection === undefined) return head;
@@ -19,6 +27,7 @@ const RELEASE = lengthOfHead(headWith({ kind: 'Release', connection: 0 })) - 1;
 export function sizeOf(message: Message): number {
   if (message.kind === 'Reset') return 0;
   if (message.kind === 'Release') return RELEASE + lengthAsText(message.connection);
+  if (isControl(message)) return lengthOfHead(headWith(message));
   const size = sizeOfHttp(message);
   if (message.kind !== 'Response' || message.connection === undefined) return size;
   const { connection, primary } = message;

@@ -4,6 +4,10 @@ import { emptyTable, tableGet, tableRemove, tableSet } from '../../../core/util/
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Cache, Config } from './state.ts';
 
+/** The endpoints of a cache that stands aside. A write's `set` removes the key. */
+export const CACHE_GET = 'get';
+export const CACHE_SET = 'set';
+
 export const emptyCache: Cache = {
   entries: emptyTable(),
   byUse: emptyNumberMap(),

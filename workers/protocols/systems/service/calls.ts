@@ -1,14 +1,17 @@
-/** A call to another part, from its first attempt to its outcome: timeout, retries and circuit breaker. */
-import { extended } from '../../../core/util/json.ts';
-import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
+/** A call to another part, from its first attempt to its outcome: pool, timeout, hedge, retries and fallback. */
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { extended } from '../../../core/util/json.ts';
+import { numberMapFirst, numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
+import type { RequestContext } from '../../balancing/balance/state.ts';
 import type { StoreOperation } from '../../shared/layers/application.ts';
 import { drawBackOff, retriesAllowed } from '../../shared/requests/limits.ts';
-import { breakerAdmits, breakerCounts } from './breaker.ts';
+import { breakerAdmits, breakerCounts, isBreakerClosed } from './breaker.ts';
+import { CACHE_GET } from './cache.ts';
 import { nextId } from './ids.ts';
-import { doubtPrimary, followPrimary, nodeFor } from './routing.ts';
-import type { Call, Instance, Outcome, Process, Scope } from './state.ts';
+import { joinPoolQueue, leavePoolQueue, poolFor, useConnections } from './pools.ts';
+import { doubtPrimary, followPrimary, nodeFor, scopeFor } from './routing.ts';
+import type { Call, Instance, Outcome, Process, Scope, Target } from './state.ts';
 import { spanOf } from './trace.ts';
 
 /** A call that has ended for good, as its job needs to know it. */
@@ -18,45 +21,115 @@ export function isLate(self: Process, { deadline }: Scope): boolean {
   return deadline !== null && deadline <= self.monotonic;
 }
 
-/** @returns the call's end if the call cannot go out, otherwise null */
-export function attempt(self: Process, instance: Instance, call: Call): Ended | null {
-  const { job, scope, target } = call;
-  const { part, route } = self.config.calls[target]!;
-  if (isLate(self, scope)) return { job, outcome: 'timeout' };
+/**
+ * @param job who waits for the call; 0: nobody
+ * @param node the instance of a fan-out
+ * @returns the call's end if the call cannot go out, otherwise null
+ */
+export function beginCall(
+  self: Process,
+  instance: Instance,
+  job: number,
+  scope: Scope,
+  target: number,
+  node: NodeId | null = null,
+): Ended | null {
+  const { group, endpoint, route } = self.config.calls[target]!;
+  const first = group === undefined ? 0 : nextId(self, instance);
+  const call = { id: 0, job, scope, target, node, isPinned: node !== null, attempt: 1, at: null, first, twin: 0 };
+  if (group !== undefined) self.note('service.endpoint', { node: self.id, endpoint: group, call: first });
+  // A write does not ask the cache that stands aside.
+  const isPassedBy = scope.write && route === 'key' && endpoint === CACHE_GET;
+  return isPassedBy ? conclude(self, instance, call, 'miss') : attempt(self, instance, call);
+}
+
+/** A call has had its last attempt. Its job goes on, unless another part is asked instead. */
+function conclude(
+  self: Process,
+  instance: Instance,
+  { job, scope, target, first }: Call,
+  outcome: Outcome,
+): Ended | null {
+  const { calls } = self.config;
+  const { part, group, otherwise, afterwards, optional } = calls[target]!;
+  if (group !== undefined) {
+    const args = { node: self.id, endpoint: group, call: first };
+    self.note(
+      'service.endpoint-end',
+      outcome === 'ok' ? args : extended(args, { form: outcome === 'timeout' ? outcome : 'error' }),
+    );
+  }
+  if (outcome === 'ok') {
+    for (const next of afterwards ?? [])
+      beginCall(self, instance, 0, scopeFor(self, { ...scope, deadline: null }, calls[next]!), next);
+    return { job, outcome };
+  }
+  const about = { node: self.id, part, trace: scope.trace };
+  if (otherwise !== undefined && otherwise > target) {
+    const instead = calls[otherwise]!;
+    if (outcome !== 'miss') self.note('service.fallback', { ...about, instead: instead.part });
+    return beginCall(self, instance, job, scopeFor(self, scope, instead), otherwise);
+  }
+  if (optional) self.note('service.without', about);
+  return { job, outcome: optional ? 'ok' : outcome };
+}
+
+function attempt(self: Process, instance: Instance, call: Call): Ended | null {
+  const { job, scope, target, isPinned, first, twin } = call;
+  const { part, route, pool = 0 } = self.config.calls[target]!;
+  if (isLate(self, scope)) return conclude(self, instance, call, 'timeout');
   const id = nextId(self, instance);
   if (!breakerAdmits(self, instance, target, id)) {
     self.note('service.breaker-refuses', { node: self.id, part, trace: scope.trace });
-    return { job, outcome: 'breaker' };
+    return conclude(self, instance, call, 'breaker');
   }
   const node = route === 'kv' ? self.id : (call.node ?? nodeFor(self, instance, call, id));
-  const timeout = timeoutFor(self, scope);
-  keep(instance, { id, job, scope, target, node, isPinned: call.isPinned, attempt: call.attempt, at: self.monotonic });
+  const { inUse, waiting } = poolFor(instance, node);
+  const mustWait = pool > 0 && (inUse >= pool || waiting.size > 0);
+  const at = mustWait ? null : self.monotonic;
+  const numbered = { id, job, scope, target, node, isPinned, attempt: call.attempt, at, first, twin };
+  keep(instance, numbered);
+  if (!mustWait) send(self, instance, numbered);
+  else {
+    joinPoolQueue(self, instance, node, id);
+    self.note('service.pool-wait', { node: self.id, part, trace: scope.trace, pool, waiting: waiting.size + 1 });
+  }
+  return null;
+}
+
+/** The call's own timeout, or the time to the deadline if that is shorter; 0: none. */
+function timeoutFor(self: Process, { deadline }: Scope, { timeout = self.config.timeout }: Target): Nanoseconds {
+  if (deadline === null) return timeout;
+  return Math.min(timeout === 0 ? Infinity : timeout, Math.max(1, deadline - self.monotonic));
+}
+
+function send(self: Process, instance: Instance, call: Call): void {
+  const { id, scope } = call;
+  const called = self.config.calls[call.target]!;
+  const { part, route, endpoint, pool = 0, hedge = self.config.hedge } = called;
+  const { trace, parent, key, write } = scope;
+  const node = call.node!;
+  const timeout = timeoutFor(self, scope, called);
   if (timeout > 0) self.setTimer(`wait:${id}`, timeout);
+  if (hedge > 0 && call.twin === 0 && !write) self.setTimer(`hedge:${id}`, hedge);
   const args = {
     node: self.id,
     to: route === 'kv' ? part : node,
     part,
-    trace: scope.trace,
+    trace,
     span: spanOf(self.id, id),
-    parent: scope.parent,
+    parent,
     attempt: call.attempt,
   };
-  self.note('service.call', call.attempt > 1 ? extended(args, { form: 'again' }) : args);
-  if (route === 'kv') {
-    self.tell('kv', { kind: scope.write ? 'write' : 'read', ref: id, key: scope.key } satisfies StoreOperation);
-  } else send(self, node, id, scope, timeout);
-  return null;
-}
-
-/** The caller's own timeout, or the time to the deadline if that is shorter; 0: none. */
-function timeoutFor(self: Process, { deadline }: Scope): Nanoseconds {
-  const { timeout } = self.config;
-  if (deadline === null) return timeout;
-  return Math.min(timeout === 0 ? Infinity : timeout, deadline - self.monotonic);
-}
-
-function send(self: Process, to: NodeId, id: number, { trace, key, write }: Scope, timeout: Nanoseconds): void {
-  self.send(to, {
+  const form = call.twin !== 0 ? 'hedge' : call.attempt > 1 ? 'again' : null;
+  const named = endpoint === undefined ? args : extended(args, { endpoint });
+  self.note('service.call', form === null ? named : extended(named, { form }));
+  if (pool > 0) useConnections(instance, node, 1);
+  if (route === 'kv') return self.tell('kv', { kind: write ? 'write' : 'read', ref: id, key } satisfies StoreOperation);
+  const context: { -readonly [Key in keyof RequestContext]: RequestContext[Key] } = { trace, write, timeout };
+  if (endpoint !== undefined) context.endpoint = endpoint;
+  if (pool > 0) context.pool = [poolFor(instance, node).inUse, Math.min(pool, self.config.poolMin || pool)];
+  self.send(node, {
     kind: 'Request',
     client: self.id,
     request: id,
@@ -67,7 +140,7 @@ function send(self: Process, to: NodeId, id: number, { trace, key, write }: Scop
     demand: 0,
     bytes: 0,
     answer: 0,
-    context: { trace, write, timeout },
+    context,
   });
 }
 
@@ -82,6 +155,50 @@ function take(instance: Instance, id: number): Call | undefined {
   instance.calls = numberMapRemove(instance.calls, id);
   if (call.attempt > 1) instance.retrying--;
   return call;
+}
+
+/** Gives back what an attempt has held, and records its end. */
+function close(self: Process, instance: Instance, call: Call, form: Outcome | 'cancelled'): void {
+  const { id, scope, node, at } = call;
+  const { part, pool = 0, hedge = self.config.hedge } = self.config.calls[call.target]!;
+  if (at === null) return endPoolWait(self, instance, call, form === 'timeout');
+  self.clearTimer(`wait:${id}`);
+  if (hedge > 0) self.clearTimer(`hedge:${id}`);
+  const args = {
+    node: self.id,
+    part,
+    trace: scope.trace,
+    span: spanOf(self.id, id),
+    took: (self.monotonic - at) / MILLISECOND,
+  };
+  self.note('service.return', form === 'ok' ? args : extended(args, { form }));
+  if (pool > 0) useConnections(instance, node!, -1);
+}
+
+function endPoolWait(self: Process, instance: Instance, { id, node, scope, target }: Call, hasTimedOut: boolean): void {
+  const { since } = numberMapGet(poolFor(instance, node!).waiting, id)!;
+  leavePoolQueue(self, instance, node!, id);
+  const { trace, parent } = scope;
+  const args = {
+    node: self.id,
+    part: self.config.calls[target]!.part,
+    trace,
+    parent,
+    waited: (self.monotonic - since) / MILLISECOND,
+  };
+  self.note('service.pool', hasTimedOut ? { ...args, form: 'timeout' } : args);
+}
+
+/** The calls that wait for a connection to a node take those that are free. */
+export function fillPool(self: Process, instance: Instance, node: NodeId): void {
+  for (let next; (next = numberMapFirst(poolFor(instance, node).waiting));) {
+    const waiting = numberMapGet(instance.calls, next.id)!;
+    if (poolFor(instance, node).inUse >= self.config.calls[waiting.target]!.pool!) return;
+    endPoolWait(self, instance, waiting, false);
+    const call = { ...waiting, at: self.monotonic };
+    instance.calls = numberMapSet(instance.calls, call.id, call);
+    send(self, instance, call);
+  }
 }
 
 /**
@@ -101,31 +218,35 @@ export function settle(
     self.note('service.late', { node: self.id });
     return null;
   }
-  const { job, scope, target } = call;
-  self.clearTimer(`wait:${id}`);
-  const args = {
-    node: self.id,
-    part: self.config.calls[target]!.part,
-    trace: scope.trace,
-    span: spanOf(self.id, id),
-    took: (self.monotonic - call.at!) / MILLISECOND,
-  };
-  self.note('service.return', outcome === 'ok' ? args : extended(args, { form: outcome }));
-  breakerCounts(self, instance, target, id, outcome === 'ok' || primary !== undefined);
-  if (outcome === 'ok') return { job, outcome };
+  const isAnswered = outcome === 'ok' || outcome === 'miss';
+  close(self, instance, call, outcome);
+  breakerCounts(self, instance, call.target, id, isAnswered || primary !== undefined);
+  const twin = call.twin === 0 ? undefined : numberMapGet(instance.calls, call.twin);
+  if (twin && !isAnswered) return null;
+  if (twin) close(self, instance, take(instance, twin.id)!, 'cancelled');
+  if (isAnswered) return conclude(self, instance, call, outcome);
   if (primary !== undefined && !call.isPinned) {
-    followPrimary(self, instance, target, primary);
-    return attempt(self, instance, { ...call, node: primary, isPinned: true });
+    followPrimary(self, instance, call, primary);
+    return attempt(self, instance, { ...call, node: primary, isPinned: true, twin: 0 });
   }
-  if (outcome === 'timeout' || outcome === 'connection') doubtPrimary(self, instance, call);
-  return planRetry(self, instance, call, id) ? null : { job, outcome };
+  if (call.at !== null && (outcome === 'timeout' || outcome === 'connection')) doubtPrimary(self, instance, call);
+  const isWanted = call.job === 0 || numberMapGet(instance.calling, call.job) !== undefined;
+  return isWanted && planRetry(self, instance, call, id) ? null : conclude(self, instance, call, outcome);
+}
+
+/** A call has had no answer for the time of `hedge`: another instance is asked too, and the first answer counts. */
+export function hedgeCall(self: Process, instance: Instance, id: number): void {
+  const call = numberMapGet(instance.calls, id);
+  if (!call || isLate(self, call.scope) || !isBreakerClosed(self, instance, call.target)) return;
+  attempt(self, instance, { ...call, node: call.isPinned ? call.node : null, twin: id });
+  instance.calls = numberMapSet(instance.calls, id, { ...call, twin: instance.ids });
 }
 
 function planRetry(self: Process, instance: Instance, call: Call, id: number): boolean {
-  const { retries, retryBudget, backOff, calls } = self.config;
-  const isWanted = call.job === 0 || numberMapGet(instance.calling, call.job) !== undefined;
-  if (call.attempt > retries || !isWanted || isLate(self, call.scope)) return false;
-  const about = { node: self.id, part: calls[call.target]!.part };
+  const { retryBudget, backOff, calls } = self.config;
+  const { part, route, retries = self.config.retries } = calls[call.target]!;
+  if (call.attempt > retries || isLate(self, call.scope)) return false;
+  const about = { node: self.id, part };
   const allowed = retriesAllowed(instance.calls.size - instance.retrying, retryBudget);
   if (instance.retrying >= allowed) {
     self.note('service.budget', { ...about, retries: instance.retrying, allowed });
@@ -133,7 +254,7 @@ function planRetry(self: Process, instance: Instance, call: Call, id: number): b
   }
   const delay = drawBackOff(self, backOff, call.attempt, ['back-off', id]);
   const waitId = nextId(self, instance);
-  const isFanOut = call.isPinned && ['random', 'key'].includes(calls[call.target]!.route);
+  const isFanOut = call.isPinned && ['random', 'key'].includes(route);
   keep(instance, {
     ...call,
     id: waitId,
@@ -141,6 +262,7 @@ function planRetry(self: Process, instance: Instance, call: Call, id: number): b
     isPinned: isFanOut,
     attempt: call.attempt + 1,
     at: null,
+    twin: 0,
   });
   self.setTimer(`back-off:${waitId}`, delay);
   self.note('service.retry', {

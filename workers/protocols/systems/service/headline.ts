@@ -1,8 +1,9 @@
 /** From a request's arrival at its client to the answer. Clients that only publish are measured by their broker. */
+import { listEndpoints } from './endpoints.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { timedByNotes } from '../../shared/folds/headline.ts';
+import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 import { configsOf } from '../../shared/scenarios/configs.ts';
 import { serviceSettings } from './settings.ts';
 
@@ -22,7 +23,8 @@ function unloadedDelay(scenario: Scenario, group: string): Nanoseconds {
     known.set(node, 0);
     const isBalancer = config.balancers.includes(node);
     const called = isBalancer ? [config.servers] : config.calls.map(({ nodes }) => nodes);
-    const own = isBalancer || config.clients.includes(node) ? 0 : config.work;
+    const works = listEndpoints(config).map(({ steps }) => steps.reduce((sum, { work = 0 }) => sum + work, 0));
+    const own = isBalancer || config.clients.includes(node) ? 0 : Math.max(...works);
     known.set(
       node,
       called.reduce((sum, nodes) => sum + 2 * latency + slowest(nodes), own),
@@ -30,7 +32,7 @@ function unloadedDelay(scenario: Scenario, group: string): Nanoseconds {
     return known.get(node)!;
   }
   const nodes = [...configs.keys()];
-  const own = nodes.filter((node) => (configs.get(node)!.part || node) === group);
+  const own = nodes.filter((node) => (configs.get(node)!.part || node) === group.split('/')[0]);
   return slowest(own.length > 0 || group === '' ? own : nodes.filter((node) => configs.get(node)!.consumes));
 }
 
@@ -42,11 +44,18 @@ export const serviceHeadline = timedByNotes({
         protocol === 'service' && [clients, calls].every((list) => Array.isArray(list) && list.length > 0),
     ),
   needs: unloadedDelay,
+  isDetail: (group) => group.includes('/'),
   // Only a store that elects a leader, and routers, take time to start.
   startsAtOnce: ({ processes }) => !processes.some(({ protocol }) => ['kv', 'link-state'].includes(protocol)),
   notes: {
     'service.request'(work, { trace, part, form }) {
       if (form === undefined) work.request(String(trace), String(part));
+    },
+    'service.endpoint': (work, { node, call, endpoint }) => work.request(keyOf(node, call), String(endpoint)),
+    'service.endpoint-end'(work, { node, call, form }) {
+      if (form === undefined) work.deliver(keyOf(node, call));
+      else if (form === 'timeout') work.timeOut(keyOf(node, call));
+      else work.fail(keyOf(node, call));
     },
     'service.done': (work, { trace }) => work.deliver(String(trace)),
     'service.fail': (work, { trace, form }) =>

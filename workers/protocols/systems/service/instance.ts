@@ -5,15 +5,22 @@ import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Consumed, Drain, StoreResult } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
-import { unknownPeer } from './breaker.ts';
+import { answer, outcomeOf, releaseWorker } from './answer.ts';
+import { probeInstances, receiveReport, startControl } from './control-plane.ts';
+import { unknownPeer, updateUsableInstances } from './peers.ts';
+import { closePools, grantConnection } from './pools.ts';
+import { callEnded, finishWork } from './steps.ts';
+import { emptyTable, tableKeys, tableRemove } from '../../../core/util/table.ts';
 import { emptyCache } from './cache.ts';
-import { retry, settle } from './calls.ts';
+import { fillPool, hedgeCall, retry, settle } from './calls.ts';
 import { makeRequest, planRequest, startClients, wakeUser } from './clients.ts';
 import { nextId } from './ids.ts';
-import { admit, callEnded, fillWorkers, finishWork, outcomeOf, releaseWorker } from './jobs.ts';
+import { admit, createJob, fillWorkers } from './jobs.ts';
 import { accrued, sample, startLoad } from './load/utilisation.ts';
+import { WHOLE_POOL } from './state.ts';
 import type {
   Config,
+  Phase,
   Disk,
   HttpRequest,
   HttpResponse,
@@ -25,7 +32,8 @@ import type {
 } from './state.ts';
 import { messageTrace, spanOf } from './trace.ts';
 
-function roleOf(node: NodeId, { clients, caches, databases }: Config): InstanceState['role'] {
+function roleOf(node: NodeId, { clients, caches, databases, instances }: Config): InstanceState['role'] {
+  if (instances.length > 0) return 'control';
   if (clients.includes(node)) return 'clients';
   if (caches.includes(node)) return 'cache';
   return databases.includes(node) ? 'database' : 'service';
@@ -52,8 +60,15 @@ export function startInstance(self: Process, config: Config, disk: Disk | undefi
     done: 0,
     failed: 0,
     isStopping: false,
+    phase: config.standby.includes(self.id) ? 'standby' : 'ready',
+    absent: config.standby,
+    pools: emptyTable(),
+    held: emptyTable(),
+    control: null,
   };
-  if (instance.role === 'clients') startClients(self, instance);
+  updateUsableInstances(self, instance);
+  if (instance.role === 'control') instance.control = startControl(self, disk);
+  else if (instance.role === 'clients') startClients(self, instance);
   else self.setTimer('sample', SECOND, true);
   return instance;
 }
@@ -88,9 +103,15 @@ export function handled(self: Process, state: InstanceState, change: (instance: 
     done: state.done,
     failed: state.failed,
     isStopping: state.isStopping,
+    phase: state.phase,
+    absent: state.absent,
+    pools: state.pools,
+    held: state.held,
+    control: state.control,
   };
   change(instance);
   fillWorkers(self, instance);
+  if (instance.pools !== state.pools) for (const node of tableKeys(instance.pools)) fillPool(self, instance, node);
   if (instance.isStopping && isIdle(instance)) self.setTimer('exit', EXIT_DELAY);
   return instance;
 }
@@ -102,7 +123,17 @@ export function receiveAtInstance(self: Process, instance: Instance, from: NodeI
     case 'Response':
       return responded(self, instance, from, message);
     case 'Release':
+      if (message.connection === WHOLE_POOL) instance.held = tableRemove(instance.held, from);
       return release(instance, message.connection);
+    case 'Probe':
+      enterPhase(self, instance, message.phase);
+      return report(self, instance, from);
+    case 'Report':
+      instance.control &&= receiveReport(self, instance.control, from, message);
+      return;
+    case 'Members':
+      instance.absent = [...instance.absent.filter((node) => !message.instances.includes(node)), ...message.absent];
+      return updateUsableInstances(self, instance);
     case 'Reset':
       return disconnected(self, instance, from);
     case 'HealthCheck': {
@@ -117,17 +148,28 @@ export function receiveAtInstance(self: Process, instance: Instance, from: NodeI
   }
 }
 
+function enterPhase(self: Process, instance: Instance, phase: Phase): void {
+  if (phase === 'ready' && instance.phase !== 'ready') {
+    instance.bootedAt = self.monotonic;
+    instance.load = { ...startLoad(self), total: instance.load.total };
+  }
+  if (phase !== 'ready' && isIdle(instance)) closePools(self, instance);
+  instance.phase = phase;
+}
+
+function report(self: Process, { load, done, failed, isStopping }: Instance, to: NodeId): void {
+  self.send(to, { kind: 'Report', busy: Math.round(load.total), requests: done + failed, isStopping }, undefined, true);
+}
+
 function requested(self: Process, instance: Instance, from: NodeId, message: HttpRequest): void {
   const { client, request, attempt, stream, key } = message;
   const parent = spanOf(client, request);
-  const { trace, write, timeout } = message.context ?? { trace: parent, write: false, timeout: 0 };
+  const { trace, write, timeout, endpoint = '', pool } = message.context ?? { trace: parent, write: false, timeout: 0 };
   const deadline = self.config.deadlines && timeout > 0 ? self.monotonic + timeout : null;
-  admit(self, instance, {
-    id: nextId(self, instance),
-    source: { kind: 'call', from, client, request, attempt, stream },
-    scope: { trace, parent, key, write, deadline },
-    arrivedAt: self.monotonic,
-  });
+  const source = { kind: 'call', from, client, request, attempt, stream, isPooled: pool !== undefined } as const;
+  const job = createJob(self, nextId(self, instance), source, { trace, parent, key, write, deadline }, endpoint);
+  if (instance.role !== 'database' || grantConnection(self, instance, from, message)) admit(self, instance, job);
+  else answer(self, instance, job, 'overload');
 }
 
 function responded(self: Process, instance: Instance, from: NodeId, response: HttpResponse): void {
@@ -145,6 +187,10 @@ function release(instance: Instance, id: number): void {
 
 export function expireAtInstance(self: Process, instance: Instance, timer: Timer): void {
   if (timer === 'sample') return sample(self, instance);
+  if (timer === 'probe') {
+    instance.control &&= probeInstances(self, instance.control);
+    return;
+  }
   if (timer === 'exit') return isIdle(instance) ? self.exit() : undefined;
   if (timer === 'next') {
     instance.since = self.monotonic;
@@ -154,15 +200,17 @@ export function expireAtInstance(self: Process, instance: Instance, timer: Timer
   if (timer.startsWith('think')) return wakeUser(self, instance);
   const id = Number(timer.slice(timer.indexOf(':') + 1));
   if (timer.startsWith('work')) return finishWork(self, instance, id);
+  if (timer.startsWith('hedge')) return hedgeCall(self, instance, id);
   callEnded(
     self,
     instance,
-    timer.startsWith('wait') ? settle(self, instance, id, 'timeout') : retry(self, instance, id),
+    timer.startsWith('back-off') ? retry(self, instance, id) : settle(self, instance, id, 'timeout'),
   );
 }
 
 export function reconfigureInstance(self: Process, instance: Instance): void {
   instance.workers = self.config.workers;
+  updateUsableInstances(self, instance);
   if (instance.role === 'clients' && !instance.isStopping) planRequest(self, instance);
 }
 
@@ -170,6 +218,7 @@ export function reconfigureInstance(self: Process, instance: Instance): void {
 export function stopInstance(self: Process, instance: Instance): void {
   instance.isStopping = true;
   self.clearTimer('next');
+  if (self.config.controlPlane !== '') report(self, instance, self.config.controlPlane);
   if (self.config.consumes) self.tell(self.config.broker, { kind: 'drain' } satisfies Drain);
 }
 
@@ -196,20 +245,18 @@ export function toldAtInstance(
 function consume(self: Process, instance: Instance, { origin, number, key }: Consumed): void {
   const trace = messageTrace(origin, number);
   const id = nextId(self, instance);
-  admit(self, instance, {
-    id,
-    source: { kind: 'message', origin, number },
-    scope: { trace, parent: spanOf(self.id, id), key, write: true, deadline: null },
-    arrivedAt: self.monotonic,
-  });
+  const scope = { trace, parent: spanOf(self.id, id), key, write: true, deadline: null };
+  admit(self, instance, createJob(self, id, { kind: 'message', origin, number }, scope, ''));
 }
 
 /** The calls to that node fail, and the connections that it has not given back are free. */
 function disconnected(self: Process, instance: Instance, peer: NodeId): void {
+  instance.held = tableRemove(instance.held, peer);
   for (const { job } of numberMapValues(instance.busy)) {
     if (job.source.kind === 'call' && job.source.from === peer) release(instance, job.id);
   }
   for (const { id, node, at } of numberMapValues(instance.calls)) {
-    if (node === peer && at !== null) callEnded(self, instance, settle(self, instance, id, 'connection'));
+    if (node === peer && at !== null && numberMapGet(instance.calls, id))
+      callEnded(self, instance, settle(self, instance, id, 'connection'));
   }
 }

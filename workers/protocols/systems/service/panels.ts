@@ -1,4 +1,5 @@
 /** What is shown of an instance. */
+import { countHeldConnections, countWaitingForPools } from './pools.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Field, Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, View } from '../../../core/model/presentation/view.ts';
@@ -29,7 +30,7 @@ function queueOf(state: InstanceState): Queue {
     length: busy.size + waiting.size,
     room: Math.min(CELLS_MAX, workers),
     says: {
-      key: waiting.size > 0 ? 'service.says.waiting' : role === 'cache' ? 'service.says.hits' : 'service.says.busy',
+      key: `service.says.${state.phase !== 'ready' ? state.phase : waiting.size > 0 ? 'waiting' : role === 'cache' ? 'hits' : 'busy'}`,
       args,
     },
   };
@@ -41,6 +42,11 @@ function hitPercent({ hits, misses }: Cache): number {
 
 function viewOf(state: InstanceState): View {
   const { role, waiting, busy, calling, done, failed } = state;
+  if (state.control)
+    return {
+      glyph: role,
+      numbers: { ready: state.control.replicas.ready, starting: state.control.replicas.starting.length },
+    };
   if (role === 'clients') return { glyph: role, numbers: { begun: state.begun, pending: calling.size, done, failed } };
   return {
     glyph: role,
@@ -51,6 +57,14 @@ function viewOf(state: InstanceState): View {
 
 function fieldsOf(state: InstanceState): readonly Field[] {
   const { role, waiting, busy, workers, calls, cache, peers } = state;
+  if (state.control) {
+    const { replicas, absent } = state.control;
+    return [
+      { name: 'service.field.ready', value: String(replicas.ready) },
+      { name: 'service.field.starting', value: String(replicas.starting.length) },
+      { name: 'service.field.absent', value: absent.join(', ') || '–' },
+    ];
+  }
   const working = [
     { name: 'service.field.utilisation', value: `${Math.round(100 * utilisationOf(state.load))}%` },
     {
@@ -68,6 +82,8 @@ function fieldsOf(state: InstanceState): readonly Field[] {
     ...(role === 'clients' ? [] : working),
     ...(role === 'cache' ? caching : []),
     ...(peers.length > 0 ? [{ name: 'service.field.calls', value: String(calls.size) }] : []),
+    ...(state.pools.size > 0 ? [{ name: 'service.field.pool', value: String(countWaitingForPools(state)) }] : []),
+    ...(state.held.size > 0 ? [{ name: 'service.field.held', value: String(countHeldConnections(state)) }] : []),
     ...(open > 0 ? [{ name: 'service.field.breakers', value: String(open) }] : []),
     { name: 'service.field.done', value: String(state.done) },
     { name: 'service.field.failed', value: String(state.failed) },

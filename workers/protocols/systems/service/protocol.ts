@@ -5,24 +5,18 @@
  * Reading order:
  * 1. `settings.ts`, `state.ts`.
  * 2. `instance.ts`: the handlers; `clients.ts`: where requests come from.
- * 3. `jobs.ts`: a request's way through an instance; `cache.ts`, `load/`.
- * 4. `calls.ts`, `routing.ts`, `breaker.ts`: its calls to other parts.
+ * 3. `jobs.ts`, `steps.ts`, `answer.ts`: a request's way through an instance; `cache.ts`, `load/`.
+ * 4. `calls.ts`, `routing.ts`, `breaker.ts`, `pools.ts`: its calls to other parts.
+ * 5. `control-plane.ts`: autoscaling, and who is called.
  */
 import type { Protocol } from '../../../core/model/protocol.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { Consumed, StoreResult } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
-import {
-  expireAtBalancer,
-  failAllAt,
-  receiveAtBalancer,
-  reconfigureBalancer,
-  startBalancer,
-} from '../../balancing/balance/balancer/balancer.ts';
-import { admitWaiting } from '../../balancing/balance/balancer/forwarding.ts';
+import { expireAtBalancer } from '../../balancing/balance/balancer/balancer.ts';
 import type { BalancerState, Timer as BalancerTimer } from '../../balancing/balance/state.ts';
+import { disconnectBalancer, receiveAtBalancerPart, reconfigureBalancerPart, startBalancerPart } from './balancer.ts';
 import { sizeOf } from './bytes.ts';
 import { makeRequest } from './clients.ts';
 import {
@@ -37,13 +31,8 @@ import {
 import type { Config, Disk, Message, Process, Request, State, Timer } from './state.ts';
 
 function toldAtBalancer(self: Process, state: BalancerState, layer: string, data: Json): BalancerState {
-  if (layer === 'config') return reconfigureBalancer(self, state);
+  if (layer === 'config') return reconfigureBalancerPart(self, state);
   return disconnectBalancer(self, state, (data as ConnectionEnded).peer);
-}
-
-function disconnectBalancer(self: Process, state: BalancerState, peer: NodeId): BalancerState {
-  const server = self.config.servers.indexOf(peer);
-  return server < 0 ? state : admitWaiting(self, failAllAt(self, state, server));
 }
 
 export const service: Protocol<Config, State, Message, Timer, Request> = {
@@ -56,16 +45,13 @@ export const service: Protocol<Config, State, Message, Timer, Request> = {
   takesResets: true,
   start: (self, config, disk) =>
     config.balancers.includes(self.id)
-      ? startBalancer(self, config)
+      ? startBalancerPart(self)
       : startInstance(self, config, disk as Disk | undefined),
   afterDiskLoss: (disk) => disk,
   receive(self, state, from, message) {
     if (message.kind === 'Reset') self.note('connection.reset', { node: self.id, peer: from });
-    if (state.role !== 'balancer') {
-      return handled(self, state, (instance) => receiveAtInstance(self, instance, from, message));
-    }
-    if (message.kind === 'Reset') return disconnectBalancer(self, state, from);
-    return message.kind === 'Release' ? state : receiveAtBalancer(self, state, from, message);
+    if (state.role === 'balancer') return receiveAtBalancerPart(self, state, from, message);
+    return handled(self, state, (instance) => receiveAtInstance(self, instance, from, message));
   },
   expire: (self, state, timer) =>
     state.role === 'balancer'

@@ -1,38 +1,64 @@
 /** Which key a call has, and which instances of a part get it. */
+import { numberMapGet } from '../../../core/util/number-map.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { zipfRank } from '../../shared/variates.ts';
+import { peerAt, updatePeer } from './peers.ts';
 import type { Call, Instance, Process, Scope, Target } from './state.ts';
 
-/** A part with keys of its own, such as a cache, is asked for one of these. */
-export function scopeFor(self: Process, scope: Scope, { part, keys, skew = 0 }: Target): Scope {
+/** A call may say whether it writes. A cache with keys of its own is asked for one of these. */
+export function scopeFor(self: Process, request: Scope, { part, keys, skew = 0, write }: Target): Scope {
+  const scope = write === undefined ? request : { ...request, write };
   if (keys === undefined) return scope;
   const rank = zipfRank(keys, skew, (n, below) => self.draw(['key', part, scope.trace, n], below));
   return { ...scope, key: `key-${rank}` };
 }
 
 /** The instances of a fan-out, next to each other from a drawn one on; null stands for one that is chosen later. */
-export function fanOutOf(self: Process, { part, nodes, route }: Target, job: number): readonly (NodeId | null)[] {
-  const count = Math.min(self.config.fanOut, nodes.length);
-  if (count === 1 || (route !== 'random' && route !== 'key')) return [null];
+export function fanOutOf(self: Process, instance: Instance, target: number, job: number): readonly (NodeId | null)[] {
+  const { part, route, fanOut = self.config.fanOut } = self.config.calls[target]!;
+  if (fanOut === 1 || (route !== 'random' && route !== 'key')) return [null];
+  const nodes = peerAt(self, instance, target).usable;
+  if (nodes.length === 1) return [null];
   const first = self.draw(['fan-out', part, job], nodes.length);
-  return Array.from({ length: count }, (_node, index) => nodes[(first + index) % nodes.length]!);
+  return Array.from(
+    { length: Math.min(fanOut, nodes.length) },
+    (_node, index) => nodes[(first + index) % nodes.length]!,
+  );
 }
 
-export function nodeFor(self: Process, { peers }: Instance, { target, scope }: Call, id: number): NodeId {
-  const { nodes, route } = self.config.calls[target]!;
-  const { primary } = peers[target]!;
+export function nodeFor(self: Process, instance: Instance, call: Call, id: number): NodeId {
+  const { nodes, route } = self.config.calls[call.target]!;
   if (nodes.length === 1) return nodes[0]!;
-  if (route === 'random') return nodes[self.draw(['node', id], nodes.length)]!;
-  if (route === 'key') return nodes[hashOf(scope.key) % nodes.length]!;
-  if (route !== 'replicas' || scope.write) return nodes[primary]!;
-  const replicas = [...nodes.slice(primary + 1), ...nodes.slice(0, primary)];
-  return replicaFor(self, replicas, id) ?? nodes[primary]!;
+  const { usable, preferred } = peerAt(self, instance, call.target);
+  if (route === 'key') return usable[hashOf(call.scope.key) % usable.length]!;
+  if (route === 'random') {
+    const asked = numberMapGet(instance.calls, call.twin)?.node;
+    // Every second attempt leaves the caller's region, which may be what has failed.
+    const goesAway = call.attempt % 2 === 0 && preferred !== usable;
+    const others =
+      asked || goesAway ? usable.filter((node) => (asked ? node !== asked : !preferred.includes(node))) : preferred;
+    return others[self.draw(['node', id], Math.max(1, others.length))] ?? usable[0]!;
+  }
+  const { servers, primary } = findShard(self, instance, call);
+  if (route !== 'replicas' || call.scope.write) return servers[primary]!;
+  const replicas = [...servers.slice(primary + 1), ...servers.slice(0, primary)];
+  const near = call.attempt > 1 ? [] : replicas.filter((node) => preferred.includes(node));
+  return replicaFor(self, near, id) ?? replicaFor(self, replicas, id) ?? servers[primary]!;
 }
 
 /** A replica at random. One that takes no connection is passed over, as by libpq with `load_balance_hosts=random`. */
 function replicaFor(self: Process, replicas: readonly NodeId[], id: number): NodeId | undefined {
   const accepting = replicas.filter((node) => (self.handshake?.(node) ?? 'accepted') === 'accepted');
   return accepting.length === 0 ? undefined : accepting[self.draw(['node', id], accepting.length)];
+}
+
+/** The servers that have a call's key, and the place of their primary. */
+function findShard(self: Process, instance: Instance, { target, scope }: Call) {
+  const { nodes, shards = 1 } = self.config.calls[target]!;
+  const shard = shards === 1 ? 0 : hashOf(scope.key) % shards;
+  const size = Math.floor(nodes.length / shards);
+  const servers = shards === 1 ? nodes : nodes.slice(shard * size, (shard + 1) * size);
+  return { shard, servers, primary: peerAt(self, instance, target).primaries[shard] ?? 0 };
 }
 
 /** FNV-1a, without the low bits, which mix badly. */
@@ -43,15 +69,19 @@ function hashOf(key: string): number {
 }
 
 /** From now on this node is taken for the primary. */
-export function followPrimary(self: Process, instance: Instance, target: number, node: NodeId): void {
-  const primary = self.config.calls[target]!.nodes.indexOf(node);
-  if (primary >= 0) instance.peers = instance.peers.with(target, { ...instance.peers[target]!, primary });
+export function followPrimary(self: Process, instance: Instance, call: Call, node: NodeId): void {
+  const { shard, servers } = findShard(self, instance, call);
+  if (!servers.includes(node)) return;
+  const before = peerAt(self, instance, call.target).primaries;
+  const length = Math.max(before.length, shard + 1);
+  const primaries = Array.from({ length }, (_, at) => (at === shard ? servers.indexOf(node) : (before[at] ?? 0)));
+  updatePeer(self, instance, call.target, { primaries });
 }
 
 /** A primary that cannot be reached may have been replaced: the next host of the list is tried, as libpq does. */
-export function doubtPrimary(self: Process, instance: Instance, { target, node }: Call): void {
-  const { nodes, route } = self.config.calls[target]!;
-  const { primary } = instance.peers[target]!;
-  if ((route !== 'primary' && route !== 'replicas') || nodes[primary] !== node) return;
-  followPrimary(self, instance, target, nodes[(primary + 1) % nodes.length]!);
+export function doubtPrimary(self: Process, instance: Instance, call: Call): void {
+  const { route } = self.config.calls[call.target]!;
+  if (route !== 'primary' && route !== 'replicas') return;
+  const { servers, primary } = findShard(self, instance, call);
+  if (servers[primary] === call.node) followPrimary(self, instance, call, servers[(primary + 1) % servers.length]!);
 }

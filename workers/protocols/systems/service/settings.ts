@@ -7,8 +7,11 @@ import { balancerSettings, balanceSettings } from '../../balancing/balance/setti
 const HOUR = 3600 * SECOND;
 const MANY = 1_000_000;
 
-/** A part that is called. */
-const targetFields = {
+/** A place in the list `calls`. */
+const place = { type: 'integer', minimum: 0, maximum: 10_000 } as const;
+
+/** A call to a part. */
+export const targetFields = {
   part: { type: 'text' },
   nodes: { type: 'node', list: true, filled: true },
   /**
@@ -19,9 +22,68 @@ const targetFields = {
   /** The call's key is drawn from so many, with Zipf's exponent `skew`. Absent: the request keeps its key. */
   keys: { type: 'integer', minimum: 1, maximum: 1_000_000_000, optional: true },
   skew: { type: 'number', minimum: 0, maximum: 5, optional: true },
+  /** `nodes` are so many shards of equal size, and the key chooses one. */
+  shards: { type: 'integer', minimum: 1, maximum: 1000, optional: true },
   /** The share of the requests that make this call. Absent: all. */
   share: { type: 'number', minimum: 0, maximum: 1, optional: true },
+  /** The callee's endpoint, and the group in which these calls are counted. */
+  endpoint: { type: 'text', optional: true },
+  group: { type: 'text', optional: true },
+  /** These take the place of the caller's settings, and `write` of what the request is. */
+  timeout: { type: 'duration', maximum: HOUR, optional: true },
+  retries: { type: 'integer', minimum: 0, maximum: 99, optional: true },
+  hedge: { type: 'duration', maximum: HOUR, optional: true },
+  pool: { type: 'integer', minimum: 0, maximum: 100_000, optional: true },
+  fanOut: { type: 'integer', minimum: 1, maximum: 1000, optional: true },
+  write: { type: 'boolean', optional: true },
+  /** Nobody waits for the call. */
+  async: { type: 'boolean', optional: true },
+  /** A failure of the call does not fail the request. */
+  optional: { type: 'boolean', optional: true },
+  /** Places in `calls`: the call after a failure or a miss, and those that follow a success, as a cache is filled. */
+  otherwise: { ...place, optional: true },
+  afterwards: { ...place, list: true, optional: true },
+  /** The place of an earlier call to the same part, whose circuit breaker and primary this call shares. */
+  peer: { ...place, optional: true },
 } as const;
+
+const percentiles = {
+  type: 'object',
+  list: true,
+  fields: { share: { type: 'number', minimum: 0, maximum: 1 }, time: { type: 'duration', maximum: HOUR } },
+} as const;
+
+/** A step is work, calls at once, or a publication. */
+const stepFields = {
+  /** The mean. Without `percentiles`, the time has the `distribution` of its part. */
+  work: { type: 'duration', maximum: HOUR, optional: true },
+  percentiles: { ...percentiles, optional: true },
+  calls: { ...place, list: true, optional: true },
+  publish: { type: 'text', optional: true },
+  /** The share of the requests that fail after this work. */
+  errors: { type: 'number', minimum: 0, maximum: 1, optional: true },
+} as const;
+
+const endpointFields = {
+  name: { type: 'text' },
+  /** Of clients: the share of their requests. */
+  share: { type: 'number', minimum: 0, maximum: 1, optional: true },
+  steps: { type: 'object', list: true, fields: stepFields },
+} as const;
+
+/** `target` is a utilisation, or with `isRate` the requests a second of one instance. */
+export const autoscalingFields = {
+  min: { type: 'integer', minimum: 1 },
+  max: { type: 'integer', minimum: 1 },
+  target: { type: 'number', minimum: 0.001 },
+  isRate: { type: 'boolean' },
+  tolerance: { type: 'number', minimum: 0, maximum: 1 },
+  period: { type: 'duration', minimum: SECOND, maximum: HOUR },
+  stabilisation: { type: 'duration', maximum: HOUR },
+  startup: { type: 'duration', maximum: HOUR },
+} as const;
+
+const addedNodes = { type: 'node', list: true, default: [], fixed: true, isAdded: true } as const;
 
 /**
  * A live control of `balance` tells every node of the protocol, and here each part has values of its own. A part's
@@ -40,6 +102,7 @@ function withoutControls<S extends Settings>(settings: S): S {
 /** One process is one instance of a part. A balancer reads the settings of `balance`, and none of the others. */
 export const serviceSettings = {
   ...withoutControls(balancerSettings),
+  keys: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000 },
   /** The name of the part; empty: the node's own. */
   part: { type: 'text', default: '', fixed: true },
   /** The role of each node; a node in none of these lists, and not among the balancers, is a service. */
@@ -52,6 +115,17 @@ export const serviceSettings = {
   /** A closed loop in the place of `rate`: so many users, each of whom thinks between an answer and the next request. */
   users: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, fixed: true, isAdded: true },
   think: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY, isAdded: true },
+  /** In the place of `rate`: a rate that changes, or the requests of a log. */
+  curve: {
+    type: 'object',
+    list: true,
+    fields: { at: { type: 'duration' }, rate: { type: 'number', minimum: 0, maximum: MANY } },
+    default: [],
+    isAdded: true,
+  },
+  trace: { type: 'trace', default: [], fixed: true, isAdded: true },
+  /** Zipf's exponent for the requests' keys; 0: all are equally likely. */
+  skew: { type: 'number', default: 0, minimum: 0, maximum: 5, isAdded: true },
   start: { type: 'duration', default: 0, maximum: DAY },
   /** The share of the clients' requests that write. */
   writes: { type: 'number', default: 0, minimum: 0, maximum: 1 },
@@ -60,6 +134,7 @@ export const serviceSettings = {
   workers: { type: 'integer', default: 4, minimum: 1, maximum: 100_000 },
   /** The mean time of work for a request. `shape` is σ of a log-normal, and α of a Pareto distribution. */
   work: { type: 'duration', default: 10 * MILLISECOND, maximum: HOUR },
+  percentiles: { ...percentiles, default: [], isAdded: true },
   distribution: { type: 'text', choices: distributions, default: 'exponential' },
   shape: {
     type: 'number',
@@ -79,6 +154,8 @@ export const serviceSettings = {
   responseBytes: { type: 'integer', default: 200, minimum: 0, maximum: 100_000_000 },
 
   calls: { type: 'object', list: true, fields: targetFields, default: [], fixed: true },
+  /** Without endpoints, a request's steps are `work`, `calls` and `publishes`. A message takes the first endpoint. */
+  endpoints: { type: 'object', list: true, fields: endpointFields, default: [], isAdded: true },
   /** All parts are called at once, not one after the other. */
   parallel: { type: 'boolean', default: false },
   /** The request is answered without waiting for its calls. */
@@ -93,6 +170,16 @@ export const serviceSettings = {
   deadlines: { type: 'boolean', default: false },
   /** Further attempts of a call that failed. They wait by `backOff`, within `retryBudget` unless that is 0. */
   retries: { type: 'integer', default: 0, minimum: 0, maximum: 99 },
+  /** After this time without an answer, the call is also sent to another instance; 0: never. */
+  hedge: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
+  /** First attempts go to instances in the caller's region, if there are any. */
+  preferLocal: { type: 'boolean', default: false, isAdded: true },
+  /** Of the connections in a pool, so many are opened with the first call; 0: all. */
+  poolMin: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, isAdded: true },
+  /** How long a call waits for a connection of its pool; 0: for ever. */
+  poolTimeout: { type: 'duration', default: 30 * SECOND, maximum: HOUR, isAdded: true },
+  /** Of a database: the connections that the callers' pools may hold open; 0: as many as `workers`. */
+  maxConnections: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, isAdded: true },
   /** After so many failures in a row, calls to a part fail at once for `breakerTime`; 0: no circuit breaker. */
   breaker: { type: 'integer', default: 0, minimum: 0, maximum: MANY },
   breakerTime: { type: 'duration', default: 5 * SECOND, minimum: MILLISECOND, maximum: DAY },
@@ -103,6 +190,17 @@ export const serviceSettings = {
   consumes: { type: 'boolean', default: false, fixed: true },
   /** The protocol on a database's node that replicates its writes; empty: none. */
   replication: { type: 'text', default: '', fixed: true },
+
+  /** Of a part's control plane: the instances that it watches, and the nodes that it tells which of them to call. */
+  instances: addedNodes,
+  callers: addedNodes,
+  /** An instance that has been silent for so long is no longer called; 0: it stays. */
+  deregisterAfter: { type: 'duration', default: 0, maximum: HOUR, isAdded: true },
+  autoscaling: { type: 'object', fields: autoscalingFields, default: null, isAdded: true },
+  /** Of an instance: its control plane. */
+  controlPlane: { type: 'node', default: '', fixed: true, isAdded: true },
+  /** The instances that an autoscaler has not started at the beginning. */
+  standby: addedNodes,
 
   /** Entries of one cache instance; the least recently used one is evicted. */
   size: { type: 'integer', default: 10_000, minimum: 1, maximum: MANY },

@@ -1,3 +1,4 @@
+import type { Replicas } from '../../shared/requests/autoscaler.ts';
 import type { NumberMap } from '../../../core/util/number-map.ts';
 import type { Table } from '../../../core/util/table.ts';
 import type { RESET } from '../../../core/model/packet.ts';
@@ -13,6 +14,8 @@ import type { serviceRequests, serviceSettings } from './settings.ts';
 export type Config = ConfigOf<typeof serviceSettings>;
 export type Request = RequestOf<typeof serviceRequests>;
 export type Target = Config['calls'][number];
+export type Endpoint = Config['endpoints'][number];
+export type Step = Endpoint['steps'][number];
 
 export type HttpRequest = Extract<Http, { kind: 'Request' }>;
 /** `connection`: the database holds this connection until `Release`. `primary`: where the write has to go instead. */
@@ -24,10 +27,23 @@ export type Message =
   | Exclude<Http, { kind: 'Response' }>
   | HttpResponse
   | typeof RESET
-  | { readonly kind: 'Release'; readonly connection: number };
+  | { readonly kind: 'Release'; readonly connection: number }
+  | ControlMessage;
+
+/** Whether an instance gets requests. Those of a part without an autoscaler are always ready. */
+export type Phase = 'ready' | 'starting' | 'standby';
+
+/** `Report`: busy time and requests since the instance started. `Members`: the instances of a part that are not to be called. */
+export type ControlMessage =
+  | { readonly kind: 'Probe'; readonly phase: Phase }
+  | { readonly kind: 'Report'; readonly busy: number; readonly requests: number; readonly isStopping: boolean }
+  | { readonly kind: 'Members'; readonly instances: readonly NodeId[]; readonly absent: readonly NodeId[] };
+
+/** The connection that stands for all connections of a caller's pool. */
+export const WHOLE_POOL = 0;
 
 /** How a request or a call ended. */
-export type Outcome = 'ok' | 'timeout' | 'overload' | 'rate-limit' | 'error' | 'connection' | 'breaker';
+export type Outcome = 'ok' | 'miss' | 'timeout' | 'overload' | 'rate-limit' | 'error' | 'connection' | 'breaker';
 
 /** Where a job comes from: a caller, a broker, or the clients' own arrivals. */
 export type Source =
@@ -38,6 +54,8 @@ export type Source =
       readonly request: number;
       readonly attempt: number;
       readonly stream: number;
+      /** The connection is one of the caller's pool, and so needs no `Release`. */
+      readonly isPooled: boolean;
     }
   | { readonly kind: 'message'; readonly origin: NodeId; readonly number: number }
   | { readonly kind: 'user' };
@@ -58,9 +76,14 @@ export type Job = {
   readonly source: Source;
   readonly scope: Scope;
   readonly arrivedAt: Nanoseconds;
+  /** The endpoint's name; of a cache, what is to be done with the key. */
+  readonly endpoint: string;
+  /** The step of work that the job waits for or has last begun, and since when it waits. */
+  readonly step: number;
+  readonly queuedAt: Nanoseconds;
 };
 
-/** A job after its work: `open` calls are under way, and the parts from `next` on are still to be called. */
+/** A job that waits for `open` calls, and then goes on with the step `next`. */
 export type Calling = { readonly job: Job; readonly next: number; readonly open: number };
 
 /** A worker with its job. `until` is the end of the work; a database's connection stays until after the answer. */
@@ -84,6 +107,33 @@ export type Call = {
   readonly attempt: number;
   /** When the attempt went out; null before that. */
   readonly at: Nanoseconds | null;
+  /** The number of the call's first attempt. */
+  readonly first: number;
+  /** The other attempt of a hedged call; 0 without one. */
+  readonly twin: number;
+};
+
+/** A caller's connections to one node. `waiting`: the calls that have none yet, by their numbers, and since when. */
+export type Pool = {
+  readonly inUse: number;
+  readonly waiting: NumberMap<{ readonly id: number; readonly since: Nanoseconds }>;
+};
+
+/** What a control plane has last heard of an instance, and what that had reported at the last decision. */
+export type Watched = {
+  readonly heardAt: Nanoseconds;
+  readonly isStopping: boolean;
+  readonly last: Reading | null;
+  readonly counted: Reading | null;
+};
+export type Reading = { readonly at: Nanoseconds; readonly busy: number; readonly requests: number };
+
+export type Control = {
+  readonly replicas: Replicas;
+  readonly decidedAt: Nanoseconds;
+  /** What the callers were last told. */
+  readonly absent: readonly NodeId[];
+  readonly watched: readonly Watched[];
 };
 
 /** What a caller knows of a part. `openUntil` is null while the breaker is closed; `probe` is the call that tries it. */
@@ -91,7 +141,11 @@ export type Peer = {
   readonly failures: number;
   readonly openUntil: Nanoseconds | null;
   readonly probe: number;
-  readonly primary: number;
+  /** For each shard, the place of its primary among its nodes. */
+  readonly primaries: readonly number[];
+  /** The instances that may be called, and those of them that first attempts prefer. */
+  readonly usable: readonly NodeId[];
+  readonly preferred: readonly NodeId[];
 };
 
 export type CacheEntry = { readonly expires: Nanoseconds | null; readonly used: number };
@@ -118,7 +172,7 @@ export type Load = {
 };
 
 export type InstanceState = {
-  readonly role: 'clients' | 'service' | 'cache' | 'database';
+  readonly role: 'clients' | 'service' | 'cache' | 'database' | 'control';
   readonly part: string;
   /** The last number given to a job or a call. */
   readonly ids: number;
@@ -141,6 +195,14 @@ export type InstanceState = {
   readonly done: number;
   readonly failed: number;
   readonly isStopping: boolean;
+  readonly phase: Phase;
+  /** The instances of other parts that their control planes have taken out. */
+  readonly absent: readonly NodeId[];
+  /** By the callee's node. */
+  readonly pools: Table<Pool>;
+  /** Of a database: the connections that each caller's pool holds open. */
+  readonly held: Table<number>;
+  readonly control: Control | null;
 };
 
 export type State = InstanceState | BalancerState;
@@ -149,6 +211,11 @@ export type State = InstanceState | BalancerState;
 export type Instance = { -readonly [Key in keyof InstanceState]: InstanceState[Key] };
 
 /** Numbers must not repeat after a restart: `ids` is above all that were given. */
-export type Disk = { readonly ids: number; readonly begun: number };
-export type Timer = BalancerTimer | 'sample' | 'exit' | `${'work' | 'think' | 'wait' | 'back-off'}:${number}`;
+export type Disk = { readonly ids: number; readonly begun: number; readonly replicas?: number };
+export type Timer =
+  | BalancerTimer
+  | 'sample'
+  | 'exit'
+  | 'probe'
+  | `${'work' | 'think' | 'wait' | 'back-off' | 'hedge' | 'pool'}:${number}`;
 export type Process = Self<Config, Message, Timer>;

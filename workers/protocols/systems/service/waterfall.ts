@@ -134,11 +134,33 @@ function noted(value: Traces, key: string, args: NoteArgs, event: TapeEvent): Tr
       return args['form'] === 'publishes' ? ended(begun, name, time, false) : begun;
     }
     case 'service.call': {
-      const [id, parent, to] = [String(args['span']), String(args['parent']), String(args['to'])];
+      const [id, parent, to] = [
+        String(args['span']),
+        String(args['parent']),
+        [args['to'], args['endpoint'] ?? []].flat().join(' '),
+      ];
       return withSpans(value, name, { id, parent, name: to, kind: 'call', from: time, until: null, failed: false });
     }
     case 'service.return':
-      return closed(value, name, String(args['span']), time, args['form'] !== undefined);
+      return closed(
+        value,
+        name,
+        String(args['span']),
+        time,
+        args['form'] !== undefined && args['form'] !== 'miss' && args['form'] !== 'cancelled',
+      );
+    case 'service.pool': {
+      const [parent, from] = [String(args['parent']), time - timeOf(args, 'waited')];
+      return withSpans(value, name, {
+        id: 'leaf',
+        parent,
+        name: `${String(args['node'])} → ${String(args['part'])}`,
+        kind: 'queue',
+        from,
+        until: time,
+        failed: args['form'] !== undefined,
+      });
+    }
     case 'service.work':
       return worked(value, args, time);
     case 'service.done':
@@ -177,6 +199,7 @@ export const waterfallChart: ChartFold<Traces> = {
     'service.call',
     'service.return',
     'service.work',
+    'service.pool',
     'service.done',
     'service.fail',
     'broker.publish',

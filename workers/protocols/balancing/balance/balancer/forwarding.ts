@@ -179,7 +179,7 @@ export function armTimeout(self: Process, { underway }: BalancerState): void {
 export function reply(
   self: Process,
   state: BalancerState,
-  { client, request, attempt, asked }: PendingRetry | ForwardedRequest,
+  { client, request, attempt, asked, context }: PendingRetry | ForwardedRequest,
   status: Status,
   server: NodeId,
   queue: number,
@@ -187,7 +187,7 @@ export function reply(
 ): BalancerState {
   const args = { node: self.id, client, request, status, attempt, target: server };
   self.note('balance.reply', status === 200 ? args : { ...args, form: 'failed' });
-  self.send(client, {
+  self.send(context?.via ?? client, {
     kind: 'Response',
     client,
     request,

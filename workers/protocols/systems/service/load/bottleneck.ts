@@ -1,4 +1,5 @@
 /** The bottleneck is where requests wait or are refused. Nothing is named where nothing waits and nothing is near its limit. */
+import { countWaitingForPools } from '../pools.ts';
 import type { Bottleneck, PartLoad, SystemFold } from '../../../../core/model/presentation/system.ts';
 import { isWell } from '../../../../core/model/work/state.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -17,6 +18,7 @@ import {
   measurePart,
   partName,
   waitOfQueued,
+  workingInstances,
   type Part,
   type Period,
 } from './parts.ts';
@@ -28,6 +30,7 @@ type Candidate = Bottleneck & { readonly harm: number };
 const BUSY = 0.7;
 const REFUSED_MIN = 0.01;
 const WAIT_SHARE_MIN = 0.1;
+const POOL_SHARE_MIN = 0.25;
 
 const named = (name: string, reason: Bottleneck['reason'], kind: Bottleneck['kind'] = 'part'): Bottleneck => ({
   name,
@@ -113,6 +116,16 @@ function partCandidates(part: Part, load: PartLoad | undefined, period: Period, 
     : found;
 }
 
+/** Requests wait for a caller's pool. */
+function poolCandidates({ name, nodes }: Part, period: Period, allTime: number): readonly Candidate[] {
+  const harm = countInPeriod(period, nodes, 'pooled') / allTime;
+  const count = workingInstances(period.query.worldView, nodes).reduce(
+    (sum, state) => sum + countWaitingForPools(state),
+    0,
+  );
+  return harm >= POOL_SHARE_MIN ? [{ ...named(name, 'pool'), count, harm }] : [];
+}
+
 /** Links are candidates when they are full; their harm is the time that packets have waited for the transmitter. */
 function linkCandidates({ first, last, query }: Period, allTime: number): readonly Candidate[] {
   return query.worldView.links.flatMap(({ id }) =>
@@ -140,6 +153,7 @@ function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], peri
         allTime,
       ),
     ),
+    ...parts.flatMap((part) => poolCandidates(part, period, allTime)),
     ...linkCandidates(period, allTime),
   ].sort((a, b) => b.harm - a.harm);
   if (worst) {

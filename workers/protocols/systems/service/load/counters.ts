@@ -1,6 +1,7 @@
 /** What each instance has done, counted from the notes, so that the counts outlast a restart. */
+import { isObject } from '../../../../core/util/json.ts';
 import { RESET } from '../../../../core/model/packet.ts';
-import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
+import type { Input, NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { Traffic, WorldView } from '../../../../core/model/invariant.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { joinNames } from '../../../../core/util/names.ts';
@@ -13,9 +14,12 @@ import { accrued } from './utilisation.ts';
 /**
  * `waited`, `worked`: the sums over the jobs that were begun. `took`: over a client's requests that have ended.
  * `queued`: requests that had to wait at a balancer. `peak`: the utilisation of the busiest second.
+ * `pooled`: the time that calls have waited for a connection of their pool.
  */
 export type NodeCounts = {
-  readonly [count in 'done' | 'failed' | 'refused' | 'queued' | 'waited' | 'worked' | 'took' | 'peak']: number;
+  readonly [
+    count in 'done' | 'failed' | 'refused' | 'queued' | 'waited' | 'worked' | 'took' | 'peak' | 'pooled'
+  ]: number;
 };
 
 /** The attempts from one node to another, or to a store. `unconnected`: those that found the connection reset. */
@@ -51,6 +55,7 @@ export const noNodeCounts: NodeCounts = {
   worked: 0,
   took: 0,
   peak: 0,
+  pooled: 0,
 };
 export const firstSnapshot: Snapshot = {
   time: 0,
@@ -69,7 +74,7 @@ const SNAPSHOTS_A_WINDOW = 4;
 const BATCH = 64;
 
 type Draft<Value> = { -readonly [Key in keyof Value]: Value[Key] };
-type Change = (counts: Draft<NodeCounts>, args: NoteArgs) => void;
+type Change = (counts: Draft<NodeCounts>, args: NoteArgs, input: Input) => void;
 const refuse: Change = (counts) => counts.refused++;
 const end: Change = (counts, args) => (counts.took += timeOf(args, 'took'));
 
@@ -93,12 +98,14 @@ const changes = new Map<string, Change>([
   ],
   [
     'service.refuse',
-    (counts, { form, took }) => {
+    (counts, { form }, input) => {
       counts.failed++;
-      // A status that comes from a callee takes time; an instance's own refusal does not.
-      if ((form === 'overload' || form === 'rate-limit') && took === 0) counts.refused++;
+      // An instance's own refusal answers the request at once. Any other status has come from a callee.
+      const isAtOnce = input.kind === 'receive' && isObject(input.message) && input.message['kind'] === 'Request';
+      if (isAtOnce && (form === 'overload' || form === 'rate-limit')) counts.refused++;
     },
   ],
+  ['service.pool', (counts, args) => (counts.pooled += timeOf(args, 'waited'))],
   ['service.done', end],
   ['service.fail', end],
   ['service.load', (counts, { percent }) => (counts.peak = Math.max(counts.peak, Number(percent) / 100))],
@@ -116,7 +123,7 @@ function countNotes({ node, input, effects }: TapeEvent, draft: NodeDraft, befor
   for (const effect of effects) {
     if (effect.kind !== 'note') continue;
     const { key, args } = effect;
-    changes.get(key)?.(draft.own, args);
+    changes.get(key)?.(draft.own, args, input);
     const isUnconnected =
       key === 'service.return' &&
       args['form'] === 'connection' &&
@@ -140,11 +147,11 @@ function countAll({ counts, uncounted }: Counters): Counts {
     const node = next.event.node!;
     let draft = drafts.get(node);
     if (!draft) {
-      const { done, failed, refused, queued, waited, worked, took, peak } =
+      const { done, failed, refused, queued, waited, worked, took, peak, pooled } =
         tableGet(counts.nodes, node) ?? noNodeCounts;
       drafts.set(
         node,
-        (draft = { own: { done, failed, refused, queued, waited, worked, took, peak }, calls: new Map() }),
+        (draft = { own: { done, failed, refused, queued, waited, worked, took, peak, pooled }, calls: new Map() }),
       );
     }
     countNotes(next.event, draft, counts);

@@ -8,7 +8,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
-import type { Config, InstanceState } from '../state.ts';
+import type { Config, InstanceState, State } from '../state.ts';
 import { noNodeCounts, type CallCounts, type NodeCounts, type Snapshot } from './counters.ts';
 import { utilisationOf } from './utilisation.ts';
 
@@ -17,11 +17,17 @@ export type Period = { readonly first: Snapshot; readonly last: Snapshot; readon
 
 export type Part = { readonly name: string; readonly nodes: readonly NodeId[]; readonly config: Config };
 
-/** The services, caches and databases that are up. */
+function isWorking(state: State | undefined): state is InstanceState {
+  return (
+    (state?.role === 'service' || state?.role === 'cache' || state?.role === 'database') && state.phase === 'ready'
+  );
+}
+
+/** The services, caches and databases that are up and ready. */
 export function workingInstances(worldView: WorldView, nodes = worldView.nodes): readonly InstanceState[] {
   return nodes.flatMap((node) => {
     const state = stateOf(service, worldView, node);
-    return state && state.role !== 'balancer' && state.role !== 'clients' ? [state] : [];
+    return isWorking(state) ? [state] : [];
   });
 }
 
@@ -53,7 +59,8 @@ export function listParts(worldView: WorldView): readonly Part[] {
 }
 
 export const isBalancer = ({ nodes, config }: Part): boolean => config.balancers.includes(nodes[0]!);
-export const hasWorkers = (part: Part): boolean => !isBalancer(part) && !part.config.clients.includes(part.nodes[0]!);
+export const hasWorkers = (part: Part): boolean =>
+  !isBalancer(part) && !part.config.clients.includes(part.nodes[0]!) && part.config.instances.length === 0;
 
 export function countInPeriod({ first, last }: Period, nodes: readonly NodeId[], count: keyof NodeCounts): number {
   const at = (snapshot: Snapshot, node: NodeId): number => (tableGet(snapshot.nodes, node) ?? noNodeCounts)[count];
@@ -114,7 +121,7 @@ function utilisationInPeriod({ first, last, query }: Period, node: NodeId, state
 export function measurePart(part: Part, period: Period): PartLoad {
   const { name, nodes } = part;
   const { worldView } = period.query;
-  const up = nodes.filter((node) => worldView.state(node, service.name) !== undefined);
+  const up = nodes.filter((node) => isWorking(stateOf(service, worldView, node)));
   const instances = workingInstances(worldView, up);
   const busy = instances.map((state, at) => utilisationInPeriod(period, up[at]!, state));
   const queued = instances.reduce((sum, { waiting }) => sum + waiting.size, 0);

@@ -1,0 +1,48 @@
+/** docs/parts.md: every setting of every kind of part, with its default. */
+import type { Setting, Settings } from '../../core/model/setting.ts';
+import type { Json } from '../../core/util/json.ts';
+import { rollingRestartSettings } from '../../io/scenarios/short/rolling-restart.ts';
+import { writtenValue } from '../../io/scenarios/short/values.ts';
+import { autoscalingSettings, kindNames, partKinds } from '../../protocols/systems/parts/kinds.ts';
+import { tableOf } from './markdown.ts';
+
+type Texts = { readonly [key: string]: string };
+
+const code = (value: Json): string =>
+  `\`${typeof value === 'string' && value !== '' ? value : JSON.stringify(value)}\``;
+
+function describeValues(name: string, setting: Setting): string {
+  if (setting.type === 'object') return `a list of \`{ ${Object.keys(setting.fields).join(', ')} }\``;
+  if (setting.type === 'variant' || setting.type === 'json' || setting.type === 'trace') return '';
+  const { type, choices, list, minimum = type === 'duration' ? 0 : undefined, maximum } = setting;
+  const [from, to] = [minimum, maximum].map((bound) => bound !== undefined && code(writtenValue(setting, bound, name)));
+  const one =
+    choices?.map(code).join(', ') ??
+    (from && to ? `${from} to ${to}` : from ? `from ${from}` : type === 'boolean' ? '`true`, `false`' : type);
+  return list ? `a list: ${one}` : one;
+}
+
+function settingsTable(kind: string, settings: Settings, texts: Texts): string {
+  const rows = Object.entries(settings).map(([name, setting]) => [
+    code(name),
+    code(writtenValue(setting, setting.default, name)),
+    texts[`system.setting.${name}`] ?? texts[`setting.${kind}.${name}`] ?? texts[`setting.${name}`] ?? '',
+    describeValues(name, setting),
+  ]);
+  return rows.length === 0 ? 'It has no settings.\n' : tableOf(['setting', 'default', 'is', 'may be'], rows);
+}
+
+export function partsPage(texts: Texts): string {
+  const kinds = kindNames.map((kind) => {
+    const { settings, arrows, hasSteps } = partKinds[kind];
+    const keys = [...Object.keys(arrows), ...(hasSteps ? ['endpoints', 'steps'] : []), 'region'];
+    return `## ${kind}\n\nFurther keys: ${keys.map(code).join(', ')}.\n\n${settingsTable(kind, settings, texts)}`;
+  });
+  return [
+    '# Settings of parts\n',
+    'Every setting with its default. [Systems of parts](systems.md) says what they do. For a time or a limit, 0 mostly means none. A `like` brings [defaults of its own](systems.md#the-parts).\n',
+    ...kinds,
+    `## count with an autoscaler\n\n${settingsTable('', autoscalingSettings, texts)}`,
+    `## rolling-restart\n\n${settingsTable('', rollingRestartSettings, texts)}`,
+  ].join('\n');
+}

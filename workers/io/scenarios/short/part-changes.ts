@@ -1,0 +1,120 @@
+/** Follows the settings of the parts through the events that change them. */
+import type { Registry } from '../../../core/model/protocol.ts';
+import type { ProcessSpec } from '../../../core/model/scenario.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { isSame } from '../../../core/util/canonical.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { compose } from '../../../protocols/systems/parts/compose.ts';
+import { callersOf, instancesOf, type Part } from '../../../protocols/systems/parts/part.ts';
+import { readPart, type System } from './parts.ts';
+import { objectOf, omitted, type Path, type Reader } from './reader.ts';
+
+/** A part as it is written, with other settings. Endpoints that are not named stay. */
+function withSettings(part: Json | undefined, set: JsonObject): JsonObject {
+  const before = typeof part === 'string' ? { is: part } : objectOf(part);
+  const { endpoints } = set;
+  return {
+    ...before,
+    ...set,
+    ...(isObject(endpoints) && { endpoints: { ...objectOf(before['endpoints']), ...endpoints } }),
+  };
+}
+
+export class PartChanges {
+  #parts: readonly Part[];
+  readonly #written: Map<string, Json>;
+  /** What has been set for single instances. */
+  readonly #own = new Map<NodeId, JsonObject>();
+  readonly #system: System;
+  readonly #registry: Registry;
+
+  constructor(system: System, registry: Registry) {
+    this.#system = system;
+    this.#parts = system.parts;
+    this.#written = new Map(Object.entries(system.written));
+    this.#registry = registry;
+  }
+
+  get names(): readonly string[] {
+    return this.#parts.map(({ name }) => name);
+  }
+
+  /** The part of this name, or of which this is an instance. */
+  find(name: string): Part | undefined {
+    return (
+      this.#parts.find((part) => part.name === name) ?? this.#parts.find((part) => instancesOf(part).includes(name))
+    );
+  }
+
+  /** The nodes that choose among a part's instances. */
+  listCallers(part: Part): readonly NodeId[] {
+    return callersOf(this.#parts, part).flatMap(instancesOf);
+  }
+
+  /** The `configure` interventions that give a part or an instance other settings. */
+  configure(reader: Reader, name: string, written: Json | undefined, path: Path): readonly JsonObject[] {
+    const part = this.find(name)!;
+    const set = reader.object(written, path);
+    const before = this.#written.get(part.name);
+    const between = (from: JsonObject, to: JsonObject) =>
+      this.#between(reader, part, [from, to], Object.keys(set), path);
+    const ofInstance = (node: NodeId, base: Json | undefined, from: JsonObject, to: JsonObject) => {
+      this.#own.set(node, to);
+      return (
+        between(withSettings(base, from), withSettings(base, to))?.changes.filter(
+          (change) => change['node'] === node,
+        ) ?? []
+      );
+    };
+    if (name !== part.name) {
+      const own = this.#own.get(name) ?? {};
+      return ofInstance(name, before, own, withSettings(own, set));
+    }
+    const after = withSettings(before, set);
+    const whole = between(withSettings(before, {}), after);
+    if (!whole) return [];
+    this.#parts = whole.parts;
+    this.#written.set(name, after);
+    // A setting for the whole part takes the place of an instance's own.
+    const exceptions = [...this.#own].filter(([node]) => instancesOf(part).includes(node));
+    return [
+      ...whole.changes,
+      ...exceptions.flatMap(([node, own]) => ofInstance(node, after, own, omitted(own, Object.keys(set)))),
+    ];
+  }
+
+  /** What a change of a part makes of the processes; undefined after an error. */
+  #between(reader: Reader, part: Part, forms: readonly JsonObject[], keys: readonly string[], path: Path) {
+    const errors = reader.findings.length;
+    const [before, after] = forms.map((form) =>
+      this.#parts.with(this.names.indexOf(part.name), readPart(reader, part.name, form, this.names, path) ?? part),
+    );
+    if (reader.findings.length > errors) return undefined;
+    const [from, to] = [before!, after!].map((parts) => compose(parts, this.#system.transport));
+    const isFixed = keys.includes('is') || keys.includes('region');
+    const changes =
+      isFixed || 'problems' in from! || 'problems' in to! ? null : this.#compare(from!.processes, to!.processes);
+    return changes
+      ? { changes, parts: after! }
+      : reader.report(path, 'settings.fixed', { name: `${part.name}.${keys.join(', ')}` });
+  }
+
+  /** @returns null where the processes differ in what cannot change during a run */
+  #compare(earlier: readonly ProcessSpec[], processes: readonly ProcessSpec[]): readonly JsonObject[] | null {
+    const placesOf = (specs: readonly ProcessSpec[]): Json => specs.map(({ protocol, nodes }) => [protocol, nodes]);
+    if (!isSame(placesOf(processes), placesOf(earlier))) return null;
+    const changes: JsonObject[] = [];
+    for (const [at, { protocol: process, nodes, config }] of processes.entries()) {
+      const settings = this.#registry.find(({ protocol }) => protocol.name === process)?.settings ?? {};
+      const before = earlier[at]!.config;
+      const changed = Object.entries(settings).filter(
+        ([key, { default: usual }]) => !isSame(config[key] ?? usual, before[key] ?? usual),
+      );
+      if (changed.some(([, { fixed }]) => fixed)) return null;
+      if (changed.length === 0) continue;
+      const set = Object.fromEntries(changed.map(([key, setting]) => [key, config[key] ?? setting.default]));
+      changes.push(...(nodes === 'all' ? [{ process, set }] : nodes.map((node) => ({ node, process, set }))));
+    }
+    return changes;
+  }
+}

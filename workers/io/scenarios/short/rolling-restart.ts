@@ -1,0 +1,54 @@
+/** The event `rolling-restart`: one node after the other goes down and comes back. */
+import { defaultsOf, type Settings } from '../../../core/model/setting.ts';
+import { DAY, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Names } from './nodes.ts';
+import type { PartChanges } from './part-changes.ts';
+import { picked, type Path, type Reader } from './reader.ts';
+import { readSettings } from './values.ts';
+
+export const ROLLING_RESTART = 'rolling-restart';
+
+export const rollingRestartSettings = {
+  /** How long each node is down. */
+  down: { type: 'duration', default: 5 * SECOND, maximum: DAY },
+  /** Callers stop choosing a node so long before it is stopped gracefully; 0: it is killed without notice. */
+  drain: { type: 'duration', default: 0, maximum: DAY },
+  /** From one node's return to the beginning with the next. */
+  wait: { type: 'duration', default: SECOND, maximum: DAY },
+  /** So many nodes at a time. */
+  batch: { type: 'integer', default: 1, minimum: 1 },
+} as const satisfies Settings;
+
+type Context = { readonly reader: Reader; readonly names: Names; readonly parts: PartChanges | undefined };
+
+/** @returns the plain events that it stands for, each with its time from the beginning */
+export function readRollingRestart(
+  given: JsonObject,
+  path: Path,
+  { reader, names, parts }: Context,
+): readonly { readonly after: Nanoseconds; readonly event: JsonObject }[] {
+  const own = readSettings(reader, rollingRestartSettings, given, path, null, ['at', 'id', ROLLING_RESTART]);
+  const { down, drain, wait, batch } = { ...defaultsOf(rollingRestartSettings), ...own };
+  const listed = names.list(given[ROLLING_RESTART], [...path, ROLLING_RESTART]);
+  // Monitors and control planes are no instances.
+  const nodes = listed.some((node) => parts?.find(node)) ? listed.filter((node) => parts?.find(node)) : listed;
+  const callers = [
+    ...new Set(nodes.flatMap((node) => (parts?.find(node) ? parts.listCallers(parts.find(node)!) : []))),
+  ];
+  const draining = (out: readonly string[]): readonly JsonObject[] =>
+    drain > 0 && callers.length > 0
+      ? [{ do: callers.map((node) => ({ kind: 'configure', node, process: 'service', set: { draining: out } })) }]
+      : [];
+  return Array.from({ length: Math.ceil(nodes.length / batch) }, (_round, round) => {
+    const some = nodes.slice(round * batch, (round + 1) * batch);
+    const stopping = round * (drain + down + wait) + drain;
+    const at = (after: Nanoseconds, events: readonly JsonObject[]) =>
+      events.map((event) => ({ after, event: { ...picked(given, ['id']), ...event } }));
+    return [
+      ...at(stopping - drain, draining(some)),
+      ...at(stopping, [{ [drain > 0 ? 'stop' : 'crash']: some }]),
+      ...at(stopping + down, [{ restart: some }, ...draining([])]),
+    ];
+  }).flat();
+}

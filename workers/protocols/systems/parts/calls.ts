@@ -1,0 +1,129 @@
+/** From the calls and steps of a part to the settings `calls` and `endpoints` of its processes. */
+import type { JsonObject } from '../../../core/util/json.ts';
+import { CACHE_GET, CACHE_SET } from '../service/cache.ts';
+import { brokerOf, topicOf } from './brokers.ts';
+import { ownKeys } from './keys.ts';
+import {
+  endOf,
+  endsOf,
+  instancesOf,
+  numberOf,
+  settingOf,
+  shareOf,
+  type Part,
+  type PartCall,
+  type PartStep,
+} from './part.ts';
+
+const withFallbacks = (call: PartCall): readonly PartCall[] => [
+  call,
+  ...(call.otherwise ? withFallbacks(call.otherwise) : []),
+];
+
+export const listCallsInSteps = (steps: readonly PartStep[]): readonly PartCall[] =>
+  steps.flatMap((step) => ('calls' in step ? step.calls.flatMap(withFallbacks) : []));
+
+/** All calls of a part, whether its steps name them or its arrows. */
+export function listCalls(part: Part): readonly PartCall[] {
+  if (part.endpoints) return part.endpoints.flatMap(({ steps }) => listCallsInSteps(steps));
+  return (part.calls ?? []).map((to, at) => ({
+    to,
+    options: shareOf(part, at) < 1 ? { share: shareOf(part, at) } : {},
+  }));
+}
+
+/** The parts that do the work of a call to this one: the part itself, or those behind a balancer. */
+export function listServing(parts: readonly Part[], called: Part): readonly Part[] {
+  const reached = new Set([called]);
+  for (const part of reached)
+    if (part.is === 'balancer') endsOf(parts, part, 'calls').forEach((next) => reached.add(next));
+  return [...reached].filter(({ is }) => is !== 'balancer');
+}
+
+/** The endpoints that a call to this part can name. */
+export function listEndpointNames(parts: readonly Part[], called: Part): readonly string[] {
+  const lists = listServing(parts, called).flatMap(({ endpoints }) =>
+    endpoints?.[0]?.name ? [endpoints.map(({ name }) => name)] : [],
+  );
+  return (lists[0] ?? []).filter((name) => lists.every((list) => list.includes(name)));
+}
+
+function routeTo(parts: readonly Part[], caller: Part, part: Part): JsonObject {
+  const target = { part: part.name, nodes: instancesOf(part) };
+  if (part.is === 'cache') return { ...target, route: 'key', ...ownKeys(parts, part) };
+  if (part.is !== 'database') return { ...target, route: part.is === 'raft' ? 'kv' : 'random' };
+  const [shards, pool] = [numberOf(part, 'shards'), numberOf(caller, 'pool')];
+  return { ...target, route: settingOf(part, 'readFrom')!, ...(shards > 1 && { shards }), ...(pool > 0 && { pool }) };
+}
+
+/** Collects the entries of `calls`, each at the place by which steps and other entries name it. */
+class Targets {
+  readonly all: JsonObject[] = [];
+  readonly #parts: readonly Part[];
+  readonly #caller: Part;
+
+  constructor(parts: readonly Part[], caller: Part) {
+    this.#parts = parts;
+    this.#caller = caller;
+  }
+
+  /**
+   * @param fills the calls that fill the caches which have missed before this call
+   * @param inherited what the first call of a chain of fallbacks says for all
+   */
+  add({ to, options, otherwise }: PartCall, fills: readonly number[] = [], inherited: JsonObject = {}): number {
+    const { part: name, topic } = endOf(to);
+    const part = this.#parts.find((other) => other.name === name)!;
+    const route = routeTo(this.#parts, this.#caller, part);
+    const { optional, ...own } = { ...inherited, ...options };
+    const isAside = part.is === 'cache' && otherwise !== undefined && !part.calls?.length;
+    const endpoint = isAside ? { endpoint: CACHE_GET } : this.#endpointAt(part, topic);
+    const place = this.#push({ ...route, ...own, ...endpoint, ...(fills.length > 0 && { afterwards: fills }) });
+    const ending: JsonObject = optional === undefined ? {} : { optional };
+    const fill = isAside
+      ? [
+          this.#push({
+            ...route,
+            endpoint: CACHE_SET,
+            retries: 0,
+            hedge: 0,
+            ...('timeout' in own && { timeout: own['timeout'] }),
+          }),
+        ]
+      : [];
+    this.all[place] = {
+      ...this.all[place],
+      ...(otherwise ? { otherwise: this.add(otherwise, [...fills, ...fill], ending) } : ending),
+    };
+    return place;
+  }
+
+  #endpointAt(part: Part, named: string | null): JsonObject {
+    const endpoint = named ?? listEndpointNames(this.#parts, part)[0];
+    const [only, ...others] = listServing(this.#parts, part);
+    return endpoint === undefined
+      ? {}
+      : { endpoint, group: `${(others.length === 0 && only ? only : part).name}/${endpoint}` };
+  }
+
+  #push(target: JsonObject): number {
+    const peer = this.#caller.endpoints ? this.all.findIndex(({ part }) => part === target['part']) : -1;
+    return this.all.push(peer < 0 ? target : { ...target, peer }) - 1;
+  }
+}
+
+export function callSettings(parts: readonly Part[], part: Part): JsonObject {
+  const targets = new Targets(parts, part);
+  if (!part.endpoints) {
+    for (const call of listCalls(part)) targets.add(call);
+    return { calls: targets.all };
+  }
+  const written = (step: PartStep): JsonObject => {
+    if ('work' in step) return step.work;
+    return 'calls' in step
+      ? { calls: step.calls.map((call) => targets.add(call)) }
+      : { publish: topicOf(brokerOf(parts)!, step.publish) };
+  };
+  const endpoints = part.endpoints.map((endpoint) => ({ ...endpoint, steps: endpoint.steps.map(written) }));
+  return { calls: targets.all, endpoints };
+}

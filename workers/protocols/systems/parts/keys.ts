@@ -1,0 +1,31 @@
+/** A request has one key, by which caches, shards, balancers and Kafka all go. */
+import { numberOf, type Part } from './part.ts';
+
+type Keys = { readonly keys: number; readonly skew: number };
+
+const keysOf = (part: Part): Keys => ({ keys: numberOf(part, 'keys'), skew: numberOf(part, 'skew') });
+
+export const statesKeys = ({ settings }: Part): boolean => 'keys' in settings || 'skew' in settings;
+
+const statesRequestKeys = (part: Part): boolean =>
+  part.is === 'clients' && (statesKeys(part) || 'trace' in part.settings);
+
+/** The part whose keys the requests have: clients that state them, or else a cache. Nothing where one cache alone cares. */
+function findSourceOfKeys(parts: readonly Part[]): Part | undefined {
+  const caches = parts.filter(({ is }) => is === 'cache');
+  const isShared = caches.length > 1 || parts.some((part) => numberOf(part, 'shards') > 1);
+  return parts.find(statesRequestKeys) ?? (isShared ? (caches.find(statesKeys) ?? caches[0]) : undefined);
+}
+
+/** The keys that these clients draw from. */
+export function requestKeys(parts: readonly Part[], clients: Part): Keys {
+  return keysOf(statesKeys(clients) ? clients : (findSourceOfKeys(parts) ?? clients));
+}
+
+/** The keys that a cache draws for itself, because it holds other things than the requests name; else null. */
+export function ownKeys(parts: readonly Part[], cache: Part): Keys | null {
+  const source = findSourceOfKeys(parts);
+  if (!source) return keysOf(cache);
+  const [own, common] = [keysOf(cache), keysOf(source)];
+  return statesKeys(cache) && (own.keys !== common.keys || own.skew !== common.skew) ? own : null;
+}

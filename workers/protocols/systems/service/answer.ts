@@ -1,0 +1,86 @@
+/** The end of a job: the response to a caller, the acknowledgement of a message, or a user's result. */
+import type { NoteArgs } from '../../../core/model/event.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { extended } from '../../../core/util/json.ts';
+import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
+import type { Status } from '../../balancing/balance/state.ts';
+import type { Handled } from '../../shared/layers/application.ts';
+import type { HttpResponse, Instance, Job, Outcome, Process } from './state.ts';
+import { planThinking } from './thinking.ts';
+
+export function releaseWorker(instance: Instance, job: number): void {
+  instance.busy = numberMapRemove(instance.busy, job);
+}
+
+const statuses: { readonly [outcome in Outcome]: Status } = {
+  ok: 200,
+  miss: 404,
+  'rate-limit': 429,
+  error: 500,
+  connection: 502,
+  overload: 503,
+  breaker: 503,
+  timeout: 504,
+};
+
+/** What a caller makes of a status. */
+export function outcomeOf(status: number): Outcome {
+  if (status === statuses.ok) return 'ok';
+  const known = ['miss', 'rate-limit', 'connection', 'overload', 'timeout'] as const;
+  return known.find((outcome) => statuses[outcome] === status) ?? 'error';
+}
+
+export function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, primary?: NodeId): void {
+  const { source, scope, id } = job;
+  const isOk = outcome === 'ok' || outcome === 'miss';
+  const isLent = instance.role === 'database' && source.kind === 'call' && !source.isPooled;
+  const connection = isLent ? numberMapGet(instance.busy, id) : undefined;
+  if (connection) {
+    instance.busy = numberMapSet(instance.busy, id, {
+      job,
+      from: connection.from,
+      until: connection.until,
+      isAnswered: true,
+    });
+  } else releaseWorker(instance, id);
+  if (isOk) instance.done++;
+  else instance.failed++;
+  const took = (self.monotonic - job.arrivedAt) / MILLISECOND;
+  const about: NoteArgs = isOk
+    ? { node: self.id, trace: scope.trace, took }
+    : { node: self.id, trace: scope.trace, took, form: outcome };
+  if (source.kind === 'user') {
+    if (self.config.calls.length > 0 && (isOk || !self.bug('failure-unreported'))) {
+      self.note(
+        isOk ? 'service.done' : 'service.fail',
+        isOk
+          ? { node: self.id, trace: scope.trace, took, part: instance.part }
+          : extended(about, { part: instance.part }),
+      );
+    }
+    return planThinking(self, instance, id);
+  }
+  if (source.kind === 'message') {
+    const { origin, number } = source;
+    if (!isOk) self.note('service.skip', { node: self.id, trace: scope.trace, took, origin, number });
+    self.tell(self.config.broker, { kind: 'handled', origin, number } satisfies Handled);
+    return;
+  }
+  self.note(isOk ? 'service.answer' : 'service.refuse', about);
+  const response: { -readonly [Key in keyof HttpResponse]: HttpResponse[Key] } = {
+    kind: 'Response',
+    client: source.client,
+    request: source.request,
+    attempt: source.attempt,
+    leg: 3,
+    stream: source.stream,
+    status: statuses[outcome],
+    server: self.id,
+    queue: instance.waiting.size + instance.busy.size,
+    bytes: outcome === 'ok' ? self.config.responseBytes : 0,
+  };
+  if (connection) response.connection = id;
+  if (primary !== undefined) response.primary = primary;
+  self.send(source.from, response);
+}

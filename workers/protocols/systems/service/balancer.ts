@@ -1,0 +1,69 @@
+/** The balancer of `balance` as a part: behind another balancer, and in front of instances that come and go. */
+import type { NodeId } from '../../../core/model/topology.ts';
+import { reopened, weightOf } from '../../balancing/balance/balancer/available.ts';
+import {
+  failAllAt,
+  receiveAtBalancer,
+  reconfigureBalancer,
+  startBalancer,
+} from '../../balancing/balance/balancer/balancer.ts';
+import { admitWaiting } from '../../balancing/balance/balancer/forwarding.ts';
+import type { BalancerState } from '../../balancing/balance/state.ts';
+import type { Message, Process } from './state.ts';
+
+/** A server that its control plane has taken out has the weight 0. */
+function listAbsent({ config }: Process, { servers }: BalancerState): readonly NodeId[] {
+  return servers.flatMap(({ server, weight, index }) => (weight === 0 && weightOf(config, index) > 0 ? server : []));
+}
+
+function withoutServers(self: Process, state: BalancerState, absent: readonly NodeId[]): BalancerState {
+  const servers = state.servers.map((known) => {
+    const weight = absent.includes(known.server) ? 0 : weightOf(self.config, known.index);
+    return weight === known.weight ? known : { ...known, weight, since: self.now };
+  });
+  const isSame = servers.every((known, index) => known === state.servers[index]);
+  return isSame ? state : admitWaiting(self, reopened(self, state, { ...state, servers }));
+}
+
+export function startBalancerPart(self: Process): BalancerState {
+  return withoutServers(self, startBalancer(self, self.config), self.config.standby);
+}
+
+export function reconfigureBalancerPart(self: Process, state: BalancerState): BalancerState {
+  const absent = self.config.standby.length === 0 ? [] : listAbsent(self, state);
+  return withoutServers(self, reconfigureBalancer(self, state), absent);
+}
+
+export function disconnectBalancer(self: Process, state: BalancerState, peer: NodeId): BalancerState {
+  const server = self.config.servers.indexOf(peer);
+  return server < 0 ? state : admitWaiting(self, failAllAt(self, state, server));
+}
+
+export function receiveAtBalancerPart(
+  self: Process,
+  state: BalancerState,
+  from: NodeId,
+  message: Message,
+): BalancerState {
+  switch (message.kind) {
+    case 'Request': {
+      const { client, context } = message;
+      const routed = client === from || !context ? message : { ...message, context: { ...context, via: from } };
+      return receiveAtBalancer(self, state, from, routed);
+    }
+    case 'Response':
+    case 'HealthReply':
+      return receiveAtBalancer(self, state, from, message);
+    case 'HealthCheck':
+      self.send(from, { kind: 'HealthReply', number: message.number, queue: state.underway.size }, undefined, true);
+      return state;
+    case 'Reset':
+      return disconnectBalancer(self, state, from);
+    case 'Members': {
+      const others = listAbsent(self, state).filter((node) => !message.instances.includes(node));
+      return withoutServers(self, state, [...others, ...message.absent]);
+    }
+    default:
+      return state;
+  }
+}

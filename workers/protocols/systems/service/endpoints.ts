@@ -1,0 +1,31 @@
+/** The steps of an endpoint. `work`, `calls`, `parallel` and `publishes` are a short way to write those of one. */
+import type { Config, Endpoint, Step } from './state.ts';
+
+/** A configuration never changes, so its endpoints are worked out once. */
+const known = new WeakMap<Config, readonly Endpoint[]>();
+
+function writtenShort({ work, percentiles, calls, parallel, async, publishes }: Config): Endpoint {
+  const places = [...calls.keys()];
+  const calling = parallel || async ? [{ calls: places }] : places.map((place) => ({ calls: [place] }));
+  return { name: '', steps: [{ work, percentiles }, ...calling, ...publishes.map((publish) => ({ publish }))] };
+}
+
+/** Every endpoint begins with work, if only of no time: a request needs a worker to be taken up. */
+function beginningWithWork(endpoint: Endpoint): Endpoint {
+  return endpoint.steps[0]?.work === undefined ? { ...endpoint, steps: [{ work: 0 }, ...endpoint.steps] } : endpoint;
+}
+
+export function listEndpoints(config: Config): readonly Endpoint[] {
+  let endpoints = known.get(config);
+  if (!endpoints) {
+    endpoints = config.endpoints.length === 0 ? [writtenShort(config)] : config.endpoints.map(beginningWithWork);
+    known.set(config, endpoints);
+  }
+  return endpoints;
+}
+
+/** A request that names no endpoint of this part takes the first. */
+export function listSteps(config: Config, endpoint: string): readonly Step[] {
+  const endpoints = listEndpoints(config);
+  return ((endpoint !== '' && endpoints.find(({ name }) => name === endpoint)) || endpoints[0]!).steps;
+}

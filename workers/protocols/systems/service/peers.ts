@@ -1,0 +1,34 @@
+/** What a caller knows of the parts that it calls. */
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { Instance, InstanceState, Peer, Process } from './state.ts';
+
+export const unknownPeer: Peer = { failures: 0, openUntil: null, probe: 0, primaries: [], usable: [], preferred: [] };
+
+const placeOfPeer = ({ config }: Process, target: number): number => config.calls[target]!.peer ?? target;
+
+export function peerAt(self: Process, { peers }: InstanceState, target: number): Peer {
+  return peers[placeOfPeer(self, target)]!;
+}
+
+export function updatePeer(self: Process, instance: Instance, target: number, changes: Partial<Peer>): void {
+  instance.peers = instance.peers.with(placeOfPeer(self, target), { ...peerAt(self, instance, target), ...changes });
+}
+
+function listNeighboursInRegion(self: Process): readonly NodeId[] {
+  const { nodes } = self.map();
+  const own = nodes.find(({ id }) => id === self.id)?.region;
+  return nodes.filter(({ region }) => region === own).map(({ id }) => id);
+}
+
+/** Works out which instances may be called. Where none is left, all are tried. */
+export function updateUsableInstances(self: Process, instance: Instance): void {
+  const { calls, draining, preferLocal } = self.config;
+  const out = new Set([...instance.absent, ...draining]);
+  const near = new Set(preferLocal ? listNeighboursInRegion(self) : []);
+  const some = (nodes: readonly NodeId[], isKept: (node: NodeId) => boolean): readonly NodeId[] =>
+    nodes.some(isKept) && !nodes.every(isKept) ? nodes.filter(isKept) : nodes;
+  instance.peers = instance.peers.map((peer, at) => {
+    const usable = some(calls[at]!.nodes, (node) => !out.has(node));
+    return { ...peer, usable, preferred: some(usable, (node) => near.has(node)) };
+  });
+}

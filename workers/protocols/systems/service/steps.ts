@@ -1,0 +1,129 @@
+/**
+ * A job's way through the steps of its endpoint: work, calls and publications. Clients have no work; a cache calls only
+ * after a miss; a database keeps its worker, a connection, until it answers or the caller releases it.
+ */
+import type { NodeId } from '../../../core/model/topology.ts';
+import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
+import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import type { Publish, StoreOperation } from '../../shared/layers/application.ts';
+import { answer, releaseWorker } from './answer.ts';
+import { CACHE_GET, CACHE_SET, lookedUp, stored, without } from './cache.ts';
+import { beginCall, type Ended } from './calls.ts';
+import { listSteps } from './endpoints.ts';
+import { beginWork, happens, queueForWork } from './jobs.ts';
+import { fanOutOf, scopeFor } from './routing.ts';
+import type { Instance, Job, Outcome, Process } from './state.ts';
+
+export function finishWork(self: Process, instance: Instance, id: number): void {
+  const { job } = numberMapGet(instance.busy, id)!;
+  const { config } = self;
+  if (instance.role !== 'database' && !config.blocking) releaseWorker(instance, id);
+  const isFirst = job.step === 0;
+  const ofStep = listSteps(config, job.endpoint)[job.step]?.errors ?? 0;
+  const hasFailed =
+    (isFirst && happens(self, config.errors, 'error', id)) ||
+    (ofStep > 0 && happens(self, ofStep, `error ${job.step}`, id));
+  if (hasFailed) return answer(self, instance, job, 'error');
+  if (instance.role === 'cache') return askCache(self, instance, job);
+  if (config.replication === '' || !job.scope.write || !isFirst) return takeSteps(self, instance, job, job.step + 1);
+  instance.calling = numberMapSet(instance.calling, id, { job, next: 1, open: 1 });
+  self.tell(config.replication, { kind: 'write', ref: id, key: job.scope.key } satisfies StoreOperation);
+}
+
+/** Goes on from a step until the job has to wait; after the last step the job is done. */
+export function takeSteps(self: Process, instance: Instance, job: Job, first: number): void {
+  const steps = listSteps(self.config, job.endpoint);
+  for (let at = first; at < steps.length; at++) {
+    const { work, calls, publish } = steps[at]!;
+    if (work !== undefined && instance.role !== 'clients') return resumeWork(self, instance, job, at);
+    if (publish !== undefined) {
+      const { key, trace, parent } = job.scope;
+      self.tell(self.config.broker, { kind: 'publish', to: publish, key, trace, parent } satisfies Publish);
+    }
+    let open = 0;
+    let failure: Outcome | undefined;
+    for (const target of calls ?? []) {
+      for (const ended of callPart(self, instance, job, target)) {
+        if (ended === null) open++;
+        else if (ended.outcome !== 'ok') failure ??= ended.outcome;
+      }
+    }
+    if (failure) return finish(self, instance, job, failure);
+    if (open === 0) continue;
+    instance.calling = numberMapSet(instance.calling, job.id, { job, next: at + 1, open });
+    return;
+  }
+  finish(self, instance, job, 'ok');
+}
+
+/** A job that has given its worker back waits for one again, behind those that have come meanwhile. */
+function resumeWork(self: Process, instance: Instance, before: Job, step: number): void {
+  const job = { ...before, step, queuedAt: self.monotonic };
+  instance.calling = numberMapRemove(instance.calling, job.id);
+  if (numberMapGet(instance.busy, job.id)) beginWork(self, instance, job);
+  else queueForWork(self, instance, job);
+}
+
+const SHARE_STEPS = 1_000_000;
+
+/** @returns for each call that the job waits for, its end, or null while it is under way */
+function callPart(self: Process, instance: Instance, job: Job, target: number): readonly (Ended | null)[] {
+  const called = self.config.calls[target]!;
+  const { share = 1, async = self.config.async } = called;
+  if (share < 1 && self.draw(['call', target, job.id], SHARE_STEPS) >= share * SHARE_STEPS) return [];
+  // Nobody waits for an asynchronous call, so the caller's deadline does not bind it.
+  const scope = scopeFor(self, async ? { ...job.scope, deadline: null } : job.scope, called);
+  const ends = fanOutOf(self, instance, target, job.id).map((node) =>
+    beginCall(self, instance, async ? 0 : job.id, scope, target, node),
+  );
+  return async ? [] : ends;
+}
+
+/**
+ * A job learns the outcome of one of its calls. The first failure fails the job.
+ * @param primary where a write that this replica cannot take has to go
+ */
+export function callEnded(self: Process, instance: Instance, ended: Ended | null, primary?: NodeId): void {
+  const calling = ended && numberMapGet(instance.calling, ended.job);
+  if (!ended || !calling) return;
+  const { job, next, open } = calling;
+  if (ended.outcome !== 'ok') return finish(self, instance, job, ended.outcome, primary);
+  if (open === 1) return takeSteps(self, instance, job, next);
+  instance.calling = numberMapSet(instance.calling, job.id, { job, next, open: open - 1 });
+}
+
+function finish(self: Process, instance: Instance, job: Job, outcome: Outcome, primary?: NodeId): void {
+  instance.calling = numberMapRemove(instance.calling, job.id);
+  answer(self, instance, job, outcome, primary);
+  if (instance.role === 'cache') updateCache(self, instance, job, outcome);
+}
+
+/** A cache that stands aside answers a miss as such, and is told what to keep. Any other fetches what it lacks. */
+function askCache(self: Process, instance: Instance, job: Job): void {
+  const { key, write, trace } = job.scope;
+  if (job.endpoint === CACHE_SET) return finish(self, instance, job, 'ok');
+  if (write) return takeSteps(self, instance, job, 1);
+  const { cache, isHit } = lookedUp(instance.cache, key, self.monotonic);
+  const isAside = job.endpoint === CACHE_GET;
+  const waiting = isAside ? undefined : tableGet(cache.fetching, key);
+  const form = isHit ? 'hit' : isAside ? 'absent' : waiting ? 'joined' : 'miss';
+  self.note('service.cache', { node: self.id, trace, key, hits: cache.hits, misses: cache.misses, form });
+  const isShared = form === 'joined' || (form === 'miss' && self.config.coalescing);
+  instance.cache = isShared
+    ? { ...cache, fetching: tableSet(cache.fetching, key, waiting ? [...waiting, job] : []) }
+    : cache;
+  if (isHit || isAside) answer(self, instance, job, isHit ? 'ok' : 'miss');
+  else if (!waiting) takeSteps(self, instance, job, 1);
+}
+
+/** What was read is kept, what was written is invalidated, and those who waited for the same key are answered. */
+function updateCache(self: Process, instance: Instance, { scope: { key, write } }: Job, outcome: Outcome): void {
+  const { cache } = instance;
+  if (write) {
+    instance.cache = without(cache, key);
+    return;
+  }
+  const kept = outcome === 'ok' ? stored(cache, key, self.monotonic, self.config) : cache;
+  instance.cache = { ...kept, fetching: tableRemove(cache.fetching, key) };
+  for (const other of tableGet(cache.fetching, key) ?? []) answer(self, instance, other, outcome);
+}
