@@ -178,3 +178,32 @@ test('clicks give a balancer three backends and two groups of clients, and Compa
   await page.getByRole('menuitem', { name: 'Policy of balancer: Earliest deadline first (Envoy)' }).click();
   await expect(page.getByRole('group', { name: 'Run B' })).toContainText('Earliest deadline first', WORK);
 });
+
+test('a service gets two endpoints by mouse, each with its figures, and one button finds its limit', async ({
+  page,
+}) => {
+  await begin(page);
+  await add(page, 'Clients', 'clients');
+  await add(page, 'Service', 'service');
+  await add(page, 'Database', 'database');
+  await part(page, 'service').click();
+  await button(page, 'Edit as steps').click();
+  await button(page, 'Add an endpoint').click();
+  await expect(page.getByRole('heading', { name: 'Steps of endpoint' })).toBeVisible();
+  await set(page, 'Name of the endpoint', 'slow');
+  await page.getByRole('combobox', { name: 'Time given as, step 1' }).selectOption('percentiles');
+  await set(page, 'p99, step 1', '200');
+  await part(page, 'clients').click();
+  await set(page, 'Share of service/slow', '25');
+  await button(page, 'Text').click();
+  await settle(page);
+  await expect(editor(page)).toContainText(/service\/main: 75%.*service\/slow: 25%/s);
+  await expect(editor(page)).toContainText(/p50: 10ms.*p99: 200ms/s);
+  await readAt(page, '5 s');
+  await expect(part(page, 'service')).toContainText(/main p99 \d.*slow p99 \d/s);
+
+  await part(page, 'clients').press('Escape');
+  await set(page, 'Duration', '3s');
+  await button(page, 'How much can it take?').click();
+  await expect(page.getByText(/Load factor can go up to .* service gives way first/)).toBeVisible(WORK);
+});

@@ -15,6 +15,8 @@ const inGalleryOrder = [
   'fan-out',
   'chain-or-queue',
   'connection-pool',
+  'late-autoscaler',
+  'scale-out',
   'raft-regions',
 ];
 

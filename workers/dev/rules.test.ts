@@ -95,8 +95,8 @@ describe('the page', () => {
   );
   /** Names of families, protocols and what these declare. */
   const names = [...families.map(({ id }) => id), ...registry.flatMap(namesOf)].filter(
-    // `system` is a family, and also the choice of the operating system's theme.
-    (name) => !outlines.includes(name) && name !== 'system',
+    // These are also the choice of the operating system's theme, an arrow between parts, and an effect of the kernel.
+    (name) => !outlines.includes(name) && !['system', 'calls', 'paused'].includes(name),
   );
   /** Whatever is asked for by such a name: compared with it, or looked up under it. */
   const asked = /(?:[!=]==? |case |includes\(|numbers\[|metrics\[|get\()(['"`])([\w-]+)\1/g;

@@ -11,7 +11,7 @@ export const synonyms: { readonly [id: string]: string } = {
   about: 'help description version 帮助 说明 版本',
   settings: 'settings parameters configuration options seed load 设置 参数 配置 种子',
   compare: 'compare A/B versus side by side 比较 对比',
-  experiment: 'sweep vary curve load p99 capacity benchmark what if CSV 实验 参数扫描 曲线 负载 压测',
+  experiment: 'sweep vary curve load p99 capacity limit benchmark what if CSV 实验 参数扫描 曲线 负载 压测',
   hunt: 'fuzz chaos fault injection test 混沌 故障注入 测试',
   explore: 'model checking verify interleavings 模型检测 验证',
   share: 'share export save download link recording embed iframe 嵌入 分享 导出 保存 下载',

@@ -217,6 +217,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     compare: <CompareMenu session={session} at={at} compare={(set) => void compare(set)} close={close} />,
     settings: <SettingsDialog session={session} open={(request) => void runAnew(request)} close={close} />,
     experiment: <ExperimentDialog session={session} open={settle} close={close} />,
+    limit: <ExperimentDialog session={session} open={settle} close={close} findsLimit />,
     hunt: <HuntDialog session={session} close={close} />,
     explore: <ExploreDialog session={session} close={close} />,
   };

@@ -1,5 +1,6 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { labelValue, usualExpectations } from '../../../workers/analysis/sweep/report/limit.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { OpenRequest, Problem, Variable } from '../../../workers/service/contract.ts';
 import { formatCount } from '../../base/i18n/format.ts';
@@ -12,6 +13,7 @@ import {
   experiments,
   restoreExperiment,
   startExperiment,
+  startLimitSearch,
   stopExperiment,
   type Asked,
   type Experiment,
@@ -25,10 +27,12 @@ type Props = {
   readonly session: Session;
   readonly open: (request: OpenRequest) => void;
   readonly close: () => void;
+  /** The search for the highest load begins at once. */
+  readonly findsLimit?: boolean;
 };
 
 /** Varies one or two settings of the scenario over several seeds, and draws the curves. */
-export function ExperimentDialog({ session, open, close }: Props): ReactNode {
+export function ExperimentDialog({ session, open, close, findsLimit = false }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const { scenario } = useStore(session.store, (state) => state.info);
@@ -53,7 +57,13 @@ export function ExperimentDialog({ session, open, close }: Props): ReactNode {
     >
       <div className="experimentparts">
         {variables ? (
-          <Form session={session} scenario={scenario} variables={variables} experiment={experiment} />
+          <Form
+            session={session}
+            scenario={scenario}
+            variables={variables}
+            experiment={experiment}
+            findsLimit={findsLimit}
+          />
         ) : (
           <div />
         )}
@@ -68,10 +78,11 @@ export function ExperimentDialog({ session, open, close }: Props): ReactNode {
 }
 
 /** The load, or else a rate, or else the latency of the links, which has an effect in every scenario. */
-function firstAsked(variables: readonly Variable[]): Asked {
+function firstAsked(variables: readonly Variable[], preferred = 'load'): Asked {
   const named = (name: string) => variables.find(({ parameter }) => parameter.name === name);
   const rate = variables.find(({ parameter }) => parameter.unit === 'rate');
-  const { parameter, suggested } = named('load') ?? rate ?? named('links.latency') ?? variables[0]!;
+  const { parameter, suggested } =
+    named(preferred) ?? rate ?? named('scale') ?? named('links.latency') ?? variables[0]!;
   return { vary: [{ name: parameter.name, values: suggested }], seeds: 5, until: '', warmUp: '10%' };
 }
 
@@ -80,21 +91,45 @@ type FormProps = {
   readonly scenario: Scenario;
   readonly variables: readonly Variable[];
   readonly experiment: Experiment | undefined;
+  readonly findsLimit: boolean;
 };
 
-function Form({ session, scenario, variables, experiment }: FormProps): ReactNode {
+function Form({ session, scenario, variables, experiment, findsLimit }: FormProps): ReactNode {
   const text = useText();
   const [asked, setAsked] = useState(() => {
+    if (findsLimit) return { ...firstAsked(variables, 'scale'), seeds: 2 };
     const isKnown = (name: string): boolean => variables.some(({ parameter }) => parameter.name === name);
     return experiment?.asked.vary.every(({ name }) => isKnown(name)) ? experiment.asked : firstAsked(variables);
   });
   const [refused, refuse] = useState<Problem | null>(null);
   const isRunning = experiment?.isRunning === true;
+  const [expected, setExpected] = useState((scenario.expect ?? usualExpectations).join(', '));
   const start = async (): Promise<void> => {
     const answer = await session.simulator.planSweep({ scenario, ...asked });
     refuse(answer.ok ? null : answer.problem);
     if (answer.ok) startExperiment({ ...session.store.getState().info, scenario }, asked, answer.value);
   };
+  const varied = variables.find(({ parameter }) => parameter.name === asked.vary[0]?.name)?.parameter;
+  const limited = typeof varied?.default === 'number' ? varied : undefined;
+  const findLimit = async (): Promise<void> => {
+    if (!limited) return;
+    const expect = expected.split(/[,，]/).map((each) => each.trim());
+    const vary = [{ name: limited.name, values: labelValue(limited, Number(limited.default)) }];
+    const answer = await session.simulator.planSweep({ scenario, ...asked, vary, expect });
+    refuse(answer.ok ? null : answer.problem);
+    if (answer.ok) {
+      startLimitSearch(
+        { ...session.store.getState().info, scenario: { ...scenario, expect } },
+        asked,
+        answer.value,
+        limited,
+      );
+    }
+  };
+  const findAtOnce = useEffectEvent(findLimit);
+  useEffect(() => {
+    if (findsLimit) queueMicrotask(() => void findAtOnce());
+  }, [findsLimit]);
   const problem = refused ?? experiment?.problem;
   return (
     <form
@@ -105,6 +140,23 @@ function Form({ session, scenario, variables, experiment }: FormProps): ReactNod
       }}
     >
       <ExperimentFields scenario={scenario} variables={variables} asked={asked} change={setAsked} />
+      {limited ? (
+        <fieldset>
+          <legend>{text('experiment.limit')}</legend>
+          <label className="pick">
+            {text('experiment.limit.expect')}
+            <input
+              value={expected}
+              spellCheck={false}
+              autoCapitalize="none"
+              onChange={({ target }) => setExpected(target.value)}
+            />
+          </label>
+          <button type="button" className="btn" onClick={() => void findLimit()}>
+            {text('experiment.limit.find')}
+          </button>
+        </fieldset>
+      ) : null}
       <div className="experimentfoot">
         {problem ? <ProblemLine problem={problem} /> : null}
         {experiment ? (

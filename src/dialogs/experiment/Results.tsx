@@ -15,7 +15,7 @@ import { download } from '../../base/ui/download.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { Curves } from './Curves.tsx';
 import type { Experiment } from './experiment.ts';
-import { findingOf } from './finding.ts';
+import { describeLimit, findingOf } from './finding.ts';
 import { metricName } from '../../panels/shared/metric-name.ts';
 import { settingName, worded } from './names.ts';
 import { PointCard } from './PointCard.tsx';
@@ -70,7 +70,9 @@ export function Results({ experiment, open }: Props): ReactNode {
   const point = chosen === null ? undefined : points[chosen];
   return (
     <section ref={section} className="experimentresults" aria-label={text('experiment.results')}>
-      <p className="experimentfinding">{findingOf(chart, text)}</p>
+      <p className="experimentfinding">
+        {experiment.limit ? describeLimit(experiment.limit, titles.x, text) : findingOf(chart, text)}
+      </p>
       <div className="experimenttools">
         <MetricChoice metrics={metrics} metric={metric} choose={setMetric} />
         <button

@@ -1,8 +1,11 @@
 /** A sweep on the page: a worker for each core, and what they have measured so far. */
 import { createStore } from 'zustand';
+import { holdsIn, searchLimit, summariseTrials } from '../../../workers/analysis/sweep/report/limit.ts';
 import { pointsOf, runAt } from '../../../workers/analysis/sweep/report/points.ts';
-import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import type {
+  Limit,
+  Measurement,
   Problem,
   RunFacts,
   Simulator,
@@ -10,6 +13,7 @@ import type {
   SweepRequest,
   SweepRun,
 } from '../../../workers/service/contract.ts';
+import type { JsonObject } from '../../../workers/core/util/json.ts';
 import { currentHash, parseRoute, scenarioHash } from '../../run/persistence/route.ts';
 import { connect, isCodeStopped } from '../../run/worker/client.ts';
 import { startWorker } from '../../run/worker/start-worker.ts';
@@ -26,6 +30,8 @@ export type Experiment = {
   readonly plan: SweepPlan;
   readonly total: number;
   readonly runs: readonly SweepRun[];
+  /** Of a search for a limit that has come to its end. */
+  readonly limit?: Limit;
   readonly isRunning: boolean;
   readonly problem: Problem | null;
 };
@@ -78,18 +84,29 @@ export function stopExperiment(): void {
   stopCurrent();
 }
 
-export function startExperiment({ scenario, behaviours }: RunFacts, asked: Asked, plan: SweepPlan): void {
+type Progress = Pick<Experiment, 'plan' | 'total' | 'runs' | 'limit'>;
+/** Measures the runs of these settings and seeds on all workers, and hands each result over as it comes. */
+type MeasureAll = (
+  runs: readonly { readonly set: JsonObject; readonly seed: number }[],
+  take: (result: Measurement, at: number) => void,
+) => Promise<void>;
+
+/** Runs `work` on workers of its own, and shows and stores what `read` says meanwhile. */
+function runOnWorkers(
+  { scenario, behaviours }: RunFacts,
+  asked: Asked,
+  read: () => Progress,
+  work: (measureAll: MeasureAll) => Promise<void>,
+): void {
   stopExperiment();
   const address = experimentAddress();
-  const points = pointsOf(plan.axes);
-  const total = points.length * asked.seeds;
-  const runs: SweepRun[] = [];
   const show = (isRunning: boolean, problem: Problem | null = null): void =>
-    setExperiment({ address, scenario, behaviours, asked, plan, total, runs: runs.slice(), isRunning, problem });
+    setExperiment({ address, scenario, behaviours, asked, ...read(), isRunning, problem });
+  const { plan, total } = read();
   const size = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX, total);
   const clients = Array.from({ length: size }, () => connect(() => startWorker('sweep')));
   const redraw = setInterval(() => {
-    if (experiments.getState().get(address)?.runs.length !== runs.length) show(true);
+    if (experiments.getState().get(address)?.runs.length !== read().runs.length) show(true);
   }, REDRAW_INTERVAL);
   const storing = setInterval(() => void keepExperiment(address), STORE_INTERVAL);
   let isOver = false;
@@ -102,20 +119,62 @@ export function startExperiment({ scenario, behaviours }: RunFacts, asked: Asked
     show(false, problem);
     void keepExperiment(address);
   };
-  let next = 0;
-  const work = async (simulator: Simulator): Promise<void> => {
-    while (next < total) {
-      const { point, seed } = runAt(next++, points.length, 1);
-      const answer = await simulator.sweepRun({ scenario, seed, set: points[point]!.settings }, plan);
-      if (isOver) return;
-      if (!answer.ok) return end(answer.problem);
-      runs.push({ point, seed, ...answer.value });
-    }
+  const measureAll: MeasureAll = async (runs, take) => {
+    const waiting = runs.entries();
+    const measure = async (simulator: Simulator): Promise<void> => {
+      for (const [at, run] of waiting) {
+        const answer = await simulator.sweepRun({ scenario, ...run }, plan);
+        if (!answer.ok) end(answer.problem);
+        if (isOver || !answer.ok) throw new Error('The experiment is over');
+        take(answer.value, at);
+      }
+    };
+    await Promise.all(clients.map(async ({ simulator }) => measure(simulator)));
   };
   stopCurrent = end;
   show(true);
-  Promise.all(clients.map(async ({ simulator }) => work(simulator))).then(
+  work(measureAll).then(
     () => end(),
     (error: unknown) => end({ key: isCodeStopped(error) ? 'code.stopped' : 'experiment.failed', args: {} }),
   );
+}
+
+export function startExperiment(facts: RunFacts, asked: Asked, plan: SweepPlan): void {
+  const points = pointsOf(plan.axes);
+  const all = Array.from({ length: points.length * asked.seeds }, (_, index) => runAt(index, points.length, 1));
+  const runs: SweepRun[] = [];
+  const read = (): Progress => ({ plan, total: all.length, runs: runs.slice() });
+  runOnWorkers(facts, asked, read, async (measureAll) =>
+    measureAll(
+      all.map(({ point, seed }) => ({ set: points[point]!.settings, seed })),
+      (result, at) => runs.push({ ...all[at]!, ...result }),
+    ),
+  );
+}
+
+/** A search for a limit mostly tries about so many values. */
+const TRIALS_USUAL = 8;
+
+/** The values that the search tries are the points of the experiment. */
+export function startLimitSearch(facts: RunFacts, asked: Asked, method: SweepPlan, parameter: Parameter): void {
+  const trials = new Map<number, (Measurement & { readonly seed: number })[]>();
+  let isFound = false;
+  const read = (): Progress => {
+    const { axes, runs, limit } = summariseTrials(parameter, trials);
+    const total = isFound ? runs.length : asked.seeds * Math.max(TRIALS_USUAL, trials.size + 1);
+    return { plan: trials.size > 0 ? { ...method, axes } : method, total, runs, ...(isFound && { limit }) };
+  };
+  runOnWorkers(facts, asked, read, async (measureAll) => {
+    await searchLimit(parameter, async (value) => {
+      const runs = Array.from({ length: asked.seeds }, (_, index) => ({
+        set: { [parameter.name]: value },
+        seed: index + 1,
+      }));
+      await measureAll(runs, (result, at) =>
+        trials.set(value, [...(trials.get(value) ?? []), { ...result, seed: at + 1 }]),
+      );
+      return holdsIn(trials.get(value)!);
+    });
+    isFound = true;
+  });
 }

@@ -1,4 +1,5 @@
 import { spreadOf } from '../../../workers/analysis/sweep/report/points.ts';
+import type { Limit } from '../../../workers/service/contract.ts';
 import type { Translate } from '../../base/i18n/text.ts';
 import type { ChartProps } from './Curves.tsx';
 import { figure } from './names.ts';
@@ -20,4 +21,22 @@ export function findingOf({ axes, points, metric, titles }: ChartProps['chart'],
   if (args.low === args.high) return text(isCompared ? 'experiment.finding.equal' : 'experiment.finding.flat', args);
   const named = { ...args, lowest: low.name, highest: high.name };
   return text(isCompared ? 'experiment.finding.compared' : 'experiment.finding.curve', named);
+}
+
+export function describeLimit(
+  { isHighest, label, throughputPerS, beyond }: Limit,
+  setting: string,
+  text: Translate,
+): string {
+  const holds = beyond === null ? 'everywhere' : isHighest ? 'up-to' : 'down-to';
+  const sentences = [
+    text(label === null ? 'experiment.limit.nowhere' : `experiment.limit.${holds}`, {
+      setting,
+      value: label,
+      rate: figure(throughputPerS),
+    }),
+    beyond && text('experiment.limit.missed', { value: beyond.label, missed: beyond.missed.join(', ') }),
+    beyond?.bottleneck && text('experiment.limit.bottleneck', { part: beyond.bottleneck }),
+  ];
+  return sentences.filter(Boolean).join(' ');
 }

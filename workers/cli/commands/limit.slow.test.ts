@@ -12,7 +12,7 @@ links: { latency: 0 }
 until: 60s
 ${more}`,
   );
-const limit = async (file, ...args) => {
+const limit = async (file: string, ...args: string[]) => {
   const { out, status } = await say(['sweep', file, '--seeds', '1', '--json', ...args]);
   return { status, ...JSON.parse(out).limit };
 };

@@ -112,7 +112,7 @@ function expectationsOf({ axes, runs, expect = [] }: SweepResult) {
 }
 
 function limitLines(
-  { name, isHighest, label, throughputPerS, beyond }: Limit,
+  { name: setting, isHighest, label, throughputPerS, beyond }: Limit,
   expect: readonly string[],
 ): readonly string[] {
   const rate = throughputPerS === null ? '' : ` (${rounded(throughputPerS)} done a second)`;
@@ -121,9 +121,9 @@ function limitLines(
   return [
     `Expected in every seed: ${expect.join(', ')}.`,
     label === null
-      ? `No value of ${name} that was tried meets that.`
-      : `Limit: ${name}=${label}, ${which} that meets that${rate}.`,
-    ...(beyond ? [`Missed at ${name}=${beyond.label}: ${beyond.missed.join(', ')}.${givesWay}`] : []),
+      ? `No value of ${setting} that was tried meets that.`
+      : `Limit: ${setting}=${label}, ${which} that meets that${rate}.`,
+    ...(beyond ? [`Missed at ${setting}=${beyond.label}: ${beyond.missed.join(', ')}.${givesWay}`] : []),
   ];
 }
 

@@ -146,8 +146,9 @@ async function swept(name: string, options: SweepOptions, catalog: Catalog, cont
 /** The points are not known beforehand: each follows from the verdicts so far. */
 async function searched(name: string, options: SweepOptions, catalog: Catalog, context: Context): Promise<SweepResult> {
   const other = (['vary', 'shard'] as const).find((key) => options[key] !== undefined);
-  if (other)
+  if (other) {
     throw new CommandError('--limit chooses its own values, one after the other, and takes no --{other}', { other });
+  }
   const loaded = await findScenario(name, catalog, { terminal: context.terminal });
   const { registry } = loaded;
   const base = applySettings(
@@ -175,11 +176,12 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
     await inBatches(share(seeds, shardOf(undefined)), 1, context, async (workerPool, [seed]) => {
       runs.push({ ...(await workerPool.measure({ ...point, seed: seed! }, method)), seed: seed! });
     });
-    if (!context.signal?.aborted)
+    if (!context.signal?.aborted) {
       trials.set(
         value,
         runs.toSorted((a, b) => a.seed - b.seed),
       );
+    }
     return holdsIn(runs);
   });
   const { axes, runs, limit } = summariseTrials(parameter, trials);

@@ -1,6 +1,6 @@
 /** A run's scenario in the short form, as the page edits it. */
 import type { Source } from '../model/scenario.ts';
-import type { Shape } from '../model/setting.ts';
+import type { Fields, Shape } from '../model/setting.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Json } from '../util/json.ts';
 import type { PlacedProblem } from './run.ts';
@@ -13,6 +13,12 @@ export type KindOfPart = {
   readonly name: string;
   readonly settings: Declarations;
   readonly arrows: { readonly [arrow: string]: readonly string[] };
+  /** Its parts pass each request on as it is, as a balancer does. */
+  readonly forwards?: true;
+  /** Of a kind whose parts may have steps: what a step may say of its call. */
+  readonly callOptions?: Fields;
+  /** Of a kind whose `count` may be an autoscaler: its settings. */
+  readonly autoscaling?: Declarations;
 };
 
 export type ShortForm = Required<Source> & {

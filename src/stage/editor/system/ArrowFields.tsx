@@ -4,7 +4,7 @@ import { translateOr, useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
 import { Section } from '../../../base/ui/Section.tsx';
 import { TypedField } from '../../../base/ui/TypedField.tsx';
-import { freeName, kindOf, namesOf, partOfEnd, partsOf, topicOfEnd, withEnds } from './document.ts';
+import { freeName, listPossibleEnds, namesOf, partOfEnd, partsOf, topicOfEnd, withEnds } from './document.ts';
 import type { Editing } from './editing.ts';
 
 type Props = { readonly editing: Editing; readonly form: ShortForm; readonly part: string; readonly kind: string };
@@ -15,19 +15,16 @@ export function ArrowFields({ editing, form: { document, kinds }, part, kind }: 
   const title = translateOr(`system.arrows.${kind}`, kind);
   const hasTopics = kind === 'publishes' || kind === 'consumes';
   const ends = namesOf(partsOf(document).get(part)?.[kind]);
-  const allowed = kindOf(document, part, kinds)?.arrows[kind] ?? [];
-  const offered = [...partsOf(document).keys()].filter(
-    (name) =>
-      name !== part &&
-      allowed.includes(kindOf(document, name, kinds)?.name ?? '') &&
-      (hasTopics || !ends.includes(name)),
-  );
+  const possible = listPossibleEnds(document, part, kind, kinds);
+  const offered = possible.filter((end) => hasTopics || !ends.includes(end));
   const change = (edit: (before: readonly string[]) => readonly string[]): void =>
     editing.change((before) => withEnds(before, { part, kind }, edit));
   const append = (name: string): void =>
     change((before) => [
       ...before,
-      before.map(partOfEnd).includes(name) ? freeName(`${name}/topic`, (end) => before.includes(end)) : name,
+      hasTopics && before.map(partOfEnd).includes(name)
+        ? freeName(`${name}/topic`, (end) => before.includes(end))
+        : name,
     ]);
   if (ends.length + offered.length === 0) return null;
   return (
@@ -35,7 +32,7 @@ export function ArrowFields({ editing, form: { document, kinds }, part, kind }: 
       {ends.map((end, at) => (
         // oxlint-disable-next-line react/no-array-index-key -- the topic is being edited
         <div key={at} className="settingrow">
-          <b>{partOfEnd(end)}</b>
+          <b>{hasTopics ? partOfEnd(end) : end}</b>
           {hasTopics ? (
             <TypedField
               name={text('system.topic', { arrow: title, number: at + 1 })}

@@ -10,6 +10,9 @@ export function flowOf({ part, kind, end }: Arrow): Flow {
   return kind === 'consumes' ? { from: partOfEnd(end), to: part } : { from: part, to: partOfEnd(end) };
 }
 
+/** The busiest arrow lies on a band so wide (px), and the others on bands in proportion to their rates. */
+const BAND_MAX = 18;
+
 type Props = {
   readonly arrows: readonly Arrow[];
   readonly flows: readonly PartFlow[];
@@ -21,6 +24,7 @@ type Props = {
 export function Arrows({ arrows, flows, layout, downward }: Props): ReactNode {
   const text = useText();
   const keyOf = ({ part, kind, end }: Arrow): string => JSON.stringify([part, kind, partOfEnd(end)]);
+  const highest = Math.max(...flows.map(({ rate }) => rate));
   const distinct = [...new Map(arrows.map((arrow) => [keyOf(arrow), arrow]))];
   return (
     <svg className="arrows" width={layout.width} height={layout.height} aria-hidden="true">
@@ -34,10 +38,15 @@ export function Arrows({ arrows, flows, layout, downward }: Props): ReactNode {
         const end = ends.find(({ region }) => region === start?.region) ?? ends[0];
         if (!start || !end) return null;
         const { path, middle } = curveBetween(start, end, downward);
-        const topics = arrows.flatMap((each) => (keyOf(each) === key && topicOfEnd(each.end)) || []);
+        const topics = arrows.flatMap(
+          (each) => (keyOf(each) === key && each.kind !== 'calls' && topicOfEnd(each.end)) || [],
+        );
         const flow = flows.find((each) => each.from === from && each.to === to);
         return (
           <g key={key} className={arrow.kind}>
+            {flow && flow.rate > 0 ? (
+              <path d={path} className="flow" style={{ strokeWidth: (BAND_MAX * flow.rate) / highest }} />
+            ) : null}
             <path d={path} />
             <text x={middle.x} y={middle.y - (downward ? 2 : 7)}>
               {flow ? `${formatNumber(flow.rate, 3)}/s` : translateOr(`system.arrow.${arrow.kind}`, arrow.kind)}

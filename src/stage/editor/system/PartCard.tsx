@@ -1,34 +1,53 @@
 import type { ComponentProps, ReactNode } from 'react';
-import type { ShortForm } from '../../../../workers/service/contract.ts';
+import type { KindOfPart, ShortForm } from '../../../../workers/service/contract.ts';
 import type { PartLoad } from '../../../../workers/core/model/presentation/system.ts';
-import { hasText, useText } from '../../../base/i18n/text.ts';
+import type { WorkReport } from '../../../../workers/core/model/headline.ts';
+import { isObject, type JsonObject } from '../../../../workers/core/util/json.ts';
+import { hasText, useText, type Translate } from '../../../base/i18n/text.ts';
 import { classes } from '../../scene/classes.ts';
 import { kindOf, partsOf } from './document.ts';
-import type { Card } from './layout.ts';
+import { ENDPOINTS_SHOWN, type Card } from './layout.ts';
 import { kindName } from './names.ts';
 import { DRAGGED_PART } from './Palette.tsx';
 import { PartIcon } from './PartIcon.tsx';
-import { shownValue } from './values.ts';
+import { EndpointFigures } from './EndpointFigures.tsx';
+import { listEndpoints } from './steps.ts';
+import { summariseValue } from './values.ts';
 import { Icon } from '../../../base/ui/icons.tsx';
 
 type Props = Omit<ComponentProps<'button'>, 'form'> & {
   readonly card: Card;
   readonly form: ShortForm;
   readonly load: PartLoad | undefined;
+  readonly groups: WorkReport['groups'];
   readonly isBottleneck: boolean;
   /** The nodes that are down. */
   readonly down: readonly string[];
 };
 
+function summarise({ name, settings }: KindOfPart, given: JsonObject, text: Translate): string | null {
+  const values = Object.entries(settings).map(([key, shape]) => [key, summariseValue(shape, key, given[key])]);
+  const variant = listEndpoints(given).size > 0 ? '.steps' : given['users'] ? '.users' : given['trace'] ? '.log' : '';
+  const key = `system.summary.${name}${variant}`;
+  return hasText(key) ? text(key, Object.fromEntries(values)) : null;
+}
+
 /** A part on the sheet: its name, its main settings, and how busy it is. */
-export function PartCard({ card, form, load, isBottleneck, down, ...button }: Props): ReactNode {
+export function PartCard({ card, form, load, groups, isBottleneck, down, ...button }: Props): ReactNode {
   const text = useText();
   const { part: name, region, x, y, width, height } = card;
   const given = partsOf(form.document).get(name) ?? {};
   const kind = kindOf(form.document, name, form.kinds);
-  const values = Object.entries(kind?.settings ?? {}).map(([key, shape]) => [key, shownValue(shape, key, given[key])]);
-  const summary = `system.summary.${kind?.name}`;
-  const here = form.instances.filter((instance) => instance.part === name && instance.region === region);
+  const endpoints = [...listEndpoints(given).keys()];
+  const here = form.instances.filter(
+    (instance) => instance.part === name && instance.region === region && instance.id !== `${name}-control`,
+  );
+  const count = isObject(given['count'])
+    ? text('system.scaled', {
+        count: load?.instances ?? 0,
+        most: summariseValue({ type: 'integer' }, 'max', given['count']['max']),
+      })
+    : here.length > 1 && `×${here.length}`;
   const crashed = here.filter(({ id }) => down.includes(id)).length;
   const percent = Math.round(100 * (load?.utilisation ?? 0));
   return (
@@ -43,7 +62,7 @@ export function PartCard({ card, form, load, isBottleneck, down, ...button }: Pr
       <span className="head">
         {isBottleneck ? <Icon name="warning" /> : <PartIcon kind={kind?.name ?? ''} />}
         <b>{name}</b>
-        {here.length > 1 ? ` ×${here.length}` : null}
+        {count ? ` ${count}` : null}
       </span>
       <span className="unseen">
         , {kindName(kind?.name ?? '')}, {isBottleneck ? `${text('system.bottleneck')}, ` : null}
@@ -51,8 +70,16 @@ export function PartCard({ card, form, load, isBottleneck, down, ...button }: Pr
       {crashed > 0 ? (
         <span className="handtext">{text('system.down', { count: crashed })}</span>
       ) : (
-        <span>{hasText(summary) ? text(summary, Object.fromEntries(values)) : null}</span>
+        <span>{kind ? summarise(kind, given, text) : null}</span>
       )}
+      {endpoints
+        .filter(Boolean)
+        .slice(0, ENDPOINTS_SHOWN)
+        .map((endpoint) => (
+          <span key={endpoint} className="endpoint">
+            <EndpointFigures name={endpoint} group={groups.find((group) => group.name === `${name}/${endpoint}`)} />
+          </span>
+        ))}
       {load && (load.instances > 0 || load.waiting > 0) ? (
         <span className="load">
           <span>{text('system.busy', { percent })}</span> <span>{text('system.waiting', { count: load.waiting })}</span>

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import type { Declarations } from '../../../../workers/service/contract.ts';
 import { misfitOf, saidWith, type Fields, type Range, type Shape } from '../../../../workers/core/model/setting.ts';
 import { writeDuration } from '../../../../workers/core/model/time.ts';
@@ -12,7 +12,7 @@ import { choiceLabel, settingName } from './names.ts';
 import { isRange, shownValue, typedValue } from './values.ts';
 
 /** Undefined takes a value away, so that its default holds. */
-type Change = (value: Json | undefined) => void;
+export type Change = (value: Json | undefined) => void;
 
 type FieldProps<Of = Shape> = {
   readonly shape: Of & { readonly default?: Json };
@@ -28,14 +28,17 @@ type Props = {
   readonly values: JsonObject;
   readonly change: (key: string, value: Json | undefined) => void;
   /** Tells these fields from others with the same names. */
-  readonly whose?: string;
+  readonly whose?: string | undefined;
   /** So many are shown at once, and the others on request. */
   readonly shown?: number;
+  /** What stands in the place of a setting's plain field. */
+  readonly replaced?: { readonly [key: string]: ReactNode } | undefined;
 };
 
-export function SettingFields({ settings, values, change, whose, shown = 5 }: Props): ReactNode {
+export function SettingFields({ settings, values, change, whose, shown = 5, replaced = {} }: Props): ReactNode {
   const text = useText();
   const fields = Object.entries(settings).map(([id, shape]) => {
+    if (Object.hasOwn(replaced, id)) return <Fragment key={id}>{replaced[id]}</Fragment>;
     const name = whose === undefined ? settingName(id) : `${settingName(id)}, ${whose}`;
     const props = { id, name, value: values[id], change: (value: Json | undefined) => change(id, value) };
     if (shape.type === 'object' && shape.list) return <Items key={id} shape={shape} {...props} />;

@@ -1,6 +1,6 @@
-import type { ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Declarations, ShortForm } from '../../../../workers/service/contract.ts';
+import type { Declarations, KindOfPart, ShortForm } from '../../../../workers/service/contract.ts';
 import { linkSettings } from '../../../../workers/core/model/parameter.ts';
 import { defaultsOf } from '../../../../workers/core/model/setting.ts';
 import type { Json, JsonObject } from '../../../../workers/core/util/json.ts';
@@ -16,6 +16,7 @@ import {
   inRegions,
   isTaken,
   kindOf,
+  listOf,
   objectOf,
   partsOf,
   regionsOf,
@@ -30,8 +31,15 @@ import { editingOf, type Editing } from './editing.ts';
 import { kindName } from './names.ts';
 import { PartIcon } from './PartIcon.tsx';
 import { SettingFields } from './SettingFields.tsx';
+import { EndpointFields, MixFields } from './EndpointFields.tsx';
+import { hasEndsInSteps, listEndpoints } from './steps.ts';
+import { CountFields, LogField, RateFields, WorkFields } from './StructuredFields.tsx';
+import { OpenMenuContext } from '../../../base/ui/open-menu.ts';
+import { SECOND } from '../../../../workers/core/model/time.ts';
 import './system.css';
 import { PHONE, useMedia } from '../../../base/ui/useMedia.ts';
+
+const REPLACED_BY_STEPS = ['work', 'parallel', 'callShares'];
 
 type Props = { readonly editing: Editing; readonly form: ShortForm };
 type SelectionProps = Props & { readonly names: readonly string[] };
@@ -116,24 +124,52 @@ function PartSections({ editing, form, names }: SelectionProps): ReactNode {
   const { document, kinds } = form;
   const [first = ''] = names;
   const [kind, ...others] = names.map((name) => kindOf(document, name, kinds));
-  const shared = Object.entries(kind?.settings ?? {}).filter(([key]) => others.every((each) => each?.settings[key]));
   const values = partsOf(document).get(first) ?? {};
+  const hasSteps = names.some((name) => listEndpoints(partsOf(document).get(name) ?? {}).size > 0);
+  const shared = Object.entries(kind?.settings ?? {}).filter(
+    ([key]) => others.every((each) => each?.settings[key]) && !(hasSteps && REPLACED_BY_STEPS.includes(key)),
+  );
   const defaults = defaultsOf(kind?.settings ?? {}, values);
   const settings = Object.fromEntries(shared.map(([key, shape]) => [key, { ...shape, default: defaults[key]! }]));
   const change = (key: string, value: Json | undefined): void =>
     editing.change((before) => names.reduce((changed, name) => withSetting(changed, name, key, value), before));
+  const field = (key: string) => ({
+    shape: kind!.settings[key]!,
+    value: values[key],
+    change: (value?: Json) => change(key, value),
+  });
+  const autoscaling = others.every((each) => each?.autoscaling) ? kind?.autoscaling : undefined;
+  const replaced = kind && {
+    work: <WorkFields {...field('work')} />,
+    rate: <RateFields {...field('rate')} />,
+    trace: <LogField {...field('trace')} />,
+    ...(autoscaling && { count: <CountFields {...field('count')} autoscaling={autoscaling} /> }),
+  };
   return (
     <>
       {shared.length > 0 ? (
         <Section title={text('system.settings')}>
-          <SettingFields settings={settings} values={values} change={change} />
+          <SettingFields replaced={replaced} settings={settings} values={values} change={change} />
         </Section>
       ) : null}
-      {Object.keys((names.length === 1 && kind?.arrows) || {}).map((arrow) => (
-        <ArrowFields key={arrow} editing={editing} form={form} part={first} kind={arrow} />
-      ))}
+      {names.length === 1 && kind ? <CallSections editing={editing} form={form} part={first} kind={kind} /> : null}
       <Regions editing={editing} form={form} names={names} />
       <Instances editing={editing} form={form} names={names} />
+    </>
+  );
+}
+
+/** What a part calls and publishes: as arrows, as a mix, or as steps. */
+function CallSections({ kind, ...ofPart }: Props & { readonly part: string; readonly kind: KindOfPart }): ReactNode {
+  const values = partsOf(ofPart.form.document).get(ofPart.part) ?? {};
+  const arrows = Object.keys(kind.arrows).filter((arrow) => !hasEndsInSteps(values, arrow));
+  return (
+    <>
+      {kind.settings['rate'] ? <MixFields {...ofPart} /> : null}
+      {arrows.map((arrow) => (
+        <ArrowFields key={arrow} {...ofPart} kind={arrow} />
+      ))}
+      {kind.callOptions ? <EndpointFields {...ofPart} /> : null}
     </>
   );
 }
@@ -169,10 +205,16 @@ function Regions({ editing, form: { document }, names }: SelectionProps): ReactN
 }
 
 /** Each instance is a node, which has an inspector of its own. */
-function Instances({ editing: { session }, form, names }: SelectionProps): ReactNode {
+function Instances({ editing, form, names }: SelectionProps): ReactNode {
   const text = useText();
+  const { session } = editing;
   const ids = form.instances.flatMap(({ id, part }) => (names.includes(part) ? [id] : []));
   const nodes = useFrame(session)?.nodes.filter(({ spec }) => ids.includes(spec.id)) ?? [];
+  // It is many interventions, so it becomes an event of the scenario, at the next whole second.
+  const restartInTurn = (how: JsonObject): void => {
+    const event = { at: `${Math.floor(session.player.playhead.time / SECOND) + 1}s`, 'rolling-restart': names, ...how };
+    editing.change((before) => ({ ...before, events: [...listOf(before['events']), event] }));
+  };
   if (nodes.length === 0) return null;
   return (
     <Section title={text('system.instances')}>
@@ -189,6 +231,16 @@ function Instances({ editing: { session }, form, names }: SelectionProps): React
           />
         </div>
       ))}
+      {nodes.length > 1 ? (
+        <div className="acts">
+          <button type="button" className="act-b" onClick={() => restartInTurn({ drain: '2s' })}>
+            {text('system.rolling-restart')}
+          </button>
+          <button type="button" className="act-b" onClick={() => restartInTurn({})}>
+            {text('system.rolling-restart.abrupt')}
+          </button>
+        </div>
+      ) : null}
     </Section>
   );
 }
@@ -199,6 +251,7 @@ const linkFields: Declarations = { latency, jitter, loss, bandwidth };
 function SystemSections({ editing, form: { document } }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
+  const open = use(OpenMenuContext);
   const scenario = useStore(editing.session.store, (state) => state.info.scenario);
   const general: Declarations = {
     title: { type: 'text', default: '' },
@@ -225,6 +278,9 @@ function SystemSections({ editing, form: { document } }: Props): ReactNode {
           values={{ ...document, title: scenario.text[language].title }}
           change={(key, value) => editing.change((before) => withValue(before, [key], value))}
         />
+        <button type="button" className="act-b" onClick={() => open('limit')}>
+          {text('system.limit')}
+        </button>
       </Section>
       {hasRegions ? (
         <>

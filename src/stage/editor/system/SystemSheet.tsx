@@ -11,7 +11,7 @@ import { useMeasures } from '../../../run/state/measures.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { useFrame } from '../../../run/state/useFrame.ts';
 import { Arrows, flowOf } from './Arrows.tsx';
-import { arrowsOf, connected, inRegions, partsOf, regionsOf, regionsOfPart, without } from './document.ts';
+import { arrowsOf, connected, inRegions, objectOf, partsOf, regionsOf, regionsOfPart, without } from './document.ts';
 import { editingOf, type Editing } from './editing.ts';
 import { layoutOf, type Band } from './layout.ts';
 import { add, DRAGGED_KIND, DRAGGED_PART, Palette } from './Palette.tsx';
@@ -80,10 +80,17 @@ function Drawing({ editing, form }: Props): ReactNode {
   const downward = useMedia(PHONE);
   const selected = useStore(editing.store, (state) => state.selected);
   const topology = useStore(session.store, (state) => state.info.scenario.topology);
-  const { parts: loads = [], flows = [], bottleneck = null } = useMeasures(session)?.system ?? {};
+  const measures = useMeasures(session);
+  const { parts: loads = [], flows = [], bottleneck = null } = measures?.system ?? {};
   const down = useFrame(session)?.nodes.flatMap(({ spec, up }) => (up ? [] : [spec.id])) ?? [];
   const arrows = arrowsOf(document, kinds);
-  const layout = layoutOf(placesOf(form), regionsOf(document), arrows.map(flowOf), downward);
+  const layout = layoutOf(
+    placesOf(form),
+    regionsOf(document),
+    arrows.map(flowOf),
+    downward,
+    (part) => Object.keys(objectOf(partsOf(document).get(part)?.['endpoints'])).length,
+  );
   const fitting = Math.min(1, (room.width - 2) / layout.width, downward ? 1 : (room.height - 2) / layout.height);
   const selectable = (name: string) => ({
     'aria-pressed': selected.includes(name),
@@ -143,6 +150,7 @@ function Drawing({ editing, form }: Props): ReactNode {
               card={card}
               form={form}
               load={loads.find(({ name }) => name === card.part)}
+              groups={measures?.work?.groups ?? []}
               isBottleneck={bottleneck?.kind === 'part' && bottleneck.name === card.part}
               down={down}
               onDrop={dropOn(editing, card.part)}

@@ -56,7 +56,7 @@ test('an arrow from a broker is its consumer’s, and no arrow is drawn twice', 
 function click(...clicked: readonly string[]): JsonObject {
   const palette: Kinds = [
     { name: 'clients', settings: {}, arrows: { calls: ['balancer', 'service'] } },
-    { name: 'balancer', settings: {}, arrows: { calls: ['service'] } },
+    { name: 'balancer', forwards: true, settings: {}, arrows: { calls: ['service'] } },
     { name: 'service', settings: {}, arrows: { calls: ['balancer', 'service'] } },
   ];
   return clicked.reduce<JsonObject>(
@@ -96,4 +96,26 @@ test.each([
   [{ type: 'integer' }, '3', '1', [3, 3]],
 ] as const)('%j: %s typed over %s', (range, typed, shown, value) => {
   expect(typedValue(range, '', typed, shown)).toEqual(value);
+});
+
+test('renaming and removing a part reach into steps, fallbacks and mixes', () => {
+  const system = {
+    parts: {
+      web: { is: 'service', calls: { 'api/a': '50%', other: '50%' } },
+      api: {
+        is: 'service',
+        endpoints: { a: [{ work: '1ms' }, { call: 'other', otherwise: 'web' }, { parallel: ['other'] }] },
+      },
+      other: 'service',
+    },
+    expect: ['api/a.reliability > 99%'],
+  };
+  expect(renamed(system, 'api', 'shop', kinds)).toMatchObject({
+    parts: { web: { calls: { 'shop/a': '50%', other: '50%' } } },
+    expect: ['shop/a.reliability > 99%'],
+  });
+  expect(without(system, ['other'], kinds)['parts']).toEqual({
+    web: { is: 'service', calls: { 'api/a': '100%' } },
+    api: { is: 'service', endpoints: { a: [{ work: '1ms' }, 'web'] } },
+  });
 });

@@ -1,6 +1,7 @@
 /** Edits of a system in the short form. Each is a function from a document to another. */
 import type { KindOfPart } from '../../../../workers/service/contract.ts';
 import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
+import { changeEndsInSteps, hasEndsInSteps, listEndsInSteps, withEndpoints } from './steps.ts';
 
 export type Kinds = readonly KindOfPart[];
 
@@ -47,10 +48,14 @@ export function withSetting(document: JsonObject, name: string, key: string, val
 export const partOfEnd = (end: string): string => end.split('/')[0]!;
 export const topicOfEnd = (end: string): string => end.slice(partOfEnd(end).length + 1);
 
+export function listEnds(part: JsonObject, kind: string): readonly string[] {
+  return hasEndsInSteps(part, kind) ? listEndsInSteps(part, kind) : namesOf(part[kind]);
+}
+
 export function arrowsOf(document: JsonObject, kinds: Kinds): readonly Arrow[] {
   return [...partsOf(document)].flatMap(([part, given]) =>
     Object.keys(kindOf(document, part, kinds)?.arrows ?? {}).flatMap((kind) =>
-      namesOf(given[kind]).map((end) => ({ part, kind, end })),
+      listEnds(given, kind).map((end) => ({ part, kind, end })),
     ),
   );
 }
@@ -61,7 +66,54 @@ export function withEnds(
   { part, kind }: Omit<Arrow, 'end'>,
   change: (ends: readonly string[]) => readonly string[],
 ): JsonObject {
-  return withSetting(document, part, kind, written(change(namesOf(partsOf(document).get(part)?.[kind]))));
+  const given = partsOf(document).get(part) ?? {};
+  const ends = listEnds(given, kind);
+  if (!hasEndsInSteps(given, kind)) return withSetting(document, part, kind, written(change(ends)));
+  const changed = changeEndsInSteps(given, kind, (end) => change([end])[0], change(ends).slice(ends.length));
+  return withValue(document, ['parts', part], changed);
+}
+
+/** The names of a part's endpoints; of a balancer, those of the first part behind it. */
+export function listEndpointNames(document: JsonObject, name: string, kinds: Kinds): readonly string[] {
+  const reached = new Set([name]);
+  for (const each of reached) {
+    const part = partsOf(document).get(each) ?? {};
+    if (isObject(part['endpoints'])) return Object.keys(part['endpoints']);
+    if (kindOf(document, each, kinds)?.forwards) for (const end of namesOf(part['calls'])) reached.add(end);
+  }
+  return [];
+}
+
+/** What a part's arrows of one kind can name: other parts, or their endpoints. */
+export function listPossibleEnds(document: JsonObject, part: string, kind: string, kinds: Kinds): readonly string[] {
+  const own = kindOf(document, part, kinds);
+  return [...partsOf(document).keys()]
+    .filter((name) => name !== part && own?.arrows[kind]?.includes(kindOf(document, name, kinds)?.name ?? ''))
+    .flatMap((name) => {
+      const endpoints = kind === 'calls' && !own?.forwards ? listEndpointNames(document, name, kinds) : [];
+      return endpoints.length > 0 ? endpoints.map((endpoint) => `${name}/${endpoint}`) : [name];
+    });
+}
+
+/** Gives a part other endpoints. Calls to one that is renamed follow it, and those to one that is gone take the first. */
+export function replaceEndpoints(
+  document: JsonObject,
+  name: string,
+  endpoints: ReadonlyMap<string, readonly Json[]>,
+  kinds: Kinds,
+  [from, to]: readonly string[] = [],
+): JsonObject {
+  const after = withValue(document, ['parts', name], withEndpoints(partsOf(document).get(name) ?? {}, endpoints));
+  const callers = new Set(arrowsOf(after, kinds).flatMap(({ part, kind }) => (kind === 'calls' ? part : [])));
+  return [...callers].reduce((changed, part) => {
+    const possible = listPossibleEnds(after, part, 'calls', kinds);
+    const follow = (end: string): string => {
+      const own = possible.filter((each) => partOfEnd(each) === partOfEnd(end));
+      const renamedTo = own.find((each) => topicOfEnd(end) === from && topicOfEnd(each) === to);
+      return own.includes(end) ? end : (renamedTo ?? own[0] ?? end);
+    };
+    return withEnds(changed, { part, kind: 'calls' }, (ends) => ends.map(follow));
+  }, after);
 }
 
 /** The arrow by which requests or messages get from one part to another, if their kinds allow one. */
@@ -78,13 +130,13 @@ export function arrowBetween(document: JsonObject, from: string, to: string, kin
 export function connected(document: JsonObject, from: string, to: string, kinds: Kinds): JsonObject {
   const arrow = arrowBetween(document, from, to, kinds);
   if (!arrow) return document;
-  return withEnds(document, arrow, (ends) => (ends.map(partOfEnd).includes(arrow.end) ? ends : [...ends, arrow.end]));
+  const end = listPossibleEnds(document, arrow.part, arrow.kind, kinds).find((each) => partOfEnd(each) === arrow.end)!;
+  return withEnds(document, arrow, (ends) => (ends.map(partOfEnd).includes(arrow.end) ? ends : [...ends, end]));
 }
 
-/** The part whose arrows can lead only to this part's kind, and lead to this part: a backend's balancer. */
 function findBalancer(document: JsonObject, name: string, kinds: Kinds): string | undefined {
   return arrowsOf(document, kinds).find(
-    ({ part, kind, end }) => partOfEnd(end) === name && kindOf(document, part, kinds)?.arrows[kind]?.length === 1,
+    ({ part, kind, end }) => partOfEnd(end) === name && kind === 'calls' && kindOf(document, part, kinds)?.forwards,
   )?.part;
 }
 
@@ -153,7 +205,7 @@ function withMembers(document: JsonObject, change: (members: readonly string[]) 
 
 /** `api` and `api-2` belong to the part `api`. */
 const belongsTo = (member: string, name: string): boolean =>
-  member === name || (member.startsWith(name) && /^-(\d+|monitor)$/.test(member.slice(name.length)));
+  member === name || (member.startsWith(name) && /^-((\d+-)?(\d+|monitor)|control)$/.test(member.slice(name.length)));
 
 export function inRegions(document: JsonObject, name: string, regions: readonly string[]): JsonObject {
   const declared = regionsOf(document).reduce(
@@ -228,6 +280,14 @@ export function renamed(document: JsonObject, from: string, to: string, kinds: K
   );
   const entries = Object.entries(withMembers(referred, (members) => members.map(rename))).map(([key, value]) => {
     if (['events', 'workload', 'links', 'opening'].includes(key)) return [key, inValues(value)];
+    if (key === 'expect') {
+      return [
+        key,
+        namesOf(value).map((text) =>
+          text.startsWith(`${from}/`) || text.startsWith(`${from}.`) ? to + text.slice(from.length) : text,
+        ),
+      ];
+    }
     if (key !== 'parts' && key !== 'regions') return [key, value];
     return [
       key,

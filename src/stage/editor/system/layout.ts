@@ -2,6 +2,9 @@
 import type { Point, Size } from '../../layout/geometry.ts';
 
 export const CARD: Size = { width: 152, height: 84 };
+/** A card grows by a line for each of its first endpoints. */
+export const ENDPOINTS_SHOWN = 4;
+const LINE = 18;
 const PADDING = 14;
 /** Room for a region's name. */
 const HEAD = 30;
@@ -43,30 +46,39 @@ export function layoutOf(
   regions: readonly string[],
   flows: readonly Flow[],
   downward: boolean,
+  countEndpoints: (part: string) => number = () => 0,
 ): Layout {
+  const heightOf = (part: string): number => CARD.height + LINE * Math.min(ENDPOINTS_SHOWN, countEndpoints(part));
+  const tallest = Math.max(CARD.height, ...[...parts.keys()].map(heightOf));
   const columns = columnsOf([...parts.keys()], flows);
-  const [along, across] = downward ? [CARD.height + 48, CARD.width + 12] : [CARD.width + 76, CARD.height + 16];
+  const along = downward ? tallest + 48 : CARD.width + 76;
   const head = regions.length > 0 ? HEAD : PADDING;
-  const inside = (column: number, row: number): Point =>
-    downward
-      ? { x: PADDING + row * across, y: head + column * along }
-      : { x: PADDING + column * along, y: head + row * across };
   const lastColumn = Math.max(0, ...columns.values());
   const isOutside = regions.length === 0 || [...parts.values()].some((own) => own.length === 0);
   const [cards, bands]: [Card[], Band[]] = [[], []];
   let start = 0;
   for (const region of [...(isOutside ? [null] : []), ...regions]) {
     const origin = downward ? { x: start, y: 0 } : { x: 0, y: start };
-    const rows = new Map<number, number>();
+    // How far each column is filled, across the flow.
+    const filled = new Map<number, number>();
+    let bottom = head + CARD.height;
     for (const [part, own] of parts) {
       if (region === null ? own.length > 0 : !own.includes(region)) continue;
-      const column = columns.get(part)!;
-      const { x, y } = inside(column, rows.get(column) ?? 0);
-      rows.set(column, (rows.get(column) ?? 0) + 1);
-      cards.push({ part, region, x: origin.x + x, y: origin.y + y, ...CARD });
+      const [column, height] = [columns.get(part)!, heightOf(part)];
+      const offset = filled.get(column) ?? 0;
+      const { x, y } = downward
+        ? { x: PADDING + offset, y: head + column * along }
+        : { x: PADDING + column * along, y: head + offset };
+      filled.set(column, offset + (downward ? CARD.width + 12 : height + 16));
+      bottom = Math.max(bottom, y + height);
+      cards.push({ part, region, x: origin.x + x, y: origin.y + y, width: CARD.width, height });
     }
-    const last = inside(lastColumn, Math.max(1, ...rows.values()) - 1);
-    const size = { width: last.x + CARD.width + PADDING, height: last.y + CARD.height + PADDING };
+    const size = downward
+      ? {
+          width: 2 * PADDING + Math.max(CARD.width + 12, ...filled.values()) - 12,
+          height: Math.max(bottom, head + lastColumn * along + CARD.height) + PADDING,
+        }
+      : { width: 2 * PADDING + lastColumn * along + CARD.width, height: bottom + PADDING };
     bands.push({ region, ...origin, ...size });
     start += (downward ? size.width : size.height) + BETWEEN_BANDS;
   }

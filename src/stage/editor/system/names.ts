@@ -6,4 +6,9 @@ export const kindName = (kind: string): string => translateOr(`system.kind.${kin
 export const choiceLabel = (key: string, choice: string): string => translateOr(`setting.${key}.${choice}`, choice);
 
 /** Settings without a name of ours have that of the real system, such as `linger.ms`. */
-export const settingName = (key: string): string => translateOr(`system.setting.${key}`, key);
+export function settingName(key: string): string {
+  // A value inside a setting or a step, such as `count.max` or `buy.4.timeout`, has the place before its name.
+  const [, place, inner] = /^(count|.+\.\d+)\.([a-zA-Z]+)$/.exec(key) ?? [];
+  const name = translateOr(`system.setting.${inner ?? key}`, inner ?? key);
+  return place === undefined || place === 'count' ? name : `${place}: ${name}`;
+}

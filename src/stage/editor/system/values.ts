@@ -1,8 +1,8 @@
 /** The values of settings as they stand in fields and in the short form. */
 import type { Range, Shape } from '../../../../workers/core/model/setting.ts';
 import { quantityOf, readQuantity, writeQuantity } from '../../../../workers/core/model/units.ts';
-import type { Json } from '../../../../workers/core/util/json.ts';
-import { listOf } from './document.ts';
+import { isObject, type Json } from '../../../../workers/core/util/json.ts';
+import { listOf, objectOf } from './document.ts';
 
 export const isRange = (shape: Shape): shape is Range => !['object', 'variant', 'json'].includes(shape.type);
 
@@ -16,6 +16,25 @@ export function shownValue(shape: Shape & { readonly default?: Json }, key: stri
   return listOf(given ?? shape.default)
     .map(shown)
     .join(', ');
+}
+
+/** A value in a few characters: of a curve its range, and of percentiles or a histogram the first of them. */
+export function summariseValue(
+  shape: Shape & { readonly default?: Json },
+  key: string,
+  given: Json | undefined,
+): string {
+  if (isObject(given)) {
+    const [name = '', inner] = Object.entries(given)[0] ?? [];
+    return isObject(inner) ? `≤ ${Object.keys(inner).at(-1)}` : `${name} ${shownValue(shape, key, inner)}`;
+  }
+  if (key !== 'rate' || !Array.isArray(given)) {
+    return shape.type === 'trace' ? String(listOf(given).length) : shownValue(shape, key, given);
+  }
+  const rates = listOf(given).map(
+    (point) => readQuantity(shownValue(shape, key, objectOf(point)['rate']), 'rate') ?? 0,
+  );
+  return `${Math.min(...rates)}–${Math.max(...rates)}/s`;
 }
 
 /**

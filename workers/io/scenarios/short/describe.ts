@@ -2,7 +2,7 @@
 import type { KindOfPart, ShortForm } from '../../../core/contract/types.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
+import { autoscalingSettings, callOptions, kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { InputError } from '../../text/input-error.ts';
 import { shortened } from './shorten.ts';
 import { loadShort, partRanges, readShort, writeShort } from './yaml.ts';
@@ -12,7 +12,19 @@ export { loadShort };
 
 /** As JSON, which leaves out the functions of a declaration. */
 const kinds: readonly KindOfPart[] = JSON.parse(
-  JSON.stringify(kindNames.map((name) => ({ name, ...partKinds[name] }))),
+  JSON.stringify(
+    kindNames.map((name) => {
+      const { settings, arrows, hasSteps } = partKinds[name];
+      return {
+        name,
+        settings,
+        arrows,
+        ...(name === 'balancer' && { forwards: true }),
+        ...(hasSteps && { callOptions }),
+        ...(name === 'service' && { autoscaling: autoscalingSettings }),
+      };
+    }),
+  ),
 );
 
 export function shortFormOf(scenario: Scenario, registry: Registry): ShortForm {

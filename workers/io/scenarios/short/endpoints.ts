@@ -91,8 +91,9 @@ export function readMix(
     weight: readNumber(reader, share, value, [...path, to]) ?? 0,
   }));
   const sum = calls.reduce((total, { weight }) => total + weight, 0);
-  if (reader.findings.length === errors && Math.abs(sum - 1) > ROUNDING)
+  if (reader.findings.length === errors && Math.abs(sum - 1) > ROUNDING) {
     reader.report(path, 'short.mix', { percent: Math.round(1000 * sum) / 10 });
+  }
   return calls.map(({ to, weight }) => ({
     name: to,
     share: weight / (sum || 1),

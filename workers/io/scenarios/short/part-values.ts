@@ -27,10 +27,11 @@ export function shareOfPercentile(key: string): number | undefined {
 function readPercentiles(reader: Reader, given: JsonObject, path: Path): readonly Percentile[] {
   return Object.entries(given).flatMap(([key, value]) => {
     const share = shareOfPercentile(key);
-    if (share === undefined)
+    if (share === undefined) {
       return (
         reader.unknownKey([...path, key], ['p50', 'p90', 'p99', 'p99.9', 'min', 'max', 'histogram', 'cumulative']) ?? []
       );
+    }
     return [{ share, time: readNumber(reader, workRange, value, [...path, key]) ?? 0 }];
   });
 }
@@ -67,12 +68,12 @@ export function readWork(reader: Reader, value: Json, path: Path): JsonObject {
     : readPercentiles(reader, value, path);
   if (reader.findings.length > errors) return {};
   const percentiles = read.toSorted((a, b) => a.share - b.share);
-  if (percentiles.length > POINTS_MAX)
+  if (percentiles.length > POINTS_MAX) {
     reader.report(path, 'value.too-many', { count: read.length, maximum: POINTS_MAX });
-  else if (new Set(read.map(({ share }) => share)).size < 2) reader.report(path, 'short.two-percentiles');
-  else if (percentiles.some(({ time }, at) => time < (percentiles[at - 1]?.time ?? 0)))
+  } else if (new Set(read.map(({ share }) => share)).size < 2) reader.report(path, 'short.two-percentiles');
+  else if (percentiles.some(({ time }, at) => time < (percentiles[at - 1]?.time ?? 0))) {
     reader.report(path, 'short.percentiles-fall');
-  else return { work: meanOfPercentiles(percentiles), percentiles };
+  } else return { work: meanOfPercentiles(percentiles), percentiles };
   return {};
 }
 
@@ -80,8 +81,9 @@ export function readWork(reader: Reader, value: Json, path: Path): JsonObject {
 export function readCurve(reader: Reader, value: Json, path: Path): JsonObject {
   const items = itemsOf(value, path);
   if (items.length === 0) return reader.report(path, 'value.too-few') ?? {};
-  if (items.length > POINTS_MAX)
+  if (items.length > POINTS_MAX) {
     return reader.report(path, 'value.too-many', { count: items.length, maximum: POINTS_MAX }) ?? {};
+  }
   const curve = items.map(([item, at]) => {
     const given = reader.fields(item, at, ['at', 'rate']);
     const read = (key: string, range: Range): number =>
@@ -103,7 +105,8 @@ export function readAutoscaling(reader: Reader, value: JsonObject, path: Path): 
   const given = readSettings(reader, autoscalingSettings, isRate ? omitted(value, ['target']) : value, path, null);
   const rules = { ...defaultsOf(autoscalingSettings), ...given, ...(isRate && { target: rate }), isRate };
   if (!('max' in value)) reader.report([...path, 'max'], 'value.missing');
-  else if (rules.max < rules.min)
+  else if (rules.max < rules.min) {
     reader.report([...path, 'max'], 'settings.minimum', { found: rules.max, minimum: rules.min });
+  }
   return { count: rules.max, autoscaling: rules };
 }

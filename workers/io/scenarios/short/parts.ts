@@ -150,8 +150,9 @@ export function partParameters({ parts, written }: System): readonly Parameter[]
     const { settings } = partKinds[is];
     const defaults = defaultsOf(settings, given);
     return Object.keys(settings).flatMap((key, at): Parameter[] => {
-      const isStructured = typeof objectOf(written[part])[key] === 'object' && !('list' in settings[key]!);
-      const range = (at < OFFERED || key in given) && !isStructured && rangeOf(settings, key);
+      const isStructured =
+        typeof objectOf(written[part])[key] === 'object' && !('list' in settings[key]!) && key !== 'trace';
+      const range = (at < OFFERED || key in given || key === 'trace') && !isStructured && rangeOf(settings, key);
       return range ? [{ ...range, name: `${part}.${key}`, default: given[key] ?? defaults[key]!, sets: [] }] : [];
     });
   });

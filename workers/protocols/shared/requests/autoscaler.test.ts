@@ -14,11 +14,11 @@ test('an instance without metrics counts as at the target on the way down, and a
 });
 
 test('within 15 s the count doubles or grows by four, whichever is more', () => {
-  const grown = (from) => countReplicas(rescale(firstReplicas(from, 0), 100, rules, SECOND).replicas);
+  const grown = (from: number) => countReplicas(rescale(firstReplicas(from, 0), 100, rules, SECOND).replicas);
   expect([grown(2), grown(10)]).toEqual([6, 20]);
 });
 
 test('the count falls only to the highest proposal of the stabilisation window', () => {
-  const after = (seconds) => countReplicas(rescale(four, 1, rules, seconds * SECOND).replicas);
+  const after = (seconds: number) => countReplicas(rescale(four, 1, rules, seconds * SECOND).replicas);
   expect([after(299), after(301)]).toEqual([4, 1]);
 });

@@ -35,8 +35,9 @@ export function listCalls(part: Part): readonly PartCall[] {
 /** The parts that do the work of a call to this one: the part itself, or those behind a balancer. */
 export function listServing(parts: readonly Part[], called: Part): readonly Part[] {
   const reached = new Set([called]);
-  for (const part of reached)
+  for (const part of reached) {
     if (part.is === 'balancer') endsOf(parts, part, 'calls').forEach((next) => reached.add(next));
+  }
   return [...reached].filter(({ is }) => is !== 'balancer');
 }
 

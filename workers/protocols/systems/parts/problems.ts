@@ -164,26 +164,32 @@ export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {
       }),
       ...remarkIf(fanOut > widest, part, 'fanOut', 'warning.parts-fan-out', { fanOut, instances: widest }),
       ...remarkIf(shares > 0 && shares !== calls, part, 'callShares', 'warning.parts-shares', { shares, calls }),
-      ...remarkIf(hasOtherKeys(parts, part), part, 'keys', 'warning.parts-own-keys'),
-      ...remarkIf(
-        Boolean(part.consumes?.length) && (part.endpoints?.length ?? 0) > 1,
-        part,
-        'consumes',
-        'warning.parts-message-endpoint',
-        { name: part.endpoints?.[0]?.name ?? '' },
-      ),
-      ...remarkIf(
-        [part.settings['trace'] ?? []].flat().some((each) => isObject(each) && 'work' in each),
-        part,
-        'trace',
-        'warning.parts-trace-work',
-      ),
+      ...unusedInputs(parts, part),
       ...unwritten(parts, part).flatMap((topic) => remarkIf(true, part, 'consumes', 'warning.parts-unread', { topic })),
       ...ineffective(parts, part).flatMap(([name, needs]) =>
         remarkIf(true, part, name, 'warning.parts-setting', { name, needs }),
       ),
     ];
   });
+}
+
+function unusedInputs(parts: readonly Part[], part: Part): readonly PartWarning[] {
+  return [
+    ...remarkIf(hasOtherKeys(parts, part), part, 'keys', 'warning.parts-own-keys'),
+    ...remarkIf(
+      Boolean(part.consumes?.length) && (part.endpoints?.length ?? 0) > 1,
+      part,
+      'consumes',
+      'warning.parts-message-endpoint',
+      { name: part.endpoints?.[0]?.name ?? '' },
+    ),
+    ...remarkIf(
+      [part.settings['trace'] ?? []].flat().some((each) => isObject(each) && 'work' in each),
+      part,
+      'trace',
+      'warning.parts-trace-work',
+    ),
+  ];
 }
 
 /** Whether a cache ignores the keys that clients state. */

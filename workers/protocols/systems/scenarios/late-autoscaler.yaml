@@ -6,8 +6,9 @@ title:
 watch:
   en: >-
     At 5 s the load triples. The autoscaler first looks at 15 s, and new instances need 10 s to start. Until 25 s the
-    two running instances are overloaded, and requests time out.
-  zh: 5 s 时请求量变为原来的三倍。自动扩缩器到 15 s 才第一次测量，新实例启动还要 10 s。25 s 之前，仅有的两个实例一直过载，请求纷纷超时。
+    two running instances are overloaded. They then work off requests that have timed out long ago, so the new ones are
+    overloaded in turn, until 40 s.
+  zh: 5 s 时请求量变为原来的三倍。自动扩缩器到 15 s 才第一次测量，新实例启动还要 10 s。25 s 之前，仅有的两个实例一直过载；之后它们还在处理早已超时的积压请求，新实例又被压垮，直到 40 s 才恢复。
 try:
   en: >-
     Keep four instances running. Does the spike still cause an outage?

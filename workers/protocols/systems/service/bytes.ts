@@ -13,7 +13,7 @@ function headWith(message: Exclude<Message, { kind: 'Reset' }>): Head {
   }
   if (isControl(message)) {
     const { kind, ...fields } = message;
-    const headers = Object.entries(fields).map(([name, value]) => [`X-${name}`, encoded(String(value))] as const);
+    const headers = [['X-Data', encoded(JSON.stringify(fields))] as const];
     return { start: ['POST', `/${kind.toLowerCase()}`, 'HTTP/1.1'], headers: [['Host', 'service'], ...headers] };
   }
   const head = headOf(message);

@@ -60,8 +60,9 @@ function conclude(
     );
   }
   if (outcome === 'ok') {
-    for (const next of afterwards ?? [])
+    for (const next of afterwards ?? []) {
       beginCall(self, instance, 0, scopeFor(self, { ...scope, deadline: null }, calls[next]!), next);
+    }
     return { job, outcome };
   }
   const about = { node: self.id, part, trace: scope.trace };

@@ -256,7 +256,8 @@ function disconnected(self: Process, instance: Instance, peer: NodeId): void {
     if (job.source.kind === 'call' && job.source.from === peer) release(instance, job.id);
   }
   for (const { id, node, at } of numberMapValues(instance.calls)) {
-    if (node === peer && at !== null && numberMapGet(instance.calls, id))
+    if (node === peer && at !== null && numberMapGet(instance.calls, id)) {
       callEnded(self, instance, settle(self, instance, id, 'connection'));
+    }
   }
 }

@@ -42,11 +42,12 @@ function hitPercent({ hits, misses }: Cache): number {
 
 function viewOf(state: InstanceState): View {
   const { role, waiting, busy, calling, done, failed } = state;
-  if (state.control)
+  if (state.control) {
     return {
       glyph: role,
       numbers: { ready: state.control.replicas.ready, starting: state.control.replicas.starting.length },
     };
+  }
   if (role === 'clients') return { glyph: role, numbers: { begun: state.begun, pending: calling.size, done, failed } };
   return {
     glyph: role,

@@ -1,13 +1,11 @@
 /** Systems of parts, run to their end. */
-import { readShort } from '../../../io/scenarios/short/yaml.ts';
-import { applySettings } from '../../../io/scenarios/settings.ts';
 import { Kernel } from '../../../core/kernel/kernel.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
-import { compareAddresses, type Intervention } from '../../../core/model/intervention.ts';
+import type { Intervention } from '../../../core/model/intervention.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { LinkDirection } from '../../../core/model/topology.ts';
-import type { Json, JsonObject } from '../../../core/util/json.ts';
+import type { Json } from '../../../core/util/json.ts';
 import { registry } from '../../registry.ts';
 import { happens, scenarioOf } from '../../shared/scenarios/builder.ts';
 import { link, nodesOf } from '../../shared/scenarios/topology.ts';
@@ -84,23 +82,5 @@ export function runOf(scenario: Scenario, keys: readonly string[] = [], folds: '
     parts: kernel.folds.system(world, 'whole', kernel.folds.report(world)!)!.parts,
     violations: [...new Set(world.violations.map(({ invariant }) => invariant))],
     notes: (key: string): readonly Noted[] => kept.get(key)!,
-  };
-}
-
-/** Runs a system that is written in the short form. */
-export function runYaml(text: string, keys: readonly string[] = [], set: JsonObject = {}) {
-  const scenario = applySettings(readShort(text, registry).scenario, { set }, registry);
-  const run = runOf(
-    { ...scenario, interventions: scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at)) },
-    keys,
-  );
-  const { folds, world } = run.kernel;
-  const report = folds.report(world)!;
-  return {
-    ...run,
-    report,
-    bottleneck: folds.system(world, 'whole', report)!.bottleneck,
-    group: (name: string) => report.groups.find((group) => group.name === name)!,
-    part: (name: string) => run.parts.find((part) => part.name === name)!,
   };
 }

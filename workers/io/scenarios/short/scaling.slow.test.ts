@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { runYaml } from './testing/system.ts';
+import { runYaml } from '../../testing/system-yaml.ts';
 
 const IDEAL = 'links: { latency: 0, bandwidth: 0 }';
-const near = (found, expected, share) => expect(Math.abs(found / expected - 1)).toBeLessThan(share);
+/** By what share a figure misses its expected value. */
+const error = (found: number | null, expected: number) => Math.abs(found! / expected - 1);
 
 describe('load', () => {
-  const arrivals = (clients, set) =>
+  const arrivals = (clients: string, set = {}) =>
     runYaml(
       `parts: { users: { is: clients, calls: api, ${clients} }, api: { is: service, work: 0 } }\nuntil: 30s`,
       ['service.request'],
@@ -17,11 +18,11 @@ describe('load', () => {
   test.each(['poisson', 'constant'])('%s arrivals follow the area under a curve, and end where it does', (kind) => {
     const curve = '[{ at: 5s, rate: 0 }, { at: 15s, rate: 400/s }, { at: 20s, rate: 400/s }, { at: 20s, rate: 0 }]';
     const times = arrivals(`arrivals: ${kind}, rate: ${curve}`);
-    const between = (from, to) => times.filter((time) => time >= from && time < to).length;
+    const between = (from: number, to: number) => times.filter((time) => time >= from && time < to).length;
     expect([between(0, 5), between(20.001, 30)]).toEqual([0, 0]);
-    near(between(5, 10), 500, 0.1);
-    near(between(10, 15), 1500, 0.06);
-    near(between(15, 20), 2000, 0.06);
+    expect(error(between(5, 10), 500)).toBeLessThan(0.1);
+    expect(error(between(10, 15), 1500)).toBeLessThan(0.06);
+    expect(error(between(15, 20), 2000)).toBeLessThan(0.06);
   });
 
   test('a log is played again by all instances together, and `scale` plays it faster', () => {
@@ -34,8 +35,8 @@ describe('load', () => {
     const demands = [0.008, 0.012];
     let [queues, throughput] = [[0, 0], 0];
     for (let users = 1; users <= 20; users++) {
-      const times = demands.map((demand, at) => demand * (1 + queues[at]));
-      throughput = users / (0.2 + times[0] + times[1]);
+      const times = demands.map((demand, at) => demand * (1 + queues[at]!));
+      throughput = users / (0.2 + times[0]! + times[1]!);
       queues = times.map((time) => time * throughput);
     }
     const { headline } = runYaml(`
@@ -45,24 +46,25 @@ parts:
   db: { is: database, connections: 1, work: 12ms }
 ${IDEAL}
 until: 200s`);
-    near(headline.throughputPerS, throughput, 0.02);
+    expect(error(headline.throughputPerS, throughput)).toBeLessThan(0.02);
   });
 });
 
 describe('an autoscaler', () => {
-  const system = (rate, entry = 'api', more = '') => `
+  const system = (rate: string, entry = 'api', more = '') => `
 parts:
   users: { is: clients, rate: ${rate}, calls: ${entry} }
   ${entry === 'lb' ? 'lb: { is: balancer, calls: api }' : ''}
   api: { is: service, workers: 4, work: 50ms, count: { min: 2, max: 8, target: 50%, startup: 10s, stabilisation: 40s } }
 until: 120s
 ${more}`;
-  const changes = ({ notes }) => notes('service.scale').map(({ second, to }) => [second, to]);
+  const changes = ({ notes }: ReturnType<typeof runYaml>) =>
+    notes('service.scale').map(({ second, to }) => [second, to]);
 
   test('changes nothing at its target, and instances that have not started get nothing', () => {
     const run = runYaml(system('80/s'), ['service.scale']);
     expect([changes(run), run.part('api').instances, run.report.outages]).toEqual([[], 2, []]);
-    near(run.part('api').utilisation, 0.5, 0.06);
+    expect(error(run.part('api').utilisation, 0.5)).toBeLessThan(0.06);
   });
 
   test.each(['api', 'lb'])(
@@ -75,7 +77,7 @@ ${more}`;
         [90, 2],
       ]);
       const third = run.notes('service.work').filter(({ node }) => node === 'api-3');
-      expect([Math.floor(third[0].second), Math.round(third.at(-1).second) <= 90]).toEqual([25, true]);
+      expect([Math.floor(third[0]!.second), Math.round(third.at(-1)!.second) <= 90]).toEqual([25, true]);
       expect(run.headline.failed).toBe(0);
     },
   );
@@ -87,7 +89,7 @@ ${more}`;
 });
 
 describe('instances that go away', () => {
-  const system = (api, event, entry = 'api') => `
+  const system = (api: string, event: string, entry = 'api') => `
 parts:
   users: { is: clients, rate: 100/s, calls: ${entry} }
   ${entry === 'lb' ? 'lb: { is: balancer, calls: api }' : ''}
@@ -97,11 +99,11 @@ until: 30s`;
 
   test('callers stop choosing a dead instance after the delay that is set', () => {
     const { notes } = runYaml(system('deregisterAfter: 5s', '{ at: 4.5s, crash: api-1 }'), ['service.fail']);
-    expect(notes('service.fail').at(-1).second).toBeCloseTo(10, 0);
+    expect(notes('service.fail').at(-1)!.second).toBeCloseTo(10, 0);
   });
 
   test.each(['api', 'lb'])('a rolling restart behind %s fails requests, unless it drains', (entry) => {
-    const failed = (drain) =>
+    const failed = (drain: string) =>
       runYaml(system('', `{ at: 2s, rolling-restart: api, drain: ${drain} }`, entry)).headline.failed;
     expect(failed('0s')).toBeGreaterThan(50);
     expect(failed('1s')).toBe(0);
@@ -112,12 +114,12 @@ until: 30s`;
       '{ at: 0s, configure: api-1, set: { work: 40ms } }, { at: 15s, configure: api, set: { work: 10ms } }';
     const { notes } = runYaml(system('distribution: constant', events), ['service.work']);
     const slow = notes('service.work').filter(({ takes }) => takes === 40);
-    expect([new Set(slow.map(({ node }) => node)), Math.round(slow.at(-1).second)]).toEqual([new Set(['api-1']), 15]);
+    expect([new Set(slow.map(({ node }) => node)), Math.round(slow.at(-1)!.second)]).toEqual([new Set(['api-1']), 15]);
   });
 });
 
 describe('pools', () => {
-  const system = (count, pool, rate = '100/s') => `
+  const system = (count: number, pool: number, rate = '100/s') => `
 parts:
   users: { is: clients, rate: ${rate}, calls: api }
   api: { is: service, count: ${count}, work: 0, pool: ${pool}, calls: db }
@@ -127,14 +129,14 @@ until: 60s`;
 
   test('a pool of two is a queue with two servers (Erlang C), and is named as the bottleneck', () => {
     const { headline, bottleneck } = runYaml(system(1, 2, '140/s'));
-    near(headline.delayMeanMs, 10 / (1 - 0.7 ** 2), 0.07);
+    expect(error(headline.delayMeanMs, 10 / (1 - 0.7 ** 2))).toBeLessThan(0.07);
     expect(bottleneck).toMatchObject({ name: 'api', reason: 'pool' });
   });
 
   test('idle pools use up a database: the fifth instance gets no connection', () => {
     expect(runYaml(system(4, 5))).toMatchObject({ headline: { failed: 0 }, bottleneck: null });
     const { headline, bottleneck } = runYaml(system(5, 5));
-    near(headline.reliability, 0.8, 0.02);
+    expect(error(headline.reliability, 0.8)).toBeLessThan(0.02);
     expect(bottleneck).toMatchObject({ name: 'db', reason: 'refusing' });
   });
 });
@@ -156,7 +158,7 @@ until: 20s`,
 });
 
 test('a caller prefers its own region, and retries in another', () => {
-  const run = (events) =>
+  const run = (events: string) =>
     runYaml(`
 parts:
   users: { is: clients, region: eu, preferLocal: true, retries: 1, calls: api }
@@ -166,6 +168,6 @@ events: [${events}]`).headline;
   expect(run('').delayP99Ms).toBeLessThan(5);
   expect(run('{ at: 0s, crash: api-1 }')).toMatchObject({
     failed: 0,
-    delayP50Ms: expect.toSatisfy((delay) => delay > 100),
+    delayP50Ms: expect.toSatisfy((delay: number) => delay > 100),
   });
 });

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { runYaml } from './testing/system.ts';
+import { runYaml } from '../../testing/system-yaml.ts';
 
 const IDEAL = 'links: { latency: 0, bandwidth: 0 }';
-const near = (found, expected, share) => expect(Math.abs(found / expected - 1)).toBeLessThan(share);
+/** By what share a figure misses its expected value. */
+const error = (found: number | null, expected: number) => Math.abs(found! / expected - 1);
 
 describe('steps', () => {
   const shop = (more = '', steps = '[{ work: 8ms }, auth, { parallel: [stock, price] }, { work: 1ms }]') => `
@@ -20,7 +21,7 @@ ${more}`;
   test('follow each other, parallel calls take the longest, and each endpoint has its own figures', () => {
     const { group, headline } = runYaml(shop());
     expect([group('shop/browse').delayMeanMs, group('shop/buy').delayMeanMs]).toEqual([3, 41]);
-    near(group('shop/buy').offered / headline.offered, 0.25, 0.1);
+    expect(error(group('shop/buy').offered / headline.offered, 0.25)).toBeLessThan(0.1);
     expect(group('shop/browse').offered + group('shop/buy').offered).toBe(headline.offered);
     expect(headline.state).toBe('healthy');
   });
@@ -40,7 +41,7 @@ ${more}`;
     const steps = '[{ call: auth, retries: 2, otherwise: stock }, { call: price, share: 0 }]';
     const { group, metrics, part } = runYaml(shop('events: [{ at: 0s, crash: auth }]', steps));
     expect([group('shop/buy').reliability, part('price').done]).toEqual([1, 0]);
-    near(metrics.requestRetries, 2 * group('shop/buy').offered, 0.01);
+    expect(error(metrics['requestRetries']!, 2 * group('shop/buy').offered)).toBeLessThan(0.01);
   });
 
   test('a value inside a step can be set by name', () => {
@@ -61,14 +62,14 @@ parts:
 
 describe('keys', () => {
   /** Two LRU lists in a row, which share nothing with the simulator. */
-  function missesOfTwoCaches(size, keys) {
+  function missesOfTwoCaches(size: number, keys: number) {
     const weights = Array.from({ length: keys }, (_, rank) => 1 / (rank + 1));
     const total = weights.reduce((sum, weight) => sum + weight);
-    const caches = [new Set(), new Set()];
-    const hits = (cache, key) => {
+    const caches = [new Set<number>(), new Set<number>()];
+    const hits = (cache: Set<number>, key: number) => {
       const isHit = cache.delete(key);
       cache.add(key);
-      if (cache.size > size) cache.delete(cache.values().next().value);
+      if (cache.size > size) cache.delete(cache.values().next().value!);
       return isHit;
     };
     let [misses, seed] = [0, 1];
@@ -88,7 +89,7 @@ parts:
   far: { is: cache, size: 50, keys: 500, skew: 1, calls: db }
   db: { is: database, work: 1ms }
 until: 30s`);
-    near(part('db').done / headline.done, missesOfTwoCaches(50, 500), 0.05);
+    expect(error(part('db').done / headline.done, missesOfTwoCaches(50, 500))).toBeLessThan(0.05);
   });
 
   const aside = (more = '', writes = 0) => `
@@ -104,16 +105,16 @@ ${more}`;
     expect(runYaml(aside()).part('db').done).toBeLessThan(15);
     const { part, headline } = runYaml(aside('events: [{ at: 5s, crash: cache }]'));
     expect(headline.failed).toBe(0);
-    near(part('db').done, headline.done / 2, 0.1);
+    expect(error(part('db').done, headline.done / 2)).toBeLessThan(0.1);
   });
 
   test('a write goes to the database and removes its key, so the next read misses', () => {
     const { part, headline } = runYaml(aside('', 0.2));
-    near(part('db').done / headline.done, 0.2 + 0.8 * 0.2, 0.12);
+    expect(error(part('db').done / headline.done, 0.2 + 0.8 * 0.2)).toBeLessThan(0.12);
   });
 
   test('a hot key makes a hot shard', () => {
-    const spread = (skew) => {
+    const spread = (skew: number) => {
       const { utilisation, utilisationMax } = runYaml(`
 parts:
   users: { is: clients, rate: 200/s, keys: 10000, skew: ${skew}, calls: db }
@@ -127,7 +128,7 @@ parts:
 });
 
 describe('times', () => {
-  const figures = (work, clients = '', count = 1) =>
+  const figures = (work: string, clients = '', count = 1) =>
     runYaml(`
 parts:
   users: { is: clients, rate: 1000/s, calls: api, ${clients} }
@@ -137,9 +138,9 @@ until: 20s`).headline;
 
   test('two percentiles are those of a log-normal distribution', () => {
     const { delayP50Ms, delayP99Ms, delayMeanMs } = figures('{ p50: 20ms, p99: 400ms }');
-    near(delayP50Ms, 20, 0.03);
-    near(delayP99Ms, 400, 0.1);
-    near(delayMeanMs, 20 * Math.exp((Math.log(20) / 2.326) ** 2 / 2), 0.06);
+    expect(error(delayP50Ms, 20)).toBeLessThan(0.03);
+    expect(error(delayP99Ms, 400)).toBeLessThan(0.1);
+    expect(error(delayMeanMs, 20 * Math.exp((Math.log(20) / 2.326) ** 2 / 2))).toBeLessThan(0.06);
   });
 
   test.each([
@@ -147,11 +148,11 @@ until: 20s`).headline;
     '{ cumulative: { 10ms: 50, 100ms: 99, 200ms: 100, +Inf: 100 } }',
   ])('%s keeps the shares of its buckets', (work) => {
     const { delayP50Ms, delayP99Ms } = figures(work);
-    near(delayP50Ms, 10, 0.03);
-    near(delayP99Ms, 100, 0.08);
+    expect(error(delayP50Ms, 10)).toBeLessThan(0.03);
+    expect(error(delayP99Ms, 100)).toBeLessThan(0.08);
   });
 
   test('a call that is hedged after d takes the quicker of two draws: 1 − e^−d / 2 times the mean', () => {
-    near(figures('10ms', 'hedge: 10ms', 2).delayMeanMs, 10 * (1 - Math.exp(-1) / 2), 0.02);
+    expect(error(figures('10ms', 'hedge: 10ms', 2).delayMeanMs, 10 * (1 - Math.exp(-1) / 2))).toBeLessThan(0.02);
   });
 });
