@@ -37,7 +37,7 @@ test('after a cut under Dijkstra one button measures the loss, and Recent shows 
   await expect(caption(page)).toContainText(/Traffic from \w to \w was lost for [\d.]+\sms\. The route is now/, WORK);
   await expect(link(page, 'a–b')).toHaveAccessibleName(/cut/);
   await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('No user traffic');
-  await page.getByRole('link', { name: 'Scenarios' }).click();
+  await page.getByRole('link', { name: 'Scenarios', exact: true }).click();
   await expect(page.locator('.recent .thumb .net').first()).toBeVisible(WORK);
 });
 

@@ -30,7 +30,7 @@ export const didItArrive: CourseLesson = {
       says: { en: 'Make Ann send this message a second time.', zh: '想办法让 Ann 把这条消息再发一次。' },
       do: [{ kind: 'drop-message', message: 'Message' }],
       task: {
-        goal: [{ kind: 'notes', note: 'patterns.again', slots: { message: '2' }, from: 1 }],
+        goal: [{ kind: 'notes', note: 'patterns.again', slots: { message: '3' }, from: 1 }],
         allow: [{ kind: 'action', action: 'drop', max: 1 }],
       },
     },
