@@ -115,7 +115,9 @@ function Figure({ group, height, looked, heading }: FigureProps): ReactNode {
   const width = useWidth(box);
   const inView = useInView(box);
   const [asTable, setAsTable] = useState(false);
-  const title = text(runtimeKey(group.title.key), group.title.args);
+  const { cluster } = group.title.args ?? {};
+  const title =
+    (typeof cluster === 'string' ? `${cluster}: ` : '') + text(runtimeKey(group.title.key), group.title.args);
   const summary = summaryOf(group, text);
   return (
     <figure>

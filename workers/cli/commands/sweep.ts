@@ -1,3 +1,4 @@
+import { splitIntoClusters } from '../../core/kernel/clusters.ts';
 import {
   holdsIn,
   labelValue,
@@ -64,7 +65,9 @@ function metricsOf(asked: readonly string[] | undefined, loaded: readonly Loaded
   const expectations = (loaded[0]!.scenario.expect ?? []).map((text) => parseExpectation(text)!);
   const expected = expectations.filter(({ bound }) => typeof bound === 'number').map(({ name }) => name);
   if (!asked) return [...new Set([...expected, ...headlineMetrics])];
-  const entries = new Set(loaded.flatMap(({ scenario, registry }) => protocolsOf(scenario, registry)));
+  const entries = new Set(
+    loaded.flatMap(({ scenario, registry }) => splitIntoClusters(scenario, protocolsOf(scenario, registry))),
+  );
   const own = [...entries].flatMap(({ metrics }) => metrics.map(({ name }) => name));
   const known = [...new Set([...headlineMetrics, ...expected, ...own])];
   const unknown = asked.find((name) => !known.includes(name));

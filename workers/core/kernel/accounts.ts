@@ -25,6 +25,7 @@ import {
   type GroupReading,
 } from '../model/work/reading.ts';
 import type { Json } from '../util/json.ts';
+import type { ClusterEntry } from './clusters.ts';
 import type { World } from './world.ts';
 
 /** The world after the event that is being folded. */
@@ -73,21 +74,21 @@ function longestRoundTrip({ topology }: Scenario): Nanoseconds {
 export class AccountFold implements Fold<Kept> {
   readonly on: readonly string[];
   readonly initial: Kept;
-  readonly protocol: string;
+  readonly entry: ClusterEntry | undefined;
   readonly headline: Headline;
   readonly #scenario: Scenario;
   readonly #rules: AccountRules;
   readonly #present: Present;
 
   constructor(
-    { protocol, headline }: { readonly protocol: string; readonly headline: Headline },
+    { entry: own, headline }: { readonly entry: ClusterEntry | undefined; readonly headline: Headline },
     scenario: Scenario,
     entries: readonly ProtocolEntry[],
     present: Present,
   ) {
     this.on = [...new Set([...headline.on, 'intervention'])];
     this.initial = { account: emptyAccount, memory: headline.initial };
-    this.protocol = protocol;
+    this.entry = own;
     this.headline = headline;
     this.#scenario = scenario;
     this.#present = present;
@@ -138,9 +139,9 @@ export function createAccounts(
   const top = topLayer(scenario, entries);
   const protocol = top?.protocol.name ?? '';
   const others = entries.flatMap((entry) =>
-    entry !== top && entry.headline ? [{ protocol: entry.protocol.name, headline: entry.headline }] : [],
+    entry !== top && entry.headline ? [{ entry, headline: entry.headline }] : [],
   );
-  return [{ protocol, headline: top?.headline ?? packetHeadline(protocol) }, ...others].map(
+  return [{ entry: top, headline: top?.headline ?? packetHeadline(protocol) }, ...others].map(
     (work) => new AccountFold(work, scenario, entries, present),
   );
 }
@@ -154,6 +155,8 @@ function recentFigures(groups: readonly GroupReading[], span: Nanoseconds): Rece
 }
 
 type Circumstances = {
+  /** The groups of which the headline's figures are made. */
+  readonly counted: readonly GroupReading[];
   readonly time: Nanoseconds;
   readonly lastEventAt: Nanoseconds;
   readonly window: Nanoseconds;
@@ -166,7 +169,7 @@ type Circumstances = {
 export function reportWork(
   own: AccountReading,
   below: readonly AccountReading[],
-  { time, lastEventAt, window, metrics }: Circumstances,
+  { counted, time, lastEventAt, window, metrics }: Circumstances,
 ): WorkReport {
   const all = { ...own, groups: [own, ...below].flatMap(({ groups }) => groups) };
   // Throughput counts the time after the last event only while work is waiting.
@@ -191,7 +194,7 @@ export function reportWork(
   const names = [...new Set(all.groups.map(({ name }) => name))].filter((name) => name !== '');
   return {
     headline: {
-      ...summarise(own.groups, overall),
+      ...summarise(counted, overall),
       time,
       since: overall.since,
       lastDoneAt: highest(own.groups.flatMap(({ tally }) => (tally.done > 0 ? (tally.servedAt ?? []) : []))),

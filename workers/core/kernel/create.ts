@@ -96,6 +96,7 @@ function createNode(world: World, setup: Setup, spec: NodeSpec): number {
       node: index,
       entry,
       name: process.protocol,
+      cluster: process.cluster ?? null,
       carrier: null,
       sockets: process.transport === 'messages' ? new Map() : null,
       words: nameWords(`${spec.id}/${process.protocol}`),

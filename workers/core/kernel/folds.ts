@@ -1,4 +1,5 @@
 /** Invariants and metrics: folds over events, whose values are part of the world and so of every keyframe. */
+import { splitIntoClusters } from './clusters.ts';
 import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
 import type { SystemFold, SystemLoad, SystemQuery } from '../model/presentation/system.ts';
 import type { NoteArgs, TapeEvent } from '../model/event.ts';
@@ -84,8 +85,8 @@ export class KernelWorldView implements WorldView {
     return this.#process(node, process)?.disk;
   }
 
-  messages(process: string): readonly Json[] {
-    const { eventQueue, processes } = this.#world;
+  messages(process: string, senders?: ReadonlySet<NodeId>): readonly Json[] {
+    const { eventQueue, processes, nodes } = this.#world;
     const queued = eventQueue.entries().flatMap(({ work }): readonly (Packet | CarriedMessage)[] => {
       if ('packet' in work) return [work.packet];
       // A message that was just handed to its carrier, unless the carrier has crashed since.
@@ -95,7 +96,13 @@ export class KernelWorldView implements WorldView {
     const buffered = processes.flatMap(({ entry, state }) =>
       state === undefined ? [] : (entry.protocol.buffered?.(state) ?? []),
     );
-    return [...queued, ...buffered].filter((held) => held.process === process).map(({ message }) => message);
+    return [...queued, ...buffered]
+      .filter(
+        (held) =>
+          held.process === process &&
+          (!senders || senders.has('from' in held ? held.from : nodes[held.source]!.spec.id)),
+      )
+      .map(({ message }) => message);
   }
 
   config(node: NodeId, process: string): Json | undefined {
@@ -142,7 +149,7 @@ export class Folds {
   readonly #layerOf: (chart: ChartFold) => string;
   readonly #accounts: readonly AccountFold[];
   /** The protocol of each metric. */
-  readonly #metricOwners: readonly string[];
+  readonly #metricOwners: readonly ProtocolEntry[];
   readonly #system: SystemFold | undefined;
   /** Invariants that have a deadline, the soonest first. */
   readonly #deadlines: readonly {
@@ -166,13 +173,13 @@ export class Folds {
   #now: { readonly world: World; readonly event: TapeEvent; readonly worldView: WorldView } | null = null;
 
   constructor({ scenario, registry, folds: wanted = 'all' }: Setup) {
-    const entries = protocolsOf(scenario, registry);
+    const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry));
     const measures = wanted === 'all' || wanted === 'metrics';
     this.#accounts = measures ? createAccounts(scenario, entries, () => this.#now!) : [];
     this.subject = headlineSubject(scenario, entries);
     // A fallback gives way to a lower protocol's metric of the same name.
     const measured = entries
-      .flatMap(({ metrics, protocol }) => metrics.map((metric) => ({ metric, owner: protocol.name })))
+      .flatMap((owner) => owner.metrics.map((metric) => ({ metric, owner })))
       .filter(
         ({ metric }, at, all) => !metric.isFallback || all.findIndex((one) => one.metric.name === metric.name) === at,
       );
@@ -308,7 +315,7 @@ export class Folds {
     const worldView = new KernelWorldView(world);
     const readings: AccountReading[] = [];
     return (index) => {
-      const account = this.#accounts.findIndex(({ protocol }) => protocol === this.#metricOwners[index]);
+      const account = this.#accounts.findIndex(({ entry }) => entry === this.#metricOwners[index]);
       const work = (): AccountReading => (readings[account] ??= this.#readAccount(world, account, time));
       return this.metrics[index]?.read(this.#recorded(world, index), worldView, work) ?? null;
     };
@@ -322,6 +329,19 @@ export class Folds {
     return this.#accounts[index]!.read(this.#kept(world, index), time);
   }
 
+  /** The accounts that the headline counts besides its own: where it is about a broker, those of the other brokers. */
+  #isCountedToo({ headline, entry }: AccountFold, index: number): boolean {
+    return (
+      index > 0 && entry?.nodes !== undefined && headline.unit === this.subject.unit && headline.countsBelow === true
+    );
+  }
+
+  #countedGroups(world: World, time: Nanoseconds): AccountReading['groups'] {
+    return this.#accounts.flatMap((account, index) =>
+      index === 0 || this.#isCountedToo(account, index) ? this.#readAccount(world, index, time).groups : [],
+    );
+  }
+
   /** Whether time alone may change the report: work is open, an outage is not closed, or a cluster has no leader. */
   isWaiting(world: World): boolean {
     return this.#accounts.some((_account, index) => {
@@ -332,12 +352,12 @@ export class Folds {
 
   /** The totals so far, of which the headline's figures are made. Only for a run that computes metrics. */
   outcomes(world: World, time = world.time): Outcomes {
-    return sumOutcomes(this.#readAccount(world, 0, time).groups.map(({ whole }) => whole));
+    return sumOutcomes(this.#countedGroups(world, time).map(({ whole }) => whole));
   }
 
   /** What has become of the units that were offered in each window. Only for a run that computes metrics. */
   countsByWindow(world: World, time = world.time): readonly WorkCounts[] {
-    return countByWindow(this.#readAccount(world, 0, time).groups, this.subject.window, time);
+    return countByWindow(this.#countedGroups(world, time), this.subject.window, time);
   }
 
   /** The load of a system's parts over a period; null in other scenarios. */
@@ -346,7 +366,12 @@ export class Folds {
     const { time } = report.headline;
     const leaderless = this.#accounts
       .filter((_account, index) => outageOfAgreement(this.#kept(world, index).account, time) !== null)
-      .map(({ protocol }) => protocol);
+      .flatMap(({ entry }) =>
+        world.processes
+          .filter((process) => process.name === entry?.protocol.name)
+          .map(({ node }) => world.nodes[node]!.spec.id)
+          .filter((id) => entry?.nodes?.has(id) ?? true),
+      );
     const query = {
       period,
       time,
@@ -374,7 +399,11 @@ export class Folds {
         name === keyMetric || idleMetrics.includes(name) ? [[name, read(index)]] : [],
       ),
     );
-    return reportWork(this.#readAccount(world, 0, time), below, { time, lastEventAt: world.time, window, metrics });
+    const own = this.#readAccount(world, 0, time);
+    const counted = this.#accounts.some((account, index) => this.#isCountedToo(account, index))
+      ? this.#countedGroups(world, time)
+      : own.groups;
+    return reportWork(own, below, { counted, time, lastEventAt: world.time, window, metrics });
   }
 
   headline(world: World, time = world.time): HeadlineReading | null {

@@ -72,7 +72,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
   /** Whether the process has called `exit` in this event. */
   exits = false;
   /** Peers by protocol, cached until a node is added or removed. */
-  #peers: { readonly protocol: string; readonly ids: readonly NodeId[] }[] = [];
+  #peers: { readonly protocol: string; readonly cluster: string | null; readonly ids: readonly NodeId[] }[] = [];
   #membership = -1;
 
   constructor(setup: Setup, key: DrawWords, world: World) {
@@ -117,12 +117,13 @@ export class ProcessSelf implements Self<Json, Json, string> {
       this.#membership = world.membership;
       this.#peers = [];
     }
-    const known = this.#peers.find((entry) => entry.protocol === this.#process.name);
+    const { name, cluster } = this.#process;
+    const known = this.#peers.find((entry) => entry.protocol === name && entry.cluster === cluster);
     if (known) return known.ids;
     const ids = world.processes
-      .filter((process) => process.name === this.#process.name && !world.nodes[process.node]!.removed)
+      .filter((process) => process.name === name && process.cluster === cluster && !world.nodes[process.node]!.removed)
       .map((process) => world.nodes[process.node]!.spec.id);
-    this.#peers.push({ protocol: this.#process.name, ids });
+    this.#peers.push({ protocol: name, cluster, ids });
     return ids;
   }
 

@@ -219,6 +219,7 @@ export type ProcessRecord = {
   readonly node: number;
   readonly entry: ProtocolEntry;
   readonly name: string;
+  readonly cluster: string | null;
   /**
    * Index of the process on the same node that carries this process's messages; null if the messages travel as packets.
    */

@@ -43,7 +43,7 @@ export interface WorldView {
   /** What a process would read from its disk if it started now. */
   disk(node: NodeId, process: string): Json | undefined;
   /** The messages of a protocol that are under way: in packets, and in the buffers of carriers such as TCP. */
-  messages(process: string): readonly Json[];
+  messages(process: string, senders?: ReadonlySet<NodeId>): readonly Json[];
   /**
    * The current configuration of a process, also on a node that is down or removed; undefined if there is no such
    * process.

@@ -23,6 +23,8 @@ export type ProcessSpec = {
    * `Reset`. Default: packets may be lost, unless another process carries them.
    */
   readonly transport?: 'messages';
+  /** Where a run has several clusters, such as two brokers: the one that these processes belong to. Each has its own checks. */
+  readonly cluster?: string;
 };
 
 /** A value that `--set NAME=VALUE` and the settings dialog can change before a run. */

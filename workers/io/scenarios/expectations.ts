@@ -1,3 +1,4 @@
+import { splitIntoClusters } from '../../core/kernel/clusters.ts';
 import { protocolsOf } from '../../core/kernel/folds.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
 import { summaryFields } from '../../core/model/headline.ts';
@@ -13,8 +14,11 @@ import { nearest } from '../text/nearest.ts';
 export function checkExpectation(text: string, scenario: Scenario, registry: Registry, path: string): void {
   const expectation = parseExpectation(text);
   if (!expectation) throw new InputError('expect.syntax', { path, found: shown(text) });
-  const metrics = protocolsOf(scenario, registry).flatMap((entry) => entry.metrics.map(({ name }) => name));
+  const metrics = splitIntoClusters(scenario, protocolsOf(scenario, registry)).flatMap((entry) =>
+    entry.metrics.map(({ name }) => name),
+  );
   const { group, figure, bound } = expectation;
+  if (metrics.includes(expectation.name)) return;
   const known: readonly string[] = group === null ? [...summaryFields, 'outages', ...metrics] : summaryFields;
   if (!known.includes(figure)) {
     const meant = nearest(figure, known);

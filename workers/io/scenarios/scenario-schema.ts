@@ -79,6 +79,7 @@ const processSpec = object({
   nodes: v.union([v.literal('all'), list(name, NODES_MAX)]),
   config: jsonObject,
   transport: v.exactOptional(v.literal('messages')),
+  cluster: v.exactOptional(name),
 });
 
 const runs = object({

@@ -1,4 +1,5 @@
 /** What a person should know of a scenario that runs all the same. The page and the command line say the same list. */
+import { splitIntoClusters } from '../../core/kernel/clusters.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import { protocolsOf } from '../../core/kernel/folds.ts';
 import type { ProtocolWarning, Registry } from '../../core/model/protocol.ts';
@@ -42,7 +43,9 @@ function captureWarnings({ processes }: Scenario): Warning[] {
 }
 
 function protocolWarnings(scenario: Scenario, registry: Registry): Warning[] {
-  const ofProtocols = protocolsOf(scenario, registry).flatMap((entry) => entry.warnings?.(scenario) ?? []);
+  const ofProtocols = splitIntoClusters(scenario, protocolsOf(scenario, registry)).flatMap(
+    (entry) => entry.warnings?.(scenario) ?? [],
+  );
   const warnings = [...sourceWarnings(scenario, registry), ...ofProtocols];
   return warnings.map((warning) => {
     if (hasPrefix(warning)) return warning;

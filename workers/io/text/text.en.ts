@@ -35,14 +35,13 @@ const plain = {
   'parts.no-topic':
     '{part} names {text}; a part is expected, PART/TOPIC for a broker, or PART/ENDPOINT for a part with endpoints.',
   'parts.cycle': '{part} calls itself, directly or through other parts, so no request would end.',
-  'parts.one-broker':
-    '{part} is a second broker beside {first}; a system has one, with any number of topics ({first}/TOPIC).',
-  'parts.one-raft': '{part} and {first} both run Raft, and a system can have only one Raft cluster.',
-  'parts.one-replicated': '{part} and {first} both have replicas, and a system can have only one replicated database.',
   'parts.endpoint': '{part} calls {text}, but the endpoints of {name} are {known}.',
   'parts.which-endpoint': '{part} calls {name}, which has the endpoints {known}; name one, as in {name}/{first}.',
   'parts.scaled-consumer':
     '{part} consumes messages, and an autoscaler cannot add members to a consumer group; give it a fixed count.',
+  'parts.one-client':
+    '{part} uses {names}, but an instance has only one client of that kind; use topics of one, or a second service.',
+  'parts.one-source': '{part} consumes from {names}, and can consume from one broker; use a second service.',
   'parts.one-queue': '{part} can consume one queue or filter; use a pattern, or a second service.',
   'parts.two-routers': '{part} is connected to the routers {routers}; a part has one router.',
   'parts.no-servers': '{part} has no servers; connect it to a service (“calls: SERVICE”).',

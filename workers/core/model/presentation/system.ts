@@ -50,7 +50,7 @@ export type SystemQuery = {
   readonly window: Nanoseconds;
   readonly worldView: WorldView;
   readonly report: WorkReport;
-  /** The protocols whose clusters have had no leader for too long. */
+  /** The nodes of the clusters that have had no leader for too long. */
   readonly leaderless: readonly string[];
 };
 

@@ -2,12 +2,17 @@
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { controllersOn, kafkaSettings, mqttSettings, quorumRaftOn, rabbitmqSettings } from '../../brokers/public.ts';
-import { callersOf, endOf, groupOf, instancesOf, numberOf, settingOf, settingsFor, type Part } from './part.ts';
+import { callersOf, endOf, endsOf, groupOf, instancesOf, numberOf, settingOf, settingsFor, type Part } from './part.ts';
 
-/** A system has at most one. */
-export function brokerOf(parts: readonly Part[]): Part | undefined {
-  return parts.find(({ is }) => is === 'kafka' || is === 'rabbitmq' || is === 'mqtt');
+export const isBroker = ({ is }: Part): boolean => is === 'kafka' || is === 'rabbitmq' || is === 'mqtt';
+
+/** The broker from which a part consumes. */
+export function brokerOf(parts: readonly Part[], part: Part): Part | undefined {
+  return endsOf(parts, part, 'consumes')[0];
 }
+
+const arrowsTo = (broker: Part, arrows: readonly string[] = []): readonly string[] =>
+  arrows.filter((text) => endOf(text).part === broker.name);
 
 type Listed = JsonObject & { readonly name: string };
 
@@ -28,14 +33,14 @@ export function topicOf(broker: Part, arrow: string): string {
   return endOf(arrow).topic ?? usualTopic(broker);
 }
 
-export function publishedBy(broker: Part, { publishes = [] }: Part): readonly string[] {
-  return publishes.map((text) => topicOf(broker, text));
+export function publishedBy(broker: Part, { publishes }: Part): readonly string[] {
+  return arrowsTo(broker, publishes).map((text) => topicOf(broker, text));
 }
 
 /** Topics, filters or queues. Without a name, a group has a queue of its own, or a subscription, that gets everything. */
 export function consumedBy(broker: Part, part: Part): readonly string[] {
   const usual = broker.is === 'kafka' ? usualTopic(broker) : broker.is === 'rabbitmq' ? groupOf(part) : '#';
-  return (part.consumes ?? []).map((text) => endOf(text).topic ?? usual);
+  return arrowsTo(broker, part.consumes).map((text) => endOf(text).topic ?? usual);
 }
 
 export function usesRaft(part: Part): boolean {
@@ -51,13 +56,13 @@ export function usesRaft(part: Part): boolean {
  */
 export function slotsOf(parts: readonly Part[], part: Part): number {
   const workers = numberOf(part, 'workers');
-  const broker = brokerOf(parts);
+  const broker = brokerOf(parts, part);
   const isCalled = callersOf(parts, part).length > 0;
   if (!broker || !part.consumes?.length || isCalled) return workers;
   if (broker.is === 'mqtt') return 1;
   if (broker.is === 'rabbitmq') return Math.min(workers, numberOf(broker, 'prefetch') || Infinity);
   const members = parts
-    .filter((other) => other.consumes?.length && groupOf(other) === groupOf(part))
+    .filter((other) => brokerOf(parts, other) === broker && groupOf(other) === groupOf(part))
     .flatMap(instancesOf).length;
   const partitions = (topic: string): number =>
     Number(
@@ -165,12 +170,16 @@ function mqttSetup(broker: Part, clients: readonly Part[]): Setup {
   };
 }
 
-export function brokerProcesses(parts: readonly Part[]): readonly ProcessSpec[] {
-  const broker = brokerOf(parts);
-  if (!broker) return [];
-  const producers = parts.filter(({ publishes }) => publishes?.length);
-  const consumers = parts.filter(({ consumes }) => consumes?.length);
-  const clients = parts.filter((part) => producers.includes(part) || consumers.includes(part));
+export function brokerProcesses(parts: readonly Part[], broker: Part): readonly ProcessSpec[] {
+  const clients = parts
+    .map((part) => ({
+      ...part,
+      publishes: arrowsTo(broker, part.publishes),
+      consumes: arrowsTo(broker, part.consumes),
+    }))
+    .filter(({ publishes, consumes }) => publishes.length + consumes.length > 0);
+  const producers = clients.filter(({ publishes }) => publishes.length > 0);
+  const consumers = clients.filter(({ consumes }) => consumes.length > 0);
   const setUp = broker.is === 'kafka' ? kafkaSetup : broker.is === 'rabbitmq' ? rabbitmqSetup : mqttSetup;
   const { common, ofClient, below } = setUp(broker, clients);
   const config = {

@@ -1,7 +1,7 @@
 /** From the calls and steps of a part to the settings `calls` and `endpoints` of its processes. */
 import type { JsonObject } from '../../../core/util/json.ts';
 import { CACHE_GET, CACHE_SET } from '../service/cache.ts';
-import { brokerOf, topicOf } from './brokers.ts';
+import { topicOf } from './brokers.ts';
 import { ownKeys } from './keys.ts';
 import {
   endOf,
@@ -121,9 +121,9 @@ export function callSettings(parts: readonly Part[], part: Part): JsonObject {
   }
   const written = (step: PartStep): JsonObject => {
     if ('work' in step) return step.work;
-    return 'calls' in step
-      ? { calls: step.calls.map((call) => targets.add(call)) }
-      : { publish: topicOf(brokerOf(parts)!, step.publish) };
+    if ('calls' in step) return { calls: step.calls.map((call) => targets.add(call)) };
+    const broker = parts.find(({ name }) => name === endOf(step.publish).part)!;
+    return { publish: topicOf(broker, step.publish), broker: broker.is };
   };
   const endpoints = part.endpoints.map((endpoint) => ({ ...endpoint, steps: endpoint.steps.map(written) }));
   return { calls: targets.all, endpoints };

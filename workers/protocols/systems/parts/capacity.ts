@@ -2,7 +2,7 @@
 import { countWorkers } from './services.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { LinkSpec } from '../../../core/model/topology.ts';
-import { slotsOf } from './brokers.ts';
+import { isBroker, slotsOf } from './brokers.ts';
 import {
   callersOf,
   endOf,
@@ -30,6 +30,7 @@ function needsRun(parts: readonly Part[], part: Part): boolean {
     ['curve', 'trace', 'autoscaling'].some((name) => name in part.settings) ||
     ['users', 'hedge', 'pool'].some((name) => numberOf(part, name) > 0) ||
     numberOf(part, 'shards') > 1 ||
+    parts.filter(isBroker).length > 1 ||
     settingOf(part, 'readFrom') === 'replicas' ||
     (isReplicated(part) && settingOf(part, 'replication') !== 'asynchronous') ||
     [...publishes, ...consumes].some((arrow) => endOf(arrow).topic !== null) ||

@@ -3,10 +3,10 @@ import type { ProcessSpec, WorkloadRequest } from '../../../core/model/scenario.
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { campaignAt } from '../../consensus/public.ts';
-import { brokerOf, brokerProcesses, usesRaft } from './brokers.ts';
+import { brokerProcesses, isBroker, usesRaft } from './brokers.ts';
 import { instancesOf, nodesOfPart, type Part } from './part.ts';
 import { problemsOf, warningsOf, type PartWarning, type Problem } from './problems.ts';
-import { serviceProcesses, storeProcesses } from './services.ts';
+import { serviceProcesses, storeClusters, type Cluster } from './services.ts';
 import { columnsOf, pairsOf, type Pair } from './wiring.ts';
 
 export type Composition = {
@@ -30,9 +30,9 @@ export function compose(
   const problems = problemsOf(parts);
   if (problems.length > 0) return { problems };
   const columns = columnsOf(parts);
-  const broker = brokerOf(parts);
+  const brokers = parts.filter(isBroker);
   const services = serviceProcesses(parts).map((spec) => (transport === 'tcp' ? spec : { ...spec, transport }));
-  const above = [...storeProcesses(parts), ...brokerProcesses(parts), ...services];
+  const above = [...clusterProcesses(parts), ...services];
   return {
     nodes: parts.flatMap((part) =>
       nodesOfPart(part).map((id) => ({ id, part: part.name, column: columns.get(part)! })),
@@ -40,9 +40,18 @@ export function compose(
     pairs: pairsOf(parts),
     processes: [...networkProcesses(parts, above), ...above],
     // A broker's cluster has its leader from the start, as a running system has.
-    workload: broker && usesRaft(broker) ? [campaignAt(MILLISECOND, instancesOf(broker)[0]!)] : [],
+    workload: brokers.filter(usesRaft).map((broker) => campaignAt(MILLISECOND, instancesOf(broker)[0]!)),
     warnings: warningsOf(parts),
   };
+}
+
+/** Clusters are named only where they could be confused, so that a single one keeps the plain names of its metrics. */
+function clusterProcesses(parts: readonly Part[]): readonly ProcessSpec[] {
+  const brokers = parts.filter(isBroker).map((broker): Cluster => [broker.name, brokerProcesses(parts, broker)]);
+  const all = [...parts.flatMap((part) => storeClusters(parts, part)), ...brokers];
+  const protocols = all.flatMap(([, specs]) => [...new Set(specs.map(({ protocol }) => protocol))]);
+  const areNamed = brokers.length > 1 || new Set(protocols).size < protocols.length;
+  return all.flatMap(([cluster, specs]) => (areNamed ? specs.map((spec) => ({ ...spec, cluster })) : specs));
 }
 
 /** TCP runs without Nagle's algorithm, as servers and their clients set it. */

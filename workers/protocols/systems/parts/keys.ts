@@ -1,4 +1,5 @@
 /** A request has one key, by which caches, shards, balancers and Kafka all go. */
+import { brokerOf } from './brokers.ts';
 import { numberOf, type Part } from './part.ts';
 
 type Keys = { readonly keys: number; readonly skew: number };
@@ -28,4 +29,12 @@ export function ownKeys(parts: readonly Part[], cache: Part): Keys | null {
   if (!source) return keysOf(cache);
   const [own, common] = [keysOf(cache), keysOf(source)];
   return statesKeys(cache) && (own.keys !== common.keys || own.skew !== common.skew) ? own : null;
+}
+
+/** Only Kafka's messages carry a key. Where one matters, a consumer of another broker draws it as the clients do. */
+export function consumerKeys(parts: readonly Part[], part: Part): Keys | null {
+  const [broker, clients] = [brokerOf(parts, part), parts.find(({ is }) => is === 'clients')];
+  const matters =
+    findSourceOfKeys(parts) ?? parts.find((other) => other.is === 'kafka' || numberOf(other, 'shards') > 1);
+  return broker && broker.is !== 'kafka' && clients && matters ? requestKeys(parts, clients) : null;
 }

@@ -2,20 +2,10 @@
 import { isObject } from '../../../core/util/json.ts';
 import { ownKeys, statesKeys } from './keys.ts';
 import { listCallsInSteps, listEndpointNames } from './calls.ts';
-import { brokerOf, consumedBy, publishedBy, slotsOf, usesRaft } from './brokers.ts';
+import { brokerOf, consumedBy, isBroker, publishedBy, slotsOf } from './brokers.ts';
 import { ineffective } from './ineffective.ts';
 import { partKinds, type Arrow } from './kinds.ts';
-import {
-  endOf,
-  endsOf,
-  instancesOf,
-  isReplicated,
-  nodesOfPart,
-  numberOf,
-  settingOf,
-  type Part,
-  type Remark,
-} from './part.ts';
+import { endOf, endsOf, instancesOf, nodesOfPart, numberOf, settingOf, type Part, type Remark } from './part.ts';
 
 export type Problem = Remark<`parts.${
   | 'name'
@@ -26,9 +16,8 @@ export type Problem = Remark<`parts.${
   | 'endpoint'
   | 'which-endpoint'
   | 'scaled-consumer'
-  | 'one-broker'
-  | 'one-raft'
-  | 'one-replicated'
+  | 'one-client'
+  | 'one-source'
   | 'one-queue'
   | 'two-routers'
   | 'no-servers'
@@ -52,12 +41,7 @@ function remarkIf<Key extends string>(
 export function problemsOf(parts: readonly Part[]): readonly Problem[] {
   const ofArrows = parts.flatMap((part) => arrows.flatMap((arrow) => arrowProblems(parts, part, arrow)));
   if (ofArrows.length > 0) return ofArrows;
-  return [
-    ...parts.flatMap((part) => partProblems(parts, part)),
-    ...beyondFirst(parts, (part) => ['kafka', 'rabbitmq', 'mqtt'].includes(part.is), 'parts.one-broker'),
-    ...beyondFirst(parts, usesRaft, 'parts.one-raft'),
-    ...beyondFirst(parts, isReplicated, 'parts.one-replicated'),
-  ];
+  return parts.flatMap((part) => [...partProblems(parts, part), ...clientProblems(parts, part)]);
 }
 
 function arrowProblems(parts: readonly Part[], part: Part, arrow: Arrow): readonly Problem[] {
@@ -100,7 +84,7 @@ function partProblems(parts: readonly Part[], part: Part): readonly Problem[] {
     ...remarkIf(part.is === 'balancer' && servers === 0, part, null, 'parts.no-servers'),
     ...remarkIf(weighed !== servers, part, 'weights', 'parts.weights', { weights: weighed, servers }),
     ...remarkIf(
-      (part.consumes ?? []).length > 1 && brokerOf(parts)?.is !== 'kafka',
+      (part.consumes ?? []).length > 1 && brokerOf(parts, part)?.is !== 'kafka',
       part,
       'consumes',
       'parts.one-queue',
@@ -127,10 +111,20 @@ function callsItself(parts: readonly Part[], start: Part): boolean {
   });
 }
 
-/** The checks of brokers, of Raft and of replication each judge one cluster. */
-function beyondFirst(parts: readonly Part[], counts: (part: Part) => boolean, key: Problem['key']): readonly Problem[] {
-  const [first, ...others] = parts.filter(counts);
-  return others.flatMap((part) => remarkIf(true, part, null, key, { first: first!.name }));
+/** A node runs each protocol once, so it has one client of each kind of broker, and one of a Raft cluster. */
+function clientProblems(parts: readonly Part[], part: Part): readonly Problem[] {
+  const used = [
+    ...new Set((['calls', 'publishes', 'consumes'] as const).flatMap((arrow) => endsOf(parts, part, arrow))),
+  ];
+  const needClients = used.filter((end) => isBroker(end) || end.is === 'raft');
+  const alike = needClients
+    .filter(({ is }) => needClients.filter((end) => end.is === is).length > 1)
+    .map(({ name }) => name);
+  const sources = endsOf(parts, part, 'consumes').map(({ name }) => name);
+  return [
+    ...remarkIf(alike.length > 0, part, null, 'parts.one-client', { names: alike }),
+    ...remarkIf(alike.length === 0 && sources.length > 1, part, 'consumes', 'parts.one-source', { names: sources }),
+  ];
 }
 
 export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {
@@ -200,7 +194,7 @@ function hasOtherKeys(parts: readonly Part[], part: Part): boolean {
 
 /** Kafka's topics that a part reads and nobody writes. The other brokers have warnings of their own for that. */
 function unwritten(parts: readonly Part[], part: Part): readonly string[] {
-  const broker = brokerOf(parts);
+  const broker = brokerOf(parts, part);
   if (broker?.is !== 'kafka') return [];
   const written = parts.flatMap((other) => publishedBy(broker, other));
   return consumedBy(broker, part).filter((topic) => !written.includes(topic));

@@ -1,5 +1,5 @@
 /** The processes of clients, balancers, services, caches, databases and Raft clusters. */
-import { requestKeys } from './keys.ts';
+import { consumerKeys, requestKeys } from './keys.ts';
 import { callSettings } from './calls.ts';
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
@@ -8,10 +8,11 @@ import type { Traced } from '../../../core/model/trace.ts';
 import type { RatePoint } from '../../shared/requests/arrivals.ts';
 import { raftOn, raftSettings } from '../../consensus/public.ts';
 import { serviceSettings } from '../service/settings.ts';
-import { brokerOf, publishedBy, slotsOf } from './brokers.ts';
+import { brokerOf, slotsOf, topicOf } from './brokers.ts';
 import {
   callersOf,
   controlPlaneOf,
+  endOf,
   endsOf,
   listClusters,
   listShards,
@@ -63,9 +64,23 @@ function loadSettings(part: Part): JsonObject {
   };
 }
 
+function brokerSettings(parts: readonly Part[], part: Part): JsonObject {
+  const arrows = (part.publishes ?? []).map((text) => ({
+    text,
+    to: parts.find(({ name }) => name === endOf(text).part)!,
+  }));
+  const broker = brokerOf(parts, part) ?? arrows[0]?.to;
+  if (!broker) return {};
+  return {
+    broker: broker.is,
+    publishes: arrows.map(({ text, to }) => topicOf(to, text)),
+    consumes: (part.consumes ?? []).length > 0,
+    ...(arrows.some(({ to }) => to !== broker) && { publishBrokers: arrows.map(({ to }) => to.is) }),
+  };
+}
+
 function instanceConfig(parts: readonly Part[], part: Part): JsonObject {
   const nodes = instancesOf(part);
-  const broker = part.publishes?.length || part.consumes?.length ? brokerOf(parts) : undefined;
   const {
     keys: _keys,
     skew: _skew,
@@ -80,11 +95,7 @@ function instanceConfig(parts: readonly Part[], part: Part): JsonObject {
     ...(percentiles && { percentiles }),
     ...(controlPlane && { controlPlane }),
     ...callSettings(parts, part),
-    ...(broker && {
-      broker: broker.is,
-      publishes: publishedBy(broker, part),
-      consumes: (part.consumes ?? []).length > 0,
-    }),
+    ...brokerSettings(parts, part),
   };
   switch (part.is) {
     case 'clients': {
@@ -113,7 +124,7 @@ function instanceConfig(parts: readonly Part[], part: Part): JsonObject {
       };
     }
     default:
-      return { ...common, workers: slotsOf(parts, part) };
+      return { ...common, workers: slotsOf(parts, part), ...consumerKeys(parts, part) };
   }
 }
 
@@ -153,29 +164,28 @@ export function serviceProcesses(parts: readonly Part[]): readonly ProcessSpec[]
     });
 }
 
-/** A database's replication, and a Raft cluster's key-value store with a client on each node that calls it. */
-export function storeProcesses(parts: readonly Part[]): readonly ProcessSpec[] {
-  return parts.flatMap((part): readonly ProcessSpec[] => {
-    const servers = instancesOf(part);
-    if (isReplicated(part)) {
-      return listShards(part).map((shard, at) => ({
-        protocol: 'replication',
-        nodes: listClusters(part)[at]!,
-        config: {
-          servers: shard.servers,
-          monitor: monitorOf(part, shard.name) ?? '',
-          mode: settingOf(part, 'replication')!,
-        },
-      }));
-    }
-    if (part.is !== 'raft') return [];
-    const callers = callersOf(parts, part).flatMap(instancesOf);
-    const raft = settingsFor(part, raftSettings);
-    if (callers.length === 0) return [raftOn(servers, raft)];
-    const store = { servers, keys: [], start: 0, timeout: numberOf(part, 'requestTimeout') };
-    return [
-      raftOn(servers, { ...raft, stateMachine: 'kv' }),
-      { protocol: 'kv', nodes: [...servers, ...callers], config: store },
-    ];
-  });
+/** The processes of a cluster, by its name. */
+export type Cluster = readonly [name: string, processes: readonly ProcessSpec[]];
+
+/** A database's replication in each shard, and a Raft cluster's key-value store with a client on each node that calls it. */
+export function storeClusters(parts: readonly Part[], part: Part): readonly Cluster[] {
+  if (isReplicated(part)) {
+    return listShards(part).map(({ name, servers }, at) => {
+      const config = { servers, monitor: monitorOf(part, name) ?? '', mode: settingOf(part, 'replication')! };
+      return [name, [{ protocol: 'replication', nodes: listClusters(part)[at]!, config }]];
+    });
+  }
+  return part.is === 'raft' ? [[part.name, raftProcesses(parts, part)]] : [];
+}
+
+function raftProcesses(parts: readonly Part[], part: Part): readonly ProcessSpec[] {
+  const servers = instancesOf(part);
+  const callers = callersOf(parts, part).flatMap(instancesOf);
+  const raft = settingsFor(part, raftSettings);
+  if (callers.length === 0) return [raftOn(servers, raft)];
+  const store = { servers, keys: [], start: 0, timeout: numberOf(part, 'requestTimeout') };
+  return [
+    raftOn(servers, { ...raft, stateMachine: 'kv' }),
+    { protocol: 'kv', nodes: [...servers, ...callers], config: store },
+  ];
 }

@@ -59,7 +59,7 @@ export function wakeUser(self: Process, instance: Instance): void {
   }
 }
 
-function drawKey(self: Process, number: number): string {
+export function drawKey(self: Process, number: number): string {
   const { keys, skew } = self.config;
   if (keys === 0) return self.id;
   return `user-${zipfRank(keys, skew, (n, below) => self.draw(n === 0 ? ['user', number] : ['user', number, n], below))}`;

@@ -4,10 +4,26 @@ import type { Config, Endpoint, Step } from './state.ts';
 /** A configuration never changes, so its endpoints are worked out once. */
 const known = new WeakMap<Config, readonly Endpoint[]>();
 
-function writtenShort({ work, percentiles, calls, parallel, async, publishes }: Config): Endpoint {
+function writtenShort({
+  work,
+  percentiles,
+  calls,
+  parallel,
+  async,
+  publishes,
+  publishBrokers,
+  broker,
+}: Config): Endpoint {
   const places = [...calls.keys()];
   const calling = parallel || async ? [{ calls: places }] : places.map((place) => ({ calls: [place] }));
-  return { name: '', steps: [{ work, percentiles }, ...calling, ...publishes.map((publish) => ({ publish }))] };
+  return {
+    name: '',
+    steps: [
+      { work, percentiles },
+      ...calling,
+      ...publishes.map((publish, at) => ({ publish, broker: publishBrokers[at] ?? broker })),
+    ],
+  };
 }
 
 /** Every endpoint begins with work, if only of no time: a request needs a worker to be taken up. */

@@ -13,7 +13,7 @@ import { callEnded, finishWork } from './steps.ts';
 import { emptyTable, tableKeys, tableRemove } from '../../../core/util/table.ts';
 import { emptyCache } from './cache.ts';
 import { fillPool, hedgeCall, retry, settle } from './calls.ts';
-import { makeRequest, planRequest, startClients, wakeUser } from './clients.ts';
+import { drawKey, makeRequest, planRequest, startClients, wakeUser } from './clients.ts';
 import { nextId } from './ids.ts';
 import { admit, createJob, fillWorkers } from './jobs.ts';
 import { accrued, sample, startLoad } from './load/utilisation.ts';
@@ -245,7 +245,13 @@ export function toldAtInstance(
 function consume(self: Process, instance: Instance, { origin, number, key }: Consumed): void {
   const trace = messageTrace(origin, number);
   const id = nextId(self, instance);
-  const scope = { trace, parent: spanOf(self.id, id), key, write: true, deadline: null };
+  const scope = {
+    trace,
+    parent: spanOf(self.id, id),
+    key: self.config.keys > 0 ? drawKey(self, id) : key,
+    write: true,
+    deadline: null,
+  };
   admit(self, instance, createJob(self, id, { kind: 'message', origin, number }, scope, ''));
 }
 

@@ -60,6 +60,7 @@ const stepFields = {
   percentiles: { ...percentiles, optional: true },
   calls: { ...place, list: true, optional: true },
   publish: { type: 'text', optional: true },
+  broker: { type: 'text', optional: true },
   /** The share of the requests that fail after this work. */
   errors: { type: 'number', minimum: 0, maximum: 1, optional: true },
 } as const;
@@ -187,6 +188,8 @@ export const serviceSettings = {
   /** The protocol of the broker's client on this node, and the topics that get a message for each request. */
   broker: { type: 'text', default: '', fixed: true },
   publishes: { type: 'text', list: true, default: [], fixed: true },
+  /** Where the topics are of several kinds of brokers: the protocol for each of `publishes`. */
+  publishBrokers: { type: 'text', list: true, default: [], fixed: true, isAdded: true },
   consumes: { type: 'boolean', default: false, fixed: true },
   /** The protocol on a database's node that replicates its writes; empty: none. */
   replication: { type: 'text', default: '', fixed: true },

@@ -34,11 +34,11 @@ export function finishWork(self: Process, instance: Instance, id: number): void 
 export function takeSteps(self: Process, instance: Instance, job: Job, first: number): void {
   const steps = listSteps(self.config, job.endpoint);
   for (let at = first; at < steps.length; at++) {
-    const { work, calls, publish } = steps[at]!;
+    const { work, calls, publish, broker = self.config.broker } = steps[at]!;
     if (work !== undefined && instance.role !== 'clients') return resumeWork(self, instance, job, at);
     if (publish !== undefined) {
       const { key, trace, parent } = job.scope;
-      self.tell(self.config.broker, { kind: 'publish', to: publish, key, trace, parent } satisfies Publish);
+      self.tell(broker, { kind: 'publish', to: publish, key, trace, parent } satisfies Publish);
     }
     let open = 0;
     let failure: Outcome | undefined;

@@ -43,17 +43,19 @@ const named = (name: string, reason: Bottleneck['reason'], kind: Bottleneck['kin
 type Callee = { readonly name: string; readonly nodes: readonly NodeId[] };
 
 function calleesOf(part: Part, { query: { worldView } }: Period): readonly Callee[] {
-  const { calls, servers, broker } = part.config;
+  const { calls, servers, broker, publishBrokers } = part.config;
   if (isBalancer(part)) return [{ name: partName(worldView, servers[0] ?? ''), nodes: servers }];
-  const { brokers = [], broker: only } = (worldView.config(part.nodes[0]!, broker) ?? {}) as {
-    readonly brokers?: readonly NodeId[];
-    readonly broker?: NodeId;
-  };
-  const nodes = only === undefined ? brokers : [only];
-  // The instances of a part are called NAME-1, NAME-2, and so on.
-  const name = nodes.length > 1 ? nodes[0]!.replace(/-\d+$/, '') : nodes[0];
-  const called = calls.map((call) => ({ name: call.part, nodes: call.nodes }));
-  return name === undefined ? called : [...called, { name, nodes }];
+  const used = [...new Set([broker, ...publishBrokers])].flatMap((protocol): Callee | [] => {
+    const { brokers = [], broker: only } = (worldView.config(part.nodes[0]!, protocol) ?? {}) as {
+      readonly brokers?: readonly NodeId[];
+      readonly broker?: NodeId;
+    };
+    const nodes = only === undefined ? brokers : [only];
+    // The instances of a part are called NAME-1, NAME-2, and so on.
+    const name = nodes.length > 1 ? nodes[0]!.replace(/-\d+$/, '') : nodes[0];
+    return name === undefined ? [] : { name, nodes };
+  });
+  return [...calls.map((call) => ({ name: call.part, nodes: call.nodes })), ...used];
 }
 
 /** What a caller cannot use now. With `isWhole`, only what it cannot use at all. */
@@ -65,7 +67,7 @@ function findUnavailable(parts: readonly Part[], period: Period, isWhole: boolea
   const check = (caller: NodeId, { name, nodes }: Callee): Bottleneck | [] => {
     const reached = reachable(caller);
     if (!lacks(nodes, (node) => !reached.has(node))) {
-      return leaderless.some((protocol) => worldView.config(nodes[0]!, protocol)) ? named(name, 'leaderless') : [];
+      return leaderless.includes(nodes[0]!) ? named(name, 'leaderless') : [];
     }
     const cutOff = nodes.find((node) => worldView.isUp(node) && !reached.has(node));
     if (cutOff === undefined) return named(name, 'down');

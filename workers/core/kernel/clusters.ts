@@ -1,0 +1,176 @@
+/**
+ * Several clusters of one protocol in a run (`ProcessSpec.cluster`). Checks, metrics, charts and accounts are written
+ * for one cluster, so each cluster gets its own, which see only its events and its processes.
+ */
+import type { TapeEvent } from '../model/event.ts';
+import type { Headline } from '../model/headline.ts';
+import type { Fold, Invariant, Metric, WorldView } from '../model/invariant.ts';
+import type { ChartFold } from '../model/presentation/chart.ts';
+import type { ProtocolEntry } from '../model/protocol.ts';
+import type { ProcessSpec, Scenario } from '../model/scenario.ts';
+import type { NodeId } from '../model/topology.ts';
+import type { Json } from '../util/json.ts';
+
+/** A protocol, and its cluster where it has several. */
+export type ClusterEntry = ProtocolEntry & { readonly nodes?: ReadonlySet<NodeId> };
+
+class Cluster {
+  readonly name: string;
+  readonly nodes: ReadonlySet<NodeId>;
+  /** The scenario without the other clusters. */
+  readonly scenario: Scenario;
+  readonly #others: readonly ProcessSpec[];
+  readonly #steps = new Map<Fold<Json>['step'], Fold<Json>['step']>();
+
+  constructor(scenario: Scenario, name: string) {
+    const own = scenario.processes.filter(({ cluster }) => cluster === name);
+    this.name = name;
+    this.nodes = new Set(
+      own.flatMap(({ nodes }) => (nodes === 'all' ? scenario.topology.nodes.map(({ id }) => id) : nodes)),
+    );
+    this.#others = scenario.processes.filter(({ cluster }) => cluster !== undefined && cluster !== name);
+    this.scenario = { ...scenario, processes: scenario.processes.filter((spec) => !this.#others.includes(spec)) };
+  }
+
+  /** A node may be a client of one cluster and of another. */
+  #has(node: NodeId, process: string | null): boolean {
+    return (
+      this.nodes.has(node) && !this.#others.some(({ protocol, nodes }) => protocol === process && nodes.includes(node))
+    );
+  }
+
+  concerns({ node, process, input }: TapeEvent): boolean {
+    return node === null || input.kind === 'intervention' || this.#has(node, process);
+  }
+
+  view(whole: WorldView): WorldView {
+    const has = (node: NodeId, process: string): boolean => this.#has(node, process);
+    const { nodes } = this;
+    return {
+      time: whole.time,
+      event: whole.event,
+      get nodes() {
+        return whole.nodes;
+      },
+      get links() {
+        return whole.links;
+      },
+      get traffic() {
+        return whole.traffic;
+      },
+      isUp: (node) => whole.isUp(node),
+      isPaused: (node) => whole.isPaused(node),
+      isLinkUsable: (link, from) => whole.isLinkUsable(link, from),
+      state: (node, process) => (has(node, process) ? whole.state(node, process) : undefined),
+      disk: (node, process) => (has(node, process) ? whole.disk(node, process) : undefined),
+      config: (node, process) => (has(node, process) ? whole.config(node, process) : undefined),
+      messages: (process) => whole.messages(process, nodes),
+      routes: (node) => whole.routes(node),
+    };
+  }
+
+  /** Folds that share a `step` share their value, and go on doing so within a cluster. */
+  #stepOf(fold: Fold<Json>): Fold<Json>['step'] {
+    const step = Reflect.get(fold, 'step');
+    if (!this.#steps.has(step)) {
+      this.#steps.set(step, (value, event) => (this.concerns(event) ? fold.step(value, event) : value));
+    }
+    return this.#steps.get(step)!;
+  }
+
+  metric(metric: Metric): Metric {
+    return {
+      ...metric,
+      name: `${this.name}.${metric.name}`,
+      step: this.#stepOf(metric),
+      read: (value, worldView, work) => metric.read(value, this.view(worldView), work),
+    };
+  }
+
+  chart(fold: ChartFold): ChartFold {
+    const read: ChartFold['read'] = (value, time, worldView) => {
+      const reading = fold.read(value, time, this.view(worldView));
+      const charts = reading.charts.map((chart) => ({
+        ...chart,
+        id: `${this.name}.${chart.id}`,
+        title: { key: chart.title.key, args: { ...chart.title.args, cluster: this.name } },
+      }));
+      return { ...reading, charts };
+    };
+    return { ...fold, step: this.#stepOf(fold), read };
+  }
+
+  headline(headline: Headline): Headline {
+    const { concerns, needs, startsAtOnce, isUnread, groupName } = headline;
+    const { scenario } = this;
+    return {
+      ...headline,
+      ...(concerns && { concerns: () => concerns(scenario) }),
+      ...(needs && { needs: (_whole, group) => needs(scenario, group) }),
+      ...(startsAtOnce && { startsAtOnce: () => startsAtOnce(scenario) }),
+      ...(isUnread && { isUnread: (_whole, group) => isUnread(scenario, group) }),
+      ...(groupName && { groupName: (_whole, group) => groupName(scenario, group) }),
+      observe: (work, observed, memory) =>
+        this.concerns(observed.event)
+          ? headline.observe(work, { ...observed, worldView: this.view(observed.worldView) }, memory)
+          : memory,
+    };
+  }
+}
+
+type Check = readonly [Invariant, Cluster];
+
+/** One invariant that stands for those of its name in all clusters. Its value has a place for each. */
+function joinChecks(checks: readonly Check[]): Invariant<readonly Json[]> {
+  const { name, source, sense, deadline } = checks[0]![0];
+  const isAskedFor = ({ on }: Invariant, { input, effects }: TapeEvent): boolean =>
+    on.includes(input.kind === 'exit' ? 'intervention' : input.kind) ||
+    effects.some((effect) => on.includes(effect.kind === 'note' ? effect.key : effect.kind));
+  return {
+    name,
+    source,
+    sense,
+    ...(deadline !== undefined && { deadline }),
+    on: [...new Set(checks.flatMap(([{ on }]) => on))],
+    initial: checks.map(([{ initial }]) => initial),
+    step: (values, event, worldView, broken) =>
+      checks.map(([check, cluster], at) =>
+        cluster.concerns(event) && isAskedFor(check, event)
+          ? check.step(values[at]!, event, cluster.view(worldView), broken)
+          : values[at]!,
+      ),
+    settled: (worldView, values) =>
+      checks.map(([check, cluster], at) => check.settled?.(cluster.view(worldView), values?.[at])).find(Boolean) ??
+      null,
+    unknown: (values) => checks.some(([check], at) => check.unknown?.(values[at]!)),
+  };
+}
+
+/** An entry for each protocol, or for each of its clusters. The metrics of a cluster are named `CLUSTER.METRIC`. */
+export function splitIntoClusters(scenario: Scenario, entries: readonly ProtocolEntry[]): readonly ClusterEntry[] {
+  const names = new Set(scenario.processes.flatMap(({ cluster }) => cluster ?? []));
+  const clusters = [...names].map((name) => new Cluster(scenario, name));
+  const clustersOf = ({ protocol }: ProtocolEntry): readonly Cluster[] =>
+    clusters.filter(({ name }) =>
+      scenario.processes.some((spec) => spec.protocol === protocol.name && spec.cluster === name),
+    );
+  const checks = entries.flatMap((entry) =>
+    clustersOf(entry).flatMap((cluster) => entry.invariants.map((check): Check => [check, cluster])),
+  );
+  const joinedAt = (check: Invariant, cluster: Cluster): readonly Invariant[] => {
+    const all = checks.filter(([{ name }]) => name === check.name);
+    return all[0]![0] === check && all[0]![1] === cluster ? [joinChecks(all)] : [];
+  };
+  const within = (entry: ProtocolEntry, cluster: Cluster): ClusterEntry => ({
+    ...entry,
+    nodes: cluster.nodes,
+    invariants: entry.invariants.flatMap((check) => joinedAt(check, cluster)),
+    metrics: entry.metrics.map((metric) => cluster.metric(metric)),
+    charts: (entry.charts ?? []).map((chart) => cluster.chart(chart)),
+    ...(entry.headline && { headline: cluster.headline(entry.headline) }),
+    warnings: () => entry.warnings?.(cluster.scenario) ?? [],
+  });
+  return entries.flatMap((entry) =>
+    clustersOf(entry).length === 0 ? entry : clustersOf(entry).map((cluster) => within(entry, cluster)),
+  );
+}

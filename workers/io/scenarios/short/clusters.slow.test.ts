@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { runYaml } from '../../testing/system-yaml.ts';
+
+const system = (events = '') => `
+parts:
+  users: { is: clients, rate: 10/s, writes: 50%, timeout: 2s, calls: api }
+  api: { is: service, calls: [a, b, config], publishes: [orders, mail] }
+  a: { is: database, count: 2 }
+  b: { is: database, count: 2, shards: 2 }
+  config: { is: raft }
+  orders: { is: kafka }
+  mail: { is: rabbitmq }
+  billing: { is: service, consumes: orders, publishes: mail }
+  mailer: { is: service, consumes: mail, publishes: audit }
+  audit: { is: kafka, brokers: 1 }
+  archive: { is: service, consumes: audit }
+events: [${events}]
+until: 8s`;
+
+test('brokers, Raft clusters and replicated databases stand side by side, without an alarm', () => {
+  const { violations, report, metrics, bottleneck } = runYaml(system());
+  expect([violations, report.outages, report.headline.state, bottleneck]).toEqual([[], [], 'healthy', null]);
+  const [orders, mails, audits] = ['orders', 'mail', 'audit'].map((name) => metrics[`${name}.messagesPublished`]!);
+  expect(orders).toBe(report.headline.done);
+  for (const count of [mails!, audits!]) expect(Math.abs(count - 2 * orders!)).toBeLessThan(6);
+});
+
+test('a failover is counted at its own database', () => {
+  const { violations, metrics } = runYaml(system('{ at: 2s, crash: b-2-1 }'));
+  expect([violations, metrics['a.failovers'], metrics['b-1.failovers'], metrics['b-2.failovers']]).toEqual([
+    [],
+    0,
+    0,
+    1,
+  ]);
+});
+
+test('the cluster that has no leader is the one that is named', () => {
+  const { bottleneck, violations } = runYaml(system('{ at: 3s, crash: [config-1, config-2] }'));
+  expect([violations, bottleneck]).toMatchObject([[], { name: 'config', reason: 'leaderless' }]);
+});
+
+test('a broker that is cut off stalls its own consumers alone', () => {
+  const { group, bottleneck } = runYaml(system('{ at: 3s, partition: audit }'));
+  expect([group('billing').state, group('archive').state, bottleneck?.name]).toEqual([
+    'healthy',
+    'stalled',
+    expect.stringContaining('audit'),
+  ]);
+});
