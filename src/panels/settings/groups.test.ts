@@ -28,6 +28,7 @@ test('the most used are the first', () => {
       'rate',
       'requests',
       'speeds',
+      ...(scenario.id === 'balance' ? ['like'] : []),
     ]);
   }
 });

@@ -48,7 +48,7 @@ describe.each([
 test('the policies in groups are all that there are, each once', () => {
   const { control, parameter } = offered.get('policy at balancers')!;
   expect(control.groups?.flatMap(({ choices }) => choices).toSorted()).toEqual(parameter?.choices?.toSorted());
-  expect(parameter?.choices?.length).toBe(15);
+  expect(parameter?.choices?.length).toBe(20);
 });
 
 // What a scenario asks its reader to set must be in sight. The first one has all that there is.

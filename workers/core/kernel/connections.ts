@@ -168,14 +168,15 @@ export function planSending(world: World, socket: Socket): void {
 }
 
 /**
- * A new connection does not wait for the timeouts of an old one. One connection stands for all between two processes,
- * so each end that has timed out tries again now.
+ * One connection stands for all between two processes, and a new one inherits nothing. So a connection that the peer has
+ * forgotten is closed, and each end that has timed out tries again now.
  */
-export function endBackOff(world: World, socket: Socket | undefined): void {
-  if (!socket) return;
+export function renewSocket(world: World, socket: Socket): void {
   const { node, name } = world.processes[socket.process]!;
   const other = processNamed(world, world.nodes[socket.peer]!, name);
-  for (const end of [socket, other === undefined ? undefined : world.processes[other]!.sockets?.get(node)]) {
+  const theirs = other === undefined ? undefined : world.processes[other]!.sockets?.get(node);
+  if (socket.isAccepted && theirs?.id !== socket.id && socket.unsent.size === 0) return closeSocket(world, socket);
+  for (const end of [socket, theirs]) {
     if (!end || end.tries <= 1 || end.unsent.size === 0 || world.time - end.triedAt < TIMEOUT_MIN) continue;
     setTimer(world, end.process, timerName(world, end.peer), 0, false, trueClock);
   }

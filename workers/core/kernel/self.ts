@@ -13,12 +13,12 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId, Topology } from '../model/topology.ts';
 import {
   acknowledge,
-  endBackOff,
   isBlocked,
   keepUnsent,
   openSocket,
   openWindow,
   planSending,
+  renewSocket,
   segmentsFor,
 } from './connections.ts';
 import { sync, write } from './disk.ts';
@@ -156,9 +156,12 @@ export class ProcessSelf implements Self<Json, Json, string> {
     const leads = (source: number, destination: number): boolean =>
       wayOf(world, this.#key, { source, destination }, peer) !== null;
     if (removed || !(up || answers) || !leads(own, peer) || !leads(peer, own)) return 'unanswered';
-    if (!up || shutdown) return 'refused';
-    endBackOff(world, this.#process.sockets?.get(peer));
-    return 'accepted';
+    return up && !shutdown ? 'accepted' : 'refused';
+  }
+
+  reconnect(node: NodeId): void {
+    const socket = this.#process.sockets?.get(findNode(this.#world, node));
+    if (socket) renewSocket(this.#world, socket);
   }
 
   bug(name: string): boolean {

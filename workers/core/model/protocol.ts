@@ -66,6 +66,8 @@ export interface Self<Config, Message, Timer extends string> {
    * operating system does. Exploring lacks this function.
    */
   handshake?(node: NodeId): Handshake;
+  /** Lets the next reliable message to a node travel as on a new connection, whatever has become of the old one. */
+  reconnect?(node: NodeId): void;
   /** Whether a bug switch is on. */
   bug(name: string): boolean;
   /** A random integer in [0, below), keyed by seed, node, process and the number of the process's earlier draws. */

@@ -1,19 +1,23 @@
 /** The groups of servers of a proxy, each as clients, a balancer and a service. */
-import { misfitOfSetting } from '../../core/model/setting.ts';
+import { defaultsOf, misfitOfSetting } from '../../core/model/setting.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { writeDuration } from '../../core/model/time.ts';
+import { isSame } from '../../core/util/canonical.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { partKinds } from '../../protocols/systems/parts/kinds.ts';
+import { writtenValue } from '../scenarios/short/values.ts';
 import { InputError } from '../text/input-error.ts';
 import { freeName, type Imported } from './imported.ts';
 
 /** A setting of the balancer part, with the name that the file has for it. Null: the value could not be read. */
 export type Mapped = readonly [setting: string, value: Json, written: string];
 
+/** A server that is `draining` stays in the list, where hashes count it, and gets no requests. */
+export type Server = { readonly weight: number; readonly role: 'primary' | 'backup' | 'draining' };
+
 export type Backend = {
   readonly name: string;
-  /** One for each server that takes requests. */
-  readonly weights: readonly number[];
+  readonly like: 'nginx' | 'haproxy';
+  readonly servers: readonly Server[];
   readonly settings: readonly Mapped[];
 };
 
@@ -45,36 +49,66 @@ export function common(values: readonly (number | null)[]): number | null {
   return values.every((value) => value === values[0]) ? (values[0] ?? null) : null;
 }
 
-function balancerSettings({ name, settings }: Backend, leftOut: string[]): JsonObject {
+/** A list with each server's value, or with one where they agree; null if any could not be read. */
+export function perServer(values: readonly (number | null)[]): readonly number[] | null {
+  if (!values.every((value) => value !== null)) return null;
+  return common(values) === null ? values : values.slice(0, 1);
+}
+
+export function serverLimits(limits: readonly (number | null)[], written: string): Mapped {
+  return common(limits) === null ? ['serverLimits', perServer(limits), written] : ['requestsMax', limits[0]!, written];
+}
+
+/** The policy, and what else differs from the program's defaults. */
+function balancerSettings({ name, like, settings }: Backend, leftOut: string[]): JsonObject {
+  const declared = partKinds.balancer.settings;
+  const defaults = defaultsOf(declared, { like });
   const entries = settings.flatMap(([key, value, written]) => {
-    const setting = partKinds.balancer.settings[key]!;
+    const setting = declared[key]!;
     if (value === null || misfitOfSetting(setting, value, key, null)) {
       leftOut.push(`${name}: ${written}`);
       return [];
     }
-    return [[key, setting.type === 'duration' ? writeDuration(Number(value)) : value] as const];
+    return key !== 'policy' && isSame(value, defaults[key]!) ? [] : [[key, writtenValue(setting, value, key)] as const];
   });
-  return Object.fromEntries(entries);
+  return { like, ...Object.fromEntries(entries) };
+}
+
+function serverSettings(servers: readonly Server[], service: string): JsonObject {
+  const weights = servers.map(({ weight }) => weight);
+  const named = (wanted: Server['role']): readonly string[] =>
+    servers.flatMap(({ role }, at) => (role === wanted ? [servers.length > 1 ? `${service}-${at + 1}` : service] : []));
+  const [backups, draining] = [named('backup'), named('draining')];
+  return {
+    ...(weights.some((weight) => weight !== weights[0]) && { weights }),
+    ...(backups.length > 0 && { backups }),
+    ...(draining.length > 0 && { draining }),
+  };
+}
+
+function rateFor(servers: readonly Server[]): number {
+  const weights = servers.flatMap(({ weight, role }) => (role === 'primary' ? [weight] : []));
+  const busy = weights.length === 0 ? 1 : weights.reduce((sum, weight) => sum + weight) / Math.max(...weights);
+  return Math.min(RATE_MAX, Math.round(RATE_OF_SERVER * busy));
 }
 
 /** @param block what the proxy calls a group of servers */
 export function importBackends(all: readonly Backend[], block: string, others: readonly string[]): Imported {
-  const fits = ({ weights }: Backend): boolean => weights.length > 0 && weights.length <= SERVERS_MAX;
+  const fits = ({ servers }: Backend): boolean =>
+    servers.some(({ role }) => role !== 'draining') && servers.length <= SERVERS_MAX;
   const backends = all.filter(fits).slice(0, BACKENDS_MAX);
   if (backends.length === 0) throw new InputError('config.no-servers', { block, maximum: SERVERS_MAX });
   const leftOut = all.filter((backend) => !backends.includes(backend)).map(({ name }) => `${block} ${name}`);
   const taken = new Set<string>();
   const parts = backends.flatMap((backend) => {
-    const { name, weights } = backend;
+    const { name, servers } = backend;
     const prefix = backends.length > 1 ? `${name}-` : '';
     const [service, users, balancer] = [name, `${prefix}users`, `${prefix}lb`].map((each) => freeName(each, taken));
-    const servers = weights.reduce((sum, weight) => sum + weight) / Math.max(...weights);
-    const rate = Math.min(RATE_MAX, Math.round(RATE_OF_SERVER * servers));
-    const weighted = weights.some((weight) => weight !== weights[0]) && { weights };
+    const settings = { ...balancerSettings(backend, leftOut), ...serverSettings(servers, service!) };
     return [
-      [users, { is: 'clients', rate: `${rate}/s`, calls: balancer }],
-      [balancer, { is: 'balancer', ...balancerSettings(backend, leftOut), ...weighted, calls: service }],
-      [service, { is: 'service', count: weights.length, workers: 4, work: '50ms' }],
+      [users, { is: 'clients', rate: `${rateFor(servers)}/s`, calls: balancer }],
+      [balancer, { is: 'balancer', ...settings, calls: service }],
+      [service, { is: 'service', count: servers.length, workers: 4, work: '50ms' }],
     ];
   });
   return { document: { parts: Object.fromEntries(parts), until: '20s' }, leftOut: [...leftOut, ...others] };

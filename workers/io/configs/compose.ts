@@ -9,6 +9,7 @@ type Service = {
   readonly name: string;
   kind: KindName;
   count: number;
+  readonly like: string | undefined;
   readonly hasPorts: boolean;
   readonly needs: Set<Service>;
 };
@@ -54,6 +55,12 @@ function kindOf(name: string, { image }: JsonObject): KindName | null {
   return known ? known[1] : 'service';
 }
 
+/** The proxy that a service runs, if a balancer can be like it. */
+function programOf(name: string, { image }: JsonObject): string | undefined {
+  const named = /nginx|openresty|haproxy|envoy/.exec(typeof image === 'string' ? image.toLowerCase() : name)?.[0];
+  return named === 'openresty' ? 'nginx' : named;
+}
+
 function countOf(name: string, kind: KindName, fields: JsonObject, leftOut: string[]): number {
   const said = fieldsOf(fields['deploy'])['replicas'] ?? fields['scale'] ?? 1;
   const count = typeof said === 'number' || typeof said === 'string' ? wholeNumberOf(withDefaults(String(said))) : null;
@@ -87,7 +94,14 @@ function servicesOf(listed: JsonObject, taken: Set<string>, leftOut: string[]): 
       broker.count = Math.min(broker.count + count, kind === 'mqtt' ? 1 : 7);
       services.set(name, broker);
     } else {
-      services.set(name, { name: freeName(name, taken), kind, count, hasPorts: 'ports' in fields, needs: new Set() });
+      services.set(name, {
+        name: freeName(name, taken),
+        kind,
+        count,
+        like: programOf(name, fields),
+        hasPorts: 'ports' in fields,
+        needs: new Set(),
+      });
     }
   }
   return services;
@@ -145,12 +159,21 @@ function partsOf(all: readonly Service[], taken: Set<string>): JsonObject {
   const broker = all.find(({ kind }) => BROKERS.includes(kind));
   const attached = all.filter(({ needs }) => broker && needs.has(broker));
   const parts = all.map((service) => {
-    const { name, kind, count, needs } = service;
+    const { name, kind, like, count, needs } = service;
     const called = [...needs].filter((other) => other !== broker);
     const size = service === broker ? kind !== 'mqtt' && { brokers: count } : count > 1 && { count };
     const messages = broker &&
       attached.includes(service) && { [requested.has(service) ? 'publishes' : 'consumes']: broker.name };
-    return [name, { is: kind, ...size, ...(called.length > 0 && { calls: names(called) }), ...messages }] as const;
+    return [
+      name,
+      {
+        is: kind,
+        ...(kind === 'balancer' && like && { like }),
+        ...size,
+        ...(called.length > 0 && { calls: names(called) }),
+        ...messages,
+      },
+    ] as const;
   });
   const added = (name: string, part: JsonObject) => [freeName(name, taken), part] as const;
   return Object.fromEntries([

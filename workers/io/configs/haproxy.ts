@@ -1,5 +1,6 @@
 /** The `backend` and `listen` sections of an HAProxy configuration (docs.haproxy.org, "Configuration Manual"). */
-import { common, importBackends, proxyTime, type Backend, type Mapped } from './backends.ts';
+import { failures } from '../../protocols/balancing/public.ts';
+import { common, importBackends, proxyTime, serverLimits, type Backend, type Mapped, type Server } from './backends.ts';
 import { wholeNumberOf, type Imported } from './imported.ts';
 
 type Line = readonly string[];
@@ -48,72 +49,123 @@ function serversOf(lines: readonly Line[]): readonly Line[] {
   });
 }
 
-/** Null for an algorithm that is not simulated, such as `first`. */
+/** The last line of a section with this keyword. */
+type Said = (keyword: string) => Line | undefined;
+
+/** Null for an algorithm that is not simulated, such as `rdp-cookie`. */
 function policyOf(algorithm: string, isConsistent: boolean): string | null {
-  if (algorithm === 'roundrobin' || algorithm === 'static-rr') return 'smooth-wrr';
-  if (algorithm === 'leastconn') return 'weighted-least-connections';
+  if (algorithm === 'roundrobin') return 'fast-wrr';
+  if (['static-rr', 'leastconn', 'first'].includes(algorithm)) return algorithm;
   if (algorithm === 'random(1)') return 'weighted-random';
-  if (/^random(\(2\))?$/.test(algorithm)) return 'power-of-two';
+  if (/^random(\(\d+\))?$/.test(algorithm)) return 'power-of-two';
   if (/^(source|uri|url_param|hash|hdr\(.*\))$/.test(algorithm)) return isConsistent ? 'ring-hash' : 'source-hash';
   return null;
 }
 
-function serverSettings(servers: readonly Line[]): readonly Mapped[] {
-  const count = (key: string, usual: string) =>
-    common(servers.map((words) => wholeNumberOf(after(words, key) ?? usual)));
-  const time = (key: string, usual: string) =>
-    common(servers.map((words) => proxyTime(after(words, key) ?? usual, 'ms')));
-  const ifGiven = (mapped: Mapped): Mapped[] => (servers.some((words) => words.includes(mapped[2])) ? [mapped] : []);
-  const checked = servers.filter((words) => isOn(words, 'check', 'no-check')).length;
-  const checks: readonly Mapped[] = [
-    ['healthInterval', checked === servers.length ? time('inter', '2s') : null, 'check inter'],
-    ['unhealthyAfter', count('fall', '3'), 'fall'],
-    ['healthyAfter', count('rise', '2'), 'rise'],
-  ];
-  const limits = servers.map((words) => wholeNumberOf(after(words, 'maxconn')) || null);
+function policySettings(said: Said): readonly Mapped[] {
+  const algorithm = said('balance')?.[1] ?? 'roundrobin';
+  const policy = policyOf(algorithm, said('hash-type')?.[1] === 'consistent');
+  const draws = policy === 'power-of-two' ? wholeNumberOf(/\d+/.exec(algorithm)?.[0] ?? '2') : 2;
+  const factor = wholeNumberOf(said('hash-balance-factor')?.[1] ?? '0');
   return [
-    ...(checked > 0 ? checks : [['healthInterval', 0, ''] as const]),
-    ...ifGiven(['slowStart', time('slowstart', '0'), 'slowstart']),
-    // What exceeds the servers' limits waits at the proxy.
-    ...ifGiven([
-      'connectionsMax',
-      limits.includes(null) ? null : limits.reduce<number>((sum, limit) => sum + limit!, 0),
-      'maxconn',
-    ]),
+    ['policy', policy, 'balance'],
+    ['choices', draws, 'balance'],
+    ['loadBound', factor && factor / 100, 'hash-balance-factor'],
+    ['sticky', (said('cookie') ?? said('stick')) !== undefined, ''],
+  ];
+}
+
+/** The words after `option NAME`; undefined where the option is off. */
+function optionIn(said: Said, name: string): Line | undefined {
+  const line = said(`option ${name}`);
+  return line?.[0] === 'option' ? line.slice(2) : undefined;
+}
+
+/** The failures that the words of `retry-on` stand for, besides status codes. */
+const conditions = new Map([
+  ['conn-failure', ['refused', 'connect-timeout']],
+  ['empty-response', ['reset']],
+  ['response-timeout', ['timeout']],
+  ['all-retryable-errors', failures.filter((failure) => failure !== '429')],
+]);
+
+function retrySettings(said: Said): readonly Mapped[] {
+  const retries = wholeNumberOf(said('retries')?.[1] ?? '3');
+  if (retries === 0) return [['retries', 0, '']];
+  const named = (said('retry-on')?.slice(1) ?? ['conn-failure']).flatMap((word) => conditions.get(word) ?? word);
+  const [interval = '-1'] = optionIn(said, 'redispatch') ?? ['0'];
+  const redispatch: readonly Mapped[] = [
+    ['retryAt', 'other', ''],
+    ['redispatch', /^-?\d{1,3}$/.test(interval) ? Number(interval) + 0 : null, 'option redispatch'],
+  ];
+  return [
+    ['retries', retries, 'retries'],
+    ['retryOn', failures.filter((failure) => named.includes(failure)), ''],
+    ...(interval === '0' ? [] : redispatch),
+  ];
+}
+
+function timeoutSetting(said: Said, setting: string, name: string): Mapped {
+  return [setting, proxyTime(said(`timeout ${name}`)?.[2] ?? '0', 'ms'), `timeout ${name}`];
+}
+
+function checkSettings(said: Said, servers: readonly Line[]): readonly Mapped[] {
+  const checked = servers.filter((words) => isOn(words, 'check', 'no-check'));
+  if (checked.length === 0) return [['healthInterval', 0, '']];
+  const values = (key: string, usual: string) => checked.map((words) => after(words, key) ?? usual);
+  const closes = values('on-marked-down', '').map((action) => Number(action === 'shutdown-sessions'));
+  return [
+    // A balancer checks all of its servers or none.
+    ...(checked.length < servers.length ? [['healthInterval', null, 'no-check'] as const] : []),
+    ['healthInterval', common(values('inter', '2s').map((time) => proxyTime(time, 'ms'))), 'check inter'],
+    ['healthCheck', optionIn(said, 'httpchk') ? 'http' : 'tcp', ''],
+    timeoutSetting(said, 'healthTimeout', 'check'),
+    ['unhealthyAfter', common(values('fall', '3').map(wholeNumberOf)), 'fall'],
+    ['healthyAfter', common(values('rise', '2').map(wholeNumberOf)), 'rise'],
+    ['closeOnDown', common(closes) === null ? null : closes[0] === 1, 'on-marked-down'],
   ];
 }
 
 /** Options of a server that bear on its requests. The other words of its line may be secrets, and are not named. */
 const UNREAD_OPTIONS =
-  /^(backup|disabled|ssl|agent-check|observe|on-error|on-marked-down|minconn|maxqueue|fastinter|downinter|track|send-proxy(-v2)?|resolvers)$/;
+  /^(ssl|agent-check|observe|on-error|on-marked-up|minconn|maxqueue|fastinter|downinter|track|send-proxy(-v2)?|resolvers)$/;
 const READ_KEYWORDS =
-  /^(server|server-template|default-server|balance|hash-type|timeout server|cookie|stick|stick-table|mode|option httpchk)$/;
+  /^(server|server-template|default-server|balance|hash-type|hash-balance-factor|retries|retry-on|timeout (server|connect|queue|check)|cookie|stick|stick-table|mode|option (httpchk|redispatch|allbackups))$/;
 
-function keywordOf([first = '', second = '']: Line): string {
+/** `no option NAME` has the keyword of `option NAME`. */
+function keywordOf(line: Line): string {
+  const [first = '', second = ''] = line[0] === 'no' ? line.slice(1) : line;
   const keyword = first === 'option' || first === 'timeout' ? `${first} ${second}` : first;
   return /^[a-z.][a-z .-]{1,40}$/.test(keyword) ? keyword : '…';
 }
 
+function serverFrom(words: Line): Server {
+  const weight = wholeNumberOf(after(words, 'weight')) ?? 1;
+  if (weight === 0 || isOn(words, 'disabled', 'enabled')) return { weight: weight || 1, role: 'draining' };
+  return { weight, role: isOn(words, 'backup', 'no-backup') ? 'backup' : 'primary' };
+}
+
 function backendOf({ name, lines }: Section, leftOut: string[]): Backend {
-  const said = (keyword: string): Line | undefined => lines.findLast((line) => keywordOf(line) === keyword);
-  const listed = serversOf(lines);
-  const takesRequests = (words: Line): boolean =>
-    !isOn(words, 'backup', 'no-backup') && !isOn(words, 'disabled', 'enabled') && after(words, 'weight') !== '0';
-  const servers = listed.filter(takesRequests);
-  const weights = listed.map((words) => wholeNumberOf(after(words, 'weight') ?? '1'));
+  const said: Said = (keyword) => lines.findLast((line) => keywordOf(line) === keyword);
+  const servers = serversOf(lines);
+  const counts = (key: string, usual: string) => servers.map((words) => wholeNumberOf(after(words, key) ?? usual));
   const unread = [
-    ...listed.flat().filter((word) => UNREAD_OPTIONS.test(word)),
-    ...(weights.every(Boolean) ? [] : ['weight']),
+    ...servers.flat().filter((word) => UNREAD_OPTIONS.test(word)),
+    ...(counts('weight', '1').includes(null) ? ['weight'] : []),
   ];
   leftOut.push(...unread.map((word) => `${name}: ${word}`));
-  const timeout = said('timeout server');
   const settings: readonly Mapped[] = [
-    ['policy', policyOf(said('balance')?.[1] ?? 'roundrobin', said('hash-type')?.[1] === 'consistent'), 'balance'],
-    ...serverSettings(servers),
-    ...(timeout ? [['timeout', proxyTime(timeout[2], 'ms'), 'timeout server'] as const] : []),
-    ...((said('cookie') ?? said('stick')) ? [['sticky', true, ''] as const] : []),
+    ...policySettings(said),
+    timeoutSetting(said, 'timeout', 'server'),
+    timeoutSetting(said, 'connectTimeout', 'connect'),
+    ...retrySettings(said),
+    ...checkSettings(said, servers),
+    ['slowStart', common(servers.map((words) => proxyTime(after(words, 'slowstart') ?? '0', 'ms'))), 'slowstart'],
+    ['allBackups', optionIn(said, 'allbackups') !== undefined, ''],
+    serverLimits(counts('maxconn', '0'), 'maxconn'),
+    timeoutSetting(said, 'queueTimeout', 'queue'),
   ];
-  return { name, weights: servers.map((words) => wholeNumberOf(after(words, 'weight')) ?? 1), settings };
+  return { name, like: 'haproxy', servers: servers.map(serverFrom), settings };
 }
 
 export function importHaproxy(text: string): Imported {

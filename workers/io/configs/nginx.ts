@@ -1,7 +1,17 @@
 /** The `upstream` blocks of an nginx configuration (nginx.org/en/docs/http/ngx_http_upstream_module.html). */
 import { placesIn } from '../text/decode.ts';
 import { InputError } from '../text/input-error.ts';
-import { common, importBackends, proxyTime, type Backend, type Mapped } from './backends.ts';
+import { failures } from '../../protocols/balancing/public.ts';
+import {
+  common,
+  importBackends,
+  perServer,
+  proxyTime,
+  serverLimits,
+  type Backend,
+  type Mapped,
+  type Server,
+} from './backends.ts';
 import { wholeNumberOf, type Imported } from './imported.ts';
 
 type Directive = { readonly name: string; readonly args: readonly string[]; readonly block: Directive[] };
@@ -48,58 +58,84 @@ function flattened(block: readonly Directive[], outer: Placed['around'] = []): r
 }
 
 function policyOf({ name, args }: Directive): string | undefined {
-  if (name === 'least_conn') return 'weighted-least-connections';
-  if (name === 'ip_hash' || name === 'hash') return args.includes('consistent') ? 'ring-hash' : 'source-hash';
+  if (name === 'least_conn') return 'least-connections';
+  if (name === 'ip_hash' || name === 'hash') return args.includes('consistent') ? 'ring-hash' : 'rehash';
   if (name === 'random') return args[0] === 'two' ? 'power-of-two' : 'weighted-random';
   return undefined;
 }
 
-const SERVER_PARAMETERS = ['weight', 'max_fails', 'max_conns', 'slow_start'];
-const PROXY_DIRECTIVES = ['proxy_read_timeout', 'proxy_next_upstream_tries'];
+const SERVER_PARAMETERS = ['weight', 'max_fails', 'fail_timeout', 'max_conns', 'slow_start', 'backup', 'down'];
+/** Each of the modules that pass requests on has these directives, with its own name before them. */
+const MODULE = /^(proxy|fastcgi|uwsgi|scgi|grpc)_/;
+const MODULE_DIRECTIVES = /^(pass|(read|connect|next_upstream)_timeout|next_upstream(_tries)?)$/;
+
+const TRIES_MAX = 100;
+
+/** The failures that the words of `proxy_next_upstream` stand for; `on` is that of a `stream` block. */
+const conditions = new Map([
+  ['error', ['refused', 'reset']],
+  ['timeout', ['connect-timeout', 'timeout']],
+  ['on', ['refused', 'connect-timeout']],
+]);
 
 function parametersOf({ args }: Directive): ReadonlyMap<string, string> {
   return new Map(args.slice(1).map((word) => [word.replace(/=.*/s, ''), word.replace(/^[^=]*=?/, '')]));
 }
 
 /** What holds where requests are first passed to the upstream. */
-function proxySettings(upstream: string, servers: number, all: readonly Placed[]): readonly Mapped[] {
-  const passes = ({ directive: { name, args } }: Placed): boolean =>
-    name === 'proxy_pass' && args[0]?.replace(/^\w+:\/\//, '').split(/[/$]/)[0] === upstream;
-  const inScope = all.find(passes)?.around.flat() ?? [];
-  const said = (wanted: string): string | undefined => inScope.findLast(({ name }) => name === wanted)?.args[0];
-  const tries = said('proxy_next_upstream') === 'off' ? 1 : wholeNumberOf(said('proxy_next_upstream_tries') ?? '0');
+function proxySettings(upstream: string, all: readonly Placed[]): readonly Mapped[] {
+  const pass = all.find(
+    ({ directive: { name, args } }) =>
+      name.replace(MODULE, '') === 'pass' && args[0]?.replace(/^\w+:\/\//, '').split(/[/$]/)[0] === upstream,
+  );
+  const prefix = pass?.directive.name.replace(/pass$/, '') ?? 'proxy_';
+  const said = (key: string) => pass?.around.flat().findLast(({ name }) => name === prefix + key)?.args;
+  const time = (setting: string, key: string, usual: string): Mapped => [
+    setting,
+    proxyTime(said(key)?.[0] ?? usual, 's'),
+    prefix + key,
+  ];
+  const words = said('next_upstream') ?? ['error', 'timeout'];
+  const named = words.flatMap((word) => conditions.get(word) ?? word.replace(/^http_/, ''));
+  const tries = wholeNumberOf(said('next_upstream_tries')?.[0] ?? '0');
+  const retrying: readonly Mapped[] = [
+    ['retries', tries === null ? null : Math.min(tries || TRIES_MAX, TRIES_MAX) - 1, `${prefix}next_upstream_tries`],
+    ['retryOn', failures.filter((failure) => named.includes(failure)), ''],
+    ['retryWrites', words.includes('non_idempotent'), ''],
+    time('retryTime', 'next_upstream_timeout', '0'),
+  ];
   return [
-    ['timeout', proxyTime(said('proxy_read_timeout') ?? '60s', 's'), 'proxy_read_timeout'],
-    ['retries', tries === null ? null : Math.min(tries || servers, servers) - 1, 'proxy_next_upstream_tries'],
-    ['retryBudget', 0, ''],
+    time('timeout', 'read_timeout', '60s'),
+    time('connectTimeout', 'connect_timeout', '60s'),
+    ...(words.includes('off') || tries === 1 ? [['retries', 0, ''] as const] : retrying),
   ];
 }
 
+function serverFrom(parameters: ReadonlyMap<string, string>): Server {
+  const role = parameters.has('down') ? 'draining' : parameters.has('backup') ? 'backup' : 'primary';
+  return { weight: wholeNumberOf(parameters.get('weight')) || 1, role };
+}
+
 function backendOf({ args: [name = ''], block }: Directive, all: readonly Placed[], leftOut: string[]): Backend {
-  const listed = block.filter((directive) => directive.name === 'server').map(parametersOf);
-  if (listed.some((server) => server.has('server'))) throw new InputError('config.nginx-semicolon', { name });
-  const servers = listed.filter((server) => !server.has('backup') && !server.has('down'));
+  const servers = block.filter((directive) => directive.name === 'server').map(parametersOf);
+  if (servers.some((server) => server.has('server'))) throw new InputError('config.nginx-semicolon', { name });
   const unread = [
-    ...listed.flatMap((server) => [...server.keys()].filter((key) => !SERVER_PARAMETERS.includes(key))),
+    ...servers.flatMap((server) => [...server.keys()].filter((key) => !SERVER_PARAMETERS.includes(key))),
     ...block.filter((directive) => directive.name !== 'server' && !policyOf(directive)).map((each) => each.name),
     ...servers.flatMap((server) => (wholeNumberOf(server.get('weight') ?? '1') ? [] : ['weight'])),
   ];
   leftOut.push(...unread.filter(isKeyword).map((word) => `${name}: ${word}`));
-  const count = (key: string, usual: string) =>
-    common(servers.map((server) => wholeNumberOf(server.get(key) ?? usual)));
-  const time = (key: string, usual: string) =>
-    common(servers.map((server) => proxyTime(server.get(key) ?? usual, 's')));
-  const ifGiven = (mapped: Mapped): Mapped[] => (servers.some((server) => server.has(mapped[2])) ? [mapped] : []);
+  const counts = (key: string, usual: string) => servers.map((server) => wholeNumberOf(server.get(key) ?? usual));
+  const times = (key: string, usual: string) => servers.map((server) => proxyTime(server.get(key) ?? usual, 's'));
   const settings: readonly Mapped[] = [
     ['policy', block.map(policyOf).findLast(Boolean) ?? 'smooth-wrr', ''],
-    // nginx sends no health checks: it counts failed requests. A balancer part ejects too few servers to stand for that.
-    ['healthInterval', 0, ''],
-    ...(servers.length > 1 && count('max_fails', '1') !== 0 ? [['ejectAfter', null, 'max_fails'] as const] : []),
-    ...ifGiven(['requestsMax', count('max_conns', '0'), 'max_conns']),
-    ...ifGiven(['slowStart', time('slow_start', '0'), 'slow_start']),
-    ...proxySettings(name, servers.length, all),
+    ['maxFails', perServer(counts('max_fails', '1')), 'max_fails'],
+    ['failTimeout', perServer(times('fail_timeout', '10s')), 'fail_timeout'],
+    serverLimits(counts('max_conns', '0'), 'max_conns'),
+    ['slowStart', common(times('slow_start', '0')), 'slow_start'],
+    ...proxySettings(name, all),
   ];
-  return { name, weights: servers.map((server) => wholeNumberOf(server.get('weight')) || 1), settings };
+  return { name, like: 'nginx', servers: servers.map(serverFrom), settings };
 }
 
 const isKeyword = (word: string): boolean => /^[a-z][a-z_]{1,40}2?$/.test(word);
@@ -109,7 +145,8 @@ export function importNginx(text: string): Imported {
   const directives = all.map(({ directive }) => directive);
   const leftOut: string[] = [];
   const backends = directives.filter(({ name }) => name === 'upstream').map((each) => backendOf(each, all, leftOut));
-  const read = [...CONTEXTS, ...PROXY_DIRECTIVES, 'upstream', 'proxy_pass'];
-  const others = directives.map(({ name }) => name).filter((name) => isKeyword(name) && !read.includes(name));
+  const isRead = (name: string): boolean =>
+    [...CONTEXTS, 'upstream'].includes(name) || MODULE_DIRECTIVES.test(name.replace(MODULE, ''));
+  const others = directives.map(({ name }) => name).filter((name) => isKeyword(name) && !isRead(name));
   return importBackends(backends, 'upstream', [...leftOut, ...others]);
 }

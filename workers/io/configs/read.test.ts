@@ -96,8 +96,8 @@ const documentOf = async (name: string, text: string) => (await open(name, text)
 describe.each([
   ['definitions.json', definitions, 'users, global_parameters, shovel'],
   ['producer.properties', producer, 'batch.size, bootstrap.servers, sasl.jaas.config'],
-  ['nginx.conf', nginx, 'api: max_fails, api: fail_timeout, api: backup, api: keepalive, map, proxy_set_header'],
-  ['haproxy.cfg', haproxy, 'web: backup, stats, userlist'],
+  ['nginx.conf', nginx, 'api: keepalive, map, proxy_set_header'],
+  ['haproxy.cfg', haproxy, 'stats, userlist'],
   ['compose.yaml', compose, 'services.pgadmin, environment, command'],
 ])('%s', (name, text, leftOut) => {
   test('runs, and delivers what is sent', async () => {
@@ -151,19 +151,35 @@ test.each([
 });
 
 test('an upstream keeps its policy, weights, limits and the timeout around it', async () => {
-  const lb = { policy: 'weighted-least-connections', weights: [5, 1], timeout: '90s', retries: 1 };
-  expect(await documentOf('nginx.conf', nginx)).toMatchObject({ parts: { lb, api: { count: 2 } } });
+  const lb = {
+    like: 'nginx',
+    policy: 'least-connections',
+    weights: [5, 1, 1],
+    backups: ['api-3'],
+    maxFails: [3, 3, 1],
+    failTimeout: ['90s', '90s', '10s'],
+    timeout: '90s',
+  };
+  expect(await documentOf('nginx.conf', nginx)).toMatchObject({ parts: { lb, api: { count: 3 } } });
 });
 
 test('a backend inherits its defaults', async () => {
-  const lb = { policy: 'ring-hash', weights: [3, 1, 1], healthInterval: '500ms', unhealthyAfter: 2, timeout: '2.5s' };
-  expect(await documentOf('haproxy.cfg', haproxy)).toMatchObject({ parts: { lb, web: { count: 3 } } });
+  const lb = {
+    policy: 'ring-hash',
+    weights: [3, 1, 1, 1],
+    healthInterval: '500ms',
+    unhealthyAfter: 2,
+    timeout: '2.5s',
+  };
+  expect(await documentOf('haproxy.cfg', haproxy)).toMatchObject({
+    parts: { lb: { ...lb, like: 'haproxy', backups: ['web-4'] }, web: { count: 4 } },
+  });
 });
 
 test('the services of a Compose file become parts by their images', async () => {
   expect((await documentOf('compose.yaml', compose))?.['parts']).toEqual({
     users: { is: 'clients', rate: '20/s', calls: 'proxy' },
-    proxy: { is: 'balancer', calls: 'api' },
+    proxy: { is: 'balancer', like: 'nginx', calls: 'api' },
     api: { is: 'service', count: 3, calls: ['db', 'cache'], publishes: 'bus' },
     billing: { is: 'service', calls: 'db', consumes: 'bus' },
     db: { is: 'database' },

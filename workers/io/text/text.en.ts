@@ -45,6 +45,7 @@ const plain = {
   'parts.one-queue': '{part} can consume one queue or filter; use a pattern, or a second service.',
   'parts.two-routers': '{part} is connected to the routers {routers}; a part has one router.',
   'parts.no-servers': '{part} has no servers; connect it to a service (“calls: SERVICE”).',
+  'parts.no-server': '{part} has no server or service {name}. It has {known}.',
   'parts.weights': '{part} has {weights} weights for {servers} servers.',
   'parts.node-twice': '{part} would have a node {node}, and so has another part; rename one of them.',
   'code.syntax': '{place}: {what}.',

@@ -40,6 +40,7 @@ const plain: Plain = {
   'parts.one-queue': '{part} 只能消费一个队列或主题过滤器；请用通配符，或再加一个服务。',
   'parts.two-routers': '{part} 连到了路由器 {routers}；一个组件只能连一台路由器。',
   'parts.no-servers': '负载均衡器 {part} 没有后端；请写“calls: 服务名”。',
+  'parts.no-server': '{part} 的后端里没有 {name}。现有的是：{known}。',
   'parts.weights': '{part} 有 {servers} 台后端，却写了 {weights} 个权重。',
   'parts.node-twice': '{part} 的节点 {node} 与另一个组件的节点重名；请给其中一个改名。',
   'code.syntax': '{place}：语法错误：{what}。',

@@ -10,6 +10,7 @@ import { frozen } from '../../../dev/testing/frozen.ts';
 import { registry } from '../../registry.ts';
 import { policies } from '../policies/policies.ts';
 import { balanceView } from './panels.ts';
+import { programs } from './programs.ts';
 import type { State } from './state.ts';
 import { systemOf, violationsOf } from './testing/system.ts';
 
@@ -58,6 +59,18 @@ const settings: readonly (readonly [name: string, values: readonly Json[]])[] = 
   ['requestsMax', [0, 1, 4]],
   ['connectionsMax', [0, 1, 20]],
   ['pendingMax', [0, 2, 100]],
+  ['retryAt', ['any', 'untried', 'same', 'other']],
+  ['retryOn', [[], ['refused', 'timeout', '500']]],
+  ['retriesMax', [0, 1]],
+  ['connectTimeout', times(0, 100)],
+  ['maxFails', [[0], [1], [2, 0]]],
+  ['failTimeout', [times(0), times(1000)]],
+  ['backups', [[], ['S1', 'S5'], servers]],
+  ['allBackups', [false, true]],
+  ['serverLimits', [[], [1, 2]]],
+  ['queueWhenFull', [false, true]],
+  ['queueTimeout', times(0, 100)],
+  ['healthCheck', ['http', 'tcp']],
   ['rateLimit', [0, 30]],
   ['sticky', [false, true]],
   ['scaleTarget', [0, 10, 40]],
@@ -98,7 +111,8 @@ function actionsOf(draw: (below: number) => number): readonly AddressedIntervent
 const seeds = [...Array.from({ length: 24 }, (_item, index) => index + 1), 169];
 
 test.each(seeds)('seed %i', (seed) => {
-  const base: JsonObject = { rate: 100, arrivals: 'poisson', service: 'exponential', tableSize: 251 };
+  const like = programs[Math.floor(seed / 2) % programs.length]!;
+  const base: JsonObject = { like, rate: 100, arrivals: 'poisson', service: 'exponential', tableSize: 251 };
   const direction = seed % 2 === 0 ? { loss: 0.02, jitter: MILLISECOND } : {};
   const scenario = {
     ...systemOf({ clients: 3, balancers: 2, servers: 5, seed, direction }, base),

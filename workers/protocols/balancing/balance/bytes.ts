@@ -8,5 +8,5 @@ export const balanceBytes: MessageBytes<Message> = {
   format: 'http-1.1',
   filled: true,
   isAnswer: ({ kind }) => kind === 'Response' || kind === 'HealthReply',
-  fields: fieldsOf,
+  fields: (message) => (message.kind === 'Reset' ? [] : fieldsOf(message)),
 };

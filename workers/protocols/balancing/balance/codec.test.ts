@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import http from 'node:http';
 import net, { type AddressInfo, type Server } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
-import { decode, encode } from './codec.ts';
+import { decode, encode, type Message } from './codec.ts';
 import { sizeOf } from './size.ts';
-import type { Message, Status } from './state.ts';
+import type { Status } from './state.ts';
 
 const count = fc.nat(10_000_000);
 const name = fc.oneof(fc.stringMatching(/^[A-Z]\d{1,3}$/), fc.string({ minLength: 1, unit: 'grapheme' }));

@@ -7,8 +7,10 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { valuesOf } from '../../../wire/field.ts';
 import { decode as decodeFields, encode as encodeFields } from '../../../wire/codec.ts';
 import { http1 } from '../../../wire/codecs/web/http1.ts';
-import type { Message, Status } from './state.ts';
+import type { Message as AnyMessage, Status } from './state.ts';
 
+/** A reset has no bytes above TCP. */
+export type Message = Exclude<AnyMessage, { readonly kind: 'Reset' }>;
 type RequestMessage = Extract<Message, { readonly kind: 'Request' }>;
 type ResponseMessage = Extract<Message, { readonly kind: 'Response' }>;
 type Header = readonly [name: string, value: string | number];

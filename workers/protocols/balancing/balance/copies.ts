@@ -36,6 +36,13 @@ export function knownWith(known: Known, changes: Partial<Known>): Known {
     ejections: known.ejections,
     returnedAt: known.returnedAt,
     since: known.since,
+    isBackup: known.isBackup,
+    penalty: known.penalty,
+    bound: known.bound,
+    changed: known.changed,
+    fails: known.fails,
+    backlog: known.backlog,
+    check: known.check,
   };
   return Object.assign(copy, changes);
 }
@@ -48,6 +55,10 @@ export function balancerWith(state: BalancerState, changes: Partial<BalancerStat
     servers: state.servers,
     streams: state.streams,
     underway: state.underway,
+    connecting: state.connecting,
+    backlog: state.backlog,
+    backlogged: state.backlogged,
+    changes: state.changes,
     again: state.again,
     retrying: state.retrying,
     checks: state.checks,
@@ -61,6 +72,7 @@ export function balancerWith(state: BalancerState, changes: Partial<BalancerStat
     chosen: state.chosen,
     isEased: state.isEased,
     open: state.open,
+    spare: state.spare,
     out: state.out,
     panic: state.panic,
   };

@@ -1,9 +1,11 @@
 // A reader checks a policy's arithmetic by what it remembers.
 import { expect, test } from 'vitest';
+import { defaultsOf } from '../../../core/model/setting.ts';
 import type { Candidate, PolicyId } from '../policies/policy.ts';
 import { policyOf } from '../policies/policies.ts';
 import { knowsNothing } from './balancer/health.ts';
 import { memoryFields } from './panels-memory.ts';
+import { balancerSettings } from './settings.ts';
 
 const weights = [5, 1, 1];
 const candidates = weights.map((weight, index): Candidate => ({
@@ -32,7 +34,11 @@ function after(id: PolicyId, choices: number): readonly string[] {
     ).state;
   }
   const servers = candidates.map(({ index }) =>
-    knowsNothing({ servers: candidates.map(({ server }) => server), weights }, index),
+    knowsNothing(
+      { ...defaultsOf(balancerSettings), servers: candidates.map(({ server }) => server), weights },
+      index,
+      0,
+    ),
   );
   return memoryFields({ policy: id, memory, servers, open: [0, 1, 2], isEased: false }).map(
     ({ name, value, nodes = [] }) =>

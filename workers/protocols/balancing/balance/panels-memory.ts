@@ -34,7 +34,7 @@ function nextOf({ policy: id, memory, servers, open, isEased }: Told): NodeList 
     const choice = policy.pick(
       state,
       candidates,
-      { client: '', request, attempt: 1, key: '', now: 0 },
+      { client: '', request, attempt: 1, key: '', now: 0, pool: { all: servers, open: candidates, avoided: -1 } },
       () => 0,
       NO_SETTINGS,
     );

@@ -46,15 +46,15 @@ function serversPanel({ servers, open }: BalancerState): Panel {
 }
 
 function underwayPanel(state: BalancerState): Panel {
-  const { underway, again, waiting, scale } = state;
+  const { underway, connecting, again, waiting, backlogged, scale } = state;
   return {
     kind: 'fields',
     id: 'underway',
     title: { key: 'balance.panel.underway' },
     fields: [
-      { name: 'balance.field.underway', value: String(underway.size) },
+      { name: 'balance.field.underway', value: String(underway.size + connecting.size) },
       { name: 'balance.field.again', value: String(again.length) },
-      { name: 'balance.field.waiting', value: String(waiting.size) },
+      { name: 'balance.field.waiting', value: String(waiting.size + backlogged) },
       ...(scale.on
         ? [
             { name: 'balance.field.ready', value: String(scale.ready) },
@@ -138,7 +138,11 @@ export function balancerView(state: BalancerState): View {
     glyph: 'balancer',
     choice: { ...state.chosen, out: state.out, ...weightsOf(state) },
     ...(state.panic && { says: { key: 'balance.says.panic' } }),
-    numbers: { underway: state.underway.size, up: state.open.length, waiting: state.waiting.size },
+    numbers: {
+      underway: state.underway.size + state.connecting.size,
+      up: state.open.length,
+      waiting: state.waiting.size + state.backlogged,
+    },
   };
 }
 

@@ -5,13 +5,15 @@
  * Reading order:
  * 1. `state.ts`: state, messages and timers.
  * 2. `client.ts`, `server.ts`: the two ends.
- * 3. `balancer/`: `balancer.ts` and `forwarding.ts` follow a request through the balancer, with timeouts and retries;
- *    `available.ts` and `choosing.ts` find the candidates and choose one; `health.ts`, `outliers.ts` and `autoscale.ts`
- *    change the set of candidates.
+ * 3. `balancer/`: `balancer.ts`, `forwarding.ts`, `backlog.ts` and `retries.ts` follow a request through the balancer;
+ *    `available.ts` and `choosing.ts` find the candidates and choose one; `health.ts`, `fails.ts`, `outliers.ts` and
+ *    `autoscale.ts` change the set of candidates. `programs.ts` has what nginx, HAProxy and Envoy do by default.
  * 4. `../policies/`: one file for each policy.
  */
+import { RESET } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
+import { queuedJobs } from '../../shared/requests/queue.ts';
 import { expireAtBalancer, receiveAtBalancer, reconfigureBalancer, startBalancer } from './balancer/balancer.ts';
 import { ask, expireAtClient, receiveAtClient, reconfigureClient, startClient } from './client.ts';
 import { expireAtServer, receiveAtServer, reconfigureServer, startServer } from './server.ts';
@@ -51,6 +53,16 @@ export const balance: Protocol<Config, State, Message, Timer, Request> = {
       case 'server':
         return expireAtServer(self, state);
     }
+  },
+  // With `like`, the machine of a crashed server resets connections, which the real programs rely on.
+  onCrash(self, state) {
+    if (state.role !== 'server' || self.config.like === 'generic') return;
+    const jobs = [...state.serving.map(({ job }) => job), ...queuedJobs(state.waiting, state.discipline)];
+    for (const balancer of new Set(jobs.map(({ from }) => from))) self.send(balancer, RESET);
+  },
+  receiveAfterCrash(self, from, { kind }) {
+    if (self.config.like === 'generic' || !self.config.servers.includes(self.id)) return;
+    self.send(from, RESET, undefined, kind === 'HealthCheck');
   },
   request: (self, state) => (state.role === 'client' ? ask(self, state) : state),
   told(self, state, layer) {

@@ -94,6 +94,66 @@ export const pseudocode: Pseudocode = {
       ],
     },
     {
+      title: { en: 'HAProxy’s round-robin', zh: 'HAProxy 的轮询' },
+      when: { policy: 'fast-wrr' },
+      lines: [
+        {
+          code: { en: 'if a server is due at position i: s = that server', zh: 'if 位置 i 有服务器到期: s = 该服务器' },
+        },
+        {
+          code: { en: 'else: s = heaviest without a turn in this round', zh: 'else: s = 本轮还没轮到的权重最大者' },
+          ...pick,
+        },
+        { code: { en: 'due[s] += total / weight[s]; i += 1', zh: 'due[s] += 权重之和 / weight[s]; i += 1' } },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Static round-robin', zh: '静态轮询' },
+      when: { policy: 'static-rr' },
+      lines: [
+        { code: { en: 'table = the servers, by weight', zh: 'table = 按权重排列的服务器' } },
+        { code: { en: 'i = next entry whose server has room', zh: 'i = 下一个有空位的表项' }, ...pick },
+        { code: { en: 's = the server of table[i]', zh: 's = table[i] 的服务器' } },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'HAProxy’s least connections', zh: 'HAProxy 的最少连接' },
+      when: { policy: 'leastconn' },
+      lines: [
+        {
+          code: {
+            en: 'load[i] = 0 if idle, else (active[i] + 1) / weight[i]',
+            zh: 'load[i] = 空闲为 0，否则 (active[i] + 1) / weight[i]',
+          },
+        },
+        { code: { en: 's = server with min load', zh: 's = load 最小的服务器' }, ...pick },
+        { code: { en: 'if tied: the one unchanged for longest', zh: 'if 并列: 选最久没有变化的' } },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'First available', zh: '首台可用' },
+      when: { policy: 'first' },
+      lines: [
+        { code: { en: 's = first server below its limit', zh: 's = 第一台未达上限的服务器' }, ...pick },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
+      title: { en: 'Hash with rehashing', zh: '哈希加重哈希' },
+      when: { policy: 'rehash' },
+      lines: [
+        {
+          code: { en: 's = the server at h(key) mod total weight', zh: 's = 位于 h(key) mod 权重之和处的服务器' },
+          ...pick,
+        },
+        { code: { en: 'while s is unavailable: hash again', zh: 'while s 不可用: 再哈希一次' } },
+        { code: { en: 'send request to s', zh: 'send 请求给 s' } },
+      ],
+    },
+    {
       title: { en: 'Least connections', zh: '最少连接' },
       when: { policy: 'least-connections' },
       lines: [
@@ -194,6 +254,28 @@ export const pseudocode: Pseudocode = {
         { code: { en: 'else: ask the policy', zh: 'else: 由策略来选' } },
       ],
     },
+    {
+      title: { en: 'Retry at the same server', zh: '在同一台服务器上重试' },
+      when: { how: 'same' },
+      lines: [
+        {
+          ...pick,
+          code: { en: 's = the server of the last attempt', zh: 's = 上一次尝试的服务器' },
+          notes: ['balance.pick:same'],
+        },
+      ],
+    },
+    {
+      title: { en: 'Queue of the balancer', zh: '均衡器的队列' },
+      when: { how: 'queued' },
+      lines: [
+        {
+          ...pick,
+          code: { en: 'when s has room: send the oldest request to s', zh: 'when s 有空位: send 最早的请求给 s' },
+          notes: ['balance.pick:queued'],
+        },
+      ],
+    },
   ],
   outside: [
     // Clients.
@@ -210,12 +292,18 @@ export const pseudocode: Pseudocode = {
     'balance.limit',
     'balance.timeout',
     'balance.retry',
+    'balance.final',
+    'balance.connect',
+    'balance.backlog',
+    'balance.expire',
     'balance.budget',
     'balance.bad',
     'balance.reply',
     // The pool: health, ejection and scaling.
     'balance.scale',
     'balance.ready',
+    'balance.suspend',
+    'balance.resume',
     'balance.down',
     'balance.up',
     'balance.eject',

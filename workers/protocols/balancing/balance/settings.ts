@@ -4,6 +4,7 @@ import { picked, type Requests, type Settings } from '../../../core/model/settin
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { distributions } from '../../shared/variates.ts';
 import { policyIds } from '../policies/policy.ts';
+import { failures, programDefaults, programs } from './programs.ts';
 
 const HOUR = 3600 * SECOND;
 /** More than any sensible count of requests or servers. */
@@ -15,6 +16,7 @@ const NO_LIMIT = 1_000_000_000_000;
 const balancers = { at: 'balancers' } as const satisfies Live;
 const servers = { at: 'servers' } as const satisfies Live;
 const clients = { at: null } as const satisfies Live;
+const added = { live: balancers, isAdded: true } as const;
 const withPolicy = (is: string) => ({ at: 'balancers', when: { setting: 'policy', is } }) as const satisfies Live;
 
 /**
@@ -30,6 +32,15 @@ export const balanceSettings = {
   /** Servers that finish what they have and get nothing new. */
   draining: { type: 'node', list: true, default: [], live: { at: 'servers', to: 'balancers', members: true } },
 
+  /** Servers that get requests only when no other server can take them. */
+  backups: {
+    type: 'node',
+    list: true,
+    default: [],
+    isAdded: true,
+    live: { at: 'servers', to: 'balancers', members: true },
+  },
+
   policy: {
     type: 'text',
     choices: policyIds,
@@ -38,10 +49,23 @@ export const balanceSettings = {
     live: {
       at: 'balancers',
       groups: [
-        { id: 'turn', choices: ['round-robin', 'wrr', 'interleaved-wrr', 'smooth-wrr', 'edf'] },
+        {
+          id: 'turn',
+          choices: ['round-robin', 'wrr', 'interleaved-wrr', 'smooth-wrr', 'edf', 'fast-wrr', 'static-rr'],
+        },
         { id: 'chance', choices: ['random', 'weighted-random', 'power-of-two'] },
-        { id: 'load', choices: ['least-connections', 'weighted-least-connections', 'peak-ewma', 'shortest-queue'] },
-        { id: 'key', choices: ['source-hash', 'ring-hash', 'maglev'] },
+        {
+          id: 'load',
+          choices: [
+            'least-connections',
+            'weighted-least-connections',
+            'leastconn',
+            'first',
+            'peak-ewma',
+            'shortest-queue',
+          ],
+        },
+        { id: 'key', choices: ['source-hash', 'rehash', 'ring-hash', 'maglev'] },
       ],
     },
   },
@@ -108,6 +132,16 @@ export const balanceSettings = {
     maximum: 1000,
     group: 'first',
     live: { at: 'servers', each: 'servers', step: 'double' },
+  },
+  /** The program whose defaults, status codes and ways of connecting and checking the balancer has. */
+  like: {
+    type: 'text',
+    choices: programs,
+    default: 'generic',
+    presets: programDefaults,
+    fixed: true,
+    isAdded: true,
+    group: 'first',
   },
 
   /** Requests that a server works on at once. */
@@ -187,6 +221,26 @@ export const balanceSettings = {
   backOff: { type: 'duration', default: 25 * MILLISECOND, maximum: HOUR, group: 'retries', live: balancers },
   /** Retries at once: at most this per cent of the requests under way and waiting, and 3 in any case (Envoy); 0: no budget. */
   retryBudget: { type: 'number', default: 20, minimum: 0, maximum: MANY, group: 'retries', live: balancers },
+  /** Retries at once where there is no budget (Envoy, `max_retries`); 0: no limit. */
+  retriesMax: { type: 'integer', default: 0, minimum: 0, maximum: MANY, group: 'retries', ...added },
+  /** The failures after which a request is sent again. */
+  retryOn: { type: 'text', list: true, choices: failures, default: failures, group: 'retries', isAdded: true },
+  /**
+   * Where a retry goes: wherever the policy says, to a server that the request has not been to (nginx), to the same
+   * server (HAProxy), or to another one than the last (HAProxy, `option redispatch`).
+   */
+  retryAt: { type: 'text', choices: ['any', 'untried', 'same', 'other'], default: 'any', group: 'retries', ...added },
+  /**
+   * With `retryAt: other`, a request that its key or session binds to a server leaves it only at every so-manieth retry.
+   * −1: at the last one.
+   */
+  redispatch: { type: 'integer', default: -1, minimum: -100, maximum: 100, group: 'retries', ...added },
+  /** Whether a write is sent again that a server may have received. */
+  retryWrites: { type: 'boolean', default: true, group: 'retries', ...added },
+  /** No retry begins later than this after the first attempt; 0: no limit. */
+  retryTime: { type: 'duration', default: 0, maximum: HOUR, group: 'retries', ...added },
+  /** How long a connection may take to open; 0: until Linux gives up. Needs `like`. */
+  connectTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'retries', ...added },
 
   /** Active health checks; 0: none. A server is down after so many failures in a row, up after so many answers. */
   healthInterval: { type: 'duration', default: 0, least: MILLISECOND, maximum: HOUR, group: 'health', live: balancers },
@@ -206,6 +260,34 @@ export const balanceSettings = {
     group: 'health',
     live: { ...balancers, step: 'one' },
   },
+  /** A check is a request, or only opens a connection. It may take `healthTimeout`; 0: one interval. Both need `like`. */
+  healthCheck: { type: 'text', choices: ['http', 'tcp'], default: 'http', group: 'health', ...added },
+  healthTimeout: { type: 'duration', default: 0, least: MILLISECOND, maximum: HOUR, group: 'health', ...added },
+  /**
+   * Passive health checks as in nginx: after so many failed attempts a server gets nothing for `failTimeout`; 0: never.
+   * Both are of each server, and the last value also holds for the servers after it.
+   */
+  maxFails: {
+    type: 'integer',
+    list: true,
+    filled: true,
+    default: [0],
+    minimum: 0,
+    maximum: MANY,
+    group: 'health',
+    isAdded: true,
+  },
+  failTimeout: {
+    type: 'duration',
+    list: true,
+    filled: true,
+    default: [10 * SECOND],
+    maximum: DAY,
+    group: 'health',
+    isAdded: true,
+  },
+  /** Whether all backups share the requests, or the first one that is up gets them. */
+  allBackups: { type: 'boolean', default: true, group: 'health', ...added },
   /** Whether health checks wait in the line like requests. */
   checksWait: { type: 'boolean', default: false, group: 'health', live: servers },
   /**
@@ -245,6 +327,19 @@ export const balanceSettings = {
 
   /** Circuit breaker: requests under way at one server at most; 0: no limit. */
   requestsMax: { type: 'integer', default: 0, minimum: 0, maximum: NO_LIMIT, group: 'limits', live: balancers },
+  /** The same for each server, in their order; `requestsMax` where there is none. */
+  serverLimits: {
+    type: 'integer',
+    list: true,
+    default: [],
+    minimum: 0,
+    maximum: NO_LIMIT,
+    group: 'limits',
+    isAdded: true,
+  },
+  /** Whether a request waits for a server that is at its limit, and for how long; 0: `connectTimeout`, or else for ever. */
+  queueWhenFull: { type: 'boolean', default: false, group: 'limits', ...added },
+  queueTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'limits', ...added },
   /**
    * Circuit breaker of all servers together (Envoy, max_connections and max_pending_requests; over HTTP/1.1 a
    * connection carries one request): so many requests under way at once, 0: no limit; so many more wait at the
@@ -347,6 +442,23 @@ export const balancerSettings = picked(balanceSettings, [
   'scaleMin',
   'scaleMax',
   'bootTime',
+  'backups',
+  'like',
+  'retriesMax',
+  'retryOn',
+  'retryAt',
+  'redispatch',
+  'retryWrites',
+  'retryTime',
+  'connectTimeout',
+  'healthCheck',
+  'healthTimeout',
+  'maxFails',
+  'failTimeout',
+  'allBackups',
+  'serverLimits',
+  'queueWhenFull',
+  'queueTimeout',
 ]);
 
 /** What a person may ask of a client: one request now. */

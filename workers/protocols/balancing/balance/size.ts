@@ -29,6 +29,7 @@ function encodedLength(text: string): number {
 }
 
 export function sizeOf(message: Message): number {
+  if (message.kind === 'Reset') return 0;
   if (message.kind !== 'Request' && message.kind !== 'Response') return lengthOfHead(headOf(message));
   const { client, request, attempt, stream, leg, bytes } = message;
   const identity =

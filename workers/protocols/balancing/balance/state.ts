@@ -3,6 +3,7 @@ import type { Replicas } from '../../shared/requests/autoscaler.ts';
 import type { NumberMap } from '../../../core/util/number-map.ts';
 import type { Table } from '../../../core/util/table.ts';
 import type { Json } from '../../../core/util/json.ts';
+import type { RESET } from '../../../core/model/packet.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -77,6 +78,8 @@ export type Message =
       readonly queue: number;
       readonly bytes: number;
     }
+  /** From the machine of a crashed server. */
+  | typeof RESET
   | { readonly kind: 'HealthCheck'; readonly number: number }
   | { readonly kind: 'HealthReply'; readonly number: number; readonly queue: number };
 
@@ -100,8 +103,25 @@ export type ClientState = {
   readonly failed: number;
 };
 
+/** Failed attempts as nginx counts them, with times in whole seconds of its clock. */
+export type Fails = {
+  readonly count: number;
+  readonly failedAt: number;
+  /** The last failure, or the last choice of the server that came more than `failTimeout` after the one before. */
+  readonly checkedAt: number;
+  readonly isSuspended: boolean;
+};
+
+/** Requests that wait for a server with room, by their `place`. */
+export type Backlog = NumberMap<{ readonly asked: PendingRetry; readonly place: number; readonly at: Nanoseconds }>;
+
 /** What a balancer knows of a server. */
-export type Known = Candidate & {
+export type Known = Required<Candidate> & {
+  readonly fails: Fails;
+  /** The requests among `bound` that have no place at the server yet. */
+  readonly backlog: Backlog;
+  /** With checks on a schedule of its own: when the last one began or ended, and whether any has passed. */
+  readonly check: { readonly at: Nanoseconds; readonly hasPassed: boolean };
   readonly healthy: boolean;
   /** The health check that is not answered, 0 without one; failures or answers in a row. */
   readonly checked: number;
@@ -116,7 +136,14 @@ export type Known = Candidate & {
   readonly since: Nanoseconds;
 };
 
-type KeptRequest = Omit<ClientRequest, 'context'> & { readonly context: RequestContext | null };
+/** The servers that a request has been to, and when its first attempt began. */
+type History = { readonly tried: readonly number[]; readonly since: Nanoseconds };
+
+/** `history` is null during the first attempt. */
+type KeptRequest = Omit<ClientRequest, 'context'> & {
+  readonly context: RequestContext | null;
+  readonly history: History | null;
+};
 
 /** A request that this balancer has sent to a server. */
 export type ForwardedRequest = KeptRequest & {
@@ -126,6 +153,8 @@ export type ForwardedRequest = KeptRequest & {
   readonly stream: number;
   /** The client's own number for it. */
   readonly asked: number;
+  /** Nobody listens there, so whatever comes back is a refusal. */
+  readonly isRefused: boolean;
 };
 
 /** A request that waits to be sent again. */
@@ -133,6 +162,8 @@ export type PendingRetry = KeptRequest & {
   readonly attempt: number;
   readonly asked: number;
   readonly due: Nanoseconds;
+  /** It keeps its place at the server of its last attempt. */
+  readonly staysAt?: number;
 };
 
 /** How many servers there are, and what the autoscaler has seen. */
@@ -152,6 +183,13 @@ export type BalancerState = {
   readonly streams: number;
   /** By stream, so the oldest is the first. */
   readonly underway: NumberMap<ForwardedRequest>;
+  /** Requests whose server has not answered the handshake yet, by stream. */
+  readonly connecting: NumberMap<ForwardedRequest>;
+  /** Requests that any server may take, and how many wait here and in the servers' backlogs together. */
+  readonly backlog: Backlog;
+  readonly backlogged: number;
+  /** The highest `changed` of a server. */
+  readonly changes: number;
   readonly again: readonly PendingRetry[];
   /** Requests under way that are not the first attempt. */
   readonly retrying: number;
@@ -176,6 +214,8 @@ export type BalancerState = {
    * (panic). Brought up to date when one of them changes, not with every request.
    */
   readonly open: readonly number[];
+  /** Places of the backups that are up and not open. */
+  readonly spare: readonly number[];
   readonly out: LaneChoice['out'];
   readonly panic: boolean;
 };
@@ -219,7 +259,17 @@ export type ServerState = {
 };
 
 export type State = ClientState | BalancerState | ServerState;
-export type Timer = 'next' | 'timeout' | 'retry' | 'health' | 'sweep' | 'scale' | 'boot' | 'done';
+export type Timer =
+  | 'next'
+  | 'timeout'
+  | 'retry'
+  | 'health'
+  | 'sweep'
+  | 'scale'
+  | 'boot'
+  | 'done'
+  | 'backlog'
+  | `${'check' | 'resume' | 'connect'}:${number}`;
 export type Request = RequestOf<typeof balanceRequests>;
 /** A client's disk: requests begun, so that no number is given twice, and how many of them had ended. */
 export type Disk = { readonly begun: number; readonly ended: number };

@@ -70,6 +70,64 @@ export const texts = {
   'balance.down.why': '<v>failures</v>= <b>{failures}</b> in a row',
   'balance.up.sentence': '<n>{node}</n> marks <n>{target}</n> as healthy again: it answers its health checks.',
   'balance.up.why': '<v>answers</v>= <b>{answers}</b> in a row',
+  'balance.pick.sentence_same':
+    '<n>{node}</n> sends request <b>{request}</b> from <n>{client}</n> to <n>{target}</n> again: the retry stays at its server.',
+  'balance.pick.why_same': '<v>attempt</v>= <b>{attempt}</b>',
+  'balance.pick.sentence_queued':
+    '<n>{target}</n> has room again, so <n>{node}</n> sends it request <b>{request}</b> from <n>{client}</n>, which has waited longest.',
+  'balance.pick.why_queued': '<v>attempt</v>= <b>{attempt}</b>',
+  'balance.nobody.why_plain':
+    '<v>unavailable</v>= <b>{out}</b> of <b>{servers}</b> servers: down, full or already tried',
+  'balance.retry.sentence_refused':
+    '<n>{target}</n> refused the connection, so <n>{node}</n> will retry request <b>{request}</b> from <n>{client}</n>.',
+  'balance.retry.sentence_connect-timeout':
+    'The connection to <n>{target}</n> did not open in time, so <n>{node}</n> will retry request <b>{request}</b> from <n>{client}</n>.',
+  'balance.retry.sentence_reset':
+    'The connection to <n>{target}</n> broke before the answer, so <n>{node}</n> will retry request <b>{request}</b> from <n>{client}</n>.',
+  'balance.retry.sentence_timeout':
+    '<n>{target}</n> did not answer in time, so <n>{node}</n> will retry request <b>{request}</b> from <n>{client}</n>.',
+  'balance.retry.sentence_status':
+    '<n>{target}</n> answered with status <b>{status}</b>, so <n>{node}</n> will retry request <b>{request}</b> from <n>{client}</n>.',
+  'balance.final.sentence':
+    '<n>{node}</n> does not retry request <b>{request}</b> from <n>{client}</n>, which failed at <n>{target}</n>.',
+  'balance.final.sentence_attempts':
+    '<n>{node}</n> does not retry request <b>{request}</b> from <n>{client}</n>, which failed at <n>{target}</n>: all <b>{attempts}</b> attempts are used up.',
+  'balance.final.sentence_failure':
+    '<n>{node}</n> does not retry request <b>{request}</b> from <n>{client}</n>, which failed at <n>{target}</n>: it is not set to retry this kind of failure.',
+  'balance.final.sentence_write':
+    '<n>{node}</n> does not retry request <b>{request}</b> from <n>{client}</n>: it is a write, and <n>{target}</n> may have carried it out.',
+  'balance.final.sentence_time':
+    '<n>{node}</n> does not retry request <b>{request}</b> from <n>{client}</n>, which failed at <n>{target}</n>: the time for retries is over.',
+  'balance.final.why': '<v>status</v>= <b>{status}</b>',
+  'balance.connect.sentence':
+    '<n>{node}</n> tries to connect to <n>{target}</n> for request <b>{request}</b> from <n>{client}</n>, and gets no answer.',
+  'balance.connect.why': '<v>connect timeout</v>= <b>{seconds}</b> s',
+  'balance.backlog.sentence':
+    'Every server is at its limit, so request <b>{request}</b> from <n>{client}</n> waits at <n>{node}</n>.',
+  'balance.backlog.sentence_server':
+    '<n>{target}</n> is at its limit, so request <b>{request}</b> from <n>{client}</n> waits for it at <n>{node}</n>.',
+  'balance.backlog.why': '<v>waiting</v>= <b>{waiting}</b>, this one included',
+  'balance.expire.sentence':
+    '<n>{node}</n> gives up on request <b>{request}</b> from <n>{client}</n>: no server had room for it in time.',
+  'balance.expire.why': '<v>waited</v>= <b>{waited}</b> ms, the queue timeout',
+  'balance.suspend.sentence':
+    '<n>{node}</n> sends nothing to <n>{target}</n> for a while: too many attempts have failed there.',
+  'balance.suspend.sentence_trial':
+    '<n>{node}</n> tries <n>{target}</n> with one request, and holds back the others until that succeeds.',
+  'balance.suspend.why':
+    '<v>failures</v>= <b>{fails}</b>, the limit is <b>{allowed}</b>; left out for <b>{seconds}</b> s',
+  'balance.resume.sentence': '<n>{node}</n> may choose <n>{target}</n> again: its fail timeout is over.',
+  'balance.resume.sentence_answered':
+    '<n>{target}</n> has answered, so <n>{node}</n> takes it back and forgets its failures.',
+  'balance.resume.why': '<v>failures</v>= <b>{fails}</b> counted',
+  'balance.bad.sentence_refused':
+    '<n>{target}</n> refused the connection for request <b>{request}</b> from <n>{client}</n>.',
+  'balance.bad.sentence_connect-timeout':
+    'The connection to <n>{target}</n> for request <b>{request}</b> from <n>{client}</n> did not open in time.',
+  'balance.bad.sentence_reset':
+    'The connection to <n>{target}</n> broke before the answer to request <b>{request}</b> from <n>{client}</n>.',
+  'balance.down.sentence_first':
+    '<n>{node}</n> marks <n>{target}</n> as down at once: it has failed its first health check.',
   'balance.eject.sentence':
     '<n>{node}</n> ejects <n>{target}</n> from the pool for a while, after <b>{errors}</b> errors in a row.',
   'balance.eject.why': '<v>ejected for</v>= at least <b>{seconds}</b> s; ejections counted <b>{times}</b>',
@@ -102,6 +160,10 @@ export const texts = {
   'balance.timer.sweep.next': '{node} checks which ejections are over',
   'balance.timer.scale.next': '{node} works out how many servers are needed',
   'balance.timer.boot.next': 'a new server of {node} is ready',
+  'balance.timer.backlog.next': '{node} gives up on requests that have waited too long',
+  'balance.timer.check.next': '{node} begins or ends a server’s health check',
+  'balance.timer.resume.next': '{node} may try a failed server again',
+  'balance.timer.connect.next': '{node} tries to connect again, or gives up',
   'balance.timer.done.next': '{node} finishes a request',
   'balance.says.failing': 'fails',
   'balance.says.panic': 'panic mode',
@@ -215,6 +277,13 @@ export const texts = {
   'balance.pick.each.interleaved-wrr': '{run} takes <n>{target}</n>, which is next in its weighted rotation.',
   'balance.pick.each.smooth-wrr': '{run} takes <n>{target}</n>, which is next in its weighted rotation.',
   'balance.pick.each.edf': '{run} takes <n>{target}</n>, which is next in its weighted rotation.',
+  'balance.pick.each.fast-wrr': '{run} takes <n>{target}</n>, which is next in its weighted rotation.',
+  'balance.pick.each.static-rr': '{run} takes <n>{target}</n>, which is next in its weighted rotation.',
+  'balance.pick.each.leastconn': '{run} takes <n>{target}</n>, which has the fewest connections per unit of weight.',
+  'balance.pick.each.first': '{run} takes <n>{target}</n>, the first server with room.',
+  'balance.pick.each.rehash': '{run} takes <n>{target}</n>, to which the hash of the request’s key maps.',
+  'balance.pick.each.same': '{run} tries <n>{target}</n> again.',
+  'balance.pick.each.queued': '{run} takes <n>{target}</n>, which has room again.',
   'balance.pick.each.sticky': '{run} takes <n>{target}</n> again, because sessions are sticky.',
   'balance.chart.pool': 'Servers, wanted and ready',
   'balance.line.wanted': 'wanted',

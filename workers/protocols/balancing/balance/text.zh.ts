@@ -63,6 +63,56 @@ export const texts = {
   'balance.down.why': '<v>失败</v>= 连续 <b>{failures}</b> 次',
   'balance.up.sentence': '<n>{node}</n> 把 <n>{target}</n> 重新标记为健康：它能应答健康检查。',
   'balance.up.why': '<v>应答</v>= 连续 <b>{answers}</b> 次',
+  'balance.pick.sentence_same':
+    '<n>{node}</n> 把 <n>{client}</n> 的第 <b>{request}</b> 个请求再次发给 <n>{target}</n>：这次重试不更换服务器。',
+  'balance.pick.why_same': '<v>尝试</v>= 第 <b>{attempt}</b> 次',
+  'balance.pick.sentence_queued':
+    '<n>{target}</n> 有了空位，<n>{node}</n> 把等得最久的请求发给它，即 <n>{client}</n> 的第 <b>{request}</b> 个请求。',
+  'balance.pick.why_queued': '<v>尝试</v>= 第 <b>{attempt}</b> 次',
+  'balance.nobody.why_plain': '<v>不可用</v>= <b>{servers}</b> 台服务器中的 <b>{out}</b> 台：有故障、已满或已经试过',
+  'balance.retry.sentence_refused':
+    '<n>{target}</n> 拒绝了连接，<n>{node}</n> 将重试 <n>{client}</n> 的第 <b>{request}</b> 个请求。',
+  'balance.retry.sentence_connect-timeout':
+    '连接 <n>{target}</n> 超时，<n>{node}</n> 将重试 <n>{client}</n> 的第 <b>{request}</b> 个请求。',
+  'balance.retry.sentence_reset':
+    '应答到来之前，与 <n>{target}</n> 的连接就断了，<n>{node}</n> 将重试 <n>{client}</n> 的第 <b>{request}</b> 个请求。',
+  'balance.retry.sentence_timeout':
+    '<n>{target}</n> 没有及时应答，<n>{node}</n> 将重试 <n>{client}</n> 的第 <b>{request}</b> 个请求。',
+  'balance.retry.sentence_status':
+    '<n>{target}</n> 返回状态码 <b>{status}</b>，<n>{node}</n> 将重试 <n>{client}</n> 的第 <b>{request}</b> 个请求。',
+  'balance.final.sentence':
+    '<n>{client}</n> 的第 <b>{request}</b> 个请求在 <n>{target}</n> 处失败，<n>{node}</n> 不再重试。',
+  'balance.final.sentence_attempts':
+    '<n>{client}</n> 的第 <b>{request}</b> 个请求在 <n>{target}</n> 处失败，<n>{node}</n> 不再重试：<b>{attempts}</b> 次尝试已经用完。',
+  'balance.final.sentence_failure':
+    '<n>{client}</n> 的第 <b>{request}</b> 个请求在 <n>{target}</n> 处失败，<n>{node}</n> 不予重试：这类失败不在重试条件之内。',
+  'balance.final.sentence_write':
+    '<n>{node}</n> 不重试 <n>{client}</n> 的第 <b>{request}</b> 个请求：这是写请求，<n>{target}</n> 可能已经执行过了。',
+  'balance.final.sentence_time':
+    '<n>{client}</n> 的第 <b>{request}</b> 个请求在 <n>{target}</n> 处失败，<n>{node}</n> 不再重试：已超过重试时限。',
+  'balance.final.why': '<v>状态码</v>= <b>{status}</b>',
+  'balance.connect.sentence':
+    '<n>{node}</n> 为 <n>{client}</n> 的第 <b>{request}</b> 个请求连接 <n>{target}</n>，但对方没有回应。',
+  'balance.connect.why': '<v>连接超时</v>= <b>{seconds}</b> s',
+  'balance.backlog.sentence':
+    '所有服务器都已到上限，<n>{client}</n> 的第 <b>{request}</b> 个请求在 <n>{node}</n> 处排队。',
+  'balance.backlog.sentence_server':
+    '<n>{target}</n> 已到上限，<n>{client}</n> 的第 <b>{request}</b> 个请求在 <n>{node}</n> 处排队等它。',
+  'balance.backlog.why': '<v>等待</v>= <b>{waiting}</b> 个，包括这一个',
+  'balance.expire.sentence':
+    '<n>{node}</n> 放弃 <n>{client}</n> 的第 <b>{request}</b> 个请求：一直没有服务器空出位置。',
+  'balance.expire.why': '<v>等待</v>= <b>{waited}</b> ms，即排队超时',
+  'balance.suspend.sentence': '<n>{target}</n> 上失败的次数太多，<n>{node}</n> 暂时不再向它发送请求。',
+  'balance.suspend.sentence_trial': '<n>{node}</n> 先用一个请求试探 <n>{target}</n>，成功之前不再向它发送别的请求。',
+  'balance.suspend.why': '<v>失败</v>= <b>{fails}</b> 次，上限 <b>{allowed}</b> 次；停用 <b>{seconds}</b> s',
+  'balance.resume.sentence': '<n>{target}</n> 的停用时间已到，<n>{node}</n> 又可以选它了。',
+  'balance.resume.sentence_answered': '<n>{target}</n> 给出了应答，<n>{node}</n> 恢复使用它，并清零失败计数。',
+  'balance.resume.why': '<v>失败计数</v>= <b>{fails}</b>',
+  'balance.bad.sentence_refused': '<n>{target}</n> 拒绝了为 <n>{client}</n> 的第 <b>{request}</b> 个请求发起的连接。',
+  'balance.bad.sentence_connect-timeout': '为 <n>{client}</n> 的第 <b>{request}</b> 个请求连接 <n>{target}</n> 超时。',
+  'balance.bad.sentence_reset':
+    '<n>{client}</n> 的第 <b>{request}</b> 个请求还没有得到应答，与 <n>{target}</n> 的连接就断了。',
+  'balance.down.sentence_first': '<n>{target}</n> 第一次健康检查就没有通过，<n>{node}</n> 立即把它标记为故障。',
   'balance.eject.sentence': '<n>{target}</n> 连续出错 <b>{errors}</b> 次，被 <n>{node}</n> 暂时驱逐出服务器池。',
   'balance.eject.why': '<v>驱逐时长</v>= 至少 <b>{seconds}</b> s；累计驱逐次数 <b>{times}</b>',
   'balance.spare.sentence': '<n>{target}</n> 连续出错，但 <n>{node}</n> 没有驱逐它：再驱逐就会超过允许的比例。',
@@ -92,6 +142,10 @@ export const texts = {
   'balance.timer.sweep.next': '{node} 检查哪些驱逐已到期',
   'balance.timer.scale.next': '{node} 计算需要多少台服务器',
   'balance.timer.boot.next': '{node} 的一台新服务器就绪',
+  'balance.timer.backlog.next': '{node} 放弃排队太久的请求',
+  'balance.timer.check.next': '{node} 开始或结束对一台服务器的健康检查',
+  'balance.timer.resume.next': '{node} 可以再次尝试一台失败过的服务器',
+  'balance.timer.connect.next': '{node} 再次尝试连接，或者放弃',
   'balance.timer.done.next': '{node} 完成一个请求',
   'balance.says.failing': '总是出错',
   'balance.says.panic': '恐慌模式',
@@ -201,6 +255,13 @@ export const texts = {
   'balance.pick.each.interleaved-wrr': '{run} 按加权轮询顺序选 <n>{target}</n>。',
   'balance.pick.each.smooth-wrr': '{run} 按加权轮询顺序选 <n>{target}</n>。',
   'balance.pick.each.edf': '{run} 按加权轮询顺序选 <n>{target}</n>。',
+  'balance.pick.each.fast-wrr': '{run} 按加权轮询顺序选 <n>{target}</n>。',
+  'balance.pick.each.static-rr': '{run} 按加权轮询顺序选 <n>{target}</n>。',
+  'balance.pick.each.leastconn': '{run} 选 <n>{target}</n>：它的连接数与权重之比最小。',
+  'balance.pick.each.first': '{run} 选 <n>{target}</n>：它是第一台有空位的服务器。',
+  'balance.pick.each.rehash': '{run} 选 <n>{target}</n>：键的哈希值指向它。',
+  'balance.pick.each.same': '{run} 再试一次 <n>{target}</n>。',
+  'balance.pick.each.queued': '{run} 选 <n>{target}</n>：它有了空位。',
   'balance.pick.each.sticky': '{run} 仍发给 <n>{target}</n>：启用了会话保持。',
   'balance.chart.pool': '服务器：需要的与就绪的',
   'balance.line.wanted': '需要',

@@ -5,6 +5,7 @@ const request = ['node', 'client', 'request'];
 const about = ['client', 'request'];
 const atServer = [...request, 'server'];
 const aboutServer = ['node', 'server', 'target'];
+const unanswered = { refused: [], 'connect-timeout': [], reset: [] };
 
 /** How requests look, and how heavy the notes are. */
 export const balanceAppearance: ProtocolAppearance<Message> = {
@@ -18,6 +19,7 @@ export const balanceAppearance: ProtocolAppearance<Message> = {
     Response: { shape: 'circle', hue: 'teal', hollow: true },
     HealthCheck: { shape: 'dot', hue: 'slate' },
     HealthReply: { shape: 'dot', hue: 'slate', hollow: true },
+    Reset: { shape: 'dot', hue: 'orange' },
   },
   versionsIn: () => [],
   marks(message) {
@@ -56,10 +58,10 @@ export const balanceAppearance: ProtocolAppearance<Message> = {
       slots: [...request, 'attempt', 'key', 'server', 'target', 'policy', 'how', 'arithmetic'],
       about: [...about, 'attempt'],
       each: 'how',
-      forms: { sticky: [] },
+      forms: { sticky: [], same: [], queued: [] },
     },
     'balance.panic': { weight: 30, slots: ['node', 'threshold'] },
-    'balance.nobody': { weight: 76, slots: [...request, 'out', 'servers', 'threshold'], about },
+    'balance.nobody': { weight: 76, slots: [...request, 'out', 'servers', 'threshold'], about, forms: { plain: [] } },
     'balance.wait': { weight: 50, slots: [...request, 'underway', 'waiting'] },
     'balance.overflow': { weight: 73, slots: [...request, 'underway', 'waiting'] },
     'balance.scale': {
@@ -72,12 +74,23 @@ export const balanceAppearance: ProtocolAppearance<Message> = {
     'balance.timeout': { weight: 68, slots: [...atServer, 'attempt', 'target', 'waited'] },
     'balance.retry': {
       weight: 67,
-      slots: [...request, 'attempt', 'attempts', 'target', 'delay', 'retries', 'allowed'],
+      slots: [...request, 'attempt', 'attempts', 'target', 'status', 'delay', 'retries', 'allowed'],
+      forms: { ...unanswered, timeout: [], status: [] },
     },
+    'balance.final': {
+      weight: 66,
+      slots: [...request, 'target', 'status', 'attempts'],
+      forms: { attempts: [], failure: [], write: [], time: [] },
+    },
+    'balance.connect': { weight: 63, slots: [...request, 'target', 'seconds'] },
+    'balance.backlog': { weight: 50, slots: [...request, 'waiting'], forms: { server: ['target'] } },
+    'balance.expire': { weight: 73, slots: [...request, 'waited'] },
+    'balance.suspend': { weight: 82, slots: [...aboutServer, 'fails', 'allowed', 'seconds'], forms: { trial: [] } },
+    'balance.resume': { weight: 80, slots: [...aboutServer, 'fails'], forms: { answered: [] } },
     'balance.budget': { weight: 69, slots: [...request, 'retries', 'allowed'] },
-    'balance.bad': { weight: 58, slots: [...atServer, 'target', 'status', 'limit'] },
+    'balance.bad': { weight: 58, slots: [...atServer, 'target', 'status', 'limit'], forms: unanswered },
     'balance.reply': { weight: 34, slots: [...request, 'status', 'attempt', 'target'], forms: { failed: [] } },
-    'balance.down': { weight: 82, slots: [...aboutServer, 'failures'] },
+    'balance.down': { weight: 82, slots: [...aboutServer, 'failures'], forms: { first: [] } },
     'balance.up': { weight: 80, slots: [...aboutServer, 'answers'] },
     'balance.eject': { weight: 83, slots: [...aboutServer, 'errors', 'seconds', 'times'] },
     'balance.spare': { weight: 65, slots: [...aboutServer, 'errors', 'out', 'servers', 'most'] },

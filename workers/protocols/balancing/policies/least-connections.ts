@@ -12,7 +12,7 @@ export const leastConnections: Policy<{ readonly current: readonly number[] }> =
     const why = { steps: [...tellEach(candidates, tellLoad), `min = ${tellLoad(least)}`] };
     // With one alone nginx does not touch the weights.
     if (equals.length === 1) return { server: least.index, state, why };
-    const { chosen, after } = smoothStep(state.current, equals, ({ weight }) => weight);
-    return { server: chosen.index, state: { current: after }, why };
+    const { chosen, after } = smoothStep(state.current, equals);
+    return { server: chosen.index, state: { current: after }, why, weighed: equals };
   },
 };

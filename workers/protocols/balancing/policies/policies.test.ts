@@ -47,9 +47,9 @@ function sequence(id: PolicyId, weights: readonly number[], count: number, candi
 
 const letters = (picks: readonly number[]): string => picks.map((pick) => 'abcdef'[pick]).join(' ');
 
-test('there are fifteen, each with the system whose rule it is', () => {
-  expect(policies.length).toBe(15);
-  expect(new Set(policies.map(({ id }) => id)).size).toBe(15);
+test('there are twenty, each with the system whose rule it is', () => {
+  expect(policies.length).toBe(20);
+  expect(new Set(policies.map(({ id }) => id)).size).toBe(20);
   for (const { source } of policies) expect(source.length).toBeGreaterThan(10);
 });
 

@@ -1,16 +1,21 @@
 import { edf } from './edf.ts';
+import { fastWrr } from './fast-wrr.ts';
+import { first } from './first.ts';
 import { interleavedWrr } from './interleaved-wrr.ts';
 import { leastConnections } from './least-connections.ts';
+import { leastconn } from './leastconn.ts';
 import { maglev } from './maglev.ts';
 import { peakEwma } from './peak-ewma.ts';
 import type { Policy, PolicyId } from './policy.ts';
 import { powerOfTwo } from './power-of-two.ts';
 import { random } from './random.ts';
+import { rehash } from './rehash.ts';
 import { ringHash } from './ring-hash.ts';
 import { roundRobin } from './round-robin.ts';
 import { shortestQueue } from './shortest-queue.ts';
 import { smoothWrr } from './smooth-wrr.ts';
 import { sourceHash } from './source-hash.ts';
+import { staticRr } from './static-rr.ts';
 import { weightedLeastConnections } from './weighted-least-connections.ts';
 import { weightedRandom } from './weighted-random.ts';
 import { wrr } from './wrr.ts';
@@ -24,18 +29,31 @@ export const policies: readonly Policy[] = [
   interleavedWrr,
   smoothWrr,
   edf,
+  fastWrr,
+  staticRr,
   leastConnections,
   weightedLeastConnections,
+  leastconn,
+  first,
   peakEwma,
   powerOfTwo,
   shortestQueue,
   sourceHash,
+  rehash,
   ringHash,
   maglev,
 ];
 
 /** Those that take turns: who is next does not depend on the request. */
-export const inTurn: readonly PolicyId[] = ['round-robin', 'wrr', 'interleaved-wrr', 'smooth-wrr', 'edf'];
+export const inTurn: readonly PolicyId[] = [
+  'round-robin',
+  'wrr',
+  'interleaved-wrr',
+  'smooth-wrr',
+  'edf',
+  'fast-wrr',
+  'static-rr',
+];
 
 /** @throws Error for a policy that does not exist */
 export function policyOf(id: PolicyId): Policy {

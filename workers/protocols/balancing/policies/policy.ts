@@ -13,12 +13,17 @@ export const policyIds = [
   'interleaved-wrr',
   'smooth-wrr',
   'edf',
+  'fast-wrr',
+  'static-rr',
   'least-connections',
   'weighted-least-connections',
+  'leastconn',
+  'first',
   'peak-ewma',
   'power-of-two',
   'shortest-queue',
   'source-hash',
+  'rehash',
   'ring-hash',
   'maglev',
 ] as const;
@@ -26,10 +31,10 @@ export const policyIds = [
 export type PolicyId = (typeof policyIds)[number];
 
 /** The policies that treat all weights above 0 alike. */
-export const unweighted: readonly PolicyId[] = ['round-robin', 'random', 'peak-ewma', 'shortest-queue'];
+export const unweighted: readonly PolicyId[] = ['round-robin', 'random', 'peak-ewma', 'shortest-queue', 'first'];
 
-/** Hashing knows no slow start, in Envoy either: with each instant it would be another ring, and keys would move. */
-export const withoutSlowStart: readonly PolicyId[] = ['source-hash', 'ring-hash', 'maglev'];
+/** Hashing and fixed tables know no slow start, in Envoy and HAProxy either: each instant would need another table. */
+export const withoutSlowStart: readonly PolicyId[] = ['source-hash', 'rehash', 'ring-hash', 'maglev', 'static-rr'];
 
 /** What a policy sees of a server that may be chosen. `index` is its place among all servers, from 0. */
 export type Candidate = {
@@ -45,6 +50,22 @@ export type Candidate = {
   /** Peak EWMA of its latency (ns) and when it was measured; 0 without a sample. */
   readonly latency: Nanoseconds;
   readonly latencyAt: Nanoseconds;
+  readonly isBackup?: boolean;
+  /** By how much failures have lowered its weight for the time being (nginx, `effective_weight`). */
+  readonly penalty?: number;
+  /** Requests that wait at the balancer for this very server: in its queue, or for a retry. */
+  readonly bound?: number;
+  /** Orders the servers by when their number of requests changed last. */
+  readonly changed?: number;
+};
+
+/** The servers beyond the candidates, for the policies that pass over a server in its turn. */
+export type Pool = {
+  readonly all: readonly Candidate[];
+  /** Those that are up, also if they are full or have been tried. */
+  readonly open: readonly Candidate[];
+  /** The server with room that a retry should avoid, or −1. It is a candidate only if no other is. */
+  readonly avoided: number;
 };
 
 /** What a policy may know of a request. `key` is what hashing goes by. */
@@ -55,6 +76,8 @@ export type PolicyRequest = {
   readonly key: string;
   /** When the choice is made. */
   readonly now: Nanoseconds;
+  /** Absent: there are only the candidates. */
+  readonly pool?: Pool;
 };
 
 /**
@@ -71,6 +94,8 @@ export type Choice<State extends Json> = {
   readonly why: Explanation;
   /** Indices of those that were drawn to be compared, where a policy looks at a few alone. */
   readonly drawn?: readonly number[];
+  /** Those whose weight counted in this choice, which takes 1 off their `penalty`. */
+  readonly weighed?: readonly Candidate[];
 };
 
 /**
@@ -85,6 +110,10 @@ export interface Policy<State extends Json = Json> {
   initial(servers: number): State;
   /** What is left of it when servers come or go, or weigh otherwise; without this, all. */
   anew?(state: State): State;
+  /** For a policy that keeps a place for each server: these are up now, backups included. */
+  follow?(state: State, usable: readonly Candidate[]): State;
+  /** What a search leaves behind that finds all of these servers full. */
+  passOver?(state: State, open: readonly Candidate[]): State;
   /** `candidates` are those that may be chosen now, in the order of their index, at least one. */
   pick(
     state: State,
@@ -102,6 +131,7 @@ export type PolicySettings = {
   readonly virtualNodes: number;
   readonly loadBound: number;
   readonly decay: Nanoseconds;
+  readonly like?: string;
 };
 
 /** So many candidates are told of; with more, a caption would be a table. */
@@ -149,6 +179,11 @@ export function greatestOf(candidates: readonly Candidate[], numberOf: (candidat
   let greatest = 0;
   for (const candidate of candidates) greatest = Math.max(greatest, numberOf(candidate));
   return greatest;
+}
+
+export function findCandidate(candidates: readonly Candidate[], index: number): Candidate | undefined {
+  const found = candidates[placeAfter(candidates, index - 1)];
+  return found?.index === index ? found : undefined;
 }
 
 /**

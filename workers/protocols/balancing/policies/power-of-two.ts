@@ -1,6 +1,13 @@
 import { leastOf, loadOf, tellEach, tellLoad, type Candidate, type Policy } from './policy.ts';
 import { drawnByWeight } from './weighted-random.ts';
 
+/** nginx's `random two` never draws a server twice. */
+function drawnApart(candidates: readonly Candidate[], count: number, draw: (below: number) => number): Candidate[] {
+  if (count === 0 || candidates.length === 0) return [];
+  const { drawn } = drawnByWeight(candidates, draw);
+  return [drawn, ...drawnApart(candidates.toSpliced(candidates.indexOf(drawn), 1), count - 1, draw)];
+}
+
 /** `count` candidates drawn at random, with replacement: somebody may be drawn twice. */
 function drawnOf(
   candidates: readonly Candidate[],
@@ -25,8 +32,8 @@ export const powerOfTwo: Policy<null> = {
   source:
     'Envoy LEAST_REQUEST (choice_count), with weights HAProxy `balance random(d)`; Mitzenmacher: "The Power of Two Choices in Randomized Load Balancing", 2001',
   initial: () => null,
-  pick(state, candidates, _asked, draw, { choices }) {
-    const drawn = drawnOf(candidates, Math.max(1, choices), draw);
+  pick(state, candidates, _asked, draw, { choices, like }) {
+    const drawn = (like === 'nginx' ? drawnApart : drawnOf)(candidates, Math.max(1, choices), draw);
     const least = leastOf(drawn, loadOf);
     return {
       server: least.index,

@@ -1,5 +1,9 @@
 import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
 
+function effectiveWeight({ weight, penalty = 0 }: Candidate): number {
+  return Math.max(0, weight - penalty);
+}
+
 /**
  * The step of nginx: each candidate's current weight grows by its weight; the greatest (the first of equals) is chosen
  * and pays the sum of all.
@@ -7,14 +11,13 @@ import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
 export function smoothStep(
   current: readonly number[],
   candidates: readonly Candidate[],
-  weightOf: (candidate: Candidate) => number,
 ): { readonly chosen: Candidate; readonly peak: number; readonly total: number; readonly after: readonly number[] } {
   const after = current.slice();
   let chosen = candidates[0]!;
   let peak = -Infinity;
   let total = 0;
   for (const candidate of candidates) {
-    const weight = weightOf(candidate);
+    const weight = effectiveWeight(candidate);
     const grown = after[candidate.index]! + weight;
     after[candidate.index] = grown;
     total += weight;
@@ -32,11 +35,12 @@ export const smoothWrr: Policy<{ readonly current: readonly number[] }> = {
   source: 'nginx, ngx_http_upstream_get_peer (the default `upstream` method)',
   initial: (servers) => ({ current: Array.from({ length: servers }, () => 0) }),
   pick({ current }, candidates) {
-    const { chosen, peak, total, after } = smoothStep(current, candidates, ({ weight }) => weight);
-    const sums = tellEach(candidates, ({ index, weight }) => sumText(current[index]!, weight));
+    const { chosen, peak, total, after } = smoothStep(current, candidates);
+    const sums = tellEach(candidates, (one) => sumText(current[one.index]!, effectiveWeight(one)));
     return {
       server: chosen.index,
       state: { current: after },
+      weighed: candidates,
       why: {
         steps: [...sums, `max = ${signed(peak)}`],
         after: `${chosen.server}: ${signed(peak)} − ${decimal(total)} = ${signed(peak - total)}`,

@@ -20,7 +20,7 @@ function entriesOf(candidates: readonly Candidate[]): readonly number[] {
  * HAProxy's map (recalc_server_map): in each entry everybody's score grows by its weight; the first of those furthest
  * ahead gets it, and pays the sum.
  */
-function mapOf(candidates: readonly Candidate[]): readonly number[] {
+export function mapOf(candidates: readonly Candidate[]): readonly number[] {
   const entries = entriesOf(candidates);
   const size = entries.reduce((sum, count) => sum + count, 0);
   const scores = entries.map(() => 0);

@@ -4,7 +4,7 @@ import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
 const PARTS = 0x100000000;
 
 /** Who is at this mark, where all weights lie end to end. */
-function ownerOf(candidates: readonly Candidate[], mark: number): Candidate {
+export function ownerOf(candidates: readonly Candidate[], mark: number): Candidate {
   let before = 0;
   for (const candidate of candidates) {
     before += candidate.weight;

@@ -23,11 +23,25 @@ function balancerRules(parts: readonly Part[], part: Part): readonly Rule[] {
   const servers = endsOf(parts, part, 'calls').flatMap(instancesOf).length;
   const isWeighted = unweighted.every((id) => id !== policy);
   const weights = new Set([settingOf(part, 'weights')].flat().filter((weight) => weight !== 0));
+  const hasAny = (name: string): boolean => [settingOf(part, name)].flat().some(Boolean);
   return [
     [['weights'], 'policy: smooth-wrr', isWeighted || weights.size <= 1],
     [['slowStart'], 'policy: smooth-wrr', isWeighted && withoutSlowStart.every((id) => id !== policy)],
     [['choices'], 'policy: power-of-two', policy === 'power-of-two'],
-    [['unhealthyAfter', 'healthyAfter'], 'healthInterval', numberOf(part, 'healthInterval') > 0],
+    [['virtualNodes', 'loadBound'], 'policy: ring-hash', policy === 'ring-hash'],
+    [['connectTimeout', 'healthCheck', 'healthTimeout'], 'like', settingOf(part, 'like') !== 'generic'],
+    [['retriesMax', 'retryOn', 'retryAt', 'retryWrites', 'retryTime'], 'retries', numberOf(part, 'retries') > 0],
+    [['retriesMax'], 'retryBudget: 0', numberOf(part, 'retryBudget') === 0],
+    [['redispatch'], 'retryAt: other', settingOf(part, 'retryAt') === 'other'],
+    [['failTimeout'], 'maxFails', hasAny('maxFails')],
+    [['allBackups'], 'backups', hasAny('backups')],
+    [['queueWhenFull'], 'requestsMax', hasAny('requestsMax') || hasAny('serverLimits')],
+    [['queueTimeout'], 'queueWhenFull', hasAny('queueWhenFull')],
+    [
+      ['unhealthyAfter', 'healthyAfter', 'healthCheck', 'healthTimeout', 'closeOnDown'],
+      'healthInterval',
+      numberOf(part, 'healthInterval') > 0,
+    ],
     [['ejectAfter'], 'ejectMost: 50%', servers * numberOf(part, 'ejectMost') >= 1],
     [['ejectTime', 'ejectMost'], 'ejectAfter', numberOf(part, 'ejectAfter') > 0],
   ];

@@ -1,6 +1,8 @@
 /** The kinds of parts that a system is made of: what can be set of each, and which arrows may leave it. */
 import { picked, type Fields, type Setting, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { programDefaults } from '../../balancing/public.ts';
 import { kafkaSettings, mqttSettings, rabbitmqSettings } from '../../brokers/public.ts';
 import { raftSettings } from '../../consensus/public.ts';
 import { replicationSettings } from '../../applications/public.ts';
@@ -89,6 +91,17 @@ function ofBroker(settings: Settings, without: readonly string[]): Settings {
   return picked(settings, Object.keys(settings).sort().filter(isOffered));
 }
 
+/** Instances, or whole services, among those that a balancer calls. */
+const serverNames = { type: 'text', list: true, default: [] } as const;
+
+/** A program's defaults under the names that the part has for them. Its shares are all 0, in per cent too. */
+function inTermsOfPart({ attempts = 1, attemptTimeout = 0, ...others }: JsonObject): JsonObject {
+  return { ...others, retries: Number(attempts) - 1, timeout: attemptTimeout };
+}
+
+const { nginx, haproxy, envoy } = programDefaults;
+const balancerPresets = { nginx: inTermsOfPart(nginx), haproxy: inTermsOfPart(haproxy), envoy: inTermsOfPart(envoy) };
+
 const queueFields = {
   name: { type: 'text' },
   type: { type: 'text', choices: ['classic', 'quorum'], optional: true },
@@ -118,14 +131,37 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   balancer: {
     settings: {
       count: count(1, 12),
-      ...picked(service, ['policy', 'weights', 'choices', 'sticky']),
+      ...picked(service, ['policy', 'weights']),
+      like: { ...service.like, presets: balancerPresets },
+      ...picked(service, ['choices', 'sticky', 'virtualNodes', 'loadBound']),
+      backups: serverNames,
+      allBackups: service.allBackups,
+      draining: serverNames,
       ...picked(service, ['timeout', 'retries', 'backOff']),
       retryBudget: { ...retryBudget, default: 0.2 },
+      ...picked(service, [
+        'retriesMax',
+        'retryOn',
+        'retryAt',
+        'redispatch',
+        'retryWrites',
+        'retryTime',
+        'connectTimeout',
+      ]),
       healthInterval: { ...service.healthInterval, default: SECOND },
-      ...picked(service, ['unhealthyAfter', 'healthyAfter', 'ejectAfter', 'ejectTime', 'slowStart']),
+      ...picked(service, ['healthCheck', 'healthTimeout', 'unhealthyAfter', 'healthyAfter', 'closeOnDown']),
+      ...picked(service, ['maxFails', 'failTimeout', 'ejectAfter', 'ejectTime', 'slowStart']),
       /** The share of the servers that may be ejected at once; with Envoy's default, none of fewer than ten. */
       ejectMost: { type: 'number', default: 0.1, minimum: 0, maximum: 1, unit: 'share' },
-      ...picked(service, ['requestsMax', 'connectionsMax', 'pendingMax']),
+      panicThreshold: { type: 'number', default: 0.5, minimum: 0, maximum: 1, unit: 'share' },
+      ...picked(service, [
+        'requestsMax',
+        'serverLimits',
+        'queueWhenFull',
+        'queueTimeout',
+        'connectionsMax',
+        'pendingMax',
+      ]),
       ...rateLimit,
     },
     arrows: { calls: ['service', 'balancer'] },

@@ -21,6 +21,7 @@ export type Problem = Remark<`parts.${
   | 'one-queue'
   | 'two-routers'
   | 'no-servers'
+  | 'no-server'
   | 'weights'
   | 'node-twice'}`>;
 export type PartWarning =
@@ -82,6 +83,7 @@ function partProblems(parts: readonly Part[], part: Part): readonly Problem[] {
       'parts.scaled-consumer',
     ),
     ...remarkIf(part.is === 'balancer' && servers === 0, part, null, 'parts.no-servers'),
+    ...unknownServers(parts, part),
     ...remarkIf(weighed !== servers, part, 'weights', 'parts.weights', { weights: weighed, servers }),
     ...remarkIf(
       (part.consumes ?? []).length > 1 && brokerOf(parts, part)?.is !== 'kafka',
@@ -125,6 +127,16 @@ function clientProblems(parts: readonly Part[], part: Part): readonly Problem[] 
     ...remarkIf(alike.length > 0, part, null, 'parts.one-client', { names: alike }),
     ...remarkIf(alike.length === 0 && sources.length > 1, part, 'consumes', 'parts.one-source', { names: sources }),
   ];
+}
+
+function unknownServers(parts: readonly Part[], part: Part): readonly Problem[] {
+  const known = [...new Set(endsOf(parts, part, 'calls').flatMap((end) => [end.name, ...instancesOf(end)]))];
+  return ['backups', 'draining'].flatMap((at) =>
+    [part.settings[at] ?? []]
+      .flat()
+      .map(String)
+      .flatMap((name) => remarkIf(!known.includes(name), part, at, 'parts.no-server', { name, known })),
+  );
 }
 
 export function warningsOf(parts: readonly Part[]): readonly PartWarning[] {

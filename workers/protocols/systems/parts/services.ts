@@ -29,8 +29,24 @@ import {
 /** A balancer counts the keys only to show where they lie. */
 const SHOWN_KEYS_MAX = 1_000_000;
 
+/** The servers that a balancer's setting names, each by its own name or by that of its service. */
+function serversNamed(parts: readonly Part[], balancer: Part, setting: string): readonly string[] {
+  const names = [settingOf(balancer, setting)].flat();
+  return endsOf(parts, balancer, 'calls').flatMap((service) =>
+    instancesOf(service).filter((server) => names.includes(server) || names.includes(service.name)),
+  );
+}
+
 function balancerConfig(parts: readonly Part[], part: Part): JsonObject {
-  const { timeout: _timeout, retries: _retries, ejectMost: _share, ...own } = settingsFor(part, serviceSettings);
+  const {
+    timeout: _timeout,
+    retries: _retries,
+    ejectMost: _share,
+    panicThreshold: _panic,
+    backups: _backups,
+    draining: _draining,
+    ...own
+  } = settingsFor(part, serviceSettings);
   const users = parts.filter(({ is }) => is === 'clients').map((clients) => numberOf(clients, 'keys'));
   return {
     ...own,
@@ -38,6 +54,11 @@ function balancerConfig(parts: readonly Part[], part: Part): JsonObject {
     servers: endsOf(parts, part, 'calls').flatMap(instancesOf),
     attempts: numberOf(part, 'retries') + 1,
     ...('ejectMost' in part.settings && { ejectMost: 100 * numberOf(part, 'ejectMost') }),
+    ...(('panicThreshold' in part.settings || 'like' in part.settings) && {
+      panicThreshold: 100 * numberOf(part, 'panicThreshold'),
+    }),
+    ...('backups' in part.settings && { backups: serversNamed(parts, part, 'backups') }),
+    ...('draining' in part.settings && { draining: serversNamed(parts, part, 'draining') }),
     attemptTimeout: numberOf(part, 'timeout'),
     keys: Math.min(SHOWN_KEYS_MAX, Math.max(0, ...users)),
   };

@@ -1,12 +1,7 @@
 /** The balancer of `balance` as a part: behind another balancer, and in front of instances that come and go. */
 import type { NodeId } from '../../../core/model/topology.ts';
 import { reopened, weightOf } from '../../balancing/balance/balancer/available.ts';
-import {
-  failAllAt,
-  receiveAtBalancer,
-  reconfigureBalancer,
-  startBalancer,
-} from '../../balancing/balance/balancer/balancer.ts';
+import { receiveAtBalancer, reconfigureBalancer, startBalancer } from '../../balancing/balance/balancer/balancer.ts';
 import { admitWaiting } from '../../balancing/balance/balancer/forwarding.ts';
 import type { BalancerState } from '../../balancing/balance/state.ts';
 import type { Message, Process } from './state.ts';
@@ -34,11 +29,6 @@ export function reconfigureBalancerPart(self: Process, state: BalancerState): Ba
   return withoutServers(self, reconfigureBalancer(self, state), absent);
 }
 
-export function disconnectBalancer(self: Process, state: BalancerState, peer: NodeId): BalancerState {
-  const server = self.config.servers.indexOf(peer);
-  return server < 0 ? state : admitWaiting(self, failAllAt(self, state, server));
-}
-
 export function receiveAtBalancerPart(
   self: Process,
   state: BalancerState,
@@ -53,12 +43,11 @@ export function receiveAtBalancerPart(
     }
     case 'Response':
     case 'HealthReply':
+    case 'Reset':
       return receiveAtBalancer(self, state, from, message);
     case 'HealthCheck':
       self.send(from, { kind: 'HealthReply', number: message.number, queue: state.underway.size }, undefined, true);
       return state;
-    case 'Reset':
-      return disconnectBalancer(self, state, from);
     case 'Members': {
       const others = listAbsent(self, state).filter((node) => !message.instances.includes(node));
       return withoutServers(self, state, [...others, ...message.absent]);

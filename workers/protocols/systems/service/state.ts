@@ -1,7 +1,6 @@
 import type { Replicas } from '../../shared/requests/autoscaler.ts';
 import type { NumberMap } from '../../../core/util/number-map.ts';
 import type { Table } from '../../../core/util/table.ts';
-import type { RESET } from '../../../core/model/packet.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -26,7 +25,6 @@ export type HttpResponse = Extract<Http, { kind: 'Response' }> & {
 export type Message =
   | Exclude<Http, { kind: 'Response' }>
   | HttpResponse
-  | typeof RESET
   | { readonly kind: 'Release'; readonly connection: number }
   | ControlMessage;
 

@@ -21,7 +21,6 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
     Report: { shape: 'dot', hue: 'slate' },
     Members: { shape: 'dot', hue: 'slate' },
     Release: { shape: 'dot', hue: 'blue' },
-    Reset: { shape: 'dot', hue: 'orange' },
   },
   seenThrough: true,
   stepsAtNotes: true,

@@ -2,7 +2,7 @@
 import type { Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { LaneChoice } from '../../../../core/model/presentation/view.ts';
-import { withoutSlowStart, type Candidate } from '../../policies/policy.ts';
+import { withoutSlowStart } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { isSame } from '../../../../core/util/counts.ts';
 import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
@@ -39,18 +39,24 @@ export function isEjected({ ejectedUntil }: Known): boolean {
 export function availability(
   { config }: Pick<Process, 'config'>,
   { servers, scale }: Pick<BalancerState, 'servers' | 'scale'>,
-): Pick<BalancerState, 'open' | 'out' | 'panic'> {
-  const lanes = servers.map((known) => ({ known, why: whyOut(config, scale, known) }));
-  const members = lanes.filter(({ why }) => why === null || isForgivable(why)).length;
+): Pick<BalancerState, 'open' | 'spare' | 'out' | 'panic'> {
+  const all = servers.map((known) => ({ known, why: whyOut(config, scale, known) }));
+  const backups = all.flatMap(({ known, why }) => (known.isBackup && why === null ? [known.index] : []));
+  const needsBackups = backups.length > 0 && all.every(({ known, why }) => known.isBackup || why !== null);
+  const spare = backups.slice(needsBackups ? (config.allBackups ? backups.length : 1) : 0);
+  const lanes = all.map((lane) => (spare.includes(lane.known.index) ? { ...lane, why: 'standby' as const } : lane));
+  const members = lanes.filter(({ known, why }) => !known.isBackup && (why === null || isForgivable(why))).length;
   const well = lanes.filter(({ why }) => why === null).length;
   // Envoy takes a set for whole while 1.4 times those that are well would be everybody: then there is no panic,
   // whatever the threshold.
   const isWhole = Math.floor((OVERPROVISIONING * well) / Math.max(1, members)) >= 100;
-  const panic = !isWhole && well * 100 < members * config.panicThreshold;
-  const isOpen = (why: Why | null): boolean => why === null || (panic && isForgivable(why));
+  const panic = !needsBackups && !isWhole && well * 100 < members * config.panicThreshold;
+  const isOpen = (known: Known, why: Why | null): boolean =>
+    why === null || (panic && !known.isBackup && isForgivable(why));
   return {
-    open: lanes.flatMap(({ known, why }) => (isOpen(why) ? [known.index] : [])),
-    out: lanes.flatMap(({ known, why }) => (why === null || isOpen(why) ? [] : [{ node: known.server, why }])),
+    open: lanes.flatMap(({ known, why }) => (isOpen(known, why) ? [known.index] : [])),
+    spare,
+    out: lanes.flatMap(({ known, why }) => (why === null || isOpen(known, why) ? [] : [{ node: known.server, why }])),
     panic,
   };
 }
@@ -63,11 +69,17 @@ export function reopened(self: Pick<Process, 'config'>, before: BalancerState, a
   const now = availability(self, after);
   const weights = ({ servers }: BalancerState): readonly number[] => now.open.map((index) => servers[index]!.weight);
   const isAsBefore = isSame(now.open, before.open) && isSame(weights(before), weights(after));
-  return {
-    ...after,
-    ...now,
-    memory: isAsBefore ? after.memory : (policyOf(after.policy).anew?.(after.memory) ?? after.memory),
-  };
+  const memory = isAsBefore ? after.memory : (policyOf(after.policy).anew?.(after.memory) ?? after.memory);
+  return followed({ ...after, ...now, memory });
+}
+
+/** Tells the policy which servers are up, if it keeps a place for each. */
+export function followed(state: BalancerState): BalancerState {
+  const { memory, servers, open, spare } = state;
+  const policy = policyOf(state.policy);
+  if (!policy.follow) return state;
+  const usable = [...open, ...spare].sort((a, b) => a - b).map((index) => servers[index]!);
+  return { ...state, memory: policy.follow(memory, usable) };
 }
 
 type Why = LaneChoice['out'][number]['why'];
@@ -83,22 +95,44 @@ function whyOut({ draining }: BalancerConfig, { ready, starting }: BalancerState
   if (index >= ready || weight === 0) return 'standby';
   if (draining.includes(server)) return 'draining';
   if (isEjected(known)) return 'ejected';
-  return healthy ? null : 'down';
+  return healthy && !known.fails.isSuspended ? null : 'down';
 }
 
 /**
- * Those that may be chosen. Mostly that is everybody as the balancer knows them: then nothing is copied, be there a
- * thousand.
+ * The servers at these places, with the weights of their slow start. Mostly that is everybody as the balancer knows
+ * them: then nothing is copied, be there a thousand.
  */
-export function candidatesOf({ config, now }: Process, { servers, open }: BalancerState): readonly Candidate[] {
-  const { requestsMax, slowStart, policy } = config;
-  const some = open.length === servers.length ? servers : open.map((index) => servers[index]!);
-  const free = requestsMax === 0 ? some : some.filter(({ active }) => active < requestsMax);
-  return slowStart === 0 || withoutSlowStart.includes(policy) ? free : free.map((known) => eased(config, now, known));
+export function serversAt(
+  { config, now }: Process,
+  servers: readonly Known[],
+  places: readonly number[],
+): readonly Known[] {
+  const some = places.length === servers.length ? servers : places.map((index) => servers[index]!);
+  const { slowStart, policy } = config;
+  return slowStart === 0 || withoutSlowStart.includes(policy) ? some : some.map((known) => eased(config, now, known));
+}
+
+export function hasLimits({ requestsMax, serverLimits }: BalancerConfig): boolean {
+  return requestsMax > 0 || serverLimits.length > 0;
+}
+
+/** Whether a server is below its limit of requests. A retry that waits for the same server keeps its place there. */
+export function hasRoom(
+  { requestsMax, serverLimits }: BalancerConfig,
+  { index, active, bound, backlog }: Known,
+): boolean {
+  const limit = serverLimits[index] ?? requestsMax;
+  return limit === 0 || active + bound - backlog.size < limit;
+}
+
+/** Whether the policy alone decides where each request goes, among all open servers. */
+export function isPolicyAlone(config: BalancerConfig): boolean {
+  const { sticky, retryAt, maxFails, backups } = config;
+  return !sticky && !hasLimits(config) && retryAt === 'any' && backups.length === 0 && maxFails.every((n) => n === 0);
 }
 
 /** As it is in its slow start. */
-function eased({ slowStart, aggression }: BalancerConfig, now: Nanoseconds, known: Known): Candidate {
+function eased({ slowStart, aggression }: BalancerConfig, now: Nanoseconds, known: Known): Known {
   const { since, weight } = known;
   return since < 0 || now - since >= slowStart
     ? known

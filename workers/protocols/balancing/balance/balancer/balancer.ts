@@ -1,10 +1,11 @@
-/** A balancer's handlers, and how a forwarded request ends: with a response, a timeout or a retry. */
+/** A balancer's handlers, and how an attempt ends: with a response, a timeout or the end of its connection. */
 import { emptyQueue } from '../../../shared/requests/queue.ts';
 import {
   emptyNumberMap,
   numberMapFirst,
   numberMapGet,
   numberMapRemove,
+  numberMapSet,
   numberMapValues,
 } from '../../../../core/util/number-map.ts';
 import { emptyTable } from '../../../../core/util/table.ts';
@@ -14,39 +15,39 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { observed } from '../../policies/peak-ewma.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { readied, reconfigureScale, startScale, syncScale } from './autoscale.ts';
-import { availability, reopened, weightOf } from './available.ts';
+import { availability, followed, reopened, weightOf } from './available.ts';
+import { nextBacklogTimeout, planBacklogTimeout, takeFromBacklog } from './backlog.ts';
+import { connectLimit, handshakeWith, planHandshake } from './connecting.ts';
+import { countAttempt, reviewFails } from './fails.ts';
+import { failedAt, sendAgain } from './retries.ts';
+import { failures, ownStatuses, type ConnectionFailure } from '../programs.ts';
 import { policyIn } from './choosing.ts';
 import { balancerWith, knownWith } from '../copies.ts';
-import { admitted, admitWaiting, armTimeout, dispatch, reply } from './forwarding.ts';
-import { checkAll, checkAnswered, knowsNothing, planChecks } from './health.ts';
-import { drawBackOff, retriesAllowed } from '../../../shared/requests/limits.ts';
+import { admitted, admitWaiting, armTimeout, reply, sendRequest } from './forwarding.ts';
+import { checkAll, checkAnswered, checkFailed, checkOne, knowsNothing, planChecks } from './health.ts';
 import { judged, planSweep, sweep } from './outliers.ts';
 import { reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
-import type {
-  PendingRetry,
-  BalancerState,
-  BalancerConfig,
-  Message,
-  Status,
-  Timer,
-  ForwardedRequest,
-} from '../state.ts';
+import type { PendingRetry, BalancerState, BalancerConfig, Message, Timer, ForwardedRequest } from '../state.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
 export function startBalancer(self: Process, config: BalancerConfig): BalancerState {
-  planChecks(self, self.now);
-  const servers = config.servers.map((_server, index) => knowsNothing(config, index));
+  const servers = config.servers.map((_server, index) => knowsNothing(config, index, self.now));
+  planChecks(self, self.now, servers);
   const scale = startScale(self);
   planSweep(self, self.now, servers);
   const policy = policyIn(self);
-  return {
+  return followed({
     role: 'balancer',
     policy,
     memory: policyOf(policy).initial(config.servers.length),
     servers,
     streams: 0,
     underway: emptyNumberMap(),
+    connecting: emptyNumberMap(),
+    backlog: emptyNumberMap(),
+    backlogged: 0,
+    changes: 0,
     again: [],
     retrying: 0,
     checks: 0,
@@ -60,22 +61,29 @@ export function startBalancer(self: Process, config: BalancerConfig): BalancerSt
     chosen: { to: null, among: [] },
     isEased: false,
     ...availability(self, { servers, scale }),
-  };
+  });
 }
 
 /** After a change of settings, timers are set anew. Everything else is read with the next request. */
 export function reconfigureBalancer(self: Process, state: BalancerState): BalancerState {
-  planChecks(self, state.checkedAt);
+  planChecks(self, state.checkedAt, state.servers);
   planSweep(self, state.sweptAt, state.servers);
   if (self.config.attemptTimeout === 0) self.clearTimer('timeout');
   armTimeout(self, state);
   const scale = reconfigureScale(self, state.scale);
-  const servers = state.servers.map((known, index) => ({ ...known, weight: weightOf(self.config, index) }));
+  const servers = state.servers.map((known, index) => ({
+    ...known,
+    weight: weightOf(self.config, index),
+    isBackup: self.config.backups.includes(known.server),
+  }));
   const policy = policyIn(self);
   const memory = policy === state.policy ? state.memory : policyOf(policy).initial(servers.length);
   const placing = reconfigureKeyAssignment(self, state.placing);
-  const reconfigured = { ...state, policy, memory, scale, servers, placing };
-  return admitWaiting(self, reopened(self, state, reconfigured));
+  const reconfigured = reopened(self, state, { ...state, policy, memory, scale, servers, placing });
+  return admitWaiting(
+    self,
+    servers.reduce((after, { index }) => reviewFails(self, after, index), reconfigured),
+  );
 }
 
 export function receiveAtBalancer(self: Process, state: BalancerState, from: NodeId, message: Message): BalancerState {
@@ -93,6 +101,7 @@ export function receiveAtBalancer(self: Process, state: BalancerState, from: Nod
         attempt: 1,
         due: self.now,
         context: message.context ?? null,
+        history: null,
       };
       const { scale } = state;
       return admitted(self, scale.on ? { ...state, scale: { ...scale, requests: scale.requests + 1 } } : state, asked);
@@ -100,7 +109,12 @@ export function receiveAtBalancer(self: Process, state: BalancerState, from: Nod
     case 'Response':
       return admitWaiting(self, answered(self, state, message));
     case 'HealthReply':
-      return checkAnswered(self, state, self.config.servers.indexOf(from), message.number, message.queue);
+      return admitWaiting(
+        self,
+        checkAnswered(self, state, self.config.servers.indexOf(from), message.number, message.queue),
+      );
+    case 'Reset':
+      return disconnectBalancer(self, state, from);
     case 'HealthCheck':
       return state;
   }
@@ -119,10 +133,57 @@ export function expireAtBalancer(self: Process, state: BalancerState, timer: Tim
     case 'scale':
       return reopened(self, state, syncScale(self, state));
     case 'boot':
-      return reopened(self, state, readied(self, state));
+      return admitWaiting(self, reopened(self, state, readied(self, state)));
+    case 'backlog':
+      return expireBacklogs(self, state);
     default:
-      return state;
+      return admitWaiting(self, expireNumbered(self, state, timer));
   }
+}
+
+/** The timers of single servers and streams. */
+function expireNumbered(self: Process, state: BalancerState, timer: Timer): BalancerState {
+  const [name, number] = timer.split(':');
+  if (name === 'check') return closed(self, state, checkOne(self, state, Number(number)));
+  if (name === 'resume') return reviewFails(self, state, Number(number));
+  return name === 'connect' ? connectAgain(self, state, numberMapGet(state.connecting, Number(number))!) : state;
+}
+
+/** The connection to a peer has been reset, or has ended otherwise. */
+export function disconnectBalancer(self: Process, state: BalancerState, peer: NodeId): BalancerState {
+  const index = self.config.servers.indexOf(peer);
+  return index < 0 ? state : admitWaiting(self, checkFailed(self, failAllAt(self, state, index), index));
+}
+
+/** A handshake that had no answer is repeated, or given up. */
+function connectAgain(self: Process, state: BalancerState, asked: ForwardedRequest): BalancerState {
+  if (self.now - asked.at >= connectLimit(self.config)) return endedBadly(self, state, asked, 'connect-timeout');
+  const handshake = handshakeWith(self, asked.server);
+  if (handshake === 'unanswered') {
+    planHandshake(self, asked);
+    return state;
+  }
+  // A new stream keeps the requests under way in the order of their deadlines.
+  const stream = state.streams + 1;
+  const history = asked.history ?? { tried: [], since: asked.at };
+  const sent = { ...asked, stream, at: self.now, history, isRefused: handshake === 'refused' };
+  sendRequest(self, sent);
+  const connecting = numberMapRemove(state.connecting, asked.stream);
+  const after = { ...state, streams: stream, connecting, underway: numberMapSet(state.underway, stream, sent) };
+  armTimeout(self, after);
+  return after;
+}
+
+function expireBacklogs(self: Process, state: BalancerState): BalancerState {
+  let after = state;
+  for (let next; (next = nextBacklogTimeout(self.config, after)) && next.due <= self.now;) {
+    const { asked, rest } = takeFromBacklog(after, next.from);
+    const { client, request } = asked;
+    self.note('balance.expire', { node: self.id, client, request, waited: next.limit / MILLISECOND });
+    after = reply(self, rest, asked, 503, '', 0);
+  }
+  planBacklogTimeout(self, after);
+  return after;
 }
 
 function overdue(self: Process, state: BalancerState): BalancerState {
@@ -139,7 +200,7 @@ function overdue(self: Process, state: BalancerState): BalancerState {
       target: self.config.servers[oldest.server]!,
       waited: (self.now - oldest.at) / MILLISECOND,
     });
-    after = failedAt(self, judged(self, settled(self, after, oldest), oldest.server, true), oldest, 504, 0);
+    after = failedWithoutResponse(self, after, oldest, 'timeout');
   }
   armTimeout(self, after);
   return after;
@@ -154,24 +215,37 @@ function closed(self: Process, before: BalancerState, after: BalancerState): Bal
 }
 
 /** The connection to a server has ended: the requests under way there fail. */
-export function failAllAt(self: Process, after: BalancerState, index: number): BalancerState {
-  const { ejectAfter } = self.config;
+function failAllAt(self: Process, after: BalancerState, index: number): BalancerState {
   const lost = numberMapValues(after.underway).filter(({ server }) => server === index);
-  const rest = lost.reduce((state, asked) => {
-    const { client, request, server } = asked;
-    self.note('balance.bad', {
-      node: self.id,
-      client,
-      request,
-      server,
-      target: self.config.servers[server]!,
-      status: 502,
-      limit: ejectAfter,
-    });
-    return failedAt(self, judged(self, settled(self, state, asked), server, true), asked, 502, 0);
-  }, after);
+  const rest = lost.reduce(
+    (state, asked) => endedBadly(self, state, asked, asked.isRefused ? 'refused' : 'reset'),
+    after,
+  );
   armTimeout(self, rest);
   return rest;
+}
+
+function endedBadly(
+  self: Process,
+  state: BalancerState,
+  asked: ForwardedRequest,
+  failure: Exclude<ConnectionFailure, 'timeout'>,
+): BalancerState {
+  const { like, servers, ejectAfter: limit } = self.config;
+  const { client, request, server } = asked;
+  const [target, status] = [servers[server]!, ownStatuses[like][failure]];
+  self.note('balance.bad', { node: self.id, client, request, server, target, status, limit, form: failure });
+  return failedWithoutResponse(self, state, asked, failure);
+}
+
+function failedWithoutResponse(
+  self: Process,
+  state: BalancerState,
+  asked: ForwardedRequest,
+  failure: ConnectionFailure,
+): BalancerState {
+  const after = judged(self, settled(self, state, asked), asked.server, true);
+  return failedAt(self, after, asked, { failure, status: ownStatuses[self.config.like][failure], queue: 0 });
 }
 
 /**
@@ -185,8 +259,10 @@ function settled(
   known = state.servers[server]!,
 ): BalancerState {
   const { latency, latencyAt } = observed(known, now - at, now, config.decay);
-  const lessBusy = knownWith(known, { active: known.active - 1, latency, latencyAt });
+  const lessBusy = knownWith(known, { active: known.active - 1, latency, latencyAt, changed: state.changes + 1 });
   const changes = {
+    changes: state.changes + 1,
+    connecting: state.connecting.size === 0 ? state.connecting : numberMapRemove(state.connecting, stream),
     servers: state.servers.with(server, lessBusy),
     underway: numberMapRemove(state.underway, stream),
     retrying: state.retrying - (attempt > 1 ? 1 : 0),
@@ -205,6 +281,12 @@ function answered(
     self.note('balance.late', { node: self.id, client, request });
     return state;
   }
+  // A service that is stopping stands for a closed port with its 503.
+  if (underway.isRefused && status !== 200) {
+    const refused = endedBadly(self, state, underway, 'refused');
+    armTimeout(self, refused);
+    return refused;
+  }
   const last = state.servers[underway.server]!;
   const known = self.config.reports && queue !== last.queue ? knownWith(last, { queue }) : last;
   if (status >= 500) {
@@ -221,63 +303,8 @@ function answered(
   const isError = status >= 500 && !self.bug('errors-ignored');
   const after = judged(self, settled(self, state, underway, known), underway.server, isError);
   armTimeout(self, after);
-  if (status === 200) return reply(self, after, underway, status, server, queue, bytes);
-  return failedAt(self, after, underway, status, queue);
-}
-
-/** An attempt has failed: the request is retried if attempts and budget allow, or else the client is told. */
-function failedAt(
-  self: Process,
-  state: BalancerState,
-  asked: ForwardedRequest,
-  status: Status,
-  queue: number,
-): BalancerState {
-  const { attempts, backOff, retryBudget } = self.config;
-  const { client, request, attempt } = asked;
-  if (attempt >= attempts) return reply(self, state, asked, status, self.config.servers[asked.server]!, queue);
-  const retries = state.retrying + state.again.length;
-  const allowed = retriesAllowed(state.underway.size + state.waiting.size, retryBudget);
-  if (retries >= allowed && !self.bug('no-retry-budget')) {
-    self.note('balance.budget', { node: self.id, client, request, retries, allowed });
-    return reply(self, state, asked, status, self.config.servers[asked.server]!, queue);
-  }
-  const delay = drawBackOff(self, backOff, attempt, ['back-off', client, request, attempt]);
-  self.note('balance.retry', {
-    node: self.id,
-    client,
-    request,
-    attempt: attempt + 1,
-    attempts,
-    target: self.config.servers[asked.server]!,
-    delay: delay / MILLISECOND,
-    retries: retries + 1,
-    allowed: allowed === Infinity ? '∞' : allowed,
-  });
-  const again: PendingRetry = {
-    client,
-    request,
-    key: asked.key,
-    demand: asked.demand,
-    bytes: asked.bytes,
-    answer: asked.answer,
-    asked: asked.asked,
-    attempt: attempt + 1,
-    due: self.now + delay,
-    context: asked.context,
-  };
-  const after = { ...state, again: [...state.again, again].sort((a, b) => a.due - b.due) };
-  planRetry(self, after);
-  return after;
-}
-
-function planRetry(self: Process, { again }: BalancerState): void {
-  if (again[0]) self.setTimer('retry', Math.max(0, again[0].due - self.now));
-}
-
-function sendAgain(self: Process, state: BalancerState): BalancerState {
-  const due = state.again.filter((again) => again.due <= self.now);
-  const waiting: BalancerState = { ...state, again: state.again.filter((again) => again.due > self.now) };
-  planRetry(self, waiting);
-  return due.reduce((current, again) => dispatch(self, current, again), waiting);
+  if (status === 200)
+    return reply(self, countAttempt(self, after, underway.server, false), underway, status, server, queue, bytes);
+  const failure = failures.find((each) => each === String(status)) ?? '500';
+  return failedAt(self, after, underway, { failure, status, queue });
 }

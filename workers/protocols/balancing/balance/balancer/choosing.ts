@@ -1,14 +1,16 @@
 /** Which server a request goes to: the one that its key is held to, or the one that the policy chooses. */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { tableGet } from '../../../../core/util/table.ts';
-import type { Candidate, Choice, PolicyId } from '../../policies/policy.ts';
+import { findCandidate, type Choice, type PolicyId, type Pool } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
-import type { PendingRetry, BalancerState, BalancerConfig, Message, Timer } from '../state.ts';
+import { hasLimits, hasRoom, serversAt } from './available.ts';
+import { isHashing } from './key-assignment.ts';
+import type { PendingRetry, BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
-/** `held`: by a sticky session, not by the policy. */
-type Chosen = Choice<BalancerState['memory']> & { readonly held?: true };
+/** `how`: what has decided in the place of the policy. */
+export type Chosen = Choice<BalancerState['memory']> & { readonly how?: 'sticky' | 'same' | 'queued' };
 
 /** The policy that chooses: the one that is set, unless a rule is turned off. */
 export function policyIn(self: Process): PolicyId {
@@ -16,41 +18,71 @@ export function policyIn(self: Process): PolicyId {
   return self.bug('hash-modulo-n') && (policy === 'ring-hash' || policy === 'maglev') ? 'source-hash' : policy;
 }
 
+/** Whether the key decides, so that a request waits for its own server and does not take another that has room. */
+export function goesByKey(policy: PolicyId): boolean {
+  return isHashing(policy) || policy === 'rehash';
+}
+
+/** The servers that a request may go to, and the pool that they are taken from. */
+export type Offer = { readonly candidates: readonly Known[]; readonly pool: Pool };
+
+export function offerFor(self: Process, state: BalancerState, { history }: PendingRetry): Offer {
+  const { config } = self;
+  const { servers: all, policy, spare } = state;
+  const last = history?.tried.at(-1) ?? -1;
+  const isUntried = config.retryAt === 'untried' && last >= 0;
+  const skipsFull = hasLimits(config) && !(config.queueWhenFull && goesByKey(policy));
+  const takes = (known: Known): boolean =>
+    (!skipsFull || (hasRoom(config, known) && known.backlog.size === 0)) &&
+    // Once a request has been to a backup, nginx looks at backups only.
+    (!isUntried || (!history!.tried.includes(known.index) && (known.isBackup || !all[last]!.isBackup)));
+  const open = serversAt(self, all, state.open);
+  const free = skipsFull || isUntried ? open.filter(takes) : open;
+  if (free.length === 0 && spare.length > 0 && !config.queueWhenFull) {
+    const backups = serversAt(self, all, spare);
+    return { candidates: backups.filter(takes), pool: { all, open: backups, avoided: -1 } };
+  }
+  // HAProxy's table of hashes has no second choice.
+  const avoids = config.retryAt === 'other' && policy !== 'source-hash' && findCandidate(free, last) !== undefined;
+  const candidates = avoids && free.length > 1 ? free.filter(({ index }) => index !== last) : free;
+  return { candidates, pool: { all, open, avoided: avoids ? last : -1 } };
+}
+
 /** @returns null where nobody can be chosen */
-export function chosenFrom(
-  self: Process,
-  state: BalancerState,
-  asked: PendingRetry,
-  candidates: readonly Candidate[],
-): Chosen | null {
-  if (candidates.length === 0) return null;
-  return heldTo(self, state, asked.key, candidates) ?? chosenBy(self, state, asked, candidates);
+export function chosenFrom(self: Process, state: BalancerState, asked: PendingRetry, offer: Offer): Chosen | null {
+  return (
+    heldTo(self, state, asked, offer) ?? (offer.candidates.length > 0 ? chosenBy(self, state, asked, offer) : null)
+  );
 }
 
 /** A sticky session: the server that the key was given before, while that may be chosen. */
 function heldTo(
   { config }: Process,
-  { held, memory }: BalancerState,
-  key: string,
-  candidates: readonly { readonly index: number }[],
+  state: BalancerState,
+  { key, history }: PendingRetry,
+  offer: Offer,
 ): Chosen | null {
-  const server = config.sticky ? tableGet(held, key) : undefined;
-  if (server === undefined || !candidates.some(({ index }) => index === server)) return null;
-  return { server, state: memory, why: { steps: [key] }, held: true };
+  const server = config.sticky ? tableGet(state.held, key) : undefined;
+  if (server === undefined || (config.retryAt === 'other' && history)) return null;
+  const known = state.servers[server]!;
+  // HAProxy's draining turns away new sessions only.
+  const isDrained = config.like === 'haproxy' && known.healthy && config.draining.includes(known.server);
+  const isOffered = findCandidate(config.queueWhenFull && !history ? offer.pool.open : offer.candidates, server);
+  return isOffered || isDrained ? { server, state: state.memory, why: { steps: [key] }, how: 'sticky' } : null;
 }
 
 function chosenBy(
   self: Process,
   state: BalancerState,
   { client, request, attempt, key }: PendingRetry,
-  candidates: readonly Candidate[],
+  { candidates, pool }: Offer,
 ): Chosen {
   let draws = 0;
   const random = (below: number): number => self.draw(['pick', client, request, attempt, draws++], below);
   return policyOf(state.policy).pick(
     state.memory,
     candidates,
-    { client, request, attempt, key, now: self.now },
+    { client, request, attempt, key, now: self.now, pool },
     random,
     self.config,
   );

@@ -5,8 +5,13 @@ import { tableSet } from '../../../../core/util/table.ts';
 import type { Self } from '../../../../core/model/protocol.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { lookedAt } from '../../policies/peak-ewma.ts';
-import { candidatesOf } from './available.ts';
-import { chosenFrom } from './choosing.ts';
+import { policyOf } from '../../policies/policies.ts';
+import { ownStatuses } from '../programs.ts';
+import { hasRoom } from './available.ts';
+import { addToBacklog, ANY_SERVER, nextInBacklogs, planBacklogTimeout, takeFromBacklog } from './backlog.ts';
+import { chosenFrom, offerFor, type Chosen } from './choosing.ts';
+import { beginConnecting, handshakeWith } from './connecting.ts';
+import { countChoice } from './fails.ts';
 import { balancerWith, knownWith } from '../copies.ts';
 import { keyAssignmentAfter } from './key-assignment.ts';
 import { takeToken } from '../../../shared/requests/limits.ts';
@@ -14,6 +19,7 @@ import type {
   BalancerState,
   BalancerConfig,
   ForwardedRequest,
+  Known,
   Message,
   PendingRetry,
   Status,
@@ -41,7 +47,8 @@ function roomOf({ config: { connectionsMax } }: Process): number {
 /** Forwards a request, unless the circuit breaker's limits make it wait or refuse it. */
 export function dispatch(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { pendingMax } = self.config;
-  if (state.underway.size < roomOf(self)) return sendOn(self, state, asked);
+  if (state.underway.size + state.connecting.size < roomOf(self) || asked.staysAt !== undefined)
+    return sendOn(self, state, asked);
   const { client, request } = asked;
   const waiting = state.waiting.size;
   if (waiting >= pendingMax) {
@@ -56,37 +63,79 @@ export function dispatch(self: Process, state: BalancerState, asked: PendingRetr
 /** Forwards waiting requests, oldest first, while there is room. */
 export function admitWaiting(self: Process, state: BalancerState): BalancerState {
   const room = roomOf(self);
-  let after = state;
-  while (after.waiting.size > 0 && after.underway.size < room) {
+  let after = state.backlogged > 0 ? serveBacklogs(self, state) : state;
+  while (after.waiting.size > 0 && after.underway.size + after.connecting.size < room) {
     const { job, rest } = dequeue(after.waiting, 'FIFO');
     after = sendOn(self, balancerWith(after, { waiting: rest }), job);
   }
   return after;
 }
 
+/** A choice that the policy has no part in. */
+function choiceOfServer({ memory }: BalancerState, server: number, how: 'same' | 'queued'): Chosen {
+  return { server, state: memory, why: { steps: [`i = ${server}`] }, how };
+}
+
+function serveBacklogs(self: Process, state: BalancerState): BalancerState {
+  let after = state;
+  for (let next; (next = nextInBacklogs(self.config, after));) {
+    const { asked, rest } = takeFromBacklog(after, next.from);
+    after =
+      next.to === ANY_SERVER
+        ? sendOn(self, rest, asked)
+        : forward(self, rest, asked, choiceOfServer(rest, next.to, 'queued'));
+  }
+  planBacklogTimeout(self, after);
+  return after;
+}
+
+/** Chooses a server, and sends the request there or lets it wait for room. */
+function sendOn(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
+  const { config } = self;
+  const { staysAt } = asked;
+  if (staysAt !== undefined) {
+    const known = state.servers[staysAt]!;
+    const servers = state.servers.with(staysAt, knownWith(known, { bound: known.bound - 1 }));
+    return forward(self, balancerWith(state, { servers }), asked, choiceOfServer(state, staysAt, 'same'));
+  }
+  const offer = offerFor(self, state, asked);
+  const choice = chosenFrom(self, state, asked, offer);
+  const { candidates, pool } = offer;
+  if (!choice) {
+    const isFull = config.queueWhenFull && pool.open.some((one) => !hasRoom(config, state.servers[one.index]!));
+    if (!isFull) return refuseForNoServer(self, state, asked, candidates.length);
+    // Behind other requests HAProxy does not search.
+    const passed = state.backlog.size > 0 ? undefined : policyOf(state.policy).passOver?.(state.memory, pool.open);
+    return addToBacklog(self, balancerWith(state, { memory: passed ?? state.memory }), asked, ANY_SERVER);
+  }
+  if (config.queueWhenFull && !hasRoom(config, state.servers[choice.server]!)) {
+    return addToBacklog(self, balancerWith(state, { memory: choice.state }), asked, choice.server);
+  }
+  return countChoice(self, forward(self, state, asked, choice, candidates), choice);
+}
+
 /** How many runners-up the state keeps for the page. */
 const AMONG_MAX = 8;
 
-/** Chooses a server and sends the request there. */
-function sendOn(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
+/** @param candidates those that the server was chosen from, if the policy has chosen */
+function forward(
+  self: Process,
+  state: BalancerState,
+  asked: PendingRetry,
+  choice: Chosen,
+  candidates: readonly Known[] = [],
+): BalancerState {
   const { config } = self;
-  const { client, request, attempt, key, demand, bytes, answer, context } = asked;
-  const candidates = candidatesOf(self, state);
-  const choice = chosenFrom(self, state, asked, candidates);
-  if (!choice) return refuseForNoServer(self, state, asked, candidates.length);
+  const { client, request, attempt, key, demand, bytes, answer, context, history } = asked;
   const { server, drawn = [] } = choice;
   const target = config.servers[server]!;
   notePick(self, state, asked, choice);
   const stream = state.streams + 1;
-  self.send(
-    target,
-    context
-      ? { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer, context }
-      : { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer },
-  );
+  const handshake = handshakeWith(self, server);
   const servers = state.policy === 'peak-ewma' ? withDecayedLatencies(self, state.servers, drawn) : state.servers;
   const known = servers[server]!;
-  const busier = knownWith(known, { active: known.active + 1, picked: known.picked + 1 });
+  const changed = choice.how === 'same' ? known.changed : state.changes + 1;
+  const busier = knownWith(known, { active: known.active + 1, picked: known.picked + 1, changed });
   const underway: ForwardedRequest = {
     client,
     request,
@@ -100,21 +149,38 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
     stream,
     asked: asked.asked,
     context: context ?? null,
+    history,
+    isRefused: handshake === 'refused',
   };
+  const isOpen = handshake !== 'unanswered';
+  if (isOpen) sendRequest(self, underway);
+  else beginConnecting(self, underway);
   const changes = {
     memory: choice.state,
     streams: stream,
+    changes: state.changes + 1,
     servers: servers.with(server, busier),
-    underway: numberMapSet(state.underway, stream, underway),
+    underway: isOpen ? numberMapSet(state.underway, stream, underway) : state.underway,
+    connecting: isOpen ? state.connecting : numberMapSet(state.connecting, stream, underway),
     retrying: state.retrying + (attempt > 1 ? 1 : 0),
     held: config.sticky ? tableSet(state.held, key, server) : state.held,
-    placing: keyAssignmentAfter(state.placing, state.policy, candidates),
+    placing: candidates.length > 0 ? keyAssignmentAfter(state.placing, state.policy, candidates) : state.placing,
     isEased: config.slowStart > 0 && candidates.some(({ index, weight }) => weight !== state.servers[index]!.weight),
     chosen: { to: target, among: runnersUp(config, drawn, server) },
   };
   const after = balancerWith(state, changes);
   armTimeout(self, after);
   return after;
+}
+
+export function sendRequest(self: Process, forwarded: ForwardedRequest): void {
+  const { client, request, attempt, stream, key, demand, bytes, answer, context, server } = forwarded;
+  self.send(
+    self.config.servers[server]!,
+    context
+      ? { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer, context }
+      : { kind: 'Request', client, request, attempt, leg: 2, stream, key, demand, bytes, answer },
+  );
 }
 
 function refuseForNoServer(
@@ -130,24 +196,25 @@ function refuseForNoServer(
     out: state.servers.length - candidates,
     servers: state.servers.length,
     threshold: self.config.panicThreshold,
+    ...(self.config.panicThreshold === 0 && { form: 'plain' }),
   });
-  return reply(self, { ...state, chosen: { to: null, among: [] } }, asked, 503, '', 0);
+  return reply(self, { ...state, chosen: { to: null, among: [] } }, asked, ownStatuses[self.config.like].nobody, '', 0);
 }
 
 function notePick(
   self: Process,
   state: BalancerState,
   { client, request, attempt, key }: PendingRetry,
-  { server, why, held }: NonNullable<ReturnType<typeof chosenFrom>>,
+  { server, why, how: instead }: Chosen,
 ): void {
   const { config } = self;
   const target = config.servers[server]!;
   if (state.panic) self.note('balance.panic', { node: self.id, threshold: config.panicThreshold });
   const arithmetic = why.steps.with(why.steps.length - 1, `${why.steps.at(-1)!} → ${target}`);
   if (why.after) arithmetic.push(why.after);
-  const how = held ? 'sticky' : state.policy;
+  const how = instead ?? state.policy;
   const args = { node: self.id, client, request, attempt, key, server, target, policy: config.policy, how, arithmetic };
-  self.note('balance.pick', held ? { ...args, form: 'sticky' } : args);
+  self.note('balance.pick', instead ? { ...args, form: instead } : args);
 }
 
 /** The servers that the policy drew and did not choose. */

@@ -1,14 +1,23 @@
-/** Active health checks: who answers them is healthy. */
+/**
+ * Active health checks: who answers them is healthy. A generic balancer checks all servers at once. With `like`, each
+ * server has a schedule of its own, on which the interval counts from the end of its last check.
+ */
 import type { Self } from '../../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
+import { emptyNumberMap } from '../../../../core/util/number-map.ts';
 import { isEjected, reopened, weightOf } from './available.ts';
+import { handshakeWith } from './connecting.ts';
+import { noFails } from './fails.ts';
 import { returned } from './outliers.ts';
 import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
 /** What a balancer knows of a server before it has heard of it. */
-export function knowsNothing(config: Pick<BalancerConfig, 'servers' | 'weights'>, index: number): Known {
+export function knowsNothing(config: BalancerConfig, index: number, now: Nanoseconds): Known {
+  const { like, healthInterval, servers } = config;
+  // HAProxy spreads the first checks over one interval, and Envoy makes them at once.
+  const firstCheck = now + (like === 'haproxy' ? Math.floor((healthInterval * index) / servers.length) : 0);
   return {
     index,
     server: config.servers[index]!,
@@ -26,13 +35,21 @@ export function knowsNothing(config: Pick<BalancerConfig, 'servers' | 'weights'>
     ejections: 0,
     returnedAt: -1,
     since: -1,
+    isBackup: config.backups.includes(servers[index]!),
+    penalty: 0,
+    bound: 0,
+    changed: 0,
+    fails: noFails,
+    backlog: emptyNumberMap(),
+    check: { at: firstCheck - healthInterval, hasPassed: false },
   };
 }
 
 /** @param last when the last ones went out */
-export function planChecks(self: Process, last: Nanoseconds): void {
-  const { healthInterval } = self.config;
-  if (healthInterval > 0) self.setTimer('health', Math.max(0, last + healthInterval - self.now), true);
+export function planChecks(self: Process, last: Nanoseconds, servers: readonly Known[]): void {
+  const { healthInterval, like } = self.config;
+  if (like !== 'generic') for (const known of servers) planCheck(self, known);
+  else if (healthInterval > 0) self.setTimer('health', Math.max(0, last + healthInterval - self.now), true);
   else self.clearTimer('health');
 }
 
@@ -46,14 +63,51 @@ export function checkAll(self: Process, state: BalancerState): BalancerState {
   for (const server of self.config.servers.slice(0, ready)) {
     self.send(server, { kind: 'HealthCheck', number }, undefined, true);
   }
-  planChecks(self, self.now);
+  planChecks(self, self.now, servers);
   return reopened(self, state, { ...state, servers, checks: number, checkedAt: self.now });
 }
 
+function planCheck(self: Process, { index, checked, check }: Known): void {
+  const { healthInterval, healthTimeout } = self.config;
+  const wait = (checked > 0 && healthTimeout) || healthInterval;
+  if (healthInterval > 0) self.setTimer(`check:${index}`, Math.max(0, check.at + wait - self.now), true);
+  else self.clearTimer(`check:${index}`);
+}
+
+/** A server's timer has expired: its check has taken too long, or the next one is due. */
+export function checkOne(self: Process, state: BalancerState, index: number): BalancerState {
+  const known = state.servers[index]!;
+  if (known.checked > 0) return checkFailed(self, state, index);
+  const isRunning = index < state.scale.ready;
+  const number = state.checks + 1;
+  const begun = { ...known, checked: isRunning ? number : 0, check: { ...known.check, at: self.now } };
+  const after = { ...state, checks: number, servers: state.servers.with(index, begun) };
+  planCheck(self, begun);
+  const handshake = isRunning ? handshakeWith(self, index) : 'unanswered';
+  if (handshake === 'unanswered') return after;
+  self.send(known.server, { kind: 'HealthCheck', number }, undefined, true);
+  const isPassed = handshake === 'accepted' && self.config.healthCheck === 'tcp';
+  return isPassed ? checkAnswered(self, after, index, number, known.queue) : after;
+}
+
+/** Ends the open check of a server that has a schedule of its own. */
+export function checkFailed(self: Process, state: BalancerState, index: number): BalancerState {
+  const known = state.servers[index]!;
+  if (known.checked === 0 || self.config.like === 'generic') return state;
+  const ended = { ...failed(self, known, index), checked: 0, check: { ...known.check, at: self.now } };
+  planCheck(self, ended);
+  const after = { ...state, servers: state.servers.with(index, ended) };
+  return ended.healthy === known.healthy ? after : reopened(self, state, after);
+}
+
 function failed(self: Process, known: Known, index: number): Known {
+  const { like, unhealthyAfter } = self.config;
   const streak = known.healthy ? known.streak + 1 : 0;
-  if (!known.healthy || streak < self.config.unhealthyAfter) return { ...known, streak };
-  self.note('balance.down', { node: self.id, server: index, target: self.config.servers[index]!, failures: streak });
+  // HAProxy and Envoy do not wait for more failures of a server that has never passed a check.
+  const isUnproven = like !== 'generic' && !known.check.hasPassed;
+  if (!known.healthy || (streak < unhealthyAfter && !isUnproven)) return { ...known, streak };
+  const args = { node: self.id, server: index, target: known.server, failures: streak };
+  self.note('balance.down', streak < unhealthyAfter ? { ...args, form: 'first' } : args);
   return { ...known, healthy: false, streak: 0 };
 }
 
@@ -76,12 +130,15 @@ export function checkAnswered(
     checked: 0,
     queue,
     streak: isBack ? 0 : streak,
-    ...(isBack && { healthy: true, since: self.now }),
+    check: { at: self.now, hasPassed: true },
+    ...(isBack && { healthy: true, since: self.now, changed: state.changes + 1 }),
   };
+  if (self.config.like !== 'generic') planCheck(self, after);
   // A passed check ends an ejection (Envoy, successful_active_health_check_uneject_host), whatever requests meet there.
   const isPardoned = after.healthy && isEjected(after);
   const heard: BalancerState = {
     ...state,
+    changes: state.changes + 1,
     servers: state.servers.with(index, isPardoned ? returned(self, after, 'balance.readmit') : after),
   };
   return isBack || isPardoned ? reopened(self, state, heard) : heard;

@@ -2,7 +2,7 @@
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
-import { weightOf } from '../balancer/available.ts';
+import { isPolicyAlone, weightOf } from '../balancer/available.ts';
 import { countAt, isSame, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
@@ -60,7 +60,7 @@ function follower(
       if (state?.role !== 'balancer' || !config) return all;
       for (const effect of event.effects) {
         if (effect.kind !== 'note' || effect.key !== 'balance.pick' || effect.args['policy'] !== policy) continue;
-        const layout = config.sticky || config.requestsMax > 0 ? null : follow(config);
+        const layout = isPolicyAlone(config) ? follow(config) : null;
         if (layout === null) return tableRemove(all, node);
         const placed = placedAt(tableGet(all, node), state, config, layout, event.event);
         const { after, move } = moved(placed, String(effect.args['key']), Number(effect.args['server']), event.event);

@@ -4,7 +4,7 @@ import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
 import { commonDivisor } from '../../policies/policy.ts';
-import { weightOf } from '../balancer/available.ts';
+import { isPolicyAlone, weightOf } from '../balancer/available.ts';
 import { countAt, isSame, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
@@ -96,9 +96,9 @@ function cycleAt(before: Cycle | undefined, { policy, open, servers }: BalancerS
   return { policy, open, weights, cycle: 0, made: 0, counts: noCounts };
 }
 
-/** Whether shares are exact: not with sticky sessions, a limit of requests per server, or during a slow start. */
-function mayJudge({ sticky, requestsMax, slowStart }: Config, servers: BalancerState['servers']): boolean {
-  return !sticky && requestsMax === 0 && (slowStart === 0 || servers.every(({ since }) => since < 0));
+/** Whether shares are exact: only where the policy alone decides, and not during a slow start. */
+function mayJudge(config: Config, servers: BalancerState['servers']): boolean {
+  return isPolicyAlone(config) && (config.slowStart === 0 || servers.every(({ since }) => since < 0));
 }
 
 function sumOf(cycle: Pick<Cycle, 'open' | 'weights'>): number {

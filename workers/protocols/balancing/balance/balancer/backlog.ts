@@ -1,0 +1,79 @@
+/** HAProxy's queues before servers that are at their limit: one for each server, and one for requests that any may take. */
+import type { Self } from '../../../../core/model/protocol.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
+import { numberMapFirst, numberMapRemove, numberMapSet } from '../../../../core/util/number-map.ts';
+import { balancerWith, knownWith } from '../copies.ts';
+import type { Backlog, BalancerConfig, BalancerState, Message, PendingRetry, Timer } from '../state.ts';
+import { hasRoom } from './available.ts';
+
+type Process = Self<BalancerConfig, Message, Timer>;
+
+export const ANY_SERVER = -1;
+
+function backlogFor(state: BalancerState, server: number): Backlog {
+  return (state.servers[server] ?? state).backlog;
+}
+
+function withBacklog(state: BalancerState, server: number, backlog: Backlog): BalancerState {
+  const more = backlog.size - backlogFor(state, server).size;
+  const backlogged = state.backlogged + more;
+  const known = state.servers[server];
+  if (!known) return balancerWith(state, { backlog, backlogged });
+  const servers = state.servers.with(server, knownWith(known, { backlog, bound: known.bound + more }));
+  return balancerWith(state, { servers, backlogged });
+}
+
+export function addToBacklog(self: Process, state: BalancerState, asked: PendingRetry, server: number): BalancerState {
+  const place = state.streams + 1;
+  const backlog = numberMapSet(backlogFor(state, server), place, { asked, place, at: self.now });
+  const args = { node: self.id, client: asked.client, request: asked.request, waiting: backlog.size };
+  const target = self.config.servers[server];
+  self.note('balance.backlog', target === undefined ? args : { ...args, form: 'server', target });
+  const after = withBacklog(balancerWith(state, { streams: place }), server, backlog);
+  planBacklogTimeout(self, after);
+  return after;
+}
+
+export function takeFromBacklog(state: BalancerState, server: number): { asked: PendingRetry; rest: BalancerState } {
+  const backlog = backlogFor(state, server);
+  const { asked, place } = numberMapFirst(backlog)!;
+  return { asked, rest: withBacklog(state, server, numberMapRemove(backlog, place)) };
+}
+
+const firstPlace = (backlog: Backlog): number => numberMapFirst(backlog)?.place ?? Infinity;
+
+/**
+ * The backlog whose first request can move now, and its server. A server with room takes the older of its own next
+ * request and the common one. With `retryAt: other`, those that wait for a server that is down go to any.
+ */
+export function nextInBacklogs(config: BalancerConfig, state: BalancerState): { from: number; to: number } | null {
+  for (const known of state.servers) {
+    const { index, backlog, healthy } = known;
+    if (backlog.size > 0 && !healthy && !state.panic && config.retryAt === 'other')
+      return { from: index, to: ANY_SERVER };
+    if (!hasRoom(config, known)) continue;
+    const takesCommon = firstPlace(state.backlog) < firstPlace(backlog) && state.open.includes(index);
+    if (takesCommon || backlog.size > 0) return { from: takesCommon ? ANY_SERVER : index, to: index };
+  }
+  return null;
+}
+
+/** The backlog with the oldest request, and when that request's time is over; null if it may wait for ever. */
+export function nextBacklogTimeout(
+  { queueTimeout, connectTimeout }: BalancerConfig,
+  state: BalancerState,
+): { readonly from: number; readonly limit: Nanoseconds; readonly due: Nanoseconds } | null {
+  const limit = queueTimeout || connectTimeout;
+  if (limit === 0 || state.backlogged === 0) return null;
+  const from = state.servers.reduce(
+    (oldest, { index, backlog }) => (firstPlace(backlog) < firstPlace(backlogFor(state, oldest)) ? index : oldest),
+    ANY_SERVER,
+  );
+  return { from, limit, due: numberMapFirst(backlogFor(state, from))!.at + limit };
+}
+
+export function planBacklogTimeout(self: Process, state: BalancerState): void {
+  const next = nextBacklogTimeout(self.config, state);
+  if (next) self.setTimer('backlog', Math.max(0, next.due - self.now));
+  else self.clearTimer('backlog');
+}

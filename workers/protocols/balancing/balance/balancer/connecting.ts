@@ -1,0 +1,36 @@
+/** With `like`, each attempt begins with a handshake, so a server that is cut off fails sooner than one that hangs. */
+import type { Handshake, Self } from '../../../../core/model/protocol.ts';
+import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import type { BalancerConfig, ForwardedRequest, Message, Timer } from '../state.ts';
+
+type Process = Self<BalancerConfig, Message, Timer>;
+
+/** When Linux sends a SYN again, and gives up (`tcp_syn_linear_timeouts`, `tcp_syn_retries`). */
+const SYN_TIMES = [1, 2, 3, 4, 5, 7, 11, 19, 35, 67].map((seconds) => seconds * SECOND);
+const GIVEN_UP = 131 * SECOND;
+
+export function handshakeWith(self: Process, server: number): Handshake {
+  const { like, servers } = self.config;
+  if (like === 'generic') return 'accepted';
+  const handshake = self.handshake?.(servers[server]!) ?? 'accepted';
+  if (handshake === 'accepted') self.reconnect?.(servers[server]!);
+  return handshake;
+}
+
+export function connectLimit({ connectTimeout }: BalancerConfig): Nanoseconds {
+  return Math.min(connectTimeout || GIVEN_UP, GIVEN_UP);
+}
+
+export function beginConnecting(self: Process, forwarded: ForwardedRequest): void {
+  const { client, request, server } = forwarded;
+  const seconds = connectLimit(self.config) / SECOND;
+  self.note('balance.connect', { node: self.id, client, request, target: self.config.servers[server]!, seconds });
+  planHandshake(self, forwarded);
+}
+
+/** Sets the timer for the next SYN, or for the end of the wait. */
+export function planHandshake(self: Process, { stream, at }: ForwardedRequest): void {
+  const waited = self.now - at;
+  const next = Math.min(SYN_TIMES.find((time) => time > waited) ?? GIVEN_UP, connectLimit(self.config));
+  self.setTimer(`connect:${stream}`, Math.max(0, next - waited));
+}

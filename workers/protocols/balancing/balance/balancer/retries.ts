@@ -1,0 +1,128 @@
+/** What follows a failed attempt: whether the request is sent again, where, and when. */
+import type { Self } from '../../../../core/model/protocol.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { drawBackOff, retriesAllowed } from '../../../shared/requests/limits.ts';
+import { knownWith } from '../copies.ts';
+import { connectionFailures, type Failure } from '../programs.ts';
+import type {
+  BalancerConfig,
+  BalancerState,
+  ForwardedRequest,
+  Message,
+  PendingRetry,
+  Status,
+  Timer,
+} from '../state.ts';
+import { goesByKey } from './choosing.ts';
+import { countAttempt } from './fails.ts';
+import { dispatch, reply } from './forwarding.ts';
+
+type Process = Self<BalancerConfig, Message, Timer>;
+
+/** How an attempt has failed, and what the client is told if it was the last one. */
+export type Failed = { readonly failure: Failure; readonly status: Status; readonly queue: number };
+
+/** With `retryAt: untried` no more than there are servers, those that are down included. */
+function attemptsAllowed({ attempts, retryAt, draining }: BalancerConfig, { servers }: BalancerState): number {
+  if (retryAt !== 'untried') return attempts;
+  return Math.min(attempts, servers.filter(({ server, weight }) => weight > 0 && !draining.includes(server)).length);
+}
+
+/** The rule that forbids a retry although attempts are left, if any. */
+function ruleAgainstRetry({ config, now }: Process, asked: ForwardedRequest, failure: Failure) {
+  const isWrite = asked.context?.write ?? asked.bytes > 0;
+  const wasSent = failure !== 'refused' && failure !== 'connect-timeout';
+  if (!config.retryOn.includes(failure)) return 'failure';
+  if (isWrite && wasSent && !config.retryWrites) return 'write';
+  return config.retryTime > 0 && now - (asked.history?.since ?? asked.at) >= config.retryTime ? 'time' : null;
+}
+
+/** An attempt has failed: the request is retried if the rules, attempts and budget allow, or else the client is told. */
+export function failedAt(self: Process, before: BalancerState, asked: ForwardedRequest, failed: Failed): BalancerState {
+  const { config } = self;
+  const { client, request, attempt } = asked;
+  const { failure, status, queue } = failed;
+  const target = config.servers[asked.server]!;
+  const attempts = attemptsAllowed(config, before);
+  const rule = attempt < attempts ? ruleAgainstRetry(self, asked, failure) : 'attempts';
+  const isResponse = connectionFailures.every((each) => each !== failure);
+  // For nginx a response is a failure of the server only if it is not passed on.
+  const state = countAttempt(self, before, asked.server, rule === null || !isResponse);
+  if (rule !== null) {
+    const args = { node: self.id, client, request, target, status, attempts, form: rule };
+    if (attempts > 1) self.note('balance.final', args);
+    return reply(self, state, asked, status, target, queue);
+  }
+  const retries = state.retrying + state.again.length;
+  const budget = retriesAllowed(state.underway.size + state.waiting.size, config.retryBudget);
+  const allowed = config.retryBudget === 0 && config.retriesMax > 0 ? config.retriesMax : budget;
+  if (retries >= allowed && !self.bug('no-retry-budget')) {
+    self.note('balance.budget', { node: self.id, client, request, retries, allowed });
+    return reply(self, state, asked, status, target, queue);
+  }
+  const again = retryFor(self, state, asked, failure);
+  self.note('balance.retry', {
+    node: self.id,
+    client,
+    request,
+    attempt: attempt + 1,
+    attempts,
+    target,
+    status,
+    delay: (again.due - self.now) / MILLISECOND,
+    retries: retries + 1,
+    allowed: allowed === Infinity ? '∞' : allowed,
+    ...(config.like !== 'generic' && { form: isResponse ? 'status' : failure }),
+  });
+  return withRetry(self, state, again);
+}
+
+/** HAProxy's rule (stream_choose_redispatch). The number of the retry is that of the failed attempt. */
+function isRedispatched(config: BalancerConfig, state: BalancerState, { server, attempt }: ForwardedRequest): boolean {
+  const { redispatch, attempts, sticky } = config;
+  const every = redispatch < 0 ? attempts + redispatch : redispatch;
+  const isFree = !sticky && !goesByKey(state.policy) && primariesUp(state) > 1;
+  return !state.servers[server]!.healthy || isFree || (every > 0 && attempt % every === 0);
+}
+
+function primariesUp({ open, servers }: BalancerState): number {
+  return open.filter((index) => !servers[index]!.isBackup).length;
+}
+
+/** HAProxy waits only where a refusal is likely to repeat, and then for the same time always. */
+function delayFor(self: Process, asked: ForwardedRequest, failure: Failure, mayRepeat: boolean): Nanoseconds {
+  const { like, backOff, connectTimeout } = self.config;
+  const { client, request, attempt } = asked;
+  if (like !== 'haproxy') return drawBackOff(self, backOff, attempt, ['back-off', client, request, attempt]);
+  return failure === 'refused' && mayRepeat ? Math.min(backOff, connectTimeout || Infinity) : 0;
+}
+
+function retryFor(self: Process, state: BalancerState, asked: ForwardedRequest, failure: Failure): PendingRetry {
+  const { retryAt } = self.config;
+  const { client, request, key, demand, bytes, answer, context, server } = asked;
+  const stays = retryAt === 'same' || (retryAt === 'other' && !isRedispatched(self.config, state, asked));
+  const due = self.now + delayFor(self, asked, failure, stays || primariesUp(state) <= 1);
+  const history = { tried: [...(asked.history?.tried ?? []), server], since: asked.history?.since ?? asked.at };
+  const attempt = asked.attempt + 1;
+  const again = { client, request, key, demand, bytes, answer, asked: asked.asked, attempt, due, context, history };
+  return stays ? { ...again, staysAt: server } : again;
+}
+
+function withRetry(self: Process, state: BalancerState, retry: PendingRetry): BalancerState {
+  const known = retry.staysAt === undefined ? undefined : state.servers[retry.staysAt];
+  const servers = known ? state.servers.with(known.index, knownWith(known, { bound: known.bound + 1 })) : state.servers;
+  const after = { ...state, servers, again: [...state.again, retry].sort((a, b) => a.due - b.due) };
+  planRetry(self, after);
+  return after;
+}
+
+function planRetry(self: Process, { again }: BalancerState): void {
+  if (again[0]) self.setTimer('retry', Math.max(0, again[0].due - self.now));
+}
+
+export function sendAgain(self: Process, state: BalancerState): BalancerState {
+  const due = state.again.filter((again) => again.due <= self.now);
+  const waiting: BalancerState = { ...state, again: state.again.filter((again) => again.due > self.now) };
+  planRetry(self, waiting);
+  return due.reduce((current, again) => dispatch(self, current, again), waiting);
+}

@@ -1,0 +1,153 @@
+/**
+ * HAProxy's round-robin. A round has as many positions as all weights together, and a server's turns lie total / weight
+ * positions apart. Each round begins anew with the heaviest servers, which fill the positions at which nobody is due.
+ */
+import { partitionPoint } from '../../../core/util/binary-search.ts';
+import { findCandidate, type Candidate, type Policy } from './policy.ts';
+
+/** Weights are counted in sixteenths, so that a slow start has steps. */
+const SCALE = 16;
+
+/** `due` is the position of the server's next turn, and `rest` what the divisions have left over. */
+type Turn = { readonly index: number; readonly weight: number; readonly due: number; readonly rest: number };
+
+/** Positions of a round count from its `length` on. `total` is the length of the next round. */
+type Round = {
+  position: number;
+  length: number;
+  total: number;
+  /** Servers without a turn in this round yet, with a further turn in it, and without a further one. */
+  fresh: readonly Turn[];
+  running: readonly Turn[];
+  done: readonly Turn[];
+  gone: readonly Turn[];
+};
+
+/** Backups have a round of their own. Null until the servers are known. */
+type Rounds = readonly [primaries: Readonly<Round>, backups: Readonly<Round>] | null;
+
+const scaled = ({ weight }: Candidate): number => Math.max(1, Math.round(weight * SCALE));
+const byWeight = ({ weight }: Turn): number => -weight;
+const byPosition = ({ due, rest, weight }: Turn): number => 256 * due + Math.floor((rest - weight) / SCALE);
+
+/** Behind its equals. */
+function inserted(turns: readonly Turn[], turn: Turn, rank: (turn: Turn) => number): readonly Turn[] {
+  const at = partitionPoint(turns, (other) => rank(other) <= rank(turn));
+  return turns.toSpliced(at, 0, turn);
+}
+
+function schedule(round: Round, turn: Turn): void {
+  const isBeyond = turn.due >= round.length + Math.min(round.length, round.total);
+  if (isBeyond) round.done = inserted(round.done, turn, byWeight);
+  else round.running = inserted(round.running, turn, byPosition);
+}
+
+function firstRound(servers: readonly Candidate[]): Round {
+  const turns = servers.map((server) => ({ index: server.index, weight: scaled(server), due: 0, rest: 0 }));
+  const total = turns.reduce((sum, { weight }) => sum + weight, 0);
+  const fresh = turns.toSorted((a, b) => b.weight - a.weight);
+  return { position: total, length: total, total, fresh, running: [], done: [], gone: [] };
+}
+
+/** A server that comes up gets its first turn one share of the remaining positions ahead. */
+function withServers(before: Readonly<Round>, servers: readonly Candidate[]): Round {
+  const stays = ({ index, weight }: Turn): boolean => {
+    const server = findCandidate(servers, index);
+    return server !== undefined && scaled(server) === weight;
+  };
+  const turns = [...before.fresh, ...before.running, ...before.done];
+  const kept = new Set(turns.filter(stays).map(({ index }) => index));
+  const gone = [...before.gone, ...turns.filter(({ index }) => !kept.has(index))];
+  const round: Round = {
+    ...before,
+    total: turns.reduce((sum, { index, weight }) => sum + (kept.has(index) ? weight : 0), 0),
+    fresh: before.fresh.filter(stays),
+    running: before.running.filter(stays),
+    done: before.done.filter(stays),
+    gone: gone.filter(({ index }) => !findCandidate(servers, index)),
+  };
+  for (const server of servers.filter(({ index }) => !kept.has(index))) {
+    const [{ index }, weight] = [server, scaled(server)];
+    round.total += weight;
+    const left = round.total + round.length - round.position;
+    const rest = gone.find((turn) => turn.index === index)?.rest ?? 0;
+    schedule(round, {
+      index,
+      weight,
+      due: left < 0 ? 2 * round.length : round.position + Math.floor(left / weight),
+      rest,
+    });
+  }
+  return round;
+}
+
+/** Takes the next turn out of the round, and works out that server's following one. Null at the end of the round. */
+function takeTurn(round: Round, candidates: readonly Candidate[]): Turn | null {
+  const [running, fresh] = [round.running[0], round.fresh[0]];
+  const isDue = running !== undefined && (running.due <= round.position || !fresh);
+  const turn = isDue ? running : fresh;
+  if (!turn) return null;
+  if (isDue) round.running = round.running.slice(1);
+  else round.fresh = round.fresh.slice(1);
+  // In a slow start the candidate weighs less than the server.
+  const candidate = findCandidate(candidates, turn.index);
+  const weight = candidate ? scaled(candidate) : turn.weight;
+  const distance = round.total + (isDue ? turn.rest : 0);
+  const due = (isDue ? turn.due : round.position) + Math.floor(distance / weight);
+  round.position++;
+  return { index: turn.index, weight: turn.weight, due, rest: distance % weight };
+}
+
+/** Servers that are full or avoided lose their turn. The search gives up at the end of the next round. */
+function search(before: Readonly<Round>, candidates: readonly Candidate[], avoided: number) {
+  const round = { ...before };
+  if (round.length === 0) round.position = round.length = round.total;
+  const passed: Turn[] = [];
+  let [isNextRound, chosen]: [boolean, Turn | undefined] = [false, undefined];
+  while (!chosen) {
+    const turn = takeTurn(round, candidates);
+    if (turn && turn.index !== avoided && findCandidate(candidates, turn.index)) chosen = turn;
+    else if (turn) passed.unshift(turn);
+    else if (isNextRound) break;
+    else {
+      Object.assign(round, { fresh: round.done, done: [], length: round.total, position: round.total });
+      isNextRound = true;
+    }
+  }
+  chosen ??= passed.find(({ index }) => index === avoided);
+  if (chosen) schedule(round, chosen);
+  for (const turn of passed.filter((other) => other !== chosen)) {
+    if (isNextRound) round.fresh = inserted(round.fresh, turn, byWeight);
+    else schedule(round, turn);
+  }
+  return { round, chosen };
+}
+
+function follow(rounds: Rounds, usable: readonly Candidate[]): NonNullable<Rounds> {
+  const [primaries, backups] = [usable.filter(({ isBackup }) => !isBackup), usable.filter(({ isBackup }) => isBackup)];
+  return rounds
+    ? [withServers(rounds[0], primaries), withServers(rounds[1], backups)]
+    : [firstRound(primaries), firstRound(backups)];
+}
+
+export const fastWrr: Policy<Rounds> = {
+  id: 'fast-wrr',
+  source: 'HAProxy `balance roundrobin`, src/lb_fwrr.c',
+  initial: () => null,
+  follow,
+  passOver(rounds, [{ isBackup } = {}]: readonly Partial<Candidate>[]) {
+    if (!rounds) return rounds;
+    const { round } = search(rounds[isBackup ? 1 : 0], [], -1);
+    return isBackup ? [rounds[0], round] : [round, rounds[1]];
+  },
+  pick(state, candidates, { pool }) {
+    const rounds = state && pool ? state : follow(state, candidates);
+    const { isBackup } = candidates[0]!;
+    const { round, chosen } = search(rounds[isBackup ? 1 : 0], candidates, pool?.avoided ?? -1);
+    return {
+      server: chosen!.index,
+      state: isBackup ? [rounds[0], round] : [round, rounds[1]],
+      why: { steps: [`i = ${round.position - round.length - 1}`] },
+    };
+  },
+};

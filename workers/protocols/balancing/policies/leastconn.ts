@@ -1,0 +1,32 @@
+import { decimal, leastOf, tellEach, type Candidate, type Policy } from './policy.ts';
+
+/** HAProxy divides whole numbers, so loads that differ by less than one part of so many are equal. */
+const PARTS = 256;
+
+const requestsAt = ({ active, bound = 0 }: Candidate): number => active + bound;
+
+function loadWithNext(candidate: Candidate): number {
+  const requests = requestsAt(candidate);
+  return requests === 0 ? 0 : Math.floor(((requests + 1) * PARTS) / candidate.weight);
+}
+
+function tellLoad(candidate: Candidate): string {
+  const [requests, { weight }] = [requestsAt(candidate), candidate];
+  return requests === 0 ? '0' : `(${requests} + 1) / ${decimal(weight)} = ${decimal((requests + 1) / weight)}`;
+}
+
+/**
+ * An idle server, or else the one that would have the fewest requests for its weight with this one. Among equals, the
+ * one that has had its number of requests for longest.
+ */
+export const leastconn: Policy<null> = {
+  id: 'leastconn',
+  source: 'HAProxy `balance leastconn`, src/lb_fwlc.c',
+  initial: () => null,
+  pick(state, candidates) {
+    const lowest = loadWithNext(leastOf(candidates, loadWithNext));
+    const least = leastOf(candidates, (one) => (loadWithNext(one) === lowest ? (one.changed ?? 0) : Infinity));
+    const steps = [...tellEach(candidates, tellLoad), `min = ${tellLoad(least)}`];
+    return { server: least.index, state, why: { steps } };
+  },
+};

@@ -1,0 +1,37 @@
+import { crc32 } from '../../../wire/codecs/encodings/crc32.ts';
+import { decimal, findCandidate, type Policy } from './policy.ts';
+import { smoothWrr } from './smooth-wrr.ts';
+import { ownerOf } from './weighted-random.ts';
+
+/** After so many hashes that lead to no candidate, nginx takes turns instead. */
+const MISSES_MAX = 20;
+
+/** The hash of Perl's Cache::Memcached: 15 bits of a CRC. */
+function hashText(text: string): number {
+  const bytes = Uint8Array.from(text, (character) => character.charCodeAt(0));
+  return (parseInt(crc32(bytes), 16) >>> 16) & 0x7fff;
+}
+
+/**
+ * Hash of the key modulo the weights of all servers, also of those that are down. A key whose server cannot be chosen
+ * is hashed again, so the other keys stay where they are.
+ */
+export const rehash: Policy<{ readonly current: readonly number[] }> = {
+  id: 'rehash',
+  source: 'nginx `hash`, ngx_http_upstream_get_hash_peer; `ip_hash` differs in its hash function',
+  initial: (servers) => smoothWrr.initial(servers),
+  pick(state, candidates, asked, random, settings) {
+    const { key, attempt, pool } = asked;
+    const all = (pool?.all ?? candidates).filter(({ isBackup }) => !isBackup);
+    const total = all.reduce((sum, { weight }) => sum + weight, 0);
+    const steps: string[] = [];
+    for (let round = 0, hash = 0; total > 0 && round < MISSES_MAX + attempt; round++) {
+      hash += hashText(round === 0 ? key : `${round}${key}`);
+      const { index, server } = ownerOf(all, hash % total);
+      const step = `h${round === 0 ? '' : round}(${key}) mod ${decimal(total)} = ${decimal(hash % total)}`;
+      if (findCandidate(candidates, index)) return { server: index, state, why: { steps: [...steps, step] } };
+      if (round === 0) steps.push(`${step} → ${server} ✗`);
+    }
+    return smoothWrr.pick(state, candidates, asked, random, settings);
+  },
+};

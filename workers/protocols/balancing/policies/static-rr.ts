@@ -1,0 +1,39 @@
+import { areMembers, membersOf, nobody, type Members } from './members.ts';
+import { commonDivisor, findCandidate, type Candidate, type Policy } from './policy.ts';
+import { mapOf } from './source-hash.ts';
+
+/** `size`: the entries of HAProxy's own table, which repeats `table` where the open servers have a common divisor. */
+type Round = {
+  readonly members: Members;
+  readonly table: readonly number[];
+  readonly size: number;
+  readonly at: number;
+};
+
+function roundFor(all: readonly Candidate[], open: readonly Candidate[], at: number): Round {
+  const table = mapOf(open);
+  const isWhole = all.every(({ weight }) => Number.isInteger(weight));
+  const divisor = isWhole ? all.map(({ weight }) => weight).reduce(commonDivisor, 0) : 0;
+  const total = open.reduce((sum, { weight }) => sum + weight, 0);
+  const isSoleBackup = open.length === 1 && open[0]!.isBackup;
+  const size = isWhole && !isSoleBackup ? Math.max(table.length, Math.round(total / divisor)) : table.length;
+  return { members: membersOf(open), table, size, at };
+}
+
+/** Goes round a table in which each server has as many entries as its weight says. */
+export const staticRr: Policy<Round> = {
+  id: 'static-rr',
+  source: 'HAProxy `balance static-rr`, src/lb_map.c',
+  initial: () => ({ members: nobody, table: [], size: 0, at: 0 }),
+  pick(state, candidates, { pool }) {
+    const { all = candidates, open = candidates } = pool ?? {};
+    const { members, table, size, at } = areMembers(state.members, open) ? state : roundFor(all, open, state.at);
+    let place = at < size ? at : 0;
+    while (!findCandidate(candidates, table[place % table.length]!)) place = (place + 1) % size;
+    return {
+      server: table[place % table.length]!,
+      state: { members, table, size, at: place + 1 },
+      why: { steps: [`i = ${place % table.length}`] },
+    };
+  },
+};
