@@ -153,7 +153,7 @@ export type ForwardedRequest = KeptRequest & {
   readonly stream: number;
   /** The client's own number for it. */
   readonly asked: number;
-  /** Nobody listens there, so whatever comes back is a refusal. */
+  /** Nobody listens there, so a reset is a refusal. */
   readonly isRefused: boolean;
 };
 

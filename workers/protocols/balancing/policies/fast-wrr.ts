@@ -135,8 +135,9 @@ export const fastWrr: Policy<Rounds> = {
   source: 'HAProxy `balance roundrobin`, src/lb_fwrr.c',
   initial: () => null,
   follow,
-  passOver(rounds, [{ isBackup } = {}]: readonly Partial<Candidate>[]) {
+  passOver(rounds, { open }) {
     if (!rounds) return rounds;
+    const { isBackup } = open[0]!;
     const { round } = search(rounds[isBackup ? 1 : 0], [], -1);
     return isBackup ? [rounds[0], round] : [round, rounds[1]];
   },

@@ -112,8 +112,8 @@ export interface Policy<State extends Json = Json> {
   anew?(state: State): State;
   /** For a policy that keeps a place for each server: these are up now, backups included. */
   follow?(state: State, usable: readonly Candidate[]): State;
-  /** What a search leaves behind that finds all of these servers full. */
-  passOver?(state: State, open: readonly Candidate[]): State;
+  /** What a search leaves behind that finds all open servers full. */
+  passOver?(state: State, pool: Pool): State;
   /** `candidates` are those that may be chosen now, in the order of their index, at least one. */
   pick(
     state: State,

@@ -10,14 +10,15 @@ type Round = {
   readonly at: number;
 };
 
-function roundFor(all: readonly Candidate[], open: readonly Candidate[], at: number): Round {
+function roundFor(before: Round, all: readonly Candidate[], open: readonly Candidate[]): Round {
+  if (areMembers(before.members, open)) return before;
   const table = mapOf(open);
   const isWhole = all.every(({ weight }) => Number.isInteger(weight));
   const divisor = isWhole ? all.map(({ weight }) => weight).reduce(commonDivisor, 0) : 0;
   const total = open.reduce((sum, { weight }) => sum + weight, 0);
   const isSoleBackup = open.length === 1 && open[0]!.isBackup;
   const size = isWhole && !isSoleBackup ? Math.max(table.length, Math.round(total / divisor)) : table.length;
-  return { members: membersOf(open), table, size, at };
+  return { members: membersOf(open), table, size, at: before.at };
 }
 
 /** Goes round a table in which each server has as many entries as its weight says. */
@@ -25,9 +26,13 @@ export const staticRr: Policy<Round> = {
   id: 'static-rr',
   source: 'HAProxy `balance static-rr`, src/lb_map.c',
   initial: () => ({ members: nobody, table: [], size: 0, at: 0 }),
+  passOver(state, { all, open }) {
+    const round = roundFor(state, all, open);
+    return round.at < round.size ? round : { ...round, at: 0 };
+  },
   pick(state, candidates, { pool }) {
     const { all = candidates, open = candidates } = pool ?? {};
-    const { members, table, size, at } = areMembers(state.members, open) ? state : roundFor(all, open, state.at);
+    const { members, table, size, at } = roundFor(state, all, open);
     let place = at < size ? at : 0;
     while (!findCandidate(candidates, table[place % table.length]!)) place = (place + 1) % size;
     return {

@@ -282,7 +282,7 @@ function answered(
     return state;
   }
   // A service that is stopping stands for a closed port with its 503.
-  if (underway.isRefused && status !== 200) {
+  if (status === 503 && handshakeWith(self, underway.server) === 'refused') {
     const refused = endedBadly(self, state, underway, 'refused');
     armTimeout(self, refused);
     return refused;

@@ -105,7 +105,7 @@ function sendOn(self: Process, state: BalancerState, asked: PendingRetry): Balan
     const isFull = config.queueWhenFull && pool.open.some((one) => !hasRoom(config, state.servers[one.index]!));
     if (!isFull) return refuseForNoServer(self, state, asked, candidates.length);
     // Behind other requests HAProxy does not search.
-    const passed = state.backlog.size > 0 ? undefined : policyOf(state.policy).passOver?.(state.memory, pool.open);
+    const passed = state.backlog.size > 0 ? undefined : policyOf(state.policy).passOver?.(state.memory, pool);
     return addToBacklog(self, balancerWith(state, { memory: passed ?? state.memory }), asked, ANY_SERVER);
   }
   if (config.queueWhenFull && !hasRoom(config, state.servers[choice.server]!)) {
