@@ -1,0 +1,22 @@
+/** Classic bugs in algorithms that are written with the public interface: what a hunt is measured by. */
+import lock from './lock.ts';
+import paxos from './paxos.ts';
+import primaryBackup from './primary-backup.ts';
+import raft from './raft.ts';
+
+export const classicAlgorithms = [raft, paxos, lock, primaryBackup];
+
+/** The hunt was tuned on these bugs. All others were written before it, and first tried when it was finished. */
+export const TUNED_ON = new Set([
+  'unsaved-vote',
+  'figure-8',
+  'vote-counted-twice',
+  'local-read',
+  'unsaved-promise',
+  'last-promise-wins',
+  'old-grant',
+  'answers-early',
+]);
+
+/** In a cluster of three, one vote of another node is a majority already. */
+export const NODES_NEEDED: { readonly [bug: string]: number } = { 'vote-counted-twice': 5 };
