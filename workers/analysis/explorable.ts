@@ -1,6 +1,7 @@
 import { protocolsOf } from '../core/kernel/folds.ts';
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
+import { hasServedClients } from '../protocols/shared/layers/served-store.ts';
 import { InputError } from '../io/text/input-error.ts';
 
 /**
@@ -8,6 +9,7 @@ import { InputError } from '../io/text/input-error.ts';
  * @throws InputError for several protocols: each process of a node would have to be told of the others at once
  */
 export function explorable(scenario: Scenario, registry: Registry): Scenario {
+  if (hasServedClients(scenario)) throw new InputError('explore.clients');
   const entries = protocolsOf(scenario, registry);
   const routing = entries.at(-1)?.code ? entries.filter(({ protocol }) => protocol.seesMap) : [];
   const names = entries.filter((entry) => !routing.includes(entry)).map(({ protocol }) => protocol.name);

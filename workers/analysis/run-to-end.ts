@@ -23,9 +23,10 @@ export function usualEnd({ horizon, source }: Scenario): End {
 }
 
 /** The latest time of the next event. At rest, a run ends just before the event that makes the settling time full. */
-export function nextEventBy({ world, setup, settling }: Kernel, { until, atQuiescence }: End): Nanoseconds {
+export function nextEventBy(kernel: Kernel, { until, atQuiescence }: End): Nanoseconds {
+  const { world, setup, settling } = kernel;
   const isIdle = atQuiescence && world.foreground === 0 && world.intervention === setup.interventions.length;
-  return isIdle ? Math.min(until, world.lastForeground + settling - 1) : until;
+  return isIdle && !kernel.awaitsLiveness ? Math.min(until, world.lastForeground + settling - 1) : until;
 }
 
 /**
@@ -79,6 +80,8 @@ export function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | n
     digest,
     violations: world.violations,
     losses: world.losses,
+    unknown: kernel.undecided,
+    sometimes: folds.reached(world),
     headline: publishedSummary(headline),
     outages: outages.map(({ cause, ...outage }) => ({ ...outage, after: cause?.id ?? null })),
     groups: Object.fromEntries(groups.map((group) => [group.name, publishedSummary(group)])),

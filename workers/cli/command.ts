@@ -17,7 +17,7 @@ import type { RoutesOptions } from './commands/routes.ts';
 import type { RunOptions } from './commands/run.ts';
 import type { ServeOptions } from './commands/serve.ts';
 import type { SweepOptions } from './commands/sweep.ts';
-import { faultKinds } from '../core/model/fault.ts';
+import { EFFORT_USUAL, faultKinds } from '../core/model/fault.ts';
 import { codecNames } from '../wire/codec-names.ts';
 import { CommandError, escaping } from './system/terminal.ts';
 import type { Terminal } from './system/terminal.ts';
@@ -231,6 +231,10 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--expect <condition>', EXPECT, repeated)
     .option('--shrink', 'make the first failure small: few interventions, a short tape')
     .option('--shard <i/n>', 'try only the i-th of n equal shares of the seeds')
+    .option(
+      '--effort <n>',
+      `thousands of events that each seed may spend on faults aimed at its steps (default: ${EFFORT_USUAL}); 0: only faults at random times`,
+    )
     .option('--merge <files...>', 'no hunt: put the results (--json) of shards together')
     .option('--out <file>', 'write the recording of the first failure')
     .option('--json', 'print one JSON document')

@@ -1,5 +1,6 @@
 import { explorable } from '../analysis/explorable.ts';
 import { Explorer } from '../analysis/explore/explore.ts';
+import { explorationWarnings } from '../analysis/verdicts.ts';
 import { prepared } from './scenario.ts';
 import type { ExploreOptions, ExploreResult, Runnable } from './types.ts';
 
@@ -15,5 +16,5 @@ export async function explore<State>(
     crashes: crashes ?? allows?.crashes ?? 0,
   };
   const found = new Explorer(explorable(scenario, registry), registry, allowance).explore({ states, depth });
-  return { scenario: scenario.id, ...found, warnings };
+  return { scenario: scenario.id, ...found, warnings: [...warnings, ...explorationWarnings(found)] };
 }

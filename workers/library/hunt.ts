@@ -1,8 +1,9 @@
 import { counterexample } from '../analysis/hunt/counterexample.ts';
 import { huntSeed } from '../analysis/hunt/hunt.ts';
+import { tellStory } from '../analysis/hunt/story.ts';
 import { tally } from '../analysis/hunt/tally.ts';
 import { protocolsOf } from '../core/kernel/folds.ts';
-import { faultKinds, usualFaults, type FaultKind } from '../core/model/fault.ts';
+import { EFFORT_USUAL, faultKinds, usualFaults, type FaultKind } from '../core/model/fault.ts';
 import { InputError, shown } from '../io/text/input-error.ts';
 import { prepared, seedsOf } from './scenario.ts';
 import type { HuntOptions, HuntResult, Runnable } from './types.ts';
@@ -17,13 +18,23 @@ function faultOf(name: string): FaultKind {
 
 export async function hunt<State>(
   protocol: Runnable<State>,
-  { seeds = 100, faults: named, shrink = false, ...options }: HuntOptions,
+  { seeds = 100, faults: named, shrink = false, effort = EFFORT_USUAL, ...options }: HuntOptions,
 ): Promise<HuntResult> {
   const { scenario, registry, warnings } = await prepared(protocol, options);
   const faults = named?.map(faultOf) ?? usualFaults(protocolsOf(scenario, registry).map(({ view }) => view));
-  const hunting = { scenario, registry, faults };
-  const found = tally(seedsOf(seeds).map((seed) => huntSeed(hunting, seed).outcome));
+  const hunting = { scenario, registry, faults, effort };
+  const found = tally(
+    seedsOf(seeds).map((seed) => huntSeed(hunting, seed).outcome),
+    hunting,
+  );
   const [first] = found.violations;
   const recording = (first && counterexample(hunting, first.seed, shrink)?.recording) ?? null;
-  return { scenario: scenario.id, faults, ...found, recording, warnings };
+  return {
+    scenario: scenario.id,
+    faults,
+    ...found,
+    recording,
+    story: recording ? tellStory(recording, registry) : [],
+    warnings,
+  };
 }

@@ -2,7 +2,7 @@
 import type * as types from './types.ts';
 
 export { defineProtocol, MILLISECOND, SECOND } from '../protocols/algorithms/own/interface.ts';
-export type { ProtocolDefinition, Self, States } from '../protocols/algorithms/own/interface.ts';
+export type { Answer, ClientRequest, ProtocolDefinition, Self, States } from '../protocols/algorithms/own/interface.ts';
 export type * from './types.ts';
 
 /** One run, to rest or to `until`. A mistake in the algorithm rejects with one sentence. */
@@ -10,7 +10,15 @@ export async function simulate<State>(
   protocol: types.Runnable<State>,
   options: types.Options = {},
 ): Promise<types.RunResult<State>> {
-  return (await import('./simulate.ts')).simulate(protocol, options);
+  return (await start(protocol, options)).finish();
+}
+
+/** A run that stands before its first event, for a test to step through and disturb. */
+export async function start<State>(
+  protocol: types.Runnable<State>,
+  options: types.Options = {},
+): Promise<types.Simulation<State>> {
+  return (await import('./simulate.ts')).start(protocol, options);
 }
 
 /** Many seeds with random faults; 100 unless `seeds` says otherwise. */

@@ -27,6 +27,7 @@ test('what the package exports is promised', () => {
     'explore',
     'hunt',
     'simulate',
+    'start',
     'sweep',
   ]);
   expect(Object.keys(wire).sort()).toEqual(['decode', 'encode', 'formats']);

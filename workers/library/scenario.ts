@@ -8,6 +8,7 @@ import { warningsOf, writtenWarning } from '../io/scenarios/warnings.ts';
 import { InputError, shown } from '../io/text/input-error.ts';
 import { createCatalog } from '../protocols/catalog.ts';
 import { familyLoaders } from '../protocols/families.ts';
+import { STORE } from '../protocols/shared/layers/served-store.ts';
 import type { Options, Runnable, Seeds, Warning } from './types.ts';
 
 const catalog = createCatalog(familyLoaders);
@@ -19,11 +20,17 @@ export type Prepared = {
   readonly registry: Registry;
   readonly name: string;
   readonly warnings: readonly Warning[];
+  /** The scenario with further events of the short form. */
+  withEvents(events: readonly object[]): Scenario;
 };
 
 async function registryOf<State>(protocol: Runnable<State>): Promise<Registry> {
   if (!('builtin' in protocol)) {
-    const below = await catalog.protocols(protocol.transport === undefined ? [ROUTING] : [ROUTING, protocol.transport]);
+    const below = await catalog.protocols([
+      ROUTING,
+      ...(protocol.transport ? [protocol.transport] : []),
+      ...(protocol.request ? [STORE] : []),
+    ]);
     return [...below, ownProtocolOf({ value: directRunner(protocol) }, null, below)];
   }
   const [own] = await catalog.protocols([protocol.builtin]);
@@ -40,8 +47,11 @@ export async function prepared<State>(protocol: Runnable<State>, { set = {}, ...
   } = registry.at(-1)!;
   // `code` marks the document as that of an own algorithm, whose source the library does not have.
   const document = { ...(code ? { code: '' } : { title: name }), ...keys, run: { [name]: set } };
-  const { scenario } = expandShort(JSON.parse(JSON.stringify(document)), registry);
-  return { scenario, registry, name, warnings: warningsOf(scenario, registry).map(writtenWarning) };
+  const expand = (written: object): Scenario => expandShort(JSON.parse(JSON.stringify(written)), registry).scenario;
+  const scenario = expand(document);
+  const withEvents = (events: readonly object[]): Scenario =>
+    expand({ ...document, events: [keys.events ?? code?.scenario['events'] ?? [], events].flat() });
+  return { scenario, registry, name, withEvents, warnings: warningsOf(scenario, registry).map(writtenWarning) };
 }
 
 const SEEDS_MAX = 10_000_000;

@@ -1,25 +1,105 @@
-import { slices, summaryOf, usualEnd } from '../analysis/run-to-end.ts';
+import { slices, summaryOf, usualEnd, type End } from '../analysis/run-to-end.ts';
+import { undecidedWarnings } from '../analysis/verdicts.ts';
 import { Kernel } from '../core/kernel/kernel.ts';
+import type { TapeEvent } from '../core/model/event.ts';
+import { compareAddresses, type AddressedIntervention } from '../core/model/intervention.ts';
+import { parseDuration, type Nanoseconds } from '../core/model/time.ts';
 import { Digest } from '../core/tape/digest.ts';
-import { prepared } from './scenario.ts';
-import type { Options, Runnable, RunResult } from './types.ts';
+import { InputError, shown } from '../io/text/input-error.ts';
+import { prepared, type Prepared } from './scenario.ts';
+import type { Options, Runnable, RunResult, Simulation } from './types.ts';
 
-export async function simulate<State>(protocol: Runnable<State>, options: Options): Promise<RunResult<State>> {
-  const { scenario, registry, name, warnings } = await prepared(protocol, options);
-  const { seed, interventions } = scenario;
-  const kernel = new Kernel({ scenario, seed, registry, interventions, folds: 'metrics' });
-  const digest = new Digest();
-  const end = usualEnd(scenario);
-  const run = slices(kernel, end, (event) => digest.add(event));
-  while (!run.next().done);
-  const { worldView } = kernel;
-  const states = worldView.nodes
-    .map((node) => [node, worldView.state(node, name)])
-    .filter(([, state]) => state !== undefined);
-  return {
-    ...summaryOf(scenario, kernel, null, end),
-    digest: digest.value(),
-    warnings,
-    states: Object.fromEntries(states),
-  };
+class SteppedRun<State> implements Simulation<State> {
+  readonly #prepared: Prepared;
+  readonly #kernel: Kernel;
+  readonly #digest = new Digest();
+  /** The kernel reads its next intervention from this list. */
+  readonly #interventions: AddressedIntervention[];
+  /** What was injected, as events of the short form. */
+  readonly #injected: object[] = [];
+  #now: Nanoseconds = 0;
+
+  constructor(ready: Prepared) {
+    const { scenario, registry } = ready;
+    this.#prepared = ready;
+    this.#interventions = [...scenario.interventions];
+    const { seed } = scenario;
+    this.#kernel = new Kernel({ scenario, seed, registry, interventions: this.#interventions, folds: 'metrics' });
+  }
+
+  get now(): Nanoseconds {
+    return Math.max(this.#now, this.#kernel.world.time);
+  }
+
+  get states(): RunResult<State>['states'] {
+    const { worldView } = this.#kernel;
+    const all = worldView.nodes.map((node) => [node, worldView.state(node, this.#prepared.name)]);
+    return Object.fromEntries(all.filter(([, state]) => state !== undefined));
+  }
+
+  get violations(): RunResult<State>['violations'] {
+    return this.#kernel.world.violations;
+  }
+
+  step(): TapeEvent | null {
+    return this.#stepBy(Infinity);
+  }
+
+  #stepBy(until: Nanoseconds): TapeEvent | null {
+    const kernel = this.#kernel;
+    // A step that finds nothing due would judge the time until the next event, in which a fault may yet be injected.
+    const event = kernel.nextTime !== null && kernel.nextTime <= until ? kernel.step() : null;
+    if (kernel.halt) throw new InputError(kernel.halt.key, kernel.halt.args);
+    if (event) this.#digest.add(event);
+    return event;
+  }
+
+  runFor(duration: string): void {
+    const length = parseDuration(duration);
+    if (length === null || length < 0) {
+      throw new InputError('settings.duration', { name: 'runFor', found: shown(duration) });
+    }
+    const until = this.now + length;
+    while (this.#stepBy(until));
+    this.#now = until;
+  }
+
+  runUntil(isReached: (states: RunResult<State>['states']) => unknown): boolean {
+    const until = this.now + this.#prepared.scenario.horizon;
+    // The nodes start one after the other, and a condition speaks of all of them.
+    if (this.#kernel.world.event === 0) this.runFor('0s');
+    while (!isReached(this.states)) if (!this.#stepBy(until)) return false;
+    return true;
+  }
+
+  inject(event: object): void {
+    const { world } = this.#kernel;
+    const [id, done] = [`injected-${this.#injected.length + 1}`, this.now === world.time ? world.done : 0];
+    const written = { ...event, id, at: `${this.now}ns`, done, order: this.#interventions.length };
+    const { interventions } = this.#prepared.withEvents([...this.#injected, written]);
+    this.#injected.push(written);
+    const added = interventions.filter((each) => each.id.split('.')[0] === id);
+    const later = this.#interventions.splice(world.intervention);
+    this.#interventions.push(...[...added, ...later].sort((a, b) => compareAddresses(a.at, b.at)));
+    while (this.#interventions.indexOf(added.at(-1)!) >= world.intervention) this.step();
+  }
+
+  finish(): RunResult<State> {
+    const kernel = this.#kernel;
+    const { scenario, warnings } = this.#prepared;
+    const usual = usualEnd(scenario);
+    const end: End = { ...usual, until: usual.until + (this.#injected.length > 0 ? this.now : 0) };
+    const run = slices(kernel, end, (event) => this.#digest.add(event));
+    while (!run.next().done);
+    return {
+      ...summaryOf(scenario, kernel, null, end),
+      digest: this.#digest.value(),
+      warnings: [...warnings, ...undecidedWarnings(kernel)],
+      states: this.states,
+    };
+  }
+}
+
+export async function start<State>(protocol: Runnable<State>, options: Options): Promise<Simulation<State>> {
+  return new SteppedRun(await prepared(protocol, options));
 }

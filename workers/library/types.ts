@@ -1,20 +1,22 @@
 /** What the library takes and gives. Results have the fields that the commands print with `--json`. */
 import type { JudgedExpectation } from '../core/model/expectation.ts';
 import type { WorkSummary } from '../core/model/headline.ts';
-import type { Violation } from '../core/model/invariant.ts';
+import type { TapeEvent } from '../core/model/event.ts';
+import type { Undecided, Violation } from '../core/model/invariant.ts';
 import type { ProtocolDefinition } from '../protocols/algorithms/own/interface.ts';
 
 /** A protocol of `netsplit/protocols`. Its code is loaded when it is run. */
 export type BuiltinProtocol = { readonly builtin: string };
 
 // oxlint-disable-next-line typescript/no-explicit-any -- handlers take and send messages, so no other type fits all
-export type Runnable<State> = ProtocolDefinition<State, any> | BuiltinProtocol;
+export type Runnable<State> = ProtocolDefinition<State, any, any> | BuiltinProtocol;
 
 /** The keys of a short scenario (`nodes`, `links`, `regions`, `events`, `until`, `seed`, `bugs`), and the protocol's settings. */
 export type Options = {
   readonly nodes?: number | readonly string[] | { readonly [prefix: string]: number };
   readonly seed?: number;
   readonly until?: string;
+  readonly clients?: number | { readonly [setting: string]: unknown };
   readonly links?: unknown;
   readonly regions?: unknown;
   readonly events?: readonly unknown[];
@@ -34,6 +36,10 @@ export type RunResult<State> = {
   readonly digest: string;
   readonly violations: readonly Violation[];
   readonly losses: readonly Violation[];
+  /** The checks without a verdict. */
+  readonly unknown: readonly Undecided[];
+  /** For each `sometimes`, the time at which it was first reached, or null. */
+  readonly sometimes: { readonly [name: string]: number | null };
   readonly headline: WorkSummary;
   /** `to` is null if the outage lasts. `after`: the id of the intervention before it. */
   readonly outages: readonly {
@@ -53,6 +59,25 @@ export type RunResult<State> = {
   readonly states: { readonly [node: string]: State };
 };
 
+/** A run under a test's control. A mistake in the algorithm throws one sentence. */
+export interface Simulation<State> {
+  /** Nanoseconds. */
+  readonly now: number;
+  /** The state of each node that is up. */
+  readonly states: RunResult<State>['states'];
+  readonly violations: readonly Violation[];
+  /** Computes one event. @returns null where nothing more will happen */
+  step(): TapeEvent | null;
+  /** @param duration such as `'500ms'` */
+  runFor(duration: string): void;
+  /** @returns false where the condition has not come true within the scenario's length */
+  runUntil(isReached: (states: RunResult<State>['states']) => unknown): boolean;
+  /** Does now what an event of a short scenario says: `{ crash: 'n1' }`, `{ partition: ['n1', 'n2'] }`. */
+  inject(event: object): void;
+  /** Runs to the end. After an injection, the scenario's length counts from now. */
+  finish(): RunResult<State>;
+}
+
 /** A count from 1 on, or a range: `'101..200'`. */
 export type Seeds = number | `${number}..${number}`;
 
@@ -60,6 +85,8 @@ export type HuntOptions = Options & {
   readonly seeds?: Seeds;
   readonly faults?: readonly string[];
   readonly shrink?: boolean;
+  /** The thousands of events that a seed may spend on runs with aimed faults. Default: 10. */
+  readonly effort?: number;
 };
 
 export type HuntResult = {
@@ -72,9 +99,25 @@ export type HuntResult = {
     readonly invariant: string;
     readonly event: number;
     readonly time: number;
+    /** The check's own sentence. */
+    readonly reason?: string;
   }[];
-  readonly unknown: readonly { readonly seed: number; readonly invariant: string }[];
-  readonly halted: readonly { readonly seed: number; readonly problem: string; readonly args: unknown }[];
+  readonly unknown: readonly ({ readonly seed: number } & Undecided)[];
+  /** For each `sometimes`, the number of seeds that have reached it. */
+  readonly sometimes?: { readonly [name: string]: number };
+  /** The faults and steps of `recording` that matter. */
+  readonly story: readonly {
+    readonly event: number;
+    readonly time: number;
+    readonly kind: 'fault' | 'step' | 'violation';
+    readonly text: string;
+  }[];
+  readonly halted: readonly {
+    readonly seed: number;
+    readonly problem: string;
+    readonly args: unknown;
+    readonly text: string;
+  }[];
   /** The failure with the lowest seed. */
   readonly recording: {
     readonly seed: number;
@@ -97,10 +140,14 @@ export type ExploreResult = {
   readonly states: number;
   readonly transitions: number;
   readonly depth: number;
+  /** If not, `gaps` and `warnings` say why. */
   readonly complete: boolean;
+  readonly gaps: readonly ('limit' | 'random' | 'clock')[];
+  readonly sometimes: { readonly [name: string]: number | null };
   readonly violations: readonly {
     readonly invariant: string;
     readonly depth: number;
+    readonly args: Violation['args'];
     readonly steps: readonly unknown[];
   }[];
   readonly warnings: readonly Warning[];

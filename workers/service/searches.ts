@@ -3,6 +3,7 @@
  * worker of their own.
  */
 import { isOfRealProcesses } from '../core/kernel/folds.ts';
+import { EFFORT_USUAL } from '../core/model/fault.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { counterexample } from '../analysis/hunt/counterexample.ts';
 import { Explorer, type Exploration } from '../analysis/explore/explore.ts';
@@ -46,10 +47,13 @@ export class Searches {
       transitions: found.transitions,
       depth: found.depth,
       complete: found.complete,
+      gaps: found.gaps,
+      sometimes: found.sometimes,
       always: found.always,
-      eventually: found.eventually,
+      // Without a final state, these were never judged.
+      eventually: found.ends > 0 ? found.eventually : [],
       first: found.first,
-      violations: found.violations.map(({ invariant, depth }) => ({ invariant, depth })),
+      violations: found.violations.map(({ invariant, depth, args }) => ({ invariant, depth, args })),
     };
   }
 
@@ -63,7 +67,7 @@ export class Searches {
   async #huntOf({ faults, ...request }: HuntRequest): Promise<Hunt> {
     const requested = await requestedScenario(request, this.#catalog);
     if (isOfRealProcesses(requested.scenario, requested.registry)) throw new InputError('node.recorded');
-    return { ...requested, faults };
+    return { ...requested, faults, effort: EFFORT_USUAL };
   }
 
   async #linked(way: Omit<Counterexample, 'link'> | null): Promise<Counterexample | null> {

@@ -78,9 +78,10 @@ function Checks({ session, agreement }: Props): ReactNode {
   const lost = index.losses?.some(({ event }) => event <= frame.playhead.event) ?? false;
   const agreed = agreement();
   const weak = powerless(frame.nodes, frame.links);
-  const unbroken = index.invariants.filter(({ name }) => !broken.includes(name));
+  const unbroken = index.invariants.filter(({ name, isSometimes }) => !isSometimes && !broken.includes(name));
   const lapsed = unbroken.filter(({ lapsedAt }) => (lapsedAt ?? Infinity) <= frame.playhead.event).length;
-  const holding = unbroken.length - lapsed;
+  const open = unbroken.filter(({ since }) => since === null || (since ?? 0) > frame.playhead.time).length;
+  const holding = unbroken.length - lapsed - open;
   const openChecks = (): void => session.store.setState({ drawer: 'checks' });
   return (
     <>
@@ -108,6 +109,7 @@ function Checks({ session, agreement }: Props): ReactNode {
           {lapsed > 0 ? <em>{text('stage.chip.lapsed', { count: lapsed })}</em> : null}
         </button>
       ) : null}
+      <Undecided count={open} open={openChecks} />
       {weak.slice(0, 1).map((leader) => (
         <Powerless key={leader} session={session} frame={frame} leader={leader} />
       ))}
@@ -119,6 +121,17 @@ function Checks({ session, agreement }: Props): ReactNode {
       ) : null}
       {agreed && !misrouted ? <span className="chip only-desk">{text(agreeKey(frame), agreed)}</span> : null}
     </>
+  );
+}
+
+/** Checks that have no verdict yet get no tick. */
+function Undecided({ count, open }: { readonly count: number; readonly open: () => void }): ReactNode {
+  const text = useText();
+  return count === 0 ? null : (
+    <button type="button" className="chip" onClick={open}>
+      <Icon name="clock" size={13} />
+      <span>{text('stage.chip.open', { count })}</span>
+    </button>
   );
 }
 

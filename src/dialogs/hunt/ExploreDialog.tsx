@@ -109,7 +109,7 @@ function Progress({ state, most }: { readonly state: ExploreState; readonly most
   const { explored, statesPerSecond, problem } = state;
   if (problem) return <ProblemLine problem={problem} />;
   const { states, transitions, depth } = explored ?? { states: 0, transitions: 0, depth: 0 };
-  const isDone = explored !== null && (explored.complete || explored.violations.length > 0);
+  const isDone = explored !== null && (!explored.gaps.includes('limit') || explored.violations.length > 0);
   return (
     <>
       <div className="huntprogress">
@@ -136,7 +136,8 @@ function Verdict({ state: { phase, explored } }: { readonly state: ExploreState 
   if (phase !== 'over' || !explored || explored.violations.length > 0) return null;
   if (explored.always.length + explored.eventually.length === 0) return text('explore.unchecked');
   // States of the last step are not all there yet.
-  return explored.complete ? text('explore.complete') : text('explore.more', { depth: explored.depth - 1 });
+  const gaps = explored.gaps.map((gap) => text(`explore.gap.${gap}`, { depth: explored.depth - 1 }));
+  return explored.complete ? text('explore.complete') : gaps.join(' ');
 }
 
 /**
@@ -161,6 +162,12 @@ function Properties({ state: { phase, explored } }: { readonly state: ExploreSta
           {invariantText(name, text)}
         </li>
       ))}
+      {Object.entries(explored.sometimes).map(([name, depth]) => (
+        <li key={name}>
+          <b>{text('explore.sometimes')}</b>
+          {text(depth === null ? 'explore.never' : 'explore.first', { what: invariantText(name, text), depth })}
+        </li>
+      ))}
       {reached.map(([note, depth]) => (
         <li key={note}>
           <b>{text('explore.sometimes')}</b>
@@ -181,6 +188,7 @@ function Found({ state: { phase, explored, found } }: { readonly state: ExploreS
         <b>{text('explore.found', { count: violation.depth })}</b>
       </p>
       <p>{violationText(violation.invariant, text)}</p>
+      {violation.args['reason'] ? <p>{String(violation.args['reason'])}</p> : null}
       {phase === 'over' ? <p className="muted">{text(found ? 'explore.told' : 'explore.untold')}</p> : null}
     </div>
   );

@@ -2,7 +2,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Counterexample, HuntRequest } from '../../../workers/service/contract.ts';
 import { faultKinds, usualFaults, type FaultKind } from '../../../workers/core/model/fault.ts';
-import { violationText } from '../../run/checks/violations.ts';
+import { invariantText, violationText } from '../../run/checks/violations.ts';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
@@ -57,6 +57,7 @@ export function HuntDialog({ session, close }: { readonly session: Session; read
         stop={stop}
       >
         {state ? <Progress state={state} total={total} /> : null}
+        {state ? <Sought session={session} reached={state.reached} /> : null}
         {state?.found && state.failure ? <Found state={state} found={state.found} /> : null}
       </SearchForm>
     </Dialog>
@@ -108,7 +109,7 @@ function Form({ asked, change }: { readonly asked: Asked; readonly change: (aske
 
 function Progress({ state, total }: { readonly state: HuntState; readonly total: number }): ReactNode {
   const text = useText();
-  const { phase, done, seedsPerSecond, failure, unknown, halted, problem } = state;
+  const { phase, done, seedsPerSecond, failure, unknown, halted, halt, problem } = state;
   const args = {
     done: formatCount(done),
     total: formatCount(total),
@@ -118,12 +119,30 @@ function Progress({ state, total }: { readonly state: HuntState; readonly total:
     <div className="huntprogress">
       <progress max={total} value={failure ? total : done} aria-label={text('hunt.progress')} />
       <output>
-        {text('hunt.done', args)} {phase === 'over' && !failure && !problem ? text('hunt.nothing') : ''}
+        {text('hunt.done', args)}{' '}
+        {phase === 'over' && !failure && !problem && unknown + halted === 0 ? text('hunt.nothing') : ''}
         {unknown > 0 ? ` ${text('hunt.unknown', { count: unknown })}` : ''}
         {halted > 0 ? ` ${text('hunt.halted', { count: halted })}` : ''}
       </output>
-      {problem ? <ProblemLine problem={problem} /> : null}
+      {(problem ?? halt) ? <ProblemLine problem={(problem ?? halt)!} /> : null}
     </div>
+  );
+}
+
+/** Whether the hunt has reached the cases that the algorithm calls interesting. */
+function Sought({ session, reached }: { readonly session: Session; readonly reached: readonly string[] }): ReactNode {
+  const text = useText();
+  const sought = useStore(session.store, (state) => state.index)?.invariants.filter((check) => check.isSometimes) ?? [];
+  if (sought.length === 0) return null;
+  return (
+    <ul className="huntproperties">
+      {sought.map(({ name }) => (
+        <li key={name}>
+          <b>{text('explore.sometimes')}</b>
+          {text(reached.includes(name) ? 'hunt.reached' : 'explore.never', { what: invariantText(name, text) })}
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -140,6 +159,7 @@ function Found({ state, found }: { readonly state: HuntState; readonly found: Co
         <b>{text('hunt.found', { seed: failure.seed, time: formatInstant(found.time) })}</b>
       </p>
       <p>{violationText(failure.invariant, text)}</p>
+      {found.args?.['reason'] ? <p>{String(found.args['reason'])}</p> : null}
       <output className="muted">
         {text('hunt.size', { count: interventions.length - own, events: formatCount(events) })}{' '}
         {phase === 'shrinking' ? text('hunt.shrinking') : ''}

@@ -61,7 +61,7 @@ export async function explore({ simulator, request, most, now, tell }: Exploring
     const fresh = explored.states - (state.explored?.states ?? 0);
     become({ explored, statesPerSecond: now() > start ? (1000 * explored.states) / (now() - start) : 0 });
     if (explored.violations.length > 0) break;
-    if (explored.complete || explored.states >= most) return become({ phase: 'over' });
+    if (!explored.gaps.includes('limit') || explored.states >= most) return become({ phase: 'over' });
     const piece = Math.max(1, Math.round((fresh * PIECE_MILLISECONDS) / Math.max(1, now() - before)));
     wanted = Math.min(most, explored.states + piece);
   }

@@ -15,7 +15,7 @@ async function play(ends: { readonly [seed: number]: HuntOutcome['result'] }, co
     if (result === 'violation') {
       return { seed, events: 9, result, invariant: 'raft.election-safety', event: 8, time: 7 };
     }
-    if (result === 'unknown') return { seed, events: 9, result, invariant: 'kv.linearizable' };
+    if (result === 'unknown') return { seed, events: 9, result, invariant: 'kv.linearizable', why: 'budget' };
     return result === 'halted'
       ? { seed, events: 9, result, problem: { key: 'kernel.storm', args: {} } }
       : { seed, events: 9, result };
@@ -43,7 +43,15 @@ async function play(ends: { readonly [seed: number]: HuntOutcome['result'] }, co
 test('without a failure every seed is run once', async () => {
   const { asked, last } = await play({ 3: 'unknown', 5: 'halted' }, 20);
   expect(asked.flat()).toEqual(Array.from({ length: 20 }, (_, index) => index + 1));
-  expect(last).toEqual({ ...initialHuntState, phase: 'over', done: 20, unknown: 1, halted: 1, seedsPerSecond: 10 });
+  expect(last).toEqual({
+    ...initialHuntState,
+    phase: 'over',
+    done: 20,
+    unknown: 1,
+    halted: 1,
+    halt: { key: 'kernel.storm', args: {} },
+    seedsPerSecond: 10,
+  });
 });
 
 test('fast seeds come in large pieces, slow ones alone', async () => {

@@ -17,6 +17,10 @@ export type HuntState = {
   readonly done: number;
   readonly unknown: number;
   readonly halted: number;
+  /** Why the first of those runs stopped, such as an error in a check. */
+  readonly halt: Problem | null;
+  /** The cases of `sometimes` that any seed has reached. */
+  readonly reached: readonly string[];
   readonly seedsPerSecond: number;
   readonly failure: Failure | null;
   /** How it comes about: first as it was found, then made small. */
@@ -29,6 +33,8 @@ export const initialHuntState: HuntState = {
   done: 0,
   unknown: 0,
   halted: 0,
+  halt: null,
+  reached: [],
   seedsPerSecond: 0,
   failure: null,
   found: null,
@@ -92,6 +98,8 @@ function added(state: HuntState, outcomes: readonly HuntOutcome[], milliseconds:
     done,
     unknown: state.unknown + counted.filter(({ result }) => result === 'unknown').length,
     halted: state.halted + counted.filter(({ result }) => result === 'halted').length,
+    halt: state.halt ?? counted.find((outcome) => outcome.result === 'halted')?.problem ?? null,
+    reached: [...new Set([...state.reached, ...counted.flatMap(({ reached = [] }) => reached)])],
     seedsPerSecond: milliseconds > 0 ? (1000 * done) / milliseconds : 0,
   };
 }

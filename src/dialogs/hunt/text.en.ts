@@ -2,7 +2,7 @@
 export const texts = {
   'hunt.title': 'Find a bug',
   'hunt.what':
-    'Runs the scenario with one seed after another, each with its own random faults, until a run breaks one of the checks.',
+    'Runs the scenario with one seed after another, with faults at random times and just after important steps, until a run breaks one of the checks.',
   'hunt.seeds': 'Seeds',
   'hunt.first': 'First seed',
   'hunt.faults': 'Faults',
@@ -23,10 +23,11 @@ export const texts = {
   'hunt.progress': 'Seeds done',
   'hunt.done': '{done} of {total} seeds, {rate} a second.',
   'hunt.nothing': 'Every check held.',
-  'hunt.unknown_one': '{count} seed could not be checked within the search limit.',
-  'hunt.unknown_other': '{count} seeds could not be checked within the search limit.',
+  'hunt.unknown_one': '{count} seed ended without a verdict.',
+  'hunt.unknown_other': '{count} seeds ended without a verdict.',
   'hunt.halted_one': '{count} run ended early.',
   'hunt.halted_other': '{count} runs ended early.',
+  'hunt.reached': '{what}: reached',
   'hunt.found': 'With seed {seed}, a check fails at {time}.',
   'hunt.size_one': '{count} fault, {events} events.',
   'hunt.size_other': '{count} faults, {events} events.',
@@ -47,13 +48,18 @@ export const texts = {
   'explore.progress': 'States found',
   'explore.done': '{states} {states:state|states}, {transitions} transitions, depth {depth} ({rate} states a second).',
   'explore.complete': 'There are no other states, and none violates the checks below.',
-  'explore.more': 'There are more states. Up to depth {depth}, none violates the checks below.',
+  'explore.gap.random':
+    'There may be more states: a random choice among many values was tried with its lowest and highest only.',
+  'explore.gap.clock': 'There may be more states: the algorithm reads a clock, which stands still here.',
+  'explore.never': '{what}: not reached',
+  'explore.gap.limit': 'There are more states. Up to depth {depth}, none violates the checks below.',
   'explore.unchecked': 'This protocol has no check that can be applied to a single state.',
   'explore.found_one': 'A check fails after {count} step. There is no shorter counterexample.',
   'explore.found_other': 'A check fails after {count} steps. There is no shorter counterexample.',
   'explore.told':
     'The tape opens where this check fails. It counts more steps, because holding each message and letting it go are steps too. Other checks, which the search cannot judge, may fail earlier.',
-  'explore.untold': 'The counterexample cannot be played as a run, because another timer would expire first.',
+  'explore.untold':
+    'The counterexample cannot be played as a run, because another timer would expire first or no seed has its random values.',
   'explore.always': 'Always',
   'explore.eventually': 'Eventually',
   'explore.sometimes': 'Sometimes',

@@ -1,11 +1,12 @@
 import { type ReactNode, use } from 'react';
+import type { Check } from '../../../workers/service/contract.ts';
 import { useStore } from 'zustand';
 import { brokenLine, invariantLine } from '../../run/checks/violations.ts';
-import { formatCount, formatInstant } from '../../base/i18n/format.ts';
+import { formatCount, formatDuration, formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { modelsOf } from '../../base/protocols/appearance.ts';
-import { Icon } from '../../base/ui/icons.tsx';
+import { Icon, type IconName } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
 import { OpenMenuContext } from '../../base/ui/open-menu.ts';
@@ -26,22 +27,15 @@ export function Checks({ session }: { readonly session: Session }): ReactNode {
       {models.length > 0 ? <p className="muted">{text('drawer.checks.models', { models })}</p> : null}
       <FindBug />
       <ul className="checks">
-        {invariants.map(({ name, source, broken, atRest, lapsedAt = null }) => {
+        {invariants.map((check) => {
+          const { name, source, broken, within, lapsedAt = null } = check;
           const line = invariantLine(name);
           const violations = index?.violations.filter(({ invariant }) => invariant === name) ?? [];
           const lapsed = lapsedAt !== null;
-          const state = broken
-            ? 'broken'
-            : lapsed
-              ? 'lapsed'
-              : !atRest
-                ? 'holds'
-                : rested
-                  ? 'holds-at-rest'
-                  : 'at-rest';
+          const state = stateOf(check, rested);
           return (
             <li key={name} className={broken ? 'bad' : undefined}>
-              <Icon name={broken ? 'close' : lapsed ? 'pause' : 'check'} size={14} />
+              <Icon name={icons[state] ?? 'check'} size={14} />
               <div>
                 <p>
                   <b>
@@ -52,6 +46,9 @@ export function Checks({ session }: { readonly session: Session }): ReactNode {
                 {lapsed ? (
                   <p className="muted">{text('drawer.checks.lapsed.why', { step: formatCount(lapsedAt) })}</p>
                 ) : null}
+                {within === undefined ? null : (
+                  <p className="muted">{text('drawer.checks.within', { time: formatDuration(within) })}</p>
+                )}
                 {violations.slice(0, SHOWN).map((violation) => {
                   const broke = brokenLine(violation);
                   return (
@@ -82,6 +79,26 @@ export function Checks({ session }: { readonly session: Session }): ReactNode {
     </Page>
   );
 }
+
+/** @param rested whether the run has come to rest */
+function stateOf({ broken, lapsedAt, undecided, isSometimes, since, atRest }: Check, rested: boolean) {
+  if (broken) return 'broken';
+  if (lapsedAt !== undefined) return 'lapsed';
+  if (undecided) return undecided;
+  if (isSometimes) return since === null ? 'unreached' : 'reached';
+  return !atRest ? 'holds' : rested ? 'holds-at-rest' : 'at-rest';
+}
+
+/** All other states have a tick. */
+const icons: { readonly [state in ReturnType<typeof stateOf>]?: IconName } = {
+  broken: 'close',
+  lapsed: 'pause',
+  budget: 'clock',
+  early: 'clock',
+  unrepaired: 'clock',
+  unreached: 'clock',
+  'at-rest': 'clock',
+};
 
 /** Who wants to see a check broken lets the machine look for a run that breaks it. */
 function FindBug(): ReactNode {

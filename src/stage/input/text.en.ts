@@ -16,6 +16,8 @@ export const texts = {
   'stage.menu.fit': 'Show everything',
   'stage.chip.hold_one': '{count} invariant holds',
   'stage.chip.hold_other': '{count} invariants hold',
+  'stage.chip.open_one': '{count} check: not yet',
+  'stage.chip.open_other': '{count} checks: not yet',
   'stage.chip.lapsed': '({count} not checked)',
   'stage.chip.more': 'and {count} more',
   'stage.chip.powerless': '{node} leads but reaches no majority',

@@ -2,7 +2,7 @@
  * Visits every state that a small system can reach, whatever order its messages, timeouts and faults come in, breadth
  * first: the first state that breaks a rule is the nearest one.
  */
-import type { WorldView } from '../../core/model/invariant.ts';
+import type { Invariant, WorldView } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -10,10 +10,16 @@ import type { Allowance, Scenario } from '../../core/model/scenario.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { protocolsOf } from '../../core/kernel/folds.ts';
 import { Rows } from './rows.ts';
-import { System, type Outcome } from './system.ts';
+import type { Fixed } from './self.ts';
+import { COMBINATIONS_MAX, System, type Outcome } from './system.ts';
 
 /** One thing that happens, in words that stand by themselves. */
-export type Step =
+export type Step = Happening & {
+  /** What `self.random` has given in this step, where that made a difference. */
+  readonly draws?: readonly number[];
+};
+
+type Happening =
   | {
       readonly kind: 'receive' | 'lose' | 'duplicate';
       readonly process: string;
@@ -30,7 +36,12 @@ export type Broken = {
   readonly depth: number;
   readonly args: NoteArgs;
   readonly steps: readonly Step[];
+  /** What `self.random` has given to the nodes at their start, where that made a difference. */
+  readonly drawsAtStart?: { readonly [node: NodeId]: readonly number[] };
 };
+
+/** Why states may be missing: something was `Fixed`, or the search has stopped at a `limit`. */
+export type Gap = Fixed | 'limit';
 
 export type Exploration = {
   /** Different states that were reached. */
@@ -38,8 +49,9 @@ export type Exploration = {
   /** Steps from one state to another, or to itself by another way. */
   readonly transitions: number;
   readonly depth: number;
-  /** Whether there is nothing more to reach. */
+  /** Whether the system has no other states. If it may have, `gaps` says why. */
   readonly complete: boolean;
+  readonly gaps: readonly Gap[];
   /** The shortest way to break each statement. */
   readonly violations: readonly Broken[];
   /** How many statements each state is judged by. */
@@ -50,6 +62,8 @@ export type Exploration = {
    */
   readonly always: readonly string[];
   readonly eventually: readonly string[];
+  /** For each case that should be reached: after how many steps at the earliest, or null. */
+  readonly sometimes: { readonly [name: string]: number | null };
   /** States in which nothing can happen any more. */
   readonly ends: number;
   /** Everything that a process can say of itself, by the key of its note, and after how many steps at the earliest. */
@@ -68,12 +82,18 @@ type Visit = (step: () => Step, numbers: readonly number[], notes: readonly stri
 
 type Statement = { readonly name: string; readonly wrong: (worldView: WorldView) => NoteArgs | null };
 
+const withDraws = (step: Step, { draws }: Outcome): Step => (draws ? { ...step, draws } : step);
+
 export class Explorer {
   readonly #system: System;
   readonly #allowance: Allowance;
   readonly #always: readonly Statement[];
   /** What must hold where nothing can happen any more. */
   readonly #atRest: readonly Statement[];
+  readonly #sought: readonly Invariant[];
+  readonly #reached = new Map<string, number>();
+  /** For each state in which the system can begin, how each process has started. */
+  readonly #beginnings: (readonly Outcome[])[] = [];
   readonly #states = new Rows();
   /** From which state each one was reached first; the step is found again by going on from there. */
   readonly #parents: number[] = [];
@@ -91,19 +111,35 @@ export class Explorer {
     this.#system = new System(scenario, registry);
     this.#worldView = this.#system.worldView((process) => this.#judged[FAULTS + process]!);
     this.#allowance = allowance;
-    const invariants = protocolsOf(scenario, registry).flatMap((entry) => entry.invariants);
+    const invariants = protocolsOf(scenario, registry)
+      .flatMap((entry) => entry.invariants)
+      .filter((each) => each.concerns?.(scenario) ?? true);
+    this.#sought = invariants.filter(({ sense }) => sense === 'sometimes');
     this.#always = invariants.flatMap((each) =>
       each.wrong ? [{ name: each.name, wrong: (worldView) => each.wrong!(worldView) }] : [],
     );
     this.#atRest = invariants.flatMap((each) =>
       each.settled ? [{ name: each.name, wrong: (worldView) => each.settled!(worldView, undefined) }] : [],
     );
-    this.#reach(this.#beginning(scenario), -1);
+    for (const started of this.#starts()) {
+      this.#beginnings[this.#states.size] = started;
+      this.#reach(this.#beginning(scenario, started), -1);
+    }
   }
 
-  #beginning({ workload }: Scenario): readonly number[] {
+  /** The combinations of the ways in which the processes can start. */
+  #starts(): readonly (readonly Outcome[])[] {
+    let combinations: (readonly Outcome[])[] = [[]];
+    for (const [process, { self }] of this.#system.members.entries()) {
+      const outcomes = this.#system.start(process, undefined, 'boot');
+      combinations = combinations.flatMap((before) => outcomes.map((outcome) => [...before, outcome]));
+      if (combinations.splice(COMBINATIONS_MAX).length > 0) self.fixed.add('random');
+    }
+    return combinations;
+  }
+
+  #beginning({ workload }: Scenario, started: readonly Outcome[]): readonly number[] {
     const system = this.#system;
-    const started = system.members.map((_member, process) => system.start(process, undefined, 'boot'));
     const requests = workload.flatMap(({ node, process, request }) => {
       const receiver = system.processOf(node, process);
       return receiver < 0 ? [] : [system.pending.numberOf({ kind: 'request', process: receiver, request })];
@@ -138,14 +174,17 @@ export class Explorer {
     ) {
       this.#leave(this.#next++);
     }
+    const gaps = [...(this.#next < this.#states.size ? ['limit' as const] : []), ...this.#system.fixed];
     return {
       states: this.#states.size,
       transitions: this.#transitions,
       depth: this.#depths.at(-1)!,
-      complete: this.#next === this.#states.size,
+      complete: gaps.length === 0,
+      gaps,
       checks: this.#always.length + this.#atRest.length,
       always: this.#always.map(({ name }) => name),
       eventually: this.#atRest.map(({ name }) => name),
+      sometimes: Object.fromEntries(this.#sought.map(({ name }) => [name, this.#reached.get(name) ?? null])),
       ends: this.#ends,
       violations: [...this.#broken.values()],
       first: Object.fromEntries([...this.#first].sort(([, a], [, b]) => a - b)),
@@ -173,6 +212,11 @@ export class Explorer {
     this.#parents.push(from);
     this.#depths.push(from < 0 ? 0 : this.#depths[from]! + 1);
     this.#judge(this.#always, numbers, state);
+    for (const sought of this.#sought) {
+      if (!this.#reached.has(sought.name) && sought.isReached!(this.#worldView)) {
+        this.#reached.set(sought.name, this.#depths[state]!);
+      }
+    }
   }
 
   #judge(statements: readonly Statement[], numbers: readonly number[], state: number): void {
@@ -180,22 +224,26 @@ export class Explorer {
     for (const { name, wrong } of statements) {
       const args = this.#broken.has(name) ? null : wrong(this.#worldView);
       if (args) {
-        this.#broken.set(name, { invariant: name, depth: this.#depths[state]!, args, steps: this.#wayTo(state) });
+        this.#broken.set(name, { invariant: name, depth: this.#depths[state]!, args, ...this.#wayTo(state) });
       }
     }
   }
 
   /** The steps from the beginning to a state. */
-  #wayTo(state: number): readonly Step[] {
+  #wayTo(state: number): Pick<Broken, 'steps' | 'drawsAtStart'> {
     const steps: Step[] = [];
-    for (let at = state; this.#parents[at]! >= 0; at = this.#parents[at]!) {
+    let at = state;
+    for (; this.#parents[at]! >= 0; at = this.#parents[at]!) {
       const found: Step[] = [];
       this.#expand(this.#states.at(this.#parents[at]!), (step, numbers) => {
         if (found.length === 0 && this.#states.is(at, numbers)) found.push(step());
       });
       steps.unshift(...found);
     }
-    return steps;
+    const drawn = this.#beginnings[at]!.flatMap(({ draws }, process) =>
+      draws ? [[this.#system.members[process]!.node, draws] as const] : [],
+    );
+    return { steps, ...(drawn.length > 0 && { drawsAtStart: Object.fromEntries(drawn) }) };
   }
 
   /** Everything that can happen next. */
@@ -214,11 +262,14 @@ export class Explorer {
     const system = this.#system;
     const pending = numbers[at]!;
     const { process, kind } = system.pending.at(pending);
-    const outcome = system.happen(numbers[FAULTS + process]!, pending);
+    const outcomes = system.happen(numbers[FAULTS + process]!, pending);
     // What may come any number of times stays where it is.
     const stays = this.#allowance.duplicates === 'any' && kind === 'receive';
     const without = stays ? numbers : numbers.toSpliced(at, 1);
-    if (outcome) visit(() => system.stepOf(pending, 'receive'), this.#after(without, process, outcome), outcome.notes);
+    for (const outcome of outcomes) {
+      const step = () => withDraws(system.stepOf(pending, 'receive'), outcome);
+      visit(step, this.#after(without, process, outcome), outcome.notes);
+    }
     if (kind === 'request' || stays) return;
     const lost = this.#withFault(without, 0);
     if (lost) visit(() => system.stepOf(pending, 'lose'), lost, []);
@@ -230,10 +281,9 @@ export class Explorer {
     const figure = numbers[FAULTS + process]!;
     const { node, name } = this.#system.members[process]!;
     for (const timer of this.#system.figures.at(figure).timers) {
-      const outcome = this.#system.happen(figure, timer);
-      if (outcome) {
+      for (const outcome of this.#system.happen(figure, timer)) {
         visit(
-          () => ({ kind: 'elapse', process: name, node, timer }),
+          () => withDraws({ kind: 'elapse', process: name, node, timer }, outcome),
           this.#after(numbers, process, outcome),
           outcome.notes,
         );
@@ -246,8 +296,9 @@ export class Explorer {
     for (const [process, { node }] of this.#system.members.entries()) {
       const { state, disk } = this.#system.figures.at(numbers[FAULTS + process]!);
       if (state === null) {
-        const back = this.#system.start(process, disk, 'restart');
-        visit(() => ({ kind: 'recover', node }), this.#after(numbers, process, back), back.notes);
+        for (const back of this.#system.start(process, disk, 'restart')) {
+          visit(() => withDraws({ kind: 'recover', node }, back), this.#after(numbers, process, back), back.notes);
+        }
         continue;
       }
       const down = this.#withFault(numbers, 2);

@@ -7,31 +7,35 @@ import { recorded } from '../hunt/counterexample.ts';
 import type { Broken } from './explore.ts';
 import { replayCounterexample } from './counterexample-replay.ts';
 
+/** Seeds that are tried for one whose draws are those of a way. */
+const SEEDS_MAX = 2000;
+
+type Way = { readonly recording: Recording; readonly time: Nanoseconds };
+
 /**
  * The way to a violation as an ordinary run that ends there, and when that is; null where the simulator cannot go that
  * way.
  */
-export function recordWay(
-  scenario: Scenario,
-  registry: Registry,
-  { steps, invariant }: Broken,
-): { readonly recording: Recording; readonly time: Nanoseconds } | null {
+export function recordWay(scenario: Scenario, registry: Registry, broken: Broken): Way | null {
+  const needsLuck = broken.drawsAtStart !== undefined || broken.steps.some(({ draws }) => draws);
+  for (let tried = 0; tried < (needsLuck ? SEEDS_MAX : 1); tried++) {
+    const way = recordWithSeed({ ...scenario, seed: scenario.seed + tried }, registry, broken);
+    if (way) return way;
+  }
+  return null;
+}
+
+function recordWithSeed(scenario: Scenario, registry: Registry, { steps, invariant }: Broken): Way | null {
   const told = replayCounterexample(scenario, registry, steps);
   if (!told) return null;
   const kernel = new Kernel({ ...told, seed: scenario.seed, registry });
+  const { world } = kernel;
   // Checks that need the past of a run are not judged in exploring, and one of them may fail earlier on the way.
-  while ((kernel.world.event < told.events || kernel.world.violations.length === 0) && kernel.step());
-  const { violations } = kernel.world;
-  const violation = violations.find((each) => each.invariant === invariant) ?? violations[0];
-  return violation
-    ? {
-        recording: recorded(
-          { scenario: told.scenario, registry, faults: [] },
-          scenario.seed,
-          told.interventions,
-          violation,
-        ),
-        time: violation.time,
-      }
-    : null;
+  while (world.event < told.events && kernel.step());
+  const until = world.time + scenario.horizon;
+  while (world.violations.length === 0 && kernel.step(until));
+  const violation = world.violations.find((each) => each.invariant === invariant) ?? world.violations[0];
+  if (!violation) return null;
+  const hunt = { scenario: told.scenario, registry, faults: [] };
+  return { recording: recorded(hunt, scenario.seed, told.interventions, violation), time: violation.time };
 }

@@ -8,6 +8,15 @@ import type { LinkId, NodeId, Topology } from '../../core/model/topology.ts';
 
 export type Sent = { readonly to: NodeId; readonly message: Json };
 
+/** A random choice among so many values is tried with each; a wider one with its lowest and highest value. */
+export const CHOICES_MAX = 16;
+
+/** What a handler has used that exploring cannot vary in full. */
+export type Fixed = 'random' | 'clock';
+
+/** A handler's draw: the value that it got, and the next one to try, if there is one. */
+export type Draw = { readonly value: number; readonly next: number | null };
+
 export class ExploringSelf implements Self<Json, Json, string> {
   readonly id: NodeId;
   readonly config: Json;
@@ -19,11 +28,16 @@ export class ExploringSelf implements Self<Json, Json, string> {
   readonly now = 0;
   readonly monotonic = 0;
   readonly followers = [];
+  readonly isUnwatched = true;
   sent: Sent[] = [];
   /** Keys of what it has said of itself. */
   notes: string[] = [];
   timers = new Set<string>();
   disk: Json | undefined;
+  draws: Draw[] = [];
+  readonly fixed = new Set<Fixed>();
+  /** The values of the first draws; all later ones give 0. */
+  #given: readonly number[] = [];
 
   constructor(id: NodeId, config: Json, peers: readonly NodeId[], topology: Topology, bugs: ReadonlySet<string>) {
     this.id = id;
@@ -40,7 +54,9 @@ export class ExploringSelf implements Self<Json, Json, string> {
   }
 
   /** Before each handler: what the process has set and written so far. */
-  begin(timers: readonly string[], disk: Json | undefined): void {
+  begin(timers: readonly string[], disk: Json | undefined, given: readonly number[]): void {
+    this.#given = given;
+    this.draws = [];
     this.sent = [];
     this.notes = [];
     this.timers = new Set(timers);
@@ -56,13 +72,17 @@ export class ExploringSelf implements Self<Json, Json, string> {
   bug(name: string): boolean {
     return this.#bugs.has(name);
   }
-  // How long something waits changes nothing here; a draw that decides anything else is explored for its lowest outcome
-  // only.
-  random(): number {
-    return 0;
+  dependOnClock(): void {
+    this.fixed.add('clock');
   }
-  draw(_of: DrawKey, _below: number): number {
-    return 0;
+  random(below: number): number {
+    const value = this.#given[this.draws.length] ?? 0;
+    if (below > CHOICES_MAX) this.fixed.add('random');
+    this.draws.push({ value, next: value >= below - 1 ? null : below > CHOICES_MAX ? below - 1 : value + 1 });
+    return value;
+  }
+  draw(_of: DrawKey, below: number): number {
+    return this.random(below);
   }
   send(to: NodeId, message: Json, _link?: LinkId): void {
     this.sent.push({ to, message });

@@ -9,10 +9,19 @@ import { emptyTable } from '../../core/util/table.ts';
 import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
 import { Catalogue, type Figure, type Pending } from './catalogue.ts';
 import type { Step } from './explore.ts';
-import { ExploringSelf } from './self.ts';
+import { ExploringSelf, type Fixed } from './self.ts';
 
 /** What a process becomes and what it sends, as numbers of the catalogues, and the keys of its notes. */
-export type Outcome = { readonly figure: number; readonly sent: readonly number[]; readonly notes: readonly string[] };
+export type Outcome = {
+  readonly figure: number;
+  readonly sent: readonly number[];
+  readonly notes: readonly string[];
+  /** The random values that lead to this outcome, where others lead to another. */
+  readonly draws?: readonly number[];
+};
+
+/** Combinations of random values that one handler is tried with. */
+export const COMBINATIONS_MAX = 1024;
 
 export type Member = {
   readonly node: NodeId;
@@ -27,7 +36,7 @@ export class System {
   readonly figures = new Catalogue<Figure>();
   readonly pending = new Catalogue<Pending>();
   /** What comes of each input, by the figure that gets it. */
-  readonly #known: Map<number | string, Outcome | null>[] = [];
+  readonly #known: Map<number | string, readonly Outcome[]>[] = [];
   readonly #processesOn = new Map<NodeId, readonly number[]>();
   readonly nodes: readonly NodeId[];
   readonly links: readonly LinkSpec[];
@@ -63,34 +72,57 @@ export class System {
     return -1;
   }
 
+  /** What any handler has used so far that exploring cannot vary in full. */
+  get fixed(): readonly Fixed[] {
+    return [...new Set(this.members.flatMap(({ self }) => [...self.fixed]))].sort();
+  }
+
   /** Starts a process, for the first time or with what its disk holds. */
-  start(process: number, disk: Json | undefined, reason: 'boot' | 'restart'): Outcome {
+  start(process: number, disk: Json | undefined, reason: 'boot' | 'restart'): readonly Outcome[] {
     const { protocol, config, self } = this.members[process]!;
-    self.begin([], disk);
-    const state = protocol.start(self, config, disk, reason);
-    return this.#collect(process, state);
+    return this.#withEveryDraw(process, [], disk, () => protocol.start(self, config, disk, reason));
   }
 
   /**
    * Something that is under way arrives, or a timer elapses. Handlers are pure, so each pair of a figure and an input
    * is asked once.
    * @param input the number of what is under way, or the name of a timer
-   * @returns null where nothing comes of it: then it might as well still be under way
+   * @returns no outcome where nothing comes of it: then it might as well still be under way
    */
-  happen(figure: number, input: number | string): Outcome | null {
+  happen(figure: number, input: number | string): readonly Outcome[] {
     const known = (this.#known[figure] ??= new Map());
-    let outcome = known.get(input);
-    if (outcome === undefined) known.set(input, (outcome = this.#outcomeOf(figure, input)));
-    return outcome;
+    let outcomes = known.get(input);
+    if (outcomes === undefined) known.set(input, (outcomes = this.#outcomesOf(figure, input)));
+    return outcomes;
   }
 
-  #outcomeOf(figure: number, input: number | string): Outcome | null {
+  #outcomesOf(figure: number, input: number | string): readonly Outcome[] {
     const { process, state, disk, timers } = this.figures.at(figure);
-    if (state === null) return null;
+    if (state === null) return [];
     const member = this.members[process]!;
-    member.self.begin(timers, disk);
-    const outcome = this.#collect(process, this.#handle(member, state, input) ?? state);
-    return outcome.figure === figure && outcome.sent.length === 0 ? null : outcome;
+    const outcomes = this.#withEveryDraw(process, timers, disk, () => this.#handle(member, state, input) ?? state);
+    // Where chance may also do something, doing nothing uses the input up.
+    const isIdle = outcomes.length === 1 && outcomes[0]!.figure === figure && outcomes[0]!.sent.length === 0;
+    return isIdle ? [] : outcomes;
+  }
+
+  /** The different outcomes of a handler, over the combinations of its random values. */
+  #withEveryDraw(process: number, timers: readonly string[], disk: Json | undefined, handle: () => Json): Outcome[] {
+    const { self } = this.members[process]!;
+    const outcomes = new Map<string, Outcome>();
+    for (let [given, tried]: [number[], number] = [[], 1]; ; tried++) {
+      self.begin(timers, disk, given);
+      const outcome = this.#collect(process, handle());
+      if (self.draws.length === 0) return [outcome];
+      const [key, draws] = [[outcome.figure, ...outcome.sent].join(), self.draws.map(({ value }) => value)];
+      if (!outcomes.has(key)) outcomes.set(key, { ...outcome, draws });
+      const open = self.draws.findLastIndex(({ next }) => next !== null);
+      if (open >= 0 && tried === COMBINATIONS_MAX) self.fixed.add('random');
+      if (open < 0 || tried === COMBINATIONS_MAX) break;
+      given = [...draws.slice(0, open), self.draws[open]!.next!];
+    }
+    const found = [...outcomes.values()];
+    return found.length > 1 ? found : found.map(({ figure, sent, notes }) => ({ figure, sent, notes }));
   }
 
   #handle({ protocol, self }: Member, state: Json, input: number | string): Json | undefined {

@@ -1,12 +1,11 @@
 /** A failure as a recording: it opens at the violation. */
-import type { Recording } from '../../core/contract/types.ts';
+import type { Counterexample, Recording } from '../../core/contract/types.ts';
 import { Digest } from '../../core/tape/digest.ts';
 import { behavioursOf } from '../../core/kernel/folds.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses, type AddressedIntervention } from '../../core/model/intervention.ts';
 import { firstViolations, type ViolationPlace } from '../../core/model/invariant.ts';
 import { RECORDING_VERSION } from '../../core/model/recording.ts';
-import type { Nanoseconds } from '../../core/model/time.ts';
 import { huntSeed, type Hunt } from './hunt.ts';
 import { shrink } from './shrink.ts';
 
@@ -15,19 +14,15 @@ import { shrink } from './shrink.ts';
  * @param small whether to make it small first
  * @returns the recording, and when the check breaks; null when the seed does not fail
  */
-export function counterexample(
-  hunt: Hunt,
-  seed: number,
-  small: boolean,
-): { readonly recording: Recording; readonly time: Nanoseconds } | null {
+export function counterexample(hunt: Hunt, seed: number, small: boolean): Omit<Counterexample, 'link'> | null {
   const trial = huntSeed(hunt, seed);
   if (trial.outcome.result !== 'violation') return null;
   if (small) {
     const shrunk = shrink(hunt, trial);
-    return { recording: recorded(hunt, seed, shrunk.interventions, shrunk), time: shrunk.time };
+    return { recording: recorded(hunt, seed, shrunk.interventions, shrunk), time: shrunk.time, args: shrunk.args };
   }
   const all = [...hunt.scenario.interventions, ...trial.faults.flat()].sort((a, b) => compareAddresses(a.at, b.at));
-  return { recording: recorded(hunt, seed, all, trial.outcome), time: trial.outcome.time };
+  return { recording: recorded(hunt, seed, all, trial.outcome), time: trial.outcome.time, args: trial.outcome.args };
 }
 
 /** A run up to a violation, as a recording that stands there. */

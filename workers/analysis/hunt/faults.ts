@@ -96,7 +96,7 @@ const PURPOSE = 0x10000;
 const WHOSE = nameWords('hunt');
 
 /** The draws of one fault (or, with number −1, of the seed as a whole). */
-class Dice {
+export class Dice {
   readonly #key: DrawWords;
   readonly #fault: number;
 
@@ -224,7 +224,7 @@ function stepsOf(kind: FaultKind, scenario: Scenario, dice: Dice, span: Span): r
 }
 
 /** A fault and its repair. */
-type Pair = readonly [breaks: Intervention, mends: Intervention];
+export type Pair = readonly [breaks: Intervention, mends: Intervention];
 
 function during({ begin, end }: Span, ...[breaks, mends]: Pair): Step {
   const action: FaultAction = { do: breaks, mend: { after: end - begin, do: mends } };
@@ -259,7 +259,7 @@ function hasToldSeveral({ effects }: TapeEvent): boolean {
   return effects.filter((effect) => effect.kind === 'send').length > 1;
 }
 
-function pause(node: NodeId): Pair {
+export function pause(node: NodeId): Pair {
   return [
     { kind: 'pause', node },
     { kind: 'resume', node },
@@ -267,7 +267,7 @@ function pause(node: NodeId): Pair {
 }
 
 /** All links of one node. */
-function isolation(node: NodeId, links: readonly LinkSpec[]): Pair {
+export function isolation(node: NodeId, links: readonly LinkSpec[]): Pair {
   const own = links.filter(({ ends }) => ends.includes(node)).map(({ id }) => id);
   return [
     { kind: 'partition', cuts: own.map((link) => ({ link })) },

@@ -4,10 +4,11 @@
  * Input", IEEE TSE 28(2), 2002: ddmin); simpler ones by trying what a person would write.
  */
 import { Kernel } from '../../core/kernel/kernel.ts';
+import type { NoteArgs } from '../../core/model/event.ts';
 import { compareAddresses, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
-import { firstFailure, foldsToHunt, runOn, type Hunt, type Trial } from './hunt.ts';
+import { firstFailure, foldsToHunt, runOn, tryFaults, type Hunt, type Trial } from './hunt.ts';
 
 /** A failure that was made small. `event` is that of the violation: the tape may end there. */
 export type Small = {
@@ -15,6 +16,7 @@ export type Small = {
   readonly invariant: string;
   readonly event: number;
   readonly time: Nanoseconds;
+  readonly args?: NoteArgs | undefined;
   /** All that happens to the network, what the scenario does itself included, in the order of the tape. */
   readonly interventions: readonly AddressedIntervention[];
   /** Runs that it took. */
@@ -24,7 +26,7 @@ export type Small = {
 /** So many runs are enough: what is not small by then stays as it is. */
 export const RUNS_MAX = 600;
 
-type Place = { readonly event: number; readonly time: Nanoseconds };
+type Place = { readonly event: number; readonly time: Nanoseconds; readonly args?: NoteArgs | undefined };
 
 /** Whether interventions still bring the violation about, at the cost of one run each. */
 class Judge {
@@ -47,7 +49,9 @@ class Judge {
   place(added: readonly AddressedIntervention[]): Place | null {
     if (this.runs >= this.#runsMax) return null;
     this.runs++;
-    return violationIn(this.#hunt, this.#seed, this.#invariant, added);
+    // A failure that comes far later than the best is not worth the wait.
+    const until = this.#hunt.scenario.expect ? Infinity : 2 * this.best.time + SECOND;
+    return violationIn(this.#hunt, this.#seed, this.#invariant, added, until);
   }
 
   /** Whether these still fail (with `sooner`: by fewer events than the best so far); if so they are the best. */
@@ -68,6 +72,7 @@ function violationIn(
   seed: number,
   invariant: string,
   added: readonly AddressedIntervention[],
+  until: Nanoseconds,
 ): Place | null {
   const kernel = new Kernel({
     scenario,
@@ -76,7 +81,7 @@ function violationIn(
     interventions: together(scenario.interventions, added),
     folds: foldsToHunt(scenario),
   });
-  runOn(kernel, scenario.horizon, (world) => world.violations.length > 0);
+  runOn(kernel, scenario.horizon, (world) => world.violations.length > 0 || world.time > until);
   const failures = [...kernel.world.violations, firstFailure(kernel)];
   return failures.find((failure) => failure?.invariant === invariant) ?? null;
 }
@@ -88,11 +93,34 @@ function together(
   return [...own, ...added].sort((a, b) => compareAddresses(a.at, b.at));
 }
 
-/** @param runsMax runs that it may take */
-export function shrink(hunt: Hunt, { outcome, faults }: Trial, runsMax: number = RUNS_MAX): Small {
+/** Runs that look for a plan with fewer faults. */
+const REPLANS = 60;
+
+/**
+ * Aimed faults miss their moments once an earlier fault is taken away, so first the plan is made simpler: fewer rules,
+ * an earlier beginning, and other luck.
+ */
+function replan(hunt: Hunt, found: Trial): Trial {
+  let best = found;
+  for (let luck = 1; luck <= REPLANS; luck++) {
+    const { outcome, plan, faults } = best;
+    if (!plan || outcome.result !== 'violation' || faults.length <= 1) break;
+    const kept = plan.rules.filter((_rule, at) => plan.rules.length === 1 || at !== luck % (2 * plan.rules.length));
+    const rules = kept.map((rule) => ({ ...rule, most: Math.min(rule.most, faults.length - 1) }));
+    const simpler = { rules, from: luck % 3 === 0 ? plan.from : 0, luck };
+    const other = tryFaults(hunt, outcome.seed, simpler, { until: outcome.time });
+    const isSame = other.outcome.result === 'violation' && other.outcome.invariant === outcome.invariant;
+    if (isSame && other.faults.length < faults.length) best = other;
+  }
+  return best;
+}
+
+/** @param runsMax runs that it may take, besides those for a simpler plan */
+export function shrink(hunt: Hunt, trial: Trial, runsMax: number = RUNS_MAX): Small {
+  const { outcome, faults } = replan(hunt, trial);
   if (outcome.result !== 'violation') throw new Error(`Seed ${outcome.seed} has nothing to shrink`);
-  const { seed, invariant, event, time } = outcome;
-  const judge = new Judge(hunt, seed, invariant, { event, time }, runsMax);
+  const { seed, invariant, event, time, args } = outcome;
+  const judge = new Judge(hunt, seed, invariant, { event, time, args }, runsMax);
   const fewer = fewest(faults, (kept) => judge.fails(kept.flat()));
   // Any liveness property or expectation fails if a fault is never repaired, so for those a fault and its repair stay together.
   const sense =

@@ -132,8 +132,10 @@ export class FactWatch {
 
   /** A loss that the protocol allows counts only where its check is named. */
   #isViolated(name: string | undefined): boolean {
-    const { violations, losses } = this.#kernel.world;
-    if (name === undefined) return violations.length > 0;
-    return [...violations, ...losses].some(({ invariant }) => invariant === name);
+    const { world, settled } = this.#kernel;
+    // A task may ask for a fault that blocks an algorithm for as long as the fault lasts.
+    const blocked = settled ? this.#kernel.undecided.filter(({ why }) => why === 'unrepaired') : [];
+    if (name === undefined) return world.violations.length + blocked.length > 0;
+    return [...world.violations, ...world.losses, ...blocked].some(({ invariant }) => invariant === name);
   }
 }

@@ -73,7 +73,7 @@ function logOf(worldView: WorldView, node: string): readonly string[] {
 }
 
 /** The failures of a node that may be right, and would run on under Maelstrom. */
-const SANDBOX_LIMITS = ['missing', 'memory', 'never-rests', 'no-service'];
+const SANDBOX_LIMITS = ['missing', 'memory', 'never-rests', 'no-service', 'endless'];
 
 /** Why a test has not come to its verdict. */
 function failureOf({ world, worldView, halt }: Kernel, end: Moment): ShownFinding {

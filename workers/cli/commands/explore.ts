@@ -1,4 +1,6 @@
-import { Explorer, type Exploration, type Step } from '../../analysis/explore/explore.ts';
+import { explainViolation, explorationWarnings } from '../../analysis/verdicts.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import { Explorer, type Broken, type Exploration, type Step } from '../../analysis/explore/explore.ts';
 import { explorable } from '../../analysis/explorable.ts';
 import { recordWay } from '../../analysis/explore/record.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
@@ -65,12 +67,25 @@ function stepText(step: Step): string {
   }
 }
 
-function explorationTable(
-  scenario: Scenario,
-  { states, transitions, depth, complete, ends, checks, always, eventually, violations, first: reached }: Exploration,
-): string {
+const drawsText = (draws: readonly number[] | undefined): string => (draws ? `; it draws ${draws.join(', ')}` : '');
+
+function wayText(broken: Broken, registry: Registry): string {
+  const starts = Object.entries(broken.drawsAtStart ?? {}).map(
+    ([node, draws]) => `     ${node} starts${drawsText(draws)}\n`,
+  );
+  const steps = broken.steps.map(
+    (step, at) => `${String(at + 1).padStart(3)}  ${stepText(step)}${drawsText(step.draws)}\n`,
+  );
+  const sentence = explainViolation(broken, registry);
+  return `\n${[...starts, ...steps].join('')}${table([`Violated: ${broken.invariant}${sentence && `: ${sentence}`}`], [])}`;
+}
+
+function explorationTable(scenario: Scenario, found: Exploration, registry: Registry): string {
+  const { states, transitions, depth, complete, gaps, ends, checks, always, eventually, violations } = found;
+  const { sometimes, first: reached } = found;
+  const extent = complete ? 'all there are' : gaps.includes('limit') ? 'and more' : 'perhaps more';
   const rows: readonly (readonly [string, string])[] = [
-    ['states', `${states}${complete ? ', all there are' : ', and more'}`],
+    ['states', `${states}, ${extent}`],
     ['transitions', String(transitions)],
     ['depth', String(depth)],
     ['states at rest', String(ends)],
@@ -81,18 +96,18 @@ function explorationTable(
         .join(', ') || 'nothing',
     ],
     ['checked always', always.join(', ') || 'nothing'],
-    ['checked at rest', eventually.join(', ') || 'nothing'],
+    ['checked at rest', (ends > 0 && eventually.join(', ')) || 'nothing'],
+    ...Object.entries(sometimes).map(
+      ([name, at]) => ['sometimes', `${name}: ${at === null ? 'not reached' : `after ${at} steps`}`] as const,
+    ),
     [
       'violations',
-      violations.map((found) => `${found.invariant} after ${found.depth} steps`).join(', ') ||
+      violations.map((broken) => `${broken.invariant} after ${broken.depth} steps`).join(', ') ||
         (checks > 0 ? 'none' : 'not checked: these invariants need the whole run; try `netsplit hunt`'),
     ],
   ];
   const [first] = violations;
-  return (
-    table(['scenario', scenario.id], rows) +
-    (first ? `\n${first.steps.map((step, at) => `${String(at + 1).padStart(3)}  ${stepText(step)}\n`).join('')}` : '')
-  );
+  return table(['scenario', scenario.id], rows) + (first ? wayText(first, registry) : '');
 }
 
 /** Explores batch by batch, up to a limit or until the command is interrupted. */
@@ -103,7 +118,7 @@ async function explored(
   signal: AbortSignal | undefined,
 ): Promise<Exploration & { readonly interrupted?: true }> {
   let found = explorer.explore({ states: Math.min(BATCH, states), depth });
-  for (let before = 0; !found.complete && found.states < states && found.states > before;) {
+  for (let before = 0; found.gaps.includes('limit') && found.states < states && found.states > before;) {
     terminal.progress?.(`${found.states} states, up to ${found.depth} steps away, ${found.violations.length} violated`);
     if (await isInterrupted(signal)) return { ...found, interrupted: true };
     before = found.states;
@@ -121,7 +136,7 @@ export async function explore(
 ): Promise<number> {
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
   const { scenario: whole, registry } = prepared(await findScenario(name, catalog, { terminal }), options);
-  warn(warningsOf(whole, registry), terminal);
+  const warnings = warn(warningsOf(whole, registry), terminal);
   const scenario = explorable(whole, registry);
   const statesMax = options.states === undefined ? STATES_USUAL : wholeNumber('--states', options.states, STATES_MAX);
   const depth = options.depth === undefined ? Infinity : wholeNumber('--depth', options.depth);
@@ -130,6 +145,8 @@ export async function explore(
   const start = performance.now();
   const found = await explored(explorer, { states: statesMax, depth }, terminal, signal);
   const seconds = Math.round(performance.now() - start) / 1000;
+  const open = explorationWarnings(found);
+  for (const { text } of open) terminal.fail(`netsplit: ${text}`);
   const [first] = found.violations;
   const way = first && options.out !== undefined ? recordWay(scenario, registry, first) : null;
   try {
@@ -137,13 +154,13 @@ export async function explore(
   } finally {
     await terminal.write(
       options.json
-        ? jsonText({ scenario: scenario.id, bugs: scenario.bugs, ...found, seconds })
-        : explorationTable(scenario, found),
+        ? jsonText({ scenario: scenario.id, bugs: scenario.bugs, ...found, seconds, warnings: [...warnings, ...open] })
+        : explorationTable(scenario, found, registry),
     );
   }
   if (first && options.out !== undefined && !way) {
     terminal.fail(
-      'netsplit: this way cannot be run as a tape, because another timeout would come first; nothing was written',
+      'netsplit: this way cannot be run as a tape, because another timeout would come first or no seed has its draws; nothing was written',
     );
   }
   if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.states} states: the result is partial`);

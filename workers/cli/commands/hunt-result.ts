@@ -20,6 +20,8 @@ const schema = object({
   of: name,
   bugs: names,
   faults: names,
+  /** A seed's thousands of events for aimed faults; earlier releases had none. */
+  effort: v.optional(whole, 0),
   seeds: object({ first: whole, last: whole }),
   shardCount: whole,
   /** Which shares of the seeds are in it, from 1 on. */
@@ -28,15 +30,27 @@ const schema = object({
   interrupted: v.exactOptional(v.literal(true)),
   tried: whole,
   fine: whole,
-  violations: list(object({ seed: whole, invariant: name, event: whole, time }), SEEDS_MAX),
+  violations: list(
+    object({ seed: whole, invariant: name, event: whole, time, reason: v.exactOptional(v.string()) }),
+    SEEDS_MAX,
+  ),
   /** Seeds of which a check could not say. */
-  unknown: list(object({ seed: whole, invariant: name }), SEEDS_MAX),
+  unknown: list(
+    object({ seed: whole, invariant: name, why: v.exactOptional(v.picklist(['budget', 'unrepaired', 'early'])) }),
+    SEEDS_MAX,
+  ),
   /** Seeds whose run stopped itself. */
-  halted: list(object({ seed: whole, problem: name, args: json }), SEEDS_MAX),
+  halted: list(object({ seed: whole, problem: name, args: json, text: v.exactOptional(v.string()) }), SEEDS_MAX),
+  /** For each case that should be reached, the number of seeds that have. */
+  sometimes: v.exactOptional(v.record(v.string(), whole)),
   seconds: amount,
   seedsPerSecond: amount,
   /** How the failure with the lowest seed comes about. */
   recording: v.nullable(recordingSchema),
+  /** What matters of that recording. */
+  story: v.exactOptional(
+    list(object({ event: whole, time, kind: v.picklist(['fault', 'step', 'violation']), text: v.string() }), SEEDS_MAX),
+  ),
 });
 
 type Document = v.InferOutput<typeof schema>;
@@ -59,6 +73,7 @@ export function merged(results: readonly (readonly [file: string, result: HuntRe
   const shards = mergedShards(results, 'hunts', [
     ['of', 'the scenario with its settings'],
     ['faults', 'the list of faults'],
+    ['effort', 'the effort'],
     ['seeds', 'the range of seeds'],
   ]);
   const all = results.map(([, result]) => result);
@@ -66,9 +81,14 @@ export function merged(results: readonly (readonly [file: string, result: HuntRe
   const bySeed = <Item extends { readonly seed: number }>(items: readonly Item[]): Item[] =>
     items.toSorted((a, b) => a.seed - b.seed);
   const seconds = Math.max(...all.map((result) => result.seconds));
-  const recordings = all.flatMap(({ recording }) => (recording ? [recording] : []));
+  const [lowest] = bySeed(all.flatMap((result) => (result.recording ? [{ seed: result.recording.seed, result }] : [])));
+  const reached = (sought: string): number =>
+    all.reduce((total, { sometimes }) => total + (sometimes?.[sought] ?? 0), 0);
+  const { sometimes } = all[0]!;
   return {
-    ...all[0]!,
+    // The share with the lowest failing seed brings its recording and its story.
+    ...(lowest?.result ?? all[0]!),
+    ...(sometimes && { sometimes: Object.fromEntries(Object.keys(sometimes).map((key) => [key, reached(key)])) }),
     shards,
     ...(all.some((result) => result.interrupted) && { interrupted: true }),
     tried: sum('tried'),
@@ -78,7 +98,6 @@ export function merged(results: readonly (readonly [file: string, result: HuntRe
     halted: bySeed(all.flatMap((result) => result.halted)),
     seconds,
     seedsPerSecond: rate(sum('tried'), seconds),
-    recording: bySeed(recordings)[0] ?? null,
   };
 }
 

@@ -41,7 +41,10 @@ describe('the table', () => {
         'bugs  flood-without-sequence',
         'fine  0',
         'violations  3',
-        expect.stringMatching(/^link-state\.only-newer-installed  3, first seed 3 at event \d+ \(\d+\.\d+ s\)$/),
+        expect.stringMatching(
+          /^link-state\.only-newer-installed  3, first seed 3 at event \d+ \(\d+\.\d+ s\): node R4, /,
+        ),
+        expect.stringMatching(/^[\d.]+ s  violated  link-state\.only-newer-installed/),
         expect.stringMatching(/^recording  seed 3: 1 interventions, \d+ events$/),
       ]),
     );
@@ -57,6 +60,7 @@ describe('--json', () => {
       of: expect.stringMatching(/^[0-9a-f]{64}$/),
       bugs: [],
       faults: [],
+      effort: 10,
       seeds: { first: 4, last: 4 },
       shardCount: 1,
       shards: [1],
@@ -104,11 +108,11 @@ describe('shares', () => {
   test('of different hunts, or the same twice, are refused', async () => {
     const one = temporaryFile(
       'one.json',
-      JSON.stringify(await result('routing-ring', '--seeds', '1..4', '--shard', '1/2')),
+      JSON.stringify(await result('routing-ring', '--seeds', '1..4', '--shard', '1/2', '--effort', '0')),
     );
     const other = temporaryFile(
       'other.json',
-      JSON.stringify(await result('routing-ring', '--seeds', '1..6', '--shard', '2/2')),
+      JSON.stringify(await result('routing-ring', '--seeds', '1..6', '--shard', '2/2', '--effort', '0')),
     );
     expect((await say(['hunt', '--merge', one, other])).error).toBe(
       `netsplit: ${other} and ${one} are of different hunts: the range of seeds is not the same\n`,
@@ -178,7 +182,7 @@ describe('what is wrong is one line on standard error, with exit status 2', () =
     ],
     [
       ['hunt', 'routing-ring', '--faults', 'cut,crahs'],
-      '--faults names "crahs"; there are: cut, one-way, partition, crash, loss, slow, delay, duplicate, skew, disk-lost, stale, or none (did you mean crash?)',
+      '--faults names "crahs"; there are: cut, one-way, partition, crash, loss, slow, delay, duplicate, skew, disk-lost, stale, pause, or none (did you mean crash?)',
     ],
     [['hunt', 'routing-ring', '--shard', '0/4'], '--shard is "0/4"; I/N is expected, I from 1 to N'],
     [['hunt', 'routing-ring', '--shard', '5/4'], '--shard is "5/4"; I/N is expected, I from 1 to N'],

@@ -5,13 +5,15 @@ import { shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
-import { faultKinds, usualFaults, type FaultKind } from '../../core/model/fault.ts';
+import { EFFORT_USUAL, faultKinds, usualFaults, type FaultKind } from '../../core/model/fault.ts';
 import { protocolsOf } from '../../core/kernel/folds.ts';
 import { SECOND } from '../../core/model/time.ts';
 import type { WorkerPool, Hunting } from './worker-pool.ts';
 import { merged, rate, readResult, type HuntResult } from './hunt-result.ts';
+import { tellStory } from '../../analysis/hunt/story.ts';
+import { undecidedTexts } from '../../analysis/verdicts.ts';
 import { tally } from '../../analysis/hunt/tally.ts';
-import { findScenario, inputsOf } from '../system/input.ts';
+import { findScenario, inputsOf, wholeNumber } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
 import { saveRecording } from '../system/save-recording.ts';
@@ -38,6 +40,7 @@ export type HuntOptions = {
   readonly set?: readonly string[];
   readonly bug?: readonly string[];
   readonly expect?: readonly string[];
+  readonly effort?: string;
   readonly shrink?: true;
   readonly shard?: string;
   readonly merge?: readonly string[];
@@ -107,10 +110,11 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
   const faults = faultsOf(options.faults, protocolsOf(scenario, registry));
   const seeds = seedsOf(options.seeds);
   const shard = shardOf(options.shard);
-  const hunting = { scenario, faults };
+  const effort = options.effort === undefined ? EFFORT_USUAL : wholeNumber('--effort', options.effort, 1000);
+  const hunting = { scenario, faults, effort };
   const mine = share(seeds, shard);
   const start = performance.now();
-  const found = tally(await runSeeds(hunting, mine, context));
+  const found = tally(await runSeeds(hunting, mine, context), { scenario, registry });
   const seconds = Math.round(performance.now() - start) / 1000;
   const [failure] = found.violations;
   const recording = failure ? await recordSeed(hunting, failure.seed, options.shrink === true, context) : null;
@@ -120,6 +124,7 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
     of: fingerprintOf(scenario),
     bugs: scenario.bugs.slice(),
     faults: faults.slice(),
+    effort,
     seeds,
     shardCount: shard.count,
     shards: [shard.index],
@@ -128,6 +133,7 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
     seconds,
     seedsPerSecond: rate(found.tried, seconds),
     recording,
+    ...(recording && { story: tellStory(recording, registry) }),
   };
 }
 
@@ -146,8 +152,16 @@ function resultTable(result: HuntResult): string {
       (invariant) =>
         [`  ${invariant}`, countText(violations.filter((violation) => violation.invariant === invariant))] as const,
     ),
-    ['unknown', String(unknown.length)],
-    ['halted', halted.length === 0 ? '0' : `${halted.length}, first seed ${halted[0]?.seed} (${halted[0]?.problem})`],
+    ['unknown', unknownText(unknown)],
+    [
+      'halted',
+      halted.length === 0
+        ? '0'
+        : `${halted.length}, first seed ${halted[0]?.seed} (${halted[0]?.text ?? halted[0]?.problem})`,
+    ],
+    ...Object.entries(result.sometimes ?? {}).map(
+      ([name, count]) => ['sometimes', `${name}: ${count === 0 ? 'never reached' : `in ${count} seeds`}`] as const,
+    ),
     ['seeds a second', String(result.seedsPerSecond)],
     ...(recording
       ? [
@@ -158,13 +172,32 @@ function resultTable(result: HuntResult): string {
         ]
       : []),
   ];
-  return table(['scenario', result.scenario], rows);
+  return table(['scenario', result.scenario], rows) + storyText(result);
+}
+
+function unknownText([first, ...others]: HuntResult['unknown']): string {
+  if (!first) return '0';
+  return `${others.length + 1}, first seed ${first.seed} (${first.invariant}: ${undecidedTexts[first.why ?? 'budget']})`;
+}
+
+/** The story of a failure that was not shrunk may have hundreds of faults. */
+const STORY_LINES_MAX = 60;
+
+function storyText({ story = [], recording }: HuntResult): string {
+  if (!recording || story.length === 0) return '';
+  const left = story.length - STORY_LINES_MAX;
+  const marks = { fault: 'fault', step: '', violation: 'violated' };
+  const [first, ...rows] = story
+    .slice(-STORY_LINES_MAX)
+    .map(({ time, kind, text }) => [`${(time / SECOND).toFixed(4)} s`, marks[kind], text]);
+  const omitted = left > 0 ? `, without its first ${left} lines (--shrink makes it short)` : '';
+  return `\nSeed ${recording.seed}${omitted}:\n${table(first!, rows)}`;
 }
 
 function countText(violations: HuntResult['violations']): string {
   const [first] = violations;
   return first
-    ? `${violations.length}, first seed ${first.seed} at event ${first.event} (${first.time / SECOND} s)`
+    ? `${violations.length}, first seed ${first.seed} at event ${first.event} (${first.time / SECOND} s)${first.reason ? `: ${first.reason}` : ''}`
     : '0';
 }
 

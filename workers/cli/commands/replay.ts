@@ -11,7 +11,7 @@ import { texts as english } from '../../io/text/text.en.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { digestOf, interventionsOf, kernelOf, run } from './execution.ts';
 import { findRecording } from '../system/input.ts';
-import { violationsText } from './run-summary.ts';
+import { explanations, violationsText } from './run-summary.ts';
 import { jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
@@ -28,8 +28,10 @@ function runOn(kernel: Kernel, { violations: recorded = [] }: Recording, termina
   // After its first violation a broken protocol may flood the network for minutes.
   const isReached = (): boolean =>
     world.violations.length > 0 && recorded.every(({ invariant }) => isViolated(invariant));
+  // A hunt runs past the horizon where a liveness property is still undecided.
+  const until = Math.max(setup.scenario.horizon, ...recorded.map(({ time }) => time));
   try {
-    run(kernel, { until: setup.scenario.horizon, events: Infinity, atQuiescence: true, isReached }, terminal);
+    run(kernel, { until, events: Infinity, atQuiescence: true, isReached }, terminal);
     return [];
   } catch (error) {
     if (error instanceof InputError) return [{ key: error.key, args: error.args }];
@@ -62,7 +64,7 @@ async function replayed(recording: Recording, terminal: Terminal, catalog: Catal
     violations,
     recordedViolations: recording.violations ?? null,
   };
-  return { result, findings };
+  return { result, findings, explained: explanations(violations, registry) };
 }
 
 /** Runs a recording again. @returns 1 when its digest is another one now */
@@ -72,7 +74,7 @@ export async function replay(
   terminal: Terminal,
   catalog: Catalog,
 ): Promise<number> {
-  const { result, findings } = await replayed(await findRecording(name, catalog), terminal, catalog);
+  const { result, findings, explained } = await replayed(await findRecording(name, catalog), terminal, catalog);
   const rows = [
     ['events', String(result.events)],
     ['digest', result.same ? 'the same' : 'not the same'],
@@ -80,6 +82,7 @@ export async function replay(
     ['recorded', result.recorded ?? '–'],
     ...(result.changed.length > 0 ? [['changed since', result.changed.join(', ')]] : []),
     ['violations', violationsText(result.violations)],
+    ...explained.map((sentence) => ['', sentence]),
   ];
   const sentences = findings.map(({ key, args }) => `\n${filled(english[key], args)}`).join('');
   await terminal.write(

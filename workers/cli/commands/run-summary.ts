@@ -1,10 +1,12 @@
 /** The text of `netsplit run`: the answer in a few lines, then the digest and the counters. */
 import type { summaryOf } from '../../analysis/run-to-end.ts';
+import { explainViolation } from '../../analysis/verdicts.ts';
 import type { JudgedExpectation } from '../../core/model/expectation.ts';
 import type { HeadlineUnit, RunOutage, WorkReport, WorkSummary } from '../../core/model/headline.ts';
 import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
 import { firstViolations, type Violation } from '../../core/model/invariant.ts';
 import type { Bottleneck, PartLoad } from '../../core/model/presentation/system.ts';
+import type { Registry } from '../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isWell } from '../../core/model/work/state.ts';
 import { table } from '../system/terminal.ts';
@@ -17,6 +19,7 @@ export type RunStory = {
   readonly unit: HeadlineUnit;
   readonly bottleneck: Bottleneck | null;
   readonly interventions: readonly AddressedIntervention[];
+  readonly registry: Registry;
 };
 
 /** More outages are only counted. */
@@ -35,6 +38,17 @@ export function violationsText(violations: readonly Violation[]): string {
       .map(({ invariant, event, time }) => `${invariant} at event ${event} (${time / SECOND} s)`)
       .join(', ') || 'none'
   );
+}
+
+/** For each violated check that says what is wrong: its name, and its sentence at the first violation. */
+export function explanations(violations: readonly Violation[], registry: Registry): readonly string[] {
+  return firstViolations(violations).flatMap(({ invariant }) => {
+    const sentence = explainViolation(
+      violations.find((each) => each.invariant === invariant)!,
+      registry,
+    );
+    return sentence === '' ? [] : [`${invariant}: ${sentence}`];
+  });
 }
 
 const stateNames = {
@@ -109,11 +123,13 @@ function expectationLine({ text, value, met }: JudgedExpectation, groups: readon
   return `${met ? 'Met' : 'Missed'}: ${text} (${value === null ? missing : rounded(value)}).`;
 }
 
-function answerLines({ violations, expectations }: Summary, story: RunStory): readonly string[] {
+function answerLines({ violations, unknown, expectations }: Summary, story: RunStory): readonly string[] {
   const { report, unit, bottleneck } = story;
   const { headline, groups, outages } = report;
   return [
     ...(violations.length > 0 ? [`Violated: ${violationsText(violations)}.`] : []),
+    ...explanations(violations, story.registry),
+    ...(unknown.length > 0 ? [`Not judged: ${unknown.map(({ invariant }) => invariant).join(', ')}.`] : []),
     stateLine(report, unit),
     ...(headline.offered > 0 ? [`${unit[0]!.toUpperCase()}${unit.slice(1)}: ${workLine(headline)}`] : []),
     ...(groups.length > 1 ? groups.map((group) => `${group.name}: ${group.state}. ${workLine(group)}`) : []),
@@ -156,6 +172,9 @@ export function summaryText(summary: Summary, story: RunStory): string {
     ...(summary.digest === null ? [] : [['digest', summary.digest] as const]),
     ['violations', violationsText(summary.violations)],
     ...(summary.losses.length === 0 ? [] : [['losses', violationsText(summary.losses)] as const]),
+    ...Object.entries(summary.sometimes).map(
+      ([name, time]) => ['sometimes', `${name}: ${time === null ? 'not reached' : `at ${seconds(time)}`}`] as const,
+    ),
     ['drops', entriesText(Object.entries(summary.drops))],
     ['headline', entriesText(Object.entries(summary.headline))],
     ...(summary.parts ? [['bottleneck', summary.bottleneck ?? 'none'] as const] : []),

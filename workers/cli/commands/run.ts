@@ -14,6 +14,7 @@ import { checkOutputs, writeFile } from '../system/output.ts';
 import { prepared } from './prepare.ts';
 import { CommandError, jsonText } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
+import { undecidedWarnings } from '../../analysis/verdicts.ts';
 import { captureOptionsOf, type CaptureFlags } from './capture-options.ts';
 import { checkHeap, warn } from './warnings.ts';
 import { summaryText, type RunStory } from './run-summary.ts';
@@ -108,7 +109,7 @@ function storyOf(kernel: Kernel, end: End): RunStory {
   const { folds, world, setup } = kernel;
   const report = folds.report(world, measuredAt(kernel, end))!;
   const bottleneck = folds.system(world, 'whole', report)?.bottleneck ?? null;
-  return { report, unit: folds.subject.unit, bottleneck, interventions: setup.interventions };
+  return { report, unit: folds.subject.unit, bottleneck, interventions: setup.interventions, registry: setup.registry };
 }
 
 /** Runs a scenario. @returns 1 when an invariant was violated, or an expectation missed */
@@ -132,6 +133,9 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   const kernel = kernelOf(scenario, interventions, registry);
   const signal = terminal.catchInterrupt?.();
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal);
+  const unjudged = undecidedWarnings(kernel);
+  for (const { text } of unjudged) terminal.fail(`netsplit: ${text}`);
+  warnings.push(...unjudged);
   const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...(interrupted && { interrupted }) };
   await terminal.write(options.json ? jsonText(summary) : summaryText(summary, storyOf(kernel, end)));
   if (stopped) throw stopped;

@@ -12,7 +12,11 @@ import type { Catalog } from '../../protocols/catalog.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 
 /** What is hunted in, as it travels to a thread. */
-export type Hunting = { readonly scenario: Scenario; readonly faults: readonly FaultKind[] };
+export type Hunting = {
+  readonly scenario: Scenario;
+  readonly faults: readonly FaultKind[];
+  readonly effort: number;
+};
 
 type Report = (outcome: HuntOutcome) => void;
 

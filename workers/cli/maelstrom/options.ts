@@ -1,6 +1,6 @@
 /** From Maelstrom's flags to the options of a test, as the short form writes them. */
 import { misfitOfSetting, type Setting } from '../../core/model/setting.ts';
-import { MILLISECOND, parseDuration, SECOND } from '../../core/model/time.ts';
+import { MILLISECOND, parseDuration, SECOND, writeDuration } from '../../core/model/time.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { refusal } from '../../io/scenarios/parameter.ts';
 import { omitted } from '../../io/scenarios/short/reader.ts';
@@ -80,15 +80,27 @@ function namesOf({ nodesFile, nodes, node = [] }: MaelstromOptions): string | un
   return given.length === 0 ? undefined : given.join(',');
 }
 
+/** Maelstrom takes any positive number. One beyond what is simulated becomes the nearest that is. */
+function nearestAllowed(setting: Setting, value: Json): Json {
+  if (typeof value !== 'number' || value <= 0 || !('minimum' in setting || 'maximum' in setting)) return value;
+  if (setting.type === 'integer' && !Number.isInteger(value)) return value;
+  return Math.min(setting.maximum ?? Infinity, Math.max(setting.least ?? setting.minimum ?? 0, value));
+}
+
 /** @throws InputError for a value that does not fit */
-function givenOptions(flags: MaelstromOptions): JsonObject {
+function givenOptions(flags: MaelstromOptions, warn: (text: string) => void): JsonObject {
   const texts: { readonly [name: string]: unknown } = { ...flags, nodes: namesOf(flags) };
   const settings: { readonly [name: string]: Setting } = maelstromSettings;
   const entries = Object.entries(readers).flatMap(([name, read]) => {
     const text = texts[name];
     if (typeof text !== 'string') return [];
     const key = name === 'nodes' ? 'names' : name === 'concurrency' && /\dn$/.test(text) ? 'clientsPerNode' : name;
-    const value = read(text);
+    const value = name === 'availability' ? read(text) : nearestAllowed(settings[key]!, read(text));
+    if (typeof value === 'number' && value !== read(text)) {
+      const used =
+        settings[key]!.type === 'duration' ? writeDuration(value) : `${value}${key === 'clientsPerNode' ? 'n' : ''}`;
+      warn(`${flagOf(name)} ${text} is beyond what Netsplit simulates, so the test runs with ${used}`);
+    }
     const misfit = misfitOfSetting(settings[key]!, value, flagOf(name), null);
     if (misfit) throw refusal(misfit);
     return [[key, value] as const];
@@ -104,7 +116,7 @@ function challengeOf(name: string): Challenge {
 
 /** A flag replaces the challenge's option. The thresholds hold only for the challenge as it is. */
 export function optionsOf(flags: MaelstromOptions, warn: (text: string) => void): Challenge {
-  const given = givenOptions(flags);
+  const given = givenOptions(flags, warn);
   if ('names' in given && 'nodeCount' in given) warn('--nodes is ignored, because --node-count names the nodes');
   if (flags.challenge === undefined) return { options: given };
   const { options, below } = challengeOf(flags.challenge);

@@ -1,5 +1,7 @@
 /** Searches for violations: hunts with random faults, and exploration of every order of events. */
+import type { NoteArgs } from '../model/event.ts';
 import type { FaultKind } from '../model/fault.ts';
+import type { Undecided } from '../model/invariant.ts';
 import type { Allowance } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { OpenRequest } from './open.ts';
@@ -9,12 +11,17 @@ import type { Problem } from './run.ts';
 /** The scenario of a hunt, and the kinds of fault to inject. */
 export type HuntRequest = Pick<OpenRequest, 'scenario' | 'set' | 'bugs'> & { readonly faults: readonly FaultKind[] };
 
-/** The result of one seed. `events` is the number of events run, up to the violation if there is one. */
-export type HuntOutcome = { readonly seed: number; readonly events: number } & (
+/** The result of one seed. `events` is the number of events of all its runs. `reached` names the cases of `sometimes`. */
+export type HuntOutcome = { readonly seed: number; readonly events: number; readonly reached?: readonly string[] } & (
   | { readonly result: 'fine' }
-  | { readonly result: 'violation'; readonly invariant: string; readonly event: number; readonly time: Nanoseconds }
-  /** An invariant's check exceeded its budget without a verdict. */
-  | { readonly result: 'unknown'; readonly invariant: string }
+  | {
+      readonly result: 'violation';
+      readonly invariant: string;
+      readonly event: number;
+      readonly time: Nanoseconds;
+      readonly args?: NoteArgs;
+    }
+  | ({ readonly result: 'unknown' } & Undecided)
   /** The run halted, for example because a handler threw. */
   | { readonly result: 'halted'; readonly problem: Problem }
 );
@@ -31,13 +38,17 @@ export type Explored = {
   readonly transitions: number;
   readonly depth: number;
   readonly complete: boolean;
+  /** Why states may be missing: the search's `limit`, a wide `random` choice, or a reading of the `clock`. */
+  readonly gaps: readonly ('limit' | 'random' | 'clock')[];
+  /** For each case that should be reached: after how many steps at the earliest, or null. */
+  readonly sometimes: { readonly [name: string]: number | null };
   /** The invariants checked in every state. `eventually` lists those checked in final states. */
   readonly always: readonly string[];
   readonly eventually: readonly string[];
   /** For each note key, the fewest steps after which the note can be written. */
   readonly first: { readonly [note: string]: number };
   /** The violations found, in ascending order of depth. */
-  readonly violations: readonly { readonly invariant: string; readonly depth: number }[];
+  readonly violations: readonly { readonly invariant: string; readonly depth: number; readonly args: NoteArgs }[];
 };
 
 /** A run that violates an invariant. The recording ends at the violation, with the playhead there. */
@@ -45,6 +56,8 @@ export type Counterexample = {
   readonly recording: Recording;
   /** The time of the violation. */
   readonly time: Nanoseconds;
+  /** The violation's details, such as an own check's `reason`. */
+  readonly args?: NoteArgs | undefined;
   /** The recording as a share link; null if the link would be too long. */
   readonly link: string | null;
 };

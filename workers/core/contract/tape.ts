@@ -6,7 +6,7 @@ import type { ChartReading } from '../model/presentation/chart.ts';
 import type { Clock } from '../model/clock.ts';
 import type { LinkState, NoteArgs, TapeEvent } from '../model/event.ts';
 import type { Intervention } from '../model/intervention.ts';
-import type { Violation } from '../model/invariant.ts';
+import type { Undecided, Violation } from '../model/invariant.ts';
 import type { Json } from '../util/json.ts';
 import type { Flight, PacketId } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
@@ -164,6 +164,14 @@ export type Check = {
    * The event from which the invariant is no longer checked, because a setting that the invariant assumes was changed.
    */
   readonly lapsedAt?: number;
+  /** Why there is no verdict. */
+  readonly undecided?: Undecided['why'];
+  /** Of a liveness property: how soon after the last fault it must hold. */
+  readonly within?: Nanoseconds;
+  /** A case that some run should reach, and no rule. */
+  readonly isSometimes?: boolean;
+  /** The time since which a liveness property has held, or at which a case was first reached; null: not yet. */
+  readonly since?: Nanoseconds | null;
 };
 
 /** A process's whole state and panels after one event. */

@@ -12,6 +12,7 @@ import {
   type Circumstances,
   type Fold,
   type Invariant,
+  type Undecided,
   type WorldView,
   type Metric,
 } from '../model/invariant.ts';
@@ -21,10 +22,12 @@ import type { ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
 import { EVERY_LAYER } from '../model/presentation/layers.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { emptyTable, tableValues } from '../util/table.ts';
-import type { Nanoseconds } from '../model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
 import type { LinkId, LinkSpec, NodeId } from '../model/topology.ts';
 import { createAccounts, headlineSubject, reportWork, type AccountFold } from './accounts.ts';
 import { findEntry } from './create.ts';
+import { isMistake } from './handlers.ts';
+import { Liveness } from './liveness.ts';
 import { isDirectionUsable, isUp, trafficOf } from './network.ts';
 import { trafficChart } from './traffic.ts';
 import { findLink, findNode, processNamed, type Packet, type ProcessRecord, type Setup, type World } from './world.ts';
@@ -143,6 +146,7 @@ export function behavioursOf(scenario: Scenario, registry: Registry): { readonly
 /** The folds of a scenario, indexed by the inputs and notes that they subscribe to. */
 export class Folds {
   readonly invariants: readonly Invariant[];
+  readonly liveness: readonly Liveness[];
   readonly metrics: readonly Metric[];
   readonly charts: readonly ChartFold[];
   readonly subject: HeadlineSubject;
@@ -186,7 +190,11 @@ export class Folds {
     this.#metricOwners = measured.map(({ owner }) => owner);
     const system = measures ? entries.find((entry) => entry.system)?.system : undefined;
     this.#system = system;
-    this.invariants = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
+    const declared = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
+    this.invariants = declared.filter((invariant) => invariant.concerns?.(scenario) ?? true);
+    this.liveness = this.invariants.flatMap((invariant, fold) =>
+      invariant.within === undefined ? [] : [new Liveness(invariant, fold, scenario)],
+    );
     this.metrics = measures ? measured.map(({ metric }) => metric) : [];
     // Charts are listed from the highest layer down, and those of connections last.
     const charted = entries
@@ -264,7 +272,11 @@ export class Folds {
     const value = world.folds[index]!;
     const invariant = this.invariants[index];
     if (invariant) {
-      world.folds[index] = invariant.step(value, event, worldView, this.#broken[index]!);
+      try {
+        world.folds[index] = invariant.step(value, event, worldView, this.#broken[index]!);
+      } catch (error) {
+        haltAtMistake(world, error);
+      }
     } else {
       world.folds[index] = this.#records[index - this.invariants.length]!.step(value, event);
     }
@@ -276,9 +288,47 @@ export class Folds {
    */
   settled(world: World, worldView: WorldView, time: Nanoseconds): void {
     for (const [index, invariant] of this.invariants.entries()) {
-      const wrong = invariant.settled?.(worldView, world.folds[index]);
+      const wrong = invariant.within === undefined && invariant.settled?.(worldView, world.folds[index]);
       if (wrong) violate(world, invariant, world.event - 1, time, wrong);
     }
+  }
+
+  /** Checks the liveness properties for the time until the next event. */
+  judgeLiveness(world: World, worldView: WorldView, nextTime: Nanoseconds): void {
+    for (const property of this.liveness) {
+      const time = property.violatedAt(world, nextTime);
+      if (time === null) continue;
+      try {
+        const args = property.invariant.settled!(worldView, undefined);
+        const waited = Math.round((time - world.lastDisturbance) / MILLISECOND) / 1000;
+        const form = nextTime === Infinity ? 'stuck' : 'late';
+        if (args) violate(world, property.invariant, world.event - 1, time, { ...args, waited, form });
+      } catch (error) {
+        haltAtMistake(world, error);
+      }
+    }
+  }
+
+  /**
+   * The checks that are neither violated nor known to hold.
+   * @param time until which the world stays as it is
+   */
+  undecided(world: World, time: Nanoseconds): readonly Undecided[] {
+    return this.invariants.flatMap((invariant, index) => {
+      const why = invariant.unknown?.(world.folds[index]!)
+        ? 'budget'
+        : this.liveness.find((property) => property.invariant === invariant)?.undecided(world, time);
+      return why ? [{ invariant: invariant.name, why }] : [];
+    });
+  }
+
+  /** For each case that some run should reach, the time at which this run first did, or null. */
+  reached(world: World): { readonly [name: string]: Nanoseconds | null } {
+    return Object.fromEntries(
+      this.invariants.flatMap(({ name, sense }, index) =>
+        sense === 'sometimes' ? [[name, world.folds[index] as Nanoseconds | null]] : [],
+      ),
+    );
   }
 
   /**
@@ -439,6 +489,12 @@ export class Folds {
   #recorded(world: World, reader: number): Json {
     return world.folds[this.invariants.length + this.#recordOf[reader]!]!;
   }
+}
+
+/** A check of somebody's own algorithm that throws is an error at its line, and no violation. */
+function haltAtMistake(world: World, error: unknown): void {
+  if (!isMistake(error)) throw error;
+  world.halt ??= { key: error.key, args: error.args };
 }
 
 function violate(

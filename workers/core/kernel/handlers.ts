@@ -33,7 +33,7 @@ export type Handled = {
 };
 
 /** The error of somebody's own algorithm has its sentence already. */
-function isMistake(error: unknown): error is Halt {
+export function isMistake(error: unknown): error is Halt {
   return error instanceof Error && 'key' in error && 'args' in error && String(error.key).startsWith('code.');
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Effect, TapeEvent } from '../model/event.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
+import type { Undecided } from '../model/invariant.ts';
 import { STORY_WEIGHT } from '../model/presentation/appearance.ts';
 import { EVERY_LAYER, type StepLayer } from '../model/presentation/layers.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
@@ -99,6 +100,19 @@ export class Kernel {
   /** Whether the run is quiescent: only background work has been left for the settling time, or nothing at all. */
   get settled(): boolean {
     return this.world.settledAt !== null;
+  }
+
+  /** The checks that have no verdict so far. */
+  get undecided(): readonly Undecided[] {
+    return this.folds.undecided(this.world, this.nextTime ?? Infinity);
+  }
+
+  /** Whether a liveness property is false, and only time is needed to decide it. Such a run does not end at rest. */
+  get awaitsLiveness(): boolean {
+    const { world } = this;
+    return this.folds.liveness.some(
+      (property) => property.since(world) === null && property.undecided(world, world.time) === 'early',
+    );
   }
 
   /**
@@ -198,8 +212,9 @@ export class Kernel {
   /** Checks for quiescence and for missed deadlines, before time advances to the next entry or intervention. */
   #judge(entry: QueueEntry | undefined, intervention: AddressedIntervention | undefined): void {
     const { world } = this;
-    if (world.settledAt !== null) return;
     const nextTime = Math.min(entry?.time ?? Infinity, intervention?.at.time ?? Infinity);
+    if (this.folds.liveness.length > 0) this.folds.judgeLiveness(world, this.worldView, nextTime);
+    if (world.settledAt !== null) return;
     if (world.foreground === 0 && nextTime - world.lastForeground >= world.settling) {
       const time = world.lastForeground + world.settling;
       world.settledAt = world.event;

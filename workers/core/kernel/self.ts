@@ -71,12 +71,14 @@ export class ProcessSelf implements Self<Json, Json, string> {
   arrived: Delay = atOnce;
   /** Whether the process has called `exit` in this event. */
   exits = false;
+  readonly isUnwatched: boolean;
   /** Peers by protocol, cached until a node is added or removed. */
   #peers: { readonly protocol: string; readonly cluster: string | null; readonly ids: readonly NodeId[] }[] = [];
   #membership = -1;
 
   constructor(setup: Setup, key: DrawWords, world: World) {
     this.#newWay = { ttl: setup.scenario.ttl, hops: 0, copies: 0, delay: atOnce };
+    this.isUnwatched = setup.folds === 'invariants';
     this.#key = key;
     this.#world = world;
     this.#bugs = new Set(setup.scenario.bugs);

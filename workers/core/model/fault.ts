@@ -51,6 +51,8 @@ export type MistakeKind =
   | 'no-result'
   | 'drawing'
   | 'no-expire'
+  | 'unknown-bug'
+  | 'reply'
   | 'chance'
   | 'clock'
   | 'random'
@@ -63,3 +65,6 @@ export type MistakeKind =
   | 'no-export'
   | 'unknown-key'
   | 'definition';
+
+/** The thousands of events that a seed of a hunt may spend on runs with aimed faults, by default. */
+export const EFFORT_USUAL = 10;

@@ -4,6 +4,7 @@ import type { Json } from '../util/json.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, LinkSpec, NodeId } from './topology.ts';
 import type { Routes } from './protocol.ts';
+import type { Scenario } from './scenario.ts';
 import type { AccountReading } from './work/reading.ts';
 
 /**
@@ -106,6 +107,17 @@ export interface Invariant<Value extends Json = Json> {
    * @returns the details of a violation, or null
    */
   settled?(worldView: WorldView, value: Value | undefined): NoteArgs | null;
+  /**
+   * Makes `settled` a liveness property, which is judged by time and not at rest (`kernel/liveness.ts`): how soon after
+   * the last fault the property must hold; null for the length of the run.
+   */
+  readonly within?: Nanoseconds | null;
+  /** With sense 'sometimes': whether the current world is the case that should be reached. */
+  isReached?(worldView: WorldView): boolean;
+  /** Whether the invariant applies to a scenario. Default: it does. */
+  concerns?(scenario: Scenario): boolean;
+  /** A violation's details as an English sentence, for the command line. */
+  explain?(args: NoteArgs): string;
   /** Whether the check has exceeded its budget, and can no longer decide the invariant. */
   unknown?(value: Value): boolean;
   /**
@@ -137,6 +149,41 @@ export function ofState(
     },
   };
 }
+
+/**
+ * A liveness property. The fold's value is the time since which the property has been true; null while it is false.
+ * @param holds never throws: a property may make no sense yet, which is no error before it is judged
+ */
+export function eventually(
+  statement: Pick<Invariant, 'name' | 'source' | 'on' | 'concerns' | 'explain'> &
+    Required<Pick<Invariant, 'within' | 'settled'>>,
+  holds: (worldView: WorldView) => boolean = (worldView) => statement.settled(worldView, undefined) === null,
+): Invariant<Nanoseconds | null> {
+  return {
+    ...statement,
+    sense: 'eventually',
+    initial: null,
+    step: (since, { time }, worldView) => (holds(worldView) ? (since ?? time) : null),
+  };
+}
+
+/** A case that some run should reach. The fold's value is the time at which it was first reached, or null. */
+export function sometimes(
+  statement: Pick<Invariant, 'name' | 'source' | 'on'> & Required<Pick<Invariant, 'isReached'>>,
+): Invariant<Nanoseconds | null> {
+  return {
+    ...statement,
+    sense: 'sometimes',
+    initial: null,
+    step: (first, { time }, worldView) => first ?? (statement.isReached(worldView) ? time : null),
+  };
+}
+
+/**
+ * Why a check has no verdict: its search has exceeded the `budget`, a fault is `unrepaired`, or the run has ended too
+ * `early`.
+ */
+export type Undecided = { readonly invariant: string; readonly why: 'budget' | 'unrepaired' | 'early' };
 
 /**
  * A value that is accumulated over the events of a run. Metrics and charts with the same `on`, `initial` and `step`

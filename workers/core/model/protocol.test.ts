@@ -4,7 +4,7 @@ import type { CapturedBytes, MessageBytes, StreamBytes } from './bytes.ts';
 import type { Invariant, Metric } from './invariant.ts';
 import type { ProtocolView } from './presentation/appearance.ts';
 import type { ChartFold } from './presentation/chart.ts';
-import type { defineProtocol, Protocol, ProtocolEntry } from './protocol.ts';
+import type { defineEntry, Protocol, ProtocolEntry } from './protocol.ts';
 
 type Declared = { readonly rounds: { readonly type: 'integer'; readonly default: 3 } };
 type Config = { readonly rounds: number };
@@ -15,7 +15,7 @@ type Requests = { readonly go: { readonly times: { readonly type: 'integer' } } 
 type Request = { readonly kind: 'go'; readonly times: number };
 type Other = { readonly other: string };
 
-type Definition = Parameters<typeof defineProtocol<Declared, State, Message, 'tick', Requests>>[0];
+type Definition = Parameters<typeof defineEntry<Declared, State, Message, 'tick', Requests>>[0];
 
 describe('the definition of a protocol', () => {
   test('takes a view of its own state, messages and requests, and no other', () => {
@@ -49,10 +49,10 @@ describe('the definition of a protocol', () => {
     expectTypeOf<ChartFold<number, { readonly rounds: string }>[]>().not.toExtend<Definition['charts']>();
   });
 
-  test('is no entry of a registry until defineProtocol has checked it', () => {
+  test('is no entry of a registry until defineEntry has checked it', () => {
     expectTypeOf<Definition>().not.toExtend<ProtocolEntry>();
     expectTypeOf<ProtocolView<State, Message>>().not.toExtend<ProtocolEntry['view']>();
-    expectTypeOf<ReturnType<typeof defineProtocol>>().toEqualTypeOf<ProtocolEntry>();
+    expectTypeOf<ReturnType<typeof defineEntry>>().toEqualTypeOf<ProtocolEntry>();
   });
 });
 

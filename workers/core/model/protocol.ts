@@ -57,6 +57,10 @@ export interface Self<Config, Message, Timer extends string> {
   readonly now: Nanoseconds;
   /** The node's monotonic clock, for timers and durations. Setting `now` does not change this clock. */
   readonly monotonic: Nanoseconds;
+  /** Only checks follow this run, so a note that is costly and only serves as a caption may be left empty. */
+  readonly isUnwatched?: boolean;
+  /** Says that a reading of the clocks has decided something. Only exploring has this, because no time passes there. */
+  dependOnClock?(): void;
   /** The whole current topology, for centralised algorithms such as Dijkstra's (see `Protocol.seesMap`). */
   map(): Topology;
   /** Whether a link physically works in one direction, for centralised algorithms. */
@@ -229,7 +233,7 @@ export type ProtocolWarning = { readonly key: `warning.${string}`; readonly args
 export type BugSwitch = { readonly name: string; readonly rule: string };
 
 /**
- * Everything that the simulator needs of a protocol, without the protocol's own types: what `defineProtocol` returns,
+ * Everything that the simulator needs of a protocol, without the protocol's own types: what `defineEntry` returns,
  * and `definition.ts` of the protocol's folder exports.
  */
 export interface ProtocolEntry {
@@ -263,6 +267,8 @@ export interface ProtocolEntry {
   readonly unsimulated?: readonly string[];
   /** The requests that users and workloads can send to a process. Default: none. */
   readonly requests?: Requests;
+  /** In the place of `requests`: the process takes any JSON. */
+  readonly takesAnyRequest?: true;
   /**
    * Ways to set the protocol up on any network. Without a placement, the protocol runs only in scenarios that name it.
    */
@@ -296,7 +302,7 @@ export interface ProtocolEntry {
  * A `ProtocolEntry` whose parts are checked against each other. The state machine decides the types of state and
  * message; `settings` and `requests` decide the types of configuration and request.
  */
-export interface ProtocolDefinition<
+export interface EntryDefinition<
   S extends Settings,
   R extends Requests,
   State,
@@ -316,13 +322,13 @@ export interface ProtocolDefinition<
  * Checks that the parts of a protocol fit together, and erases their types for the registry. Erasing is safe because
  * each part is only given states, messages and configurations of its own protocol.
  */
-export function defineProtocol<
+export function defineEntry<
   const S extends Settings,
   State extends Json,
   Message extends Json,
   Timer extends string,
   const R extends Requests = never,
->(definition: ProtocolDefinition<S, R, State, Message, Timer>): ProtocolEntry {
+>(definition: EntryDefinition<S, R, State, Message, Timer>): ProtocolEntry {
   const erased: object = definition;
   return erased as ProtocolEntry;
 }

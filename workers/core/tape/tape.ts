@@ -213,7 +213,8 @@ export class Tape {
     if (this.time <= time) return this.events - 1;
     const keyframe = this.#strip.keyframes.findLast((candidate) => candidate.event === 0 || candidate.time <= time)!;
     const kernel = new Kernel(this.setup, copyWorld(keyframe.world));
-    while (kernel.step(time)) {
+    // A step that finds nothing due has judged the time until the next event, which a branch may change.
+    while ((kernel.nextTime ?? Infinity) <= time && kernel.step()) {
       if (++this.replayed % PAUSE_EVENTS === 0) yield;
     }
     const found = kernel.world.event - 1;
@@ -254,6 +255,7 @@ export class Tape {
       time: violation.time,
       id: violation.invariant,
     }));
+    const [{ undecided }, reached] = [this.#head, folds.reached(world)];
     return {
       branch,
       events: world.event,
@@ -270,7 +272,9 @@ export class Tape {
       violations: world.violations,
       losses: world.losses,
       invariants: folds.invariants.map((invariant, at) => {
-        const { name, source, on } = invariant;
+        const { name, source, on, sense } = invariant;
+        const liveness = folds.liveness.find((property) => property.invariant === invariant);
+        const why = undecided.find((check) => check.invariant === name)?.why;
         const lapsedAt = invariant.lapsedAt?.(world.folds[at]!) ?? null;
         return {
           name,
@@ -278,6 +282,9 @@ export class Tape {
           atRest: on.length === 0,
           broken: world.violations.some((violation) => violation.invariant === name),
           ...(lapsedAt !== null && { lapsedAt }),
+          ...(why && { undecided: why }),
+          ...(liveness && { within: liveness.within, since: why ? null : liveness.since(world) }),
+          ...(sense === 'sometimes' && { isSometimes: true, since: reached[name] ?? null }),
         };
       }),
       problem: halt satisfies Problem | null,

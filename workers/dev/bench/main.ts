@@ -3,6 +3,7 @@ import { benchBalance } from './balance.ts';
 import { benchBrokers } from './brokers.ts';
 import { benchCoordination } from './coordination.ts';
 import { benchGrowth } from './growth.ts';
+import { benchBugSwitches, benchClassicBugs, benchCorrectAlgorithms } from './hunt.ts';
 import { benchKernel } from './kernel.ts';
 import { benchExplore } from './explore.ts';
 import { benchLinearizability } from './linearizability.ts';
@@ -48,6 +49,9 @@ const parts: readonly {
   { name: 'routing', title: 'Link-State in large networks', run: benchRouting },
   { name: 'coordination', title: 'A thousand members that gossip', run: benchCoordination },
   { name: 'explore', title: 'Every state of a small cluster', run: benchExplore },
+  { name: 'hunt', title: 'Classic bugs: the first seed that fails', run: benchClassicBugs },
+  { name: 'hunt-correct', title: 'The same algorithms without their bugs', run: benchCorrectAlgorithms },
+  { name: 'hunt-switches', title: 'Built-in bug switches: the first seed that fails', run: benchBugSwitches },
   { name: 'linearizability', title: 'Linearizability of 10,000 operations', run: benchLinearizability },
   { name: 'seek', title: 'Seek', run: benchSeek },
   { name: 'wire', title: 'Messages as bytes', run: benchWire },

@@ -5,7 +5,7 @@
  */
 import type { Metric } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
-import { defineProtocol, type Protocol, type Registry, type Route, type Self } from '../../core/model/protocol.ts';
+import { defineEntry, type Protocol, type Registry, type Route, type Self } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { emptyTable, tableSet, type Table } from '../../core/util/table.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
@@ -163,7 +163,7 @@ const answers: Metric<number> = {
   read: (count) => count,
 };
 
-const chatterEntry = defineProtocol({
+const chatterEntry = defineEntry({
   protocol,
   view,
   invariants: [],
@@ -176,7 +176,7 @@ const chatterEntry = defineProtocol({
   },
 });
 
-const echoEntry = defineProtocol({
+const echoEntry = defineEntry({
   protocol: echo,
   view: echoView,
   invariants: [],

@@ -5,7 +5,7 @@
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Json } from '../../core/util/json.ts';
-import { defineProtocol, type Protocol, type Route, type Self } from '../../core/model/protocol.ts';
+import { defineEntry, type Protocol, type Route, type Self } from '../../core/model/protocol.ts';
 import type { Scenario, WorkloadRequest } from '../../core/model/scenario.ts';
 import { emptyTable, tableSet, type Table } from '../../core/util/table.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
@@ -167,7 +167,7 @@ const view: ProtocolView<CourierState, Message> = {
   notes: {},
 };
 
-export const courierEntry = defineProtocol({
+export const courierEntry = defineEntry({
   protocol,
   view,
   invariants: [],

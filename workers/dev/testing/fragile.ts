@@ -5,7 +5,7 @@
  */
 import type { Invariant } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
-import { defineProtocol, type Protocol, type Registry } from '../../core/model/protocol.ts';
+import { defineEntry, type Protocol, type Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { ProtocolView } from '../../core/model/presentation/appearance.ts';
@@ -75,7 +75,7 @@ const view: ProtocolView<State, Message> = {
 };
 
 export const fragileRegistry: Registry = [
-  defineProtocol({ protocol, view, invariants: [inOrder, neverTwoDown], metrics: [], bugs: [], settings: {} }),
+  defineEntry({ protocol, view, invariants: [inOrder, neverTwoDown], metrics: [], bugs: [], settings: {} }),
 ];
 
 /** Four nodes in a full mesh. */

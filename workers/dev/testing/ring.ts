@@ -1,6 +1,6 @@
 /** A message ring: the smallest protocol that keeps the kernel busy. For tests and the bench. */
 import type { Json } from '../../core/util/json.ts';
-import { defineProtocol, type Protocol } from '../../core/model/protocol.ts';
+import { defineEntry, type Protocol } from '../../core/model/protocol.ts';
 import { SCENARIO_VERSION, type Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { defaultDirection, type LinkDirection, type LinkSpec, type NodeSpec } from '../../core/model/topology.ts';
@@ -35,7 +35,7 @@ const view: ProtocolView<RingState, RingMessage> = {
   notes: {},
 };
 
-export const ringEntry = defineProtocol({ protocol, view, invariants: [], metrics: [], bugs: [], settings: {} });
+export const ringEntry = defineEntry({ protocol, view, invariants: [], metrics: [], bugs: [], settings: {} });
 
 /** A ring of `size` nodes, each of which starts one token clockwise. */
 export function ringScenario(size: number, direction: Partial<LinkDirection> = {}): Scenario {

@@ -17,7 +17,7 @@ export type Compiled = {
   readonly unportable: ReadonlyMap<string, number>;
 };
 
-const acting = new Set(['send', 'setTimer', 'clearTimer', 'persist', 'note']);
+const acting = new Set(['send', 'setTimer', 'clearTimer', 'persist', 'note', 'reply', 'redirect']);
 const UNPORTABLE =
   /^(a?(sin|cos|tan)h?|atan2|exp|expm1|log|log2|log10|log1p|cbrt|pow|hypot|localeCompare|toLocale\w+)$/;
 

@@ -24,14 +24,24 @@ function placeIn(stack: string, origin: Origin): readonly [file: string, line: n
   return frames.find(([file]) => !/node_modules|own[/\\]runner|^node:/.test(file));
 }
 
-function errorOf({ kind, what, line, stack }: Mistake, within: string, origin: Origin): InputError {
+function nearestOrAll(word: string, known: readonly string[]): string {
+  return nearest(word, known) ?? (known.join(', ') || '–');
+}
+
+/** @param bugs the declared bug switches */
+function errorOf(
+  { kind, what, line, stack }: Mistake,
+  within: string,
+  origin: Origin,
+  bugs: readonly string[],
+): InputError {
   // A wrong result is found when the function has returned, and the stack knows nothing of it.
   const found = kind === 'loop' && line > 0 ? undefined : placeIn(stack, origin);
   const named = ['no-result', 'unknown-key', 'definition'].includes(kind) ? what : within;
   const at = found?.[1] ?? (line || (origin?.keys.get(named)?.[0] ?? 0));
   const file = (origin?.file ?? found?.[0] ?? '').replace(/^.*[/\\]/, '');
   const key = Object.hasOwn(texts, `code.${kind}`) ? (`code.${kind}` as const) : 'code.error';
-  const meant = kind === 'unknown-key' ? (nearest(what, definitionKeys) ?? definitionKeys.join(', ')) : '';
+  const meant = nearestOrAll(what, kind === 'unknown-bug' ? bugs : definitionKeys);
   return new InputError(key, {
     place: at > 0 ? `${file}:${at}` : within || file,
     line: at,
@@ -72,7 +82,7 @@ export const withOwn = (builtin: Registry, own: ProtocolEntry): Registry => [
  */
 export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: Registry): ProtocolEntry {
   const failed = (mistake: Pick<Mistake, 'kind' | 'what'>): InputError =>
-    errorOf({ line: 0, stack: '', ...mistake }, '', origin);
+    errorOf({ line: 0, stack: '', ...mistake }, '', origin, []);
   if ('mistake' in loaded) throw failed(loaded.mistake);
   const runner = loaded.value;
   const declared = runner.describe();
@@ -85,7 +95,12 @@ export function ownProtocolOf(loaded: Result<Runner>, origin: Origin, builtin: R
     ? `my-${description.name}`
     : description.name;
   const entry: ProtocolEntry = {
-    ...entryOf({ ...description, name, runner, errorOf: (mistake, within) => errorOf(mistake, within, origin) }),
+    ...entryOf({
+      ...description,
+      name,
+      runner,
+      errorOf: (mistake, within) => errorOf(mistake, within, origin, [...description.bugs.keys()]),
+    }),
     code: {
       keys: Object.fromEntries(origin?.keys ?? []),
       scenario: { title: description.name, ...description.scenario },

@@ -4,6 +4,9 @@ import { createRunner, guardOf, type Runner, type Trace } from '../../protocols/
 
 export const guarded = guardOf(globalThis);
 
-export function directRunner<State, Message>(definition: ProtocolDefinition<State, Message>, trace?: Trace): Runner {
+export function directRunner<State, Message, Request>(
+  definition: ProtocolDefinition<State, Message, Request>,
+  trace?: Trace,
+): Runner {
   return createRunner(definition, trace, guarded);
 }

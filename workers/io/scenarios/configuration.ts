@@ -107,10 +107,12 @@ export function checkConfiguration(
 /** @throws InputError where a process does not take such a request */
 export function checkRequest(
   request: Json,
-  { requests }: Pick<ProtocolEntry, 'requests'>,
+  { requests, takesAnyRequest }: Pick<ProtocolEntry, 'requests' | 'takesAnyRequest'>,
   nodes: Nodes,
   path: string,
 ): void {
-  const misfit = misfitOf({ type: 'variant', by: 'kind', of: requests ?? {} }, request, path, nodes);
+  if (takesAnyRequest) return;
+  if (!requests) throw new InputError('code.no-requests', { name: path });
+  const misfit = misfitOf({ type: 'variant', by: 'kind', of: requests }, request, path, nodes);
   if (misfit) throw refusal(misfit);
 }

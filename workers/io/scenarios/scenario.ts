@@ -42,7 +42,9 @@ export type KnownNames = {
   /** The protocols that run on a node; `null` stands for a node that is added later. */
   readonly processes: (node: string | null) => readonly string[];
   /** What a protocol declares. */
-  readonly declared: (protocol: string) => Pick<ProtocolEntry, 'bytes' | 'settings' | 'requests' | 'unsimulated'>;
+  readonly declared: (
+    protocol: string,
+  ) => Pick<ProtocolEntry, 'bytes' | 'settings' | 'requests' | 'takesAnyRequest' | 'unsimulated'>;
 };
 
 /** The same names, and those of what is added. */

@@ -1,5 +1,6 @@
 /** The JSON Schema of the short form, made of the declarations by which that form is read. */
 import { ROLLING_RESTART, rollingRestartSettings } from '../scenarios/short/rolling-restart.ts';
+import { clientKeys } from '../scenarios/short/clients.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Fields, Settings, Shape } from '../../core/model/setting.ts';
 import { quantityOf } from '../../core/model/units.ts';
@@ -143,6 +144,7 @@ export function shortSchema(registry: Registry): JsonObject {
       regions: tableOf({ anyOf: [names, { type: 'null' }] }),
       links: links(),
       code: { type: 'string', description: 'The source of an algorithm, or the name of its .js or .ts file.' },
+      clients: { anyOf: [{ type: 'integer', minimum: 0 }, objectOf(propertiesOf(clientKeys))] },
       run: oneOrList(reference('run')),
       events: oneOrList({ allOf: [reference('event'), { type: 'object', required: ['at'] }] }),
       suggestion: suggestion(text),

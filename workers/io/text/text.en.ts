@@ -58,6 +58,12 @@ const plain = {
   'code.drawing': '{place}: “{what}” must return an object; arrows has up to three keys, each with ids of nodes.',
   'code.no-result': '{place}: “{what}” returned nothing; a check returns true or false, and a metric a number.',
   'code.no-expire': '{place}: the timer {what} is set, but there is no handler expire(self, state, timer).',
+  'code.unknown-bug': '{place}: self.bug reads “{what}”, which is not declared under bugs; expected: {meant}.',
+  'code.reply':
+    '{place}: write self.reply(request, { ok, value }) or self.redirect(request, node), with the request as a client has sent it.',
+  'code.no-request': '{name} needs an algorithm with the handler request(self, state, request).',
+  'code.no-requests':
+    '{name}: this protocol takes no requests; an algorithm of your own needs the handler request(self, state, request).',
   'code.chance':
     '{place}: {what} differs from run to run; self.random(n) gives a whole number below n that follows the seed.',
   'code.clock': '{place}: {what} uses real time; self.now is the simulated time, and self.setTimer waits.',
@@ -101,6 +107,8 @@ const plain = {
   'node.module-damaged': 'The WebAssembly module is damaged or cut short.',
   'node.module-not-go':
     'Only a module from “GOOS=wasip1 GOARCH=wasm go build” runs in virtual time; on the command line, any native program runs as a real process.',
+  'explore.clients':
+    'Clients and their timeouts have no end of states; use hunt, or leave them out with --set clients=0.',
   'explore.one-protocol': 'explore takes scenarios of one protocol; {id} has {names}',
   'file.empty': 'The file is empty.',
   'file.encoding-unknown': 'The file says that its encoding is {encoding}, which is not supported; save it as UTF-8.',

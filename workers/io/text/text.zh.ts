@@ -51,6 +51,11 @@ const plain: Plain = {
   'code.drawing': '{place}：“{what}”应返回一个对象；arrows 最多有三个键，值是节点的 id。',
   'code.no-result': '{place}：“{what}”没有返回值；检查应返回 true 或 false，指标应返回数字。',
   'code.no-expire': '{place}：设置了定时器 {what}，却没有写 expire(self, state, timer) 处理函数。',
+  'code.unknown-bug': '{place}：self.bug 读取的“{what}”没有在 bugs 里声明；应为：{meant}。',
+  'code.reply':
+    '{place}：应写成 self.reply(request, { ok, value }) 或 self.redirect(request, node)，其中 request 是客户端发来的那个请求。',
+  'code.no-request': '{name} 需要算法带有处理函数 request(self, state, request)。',
+  'code.no-requests': '{name}：这个协议不接受请求；自己写的算法需要处理函数 request(self, state, request)。',
   'code.chance': '{place}：{what} 每次运行的结果都不同；请用 self.random(n)，它按种子给出小于 n 的整数。',
   'code.clock': '{place}：{what} 用的是真实时间；模拟时间请用 self.now，等待请用 self.setTimer。',
   'code.random': '{place}：self.random({what}) 的参数应是不小于 1 的整数。',
@@ -90,6 +95,7 @@ const plain: Plain = {
   'node.module-damaged': 'WebAssembly 模块已损坏或不完整。',
   'node.module-not-go':
     '只有用“GOOS=wasip1 GOARCH=wasm go build”编译的模块才能在虚拟时间中运行；原生程序可以在命令行中作为真实进程运行。',
+  'explore.clients': '客户端及其超时的状态无穷无尽；请改用 hunt，或用 --set clients=0 去掉客户端。',
   'explore.one-protocol': 'explore 只接受单一协议的场景；{id} 有 {names}',
   'file.empty': '文件是空的。',
   'file.encoding-unknown': '文件声明的编码是 {encoding}，不支持这种编码；请另存为 UTF-8。',

@@ -28,6 +28,8 @@ const ofSelf: { readonly [name in keyof Self]: string } = {
   random: 'random(#{below})',
   bug: "bug('#{name}')",
   persist: 'persist(#{disk})',
+  reply: 'reply(#{request}, { ok: #{true}, value: #{null} })',
+  redirect: 'redirect(#{request}, #{leader})',
   note: "note('#{sentence}')",
 };
 
@@ -36,10 +38,13 @@ const ofDefinition: { readonly [key in keyof ProtocolDefinition]-?: string } = {
   start: 'start(self, config, disk) {\n\t#{}\n\treturn {};\n},',
   receive: 'receive(self, state, from, message) {\n\t#{}\n\treturn state;\n},',
   expire: 'expire(self, state, timer) {\n\t#{}\n\treturn state;\n},',
+  request: 'request(self, state, request) {\n\t#{}\n\treturn state;\n},',
   linkChanged: 'linkChanged(self, state, link, up) {\n\t#{}\n\treturn state;\n},',
   settings: "settings: { #{timeout}: '#{100ms}' },",
   invariants: "invariants: {\n\t'#{name}': (states) => #{true},\n},",
   eventually: "eventually: {\n\t'#{name}': (states) => #{true},\n},",
+  within: "within: '#{5s}',",
+  sometimes: "sometimes: {\n\t'#{name}': (states) => #{true},\n},",
   metrics: "metrics: {\n\t'#{name}': (states) => #{0},\n},",
   bugs: "bugs: { '#{name}': '#{rule}' },",
   texts: "texts: { #{key}: '#{sentence}' },",

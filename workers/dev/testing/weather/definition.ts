@@ -1,5 +1,5 @@
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import { withPoint, type Curve } from '../../../protocols/shared/charts/curves.ts';
 import { lineChart } from '../../../protocols/shared/charts/readings.ts';
@@ -28,7 +28,7 @@ const degreesChart: ChartFold<readonly Curve[]> = {
   read: (lines) => lineChart({ id: 'degrees', title: { key: 'weather.chart.degrees' }, unit: 'count', lines }),
 };
 
-export const weatherDefinition = defineProtocol({
+export const weatherDefinition = defineEntry({
   protocol: weather,
   view,
   settings: weatherSettings,

@@ -115,6 +115,9 @@ function requests({ subject, at, given, path }: Event, context: Context): readon
         ? (running.findLast((protocol) => Object.hasOwn(requestsOf(protocol), kind)) ?? running.at(-1) ?? '')
         : reader.choice(given['process'], [...path, 'process'], protocolsOn(undefined, processes));
     if (process === undefined) return [];
+    const entry = entryOf(process, registry);
+    if (entry?.takesAnyRequest) return [{ node, process, request: written }];
+    if (entry && !entry.requests) return reader.report(at, 'code.no-requests') ?? [];
     const request = readValue(reader, { type: 'variant', by: 'kind', of: requestsOf(process) }, written, at, names);
     return request === undefined ? [] : [{ node, process, request }];
   });

@@ -12,6 +12,7 @@ import { numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { json, validated } from '../../text/validate.ts';
 import { runsMaelstrom } from '../needs.ts';
 import { bugsOf, checkIntervention, namesOf, readScenario } from '../scenario.ts';
+import { clientsObject, readClients, withClients } from './clients.ts';
 import { readEvents, readWorkload } from './events.ts';
 import { linksObject, readLinks } from './links.ts';
 import { completedTest, withDefaultsOfTest } from './maelstrom.ts';
@@ -59,7 +60,7 @@ export const openingKeys = {
 } as const satisfies Settings;
 
 export const TEXT_KEYS = ['title', 'watch', 'try'] as const;
-const NETWORK_KEYS = ['parts', 'nodes', 'regions', 'links', 'run', 'code'];
+const NETWORK_KEYS = ['parts', 'nodes', 'regions', 'links', 'run', 'code', 'clients'];
 const OTHER_KEYS = [
   ...TEXT_KEYS,
   ...NETWORK_KEYS,
@@ -251,6 +252,9 @@ export function withDefaultsOfCode(reader: Reader, document: JsonObject, registr
     ...usual,
     ...document,
     ...(isObject(links) && isObject(usual.links) && { links: { ...usual.links, ...links } }),
+    ...('clients' in document && {
+      clients: { ...clientsObject(defaults['clients']), ...clientsObject(document['clients']) },
+    }),
   };
 }
 
@@ -275,10 +279,12 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const text = textOf(reader, document);
   const names = new Names(reader);
   const system = readNames(reader, document, names, registry);
+  const clients = readClients(reader, document['clients'], names);
   const links = readLinks(reader, document['links'], names, 'parts' in document ? (system?.pairs ?? []) : null);
   const topology = { nodes: laidOut(names, system), links: [...links.all] };
   const running = readProcesses(reader, document, names, topology, system, registry);
-  const { processes, parameters } = running;
+  const { parameters } = running;
+  const processes = withClients(reader, running.processes, clients, names, registry);
   const opening = readSettings(reader, openingKeys, document['opening'], ['opening'], names);
   checkFormats(reader, { ...plain, ...opening });
   const context = { reader, names, links, processes, registry, parts: system && new PartChanges(system, registry) };

@@ -8,6 +8,7 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { isSame } from '../../../core/util/canonical.ts';
 import { InputError, shown } from '../../text/input-error.ts';
 import { nearest } from '../../text/nearest.ts';
+import { clientKeys, clientsObject } from './clients.ts';
 import { expandShort, plainKeys, type Expanded } from './expand.ts';
 import { linksObject, linkValues, SHAPES } from './links.ts';
 import { listPartValues, readPartValue, withPartValue, type PartValue } from './part-targets.ts';
@@ -16,6 +17,7 @@ import { entriesOfRun, isExact, runnablesOf } from './run.ts';
 import { readValue, writtenValue } from './values.ts';
 import { rangeOf } from '../../../core/model/parameter.ts';
 import { generalParameters } from '../general-settings.ts';
+import { STORE } from '../../../protocols/shared/layers/served-store.ts';
 import { bottleneckLoad } from '../../../protocols/systems/parts/capacity.ts';
 import { numberOf } from '../../../protocols/systems/parts/part.ts';
 import { partKinds } from '../../../protocols/systems/parts/kinds.ts';
@@ -76,7 +78,11 @@ function runTargets({ processes }: Scenario, document: JsonObject, registry: Reg
   );
   const covered = named.map((name) => runnables.get(name)?.entry.protocol.name);
   const lower =
-    'parts' in document ? [] : processes.map(({ protocol }) => protocol).filter((name) => !covered.includes(name));
+    'parts' in document
+      ? []
+      : processes
+          .filter(({ protocol, config }) => !covered.includes(protocol) && !config['servedBy'])
+          .map(({ protocol }) => protocol);
   const of = (name: string, prefix: string) => {
     const entry = runnables.get(name)?.entry;
     const config = processes.find(({ protocol }) => protocol === entry?.protocol.name)?.config ?? {};
@@ -130,7 +136,8 @@ function partTargets(document: JsonObject): [string, Target][] {
 }
 
 /** The counts among `nodes` and `regions`. */
-function countTargets({ topology }: Scenario, document: JsonObject): [string, Target][] {
+function countTargets({ topology, processes }: Scenario, document: JsonObject): [string, Target][] {
+  const servers = processes.find(({ config }) => config['servedBy'])?.config['servers'];
   const paths = ['nodes', 'regions'].flatMap((key) =>
     Object.entries(objectOf(document[key])).flatMap(([name, count]) =>
       typeof count === 'number' ? [[key, name]] : [],
@@ -143,10 +150,24 @@ function countTargets({ topology }: Scenario, document: JsonObject): [string, Ta
     {
       shape: { type: 'integer', default: 1, minimum: 1 },
       key: '',
-      present: path[1] === undefined ? topology.nodes.length : objectOf(document[path[0]!])[path[1]]!,
+      present:
+        path[1] === undefined
+          ? (Array.isArray(servers) ? servers : topology.nodes).length
+          : objectOf(document[path[0]!])[path[1]]!,
       set: (before, value) => withValue(before, path, value),
     },
   ]);
+}
+
+/** `clients` is their number, and `clients.timeout` one of their settings. */
+function clientTargets({ processes }: Scenario, document: JsonObject, registry: Registry): [string, Target][] {
+  if (!('code' in document) || !registry.at(-1)?.takesAnyRequest) return [];
+  const store = processes.find(({ protocol }) => protocol === STORE);
+  const nodes = (store?.nodes.length ?? 0) - itemsOf(store?.config['servers'], []).length;
+  return targetsAt('clients.', clientKeys, { ...store?.config, nodes }, (key) => (before, value) => ({
+    ...before,
+    clients: { ...clientsObject(before['clients']), [key]: value },
+  })).map(([name, target]) => [name === 'clients.nodes' ? 'clients' : name, target]);
 }
 
 function targetsOf(scenario: Scenario, document: JsonObject, registry: Registry): ReadonlyMap<string, Target> {
@@ -164,6 +185,7 @@ function targetsOf(scenario: Scenario, document: JsonObject, registry: Registry)
     ...ofLinks(['between'], linkValues),
     ...countTargets(scenario, document),
     ...partTargets(document),
+    ...clientTargets(scenario, document, registry),
     ...targetsAt(
       '',
       { until: plainKeys.until, ...('parts' in document && { transport: plainKeys.transport }) },

@@ -54,6 +54,7 @@ export default defineProtocol<State, Message>({
       return Object.values(states).every((state) => valueOf(state) === total);
     },
   },
+  within: '3s',
   bugs: { overwrites: { en: 'A merge takes the maximum of each entry', zh: '合并时每一项都取最大值' } },
   texts: {
     plus: {

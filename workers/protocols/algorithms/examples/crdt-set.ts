@@ -48,6 +48,7 @@ export default defineProtocol<State, Message>({
   table: (state) =>
     Object.fromEntries(ITEMS.map((item) => [item, tagsOf(state, item).map((tag) => tag.slice(item.length + 1))])),
   eventually: { 'all replicas have the same items': (states) => new Set(Object.values(states).map(itemsOf)).size <= 1 },
+  within: '3s',
   bugs: { 'no-tombstones': { en: 'Removals are passed on like additions', zh: '删除和添加一样要传给其他副本' } },
   texts: {
     adds: { en: '{node} adds {item}, with a new tag.', zh: '{node} 添加 {item}，并给它一个新标签。' },

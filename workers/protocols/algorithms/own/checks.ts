@@ -1,6 +1,13 @@
 /** An algorithm's invariants and metrics, which are functions of all nodes' states. */
 import type { NoteArgs } from '../../../core/model/event.ts';
-import { ofState, type Invariant, type Metric, type WorldView } from '../../../core/model/invariant.ts';
+import {
+  eventually,
+  ofState,
+  sometimes,
+  type Invariant,
+  type Metric,
+  type WorldView,
+} from '../../../core/model/invariant.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import { valueOf, type Program } from './program.ts';
@@ -11,16 +18,25 @@ const REASON_MAX = 300;
 
 /** Reads one result of a group. The group is evaluated again only when a state or the configuration has changed. */
 function readerOf(program: Program, group: Group): (worldView: WorldView, name: string) => Json | Error {
-  let last: { readonly inputs: readonly unknown[]; readonly results: JsonObject | Error } | null = null;
+  let inputs: readonly Json[] = [];
+  let results: JsonObject | Error = {};
+  // This runs for every check at every event, so it is a plain loop.
   return (worldView, name) => {
-    const running = worldView.nodes.map((node) => [node, worldView.state(node, program.name)] as const);
-    const up = running.flatMap(([node, state]) => (state === undefined ? [] : [[node, state] as const]));
-    const config = up[0] && worldView.config(up[0][0], program.name);
-    const inputs = [config, ...up.flat()];
-    if (last?.inputs.length !== inputs.length || inputs.some((input, at) => input !== last!.inputs[at])) {
-      last = { inputs, results: isObject(config) ? evaluated(program, group, Object.fromEntries(up), config) : {} };
+    const now: Json[] = [];
+    for (const node of worldView.nodes) {
+      const state = worldView.state(node, program.name);
+      if (state === undefined) continue;
+      if (now.length === 0) now.push(worldView.config(node, program.name)!);
+      now.push(node, state);
     }
-    return last.results instanceof Error ? last.results : (lookUp(last.results, name) ?? null);
+    if (now.length !== inputs.length || now.some((input, at) => input !== inputs[at])) {
+      const [config] = now;
+      const states: [string, Json][] = [];
+      for (let at = 1; at < now.length; at += 2) states.push([now[at] as string, now[at + 1]!]);
+      results = isObject(config) ? evaluated(program, group, Object.fromEntries(states), config) : {};
+      inputs = now;
+    }
+    return results instanceof Error ? results : (lookUp(results, name) ?? null);
   };
 }
 
@@ -33,9 +49,12 @@ function evaluated(program: Program, group: Group, states: JsonObject, config: J
   }
 }
 
-/** A check that throws is broken too, with the error as the reason. Null is the result where no node is up. */
+/**
+ * @param result null where no node is up
+ * @throws the error of a check, which halts the run
+ */
 function violationOf(result: Json | Error): NoteArgs | null {
-  if (result instanceof Error) return { reason: result.message };
+  if (result instanceof Error) throw result;
   if (typeof result === 'string') return { reason: result.slice(0, REASON_MAX) };
   return result === false || result === 0 ? { reason: '' } : null;
 }
@@ -49,26 +68,45 @@ function haveStarted({ name }: Program, worldView: WorldView): boolean {
 }
 
 export function invariantsOf(program: Program): readonly Invariant[] {
-  const [always, atRest] = [readerOf(program, 'invariants'), readerOf(program, 'eventually')];
-  const source = program.name;
+  const [always, live, ever] = [
+    readerOf(program, 'invariants'),
+    readerOf(program, 'eventually'),
+    readerOf(program, 'sometimes'),
+  ];
+  const common = { source: program.name, on: ['own.step', 'intervention'] };
+  const explain = ({ reason }: NoteArgs): string => String(reason);
+  const isTrue = (result: Json | Error): boolean => result !== null && violationOf(result) === null;
   return [
-    ...program.invariants.map((name) =>
-      ofState({
+    ...program.invariants.map((name) => ({
+      ...ofState({
+        ...common,
         name,
-        source,
-        on: ['own.step', 'intervention'],
         wrong: (worldView) => (haveStarted(program, worldView) ? violationOf(always(worldView, name)) : null),
       }),
-    ),
-    ...program.eventually.map((name): Invariant => ({
-      name,
-      source,
-      sense: 'eventually',
-      on: [],
-      initial: null,
-      step: (value) => value,
-      settled: (worldView) => violationOf(atRest(worldView, name)),
+      explain,
     })),
+    ...program.eventually.map((name) =>
+      eventually(
+        {
+          ...common,
+          name,
+          explain,
+          within: program.within,
+          settled: (worldView) => violationOf(live(worldView, name) ?? false),
+        },
+        (worldView) => {
+          const result = live(worldView, name);
+          return !(result instanceof Error) && isTrue(result);
+        },
+      ),
+    ),
+    ...program.sometimes.map((name) =>
+      sometimes({
+        ...common,
+        name,
+        isReached: (worldView) => haveStarted(program, worldView) && isTrue(ever(worldView, name)),
+      }),
+    ),
   ];
 }
 

@@ -1,7 +1,7 @@
 /** What a definition declares, read from its JSON. The sandbox's answers are untrusted, so every field is checked. */
 import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
 import type { Setting, Settings } from '../../../core/model/setting.ts';
-import { DAY, parseDuration, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { DAY, MILLISECOND, parseDuration, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { roleColours } from './interface.ts';
 import type { Mistake } from './runner.ts';
@@ -15,6 +15,8 @@ export type Description = {
   readonly settings: Settings;
   readonly invariants: readonly string[];
   readonly eventually: readonly string[];
+  readonly within: Nanoseconds | null;
+  readonly sometimes: readonly string[];
   readonly metrics: readonly string[];
   readonly bugs: ReadonlyMap<string, InEachLanguage>;
   readonly texts: ReadonlyMap<string, InEachLanguage>;
@@ -24,8 +26,8 @@ export type Description = {
   readonly scenario: JsonObject;
 };
 
-const functions = ['start', 'receive', 'expire', 'linkChanged', 'label', 'role', 'arrows', 'table', 'size'];
-const groups = ['invariants', 'eventually', 'metrics'];
+const functions = ['start', 'receive', 'expire', 'request', 'linkChanged', 'label', 'role', 'arrows', 'table', 'size'];
+const groups = ['invariants', 'eventually', 'sometimes', 'metrics'];
 export const definitionKeys = [
   'name',
   ...functions,
@@ -36,6 +38,7 @@ export const definitionKeys = [
   'roles',
   'transport',
   'settling',
+  'within',
   'scenario',
 ];
 
@@ -79,7 +82,7 @@ function misfitIn(declared: JsonObject): string | undefined {
     (isObject(declared[key]) &&
       entriesOf(declared[key]).length <= ENTRIES_MAX &&
       entriesOf(declared[key]).every(([, value]) => fits(value)));
-  const { name, start, receive, transport, settling } = declared;
+  const { name, start, receive, transport, settling, within } = declared;
   const fitting: readonly (readonly [key: string, fits: boolean])[] = [
     ['name', typeof name === 'string' && NAME.test(name)],
     ['start', start === true],
@@ -91,6 +94,7 @@ function misfitIn(declared: JsonObject): string | undefined {
     ['settings', all('settings', (value) => settingOf(value) !== null)],
     ['transport', transport === undefined || transport === 'tcp'],
     ['settling', settling === undefined || durationOf(settling) !== null],
+    ['within', within === undefined || (durationOf(within) ?? 0) >= MILLISECOND],
     ['scenario', all('scenario', () => true)],
   ];
   return fitting.find(([, fits]) => !fits)?.[0];
@@ -111,6 +115,8 @@ export function descriptionOf(declared: Json): Description | Pick<Mistake, 'kind
     settings: Object.fromEntries(entriesOf(declared['settings']).map(([key, value]) => [key, settingOf(value)!])),
     invariants: namesIn('invariants'),
     eventually: namesIn('eventually'),
+    within: durationOf(declared['within']),
+    sometimes: namesIn('sometimes'),
     metrics: namesIn('metrics'),
     bugs: wordsIn('bugs'),
     texts: wordsIn('texts'),

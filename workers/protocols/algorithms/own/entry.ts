@@ -1,9 +1,11 @@
 /** An algorithm that is written with the public interface, with every default that makes it a protocol like the others. */
+import { packetHeadline } from '../../../core/model/headline.ts';
 import type { AnyProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { ProtocolEntry } from '../../../core/model/protocol.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
+import { hasServedClients } from '../../shared/layers/served-store.ts';
 import { changesTo, fieldsOf, textOf } from './changes.ts';
 import { invariantsOf, metricsOf } from './checks.ts';
 import { drawState } from './drawing.ts';
@@ -32,12 +34,12 @@ function statePanel(state: Json): Panel {
 
 /** What the page asks of every protocol's texts. The author's words lose the characters that mark up a text. */
 function textsIn(language: 'en' | 'zh', program: Program): { readonly [key: string]: string } {
-  const { name, texts, invariants, eventually, metrics, settings, bugs, roles } = program;
+  const { name, texts, invariants, eventually, sometimes, metrics, settings, bugs, roles } = program;
   const plain = (words: string): string =>
     words.replace(/[<>{}]/g, (mark) => ({ '<': '＜', '>': '＞', '{': '(' })[mark] ?? ')');
   const titleOf = (key: string): string => plain(texts.get(key)?.[language] ?? key);
   return Object.fromEntries([
-    ...[...invariants, ...eventually].flatMap((key) => [
+    ...[...invariants, ...eventually, ...sometimes].flatMap((key) => [
       [`invariant.${key}`, titleOf(key)],
       ...(texts.has(`${key}.violated`) ? [[`invariant.${key}.violated`, titleOf(`${key}.violated`)]] : []),
       [
@@ -71,6 +73,9 @@ export function entryOf(program: Program): ProtocolEntry {
     settings,
     invariants: invariantsOf(program),
     metrics: metricsOf(program),
+    // With clients, the live metrics are theirs.
+    headline: { ...packetHeadline(name), concerns: (scenario) => !hasServedClients(scenario) },
+    ...(program.has.has('request') && { takesAnyRequest: true }),
     keyMetric: metrics[0] ?? 'algorithmMessages',
     bugs: [...bugs].map(([bug, { en }]) => ({ name: bug, rule: en })),
     ...(program.overTcp && { lowerLayers: (_config, nodes) => [overTcp(nodes, name)] }),

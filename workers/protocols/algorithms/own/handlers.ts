@@ -2,6 +2,7 @@
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { AnyProtocol, Self } from '../../../core/model/protocol.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
+import { STORE } from '../../shared/layers/served-store.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { jsonSize } from '../../shared/packets/json-size.ts';
 import { changesOf, rememberChange, textOf } from './changes.ts';
@@ -24,6 +25,12 @@ function kindOf(message: Json | undefined): string {
   return typeof kind === 'string' ? kind.slice(0, 40) : textOf(message ?? null);
 }
 
+/** A client's request by its operation and key: `put x`. */
+function requestText(request: Json | undefined): string {
+  const { op, key } = isObject(request) ? request : {};
+  return typeof op === 'string' && typeof key === 'string' ? `${op} ${key}`.slice(0, 40) : kindOf(request);
+}
+
 function noted(self: Process, { texts }: Program, key: string, args: Json): void {
   const slots: JsonObject = { node: self.id, ...(isObject(args) && args) };
   const { en, zh } = texts.get(key) ?? { en: key, zh: key };
@@ -39,6 +46,8 @@ function carryOut(
   program: Program,
   [method, line, first = null, second = null, third, fourth]: Action,
 ): void {
+  if (method === 'persist') return self.persist(first, second !== false);
+  if (method === 'reply') return self.tell(STORE, { request: first, answer: second });
   const name = typeof first === 'string' ? first : textOf(first);
   switch (method) {
     case 'send':
@@ -51,8 +60,6 @@ function carryOut(
     }
     case 'clearTimer':
       return self.clearTimer(name);
-    case 'persist':
-      return self.persist(first, second !== false);
     case 'note':
       return noted(self, program, name, second);
   }
@@ -72,7 +79,10 @@ function stepOf(
     node,
     handler,
     from: handler === 'receive' && typeof first === 'string' ? first : null,
-    input: kindOf(handler === 'receive' ? second : handler === 'start' ? '' : first),
+    input:
+      handler === 'request'
+        ? requestText(first)
+        : kindOf(handler === 'receive' ? second : handler === 'start' ? '' : first),
     sent: [...new Set(sends.map((send) => kindOf(send[3])))].slice(0, NAMED_MAX).join(', '),
     to: receivers.length > NAMED_MAX ? [...receivers.slice(0, NAMED_MAX), '…'] : receivers,
     changes: changes || '–',
@@ -86,8 +96,13 @@ function handled(self: Process, program: Program, handler: HandlerName, state: J
   const input = { handler, id, now, monotonic, args, bugs: [...program.bugs.keys()].filter((name) => self.bug(name)) };
   const known = { state, peers, links, config: isObject(config) ? config : {} };
   const result = program.runner.handle(input, known, (below) => self.random(below));
-  const { state: next = state, actions } = valueOf(program, result, handler);
+  const { state: next = state, actions, readsClock } = valueOf(program, result, handler);
+  if (readsClock) self.dependOnClock?.();
   for (const action of actions) carryOut(self, program, action);
+  if (self.isUnwatched) {
+    self.note('own.step', {});
+    return next;
+  }
   const changes = handler === 'start' || next === state ? [] : changesOf(state, next);
   rememberChange(next, changes);
   const said = changes.slice(0, 3).map(({ field, was, now: value }) => `${field}: ${was} → ${value}`);
@@ -113,6 +128,10 @@ export function protocolOf(program: Program): AnyProtocol {
     start: (self, _config, disk) => handled(self, program, 'start', null, disk === undefined ? [] : [disk]),
     receive: (self, state, from, message) => handled(self, program, 'receive', state, [from, message]),
     expire: (self, state, timer) => handled(self, program, 'expire', state, [timer]),
+    ...(has.has('request') && {
+      request: (self, state, request) => handled(self, program, 'request', state, [request]),
+      told: (self, state, layer, data) => (layer === STORE ? handled(self, program, 'request', state, [data]) : state),
+    }),
     ...(has.has('linkChanged') && {
       linkChanged: (self, state, link, up) => handled(self, program, 'linkChanged', state, [link, up]),
     }),

@@ -1,5 +1,6 @@
 /** What an algorithm imports from `netsplit`. Its handlers are those of the built-in protocols; the rest has defaults. */
 import type { Protocol, Self as ProcessSelf } from '../../../core/model/protocol.ts';
+import type { ServedRequest } from '../../shared/layers/served-store.ts';
 
 export { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
@@ -16,6 +17,15 @@ export type DeclaredSettings = { readonly [name: string]: SettingValue };
 // oxlint-disable-next-line typescript/no-explicit-any -- whoever writes only the types of state and messages need not type settings
 export type Config = { readonly [name: string]: any };
 
+/**
+ * What a client of `scenario: { clients: N }` asks. `sequence` rises with each of a client's requests, and is the same
+ * in a retry. `cas` writes `value` only where the key holds `expected`.
+ */
+export type ClientRequest = ServedRequest;
+
+/** `value` is what the key held, for a `get` or a failed `cas`. `ok: false` says that the request had no effect. */
+export type Answer = { readonly ok?: boolean; readonly value?: string | null | undefined };
+
 /** What a handler can know and do. */
 export type Self<Message = unknown> = Pick<
   ProcessSelf<Config, Message, string>,
@@ -27,6 +37,10 @@ export type Self<Message = unknown> = Pick<
   persist(disk: unknown, synced?: boolean): void;
   /** Says what happened, as the step's caption: a key of `texts` with the values of its slots, or the sentence itself. */
   note(key: string, args?: { readonly [slot: string]: unknown }): void;
+  /** Answers a client, now or in a later step, from any node. */
+  reply(request: ClientRequest, answer?: Answer): void;
+  /** Tells a client to ask another node; with null, to try the next one after its timeout. */
+  redirect(request: ClientRequest, to: string | null): void;
 };
 
 /** The state of each node that is up, by its id. */
@@ -39,27 +53,33 @@ export const roleColours = ['blue', 'orange', 'teal', 'violet'] as const;
 
 type Cell = string | number | boolean | null | undefined | readonly (string | number)[];
 
-type Handlers<State, Message> = {
+type Handlers<State, Message, Request> = {
   /** @param disk what the node has last given to `self.persist`; undefined at the first start */
   // oxlint-disable-next-line typescript/no-explicit-any -- as for settings
   start(self: Self<Message>, config: Config, disk?: any): State;
   receive(self: Self<Message>, state: State, from: string, message: Message): State;
   expire?(self: Self<Message>, state: State, timer: string): State;
+  /** A client's request, or whatever the scenario's `workload` asks. */
+  request?(self: Self<Message>, state: State, request: Request): State;
   /** The node has noticed that one of `self.links` went down or came up. */
   linkChanged?(self: Self<Message>, state: State, link: string, up: boolean): State;
 };
 
 /** States and messages are JSON. A handler returns the next state, and never changes the one that it is given. */
-export type ProtocolDefinition<State = Config, Message = Config> = Pick<
+export type ProtocolDefinition<State = Config, Message = Config, Request = ClientRequest> = Pick<
   Protocol<Config, State, Message, string, never>,
   'name'
 > &
-  Handlers<State, Message> & {
+  Handlers<State, Message, Request> & {
     readonly settings?: DeclaredSettings;
     /** Checked after every event. */
     readonly invariants?: { readonly [name: string]: Check<State> };
-    /** Checked when the run has come to rest. */
+    /** Once all faults are repaired, each must come true `within` a time, and stay true. */
     readonly eventually?: { readonly [name: string]: Check<State> };
+    /** The time that `eventually` has after the last fault. Default: the length of the run, and at least 5 s. */
+    readonly within?: Duration;
+    /** Cases that some run should reach, such as a second leader. A hunt counts the seeds that do. */
+    readonly sometimes?: { readonly [name: string]: (states: States<State>, config: Config) => boolean };
     readonly metrics?: { readonly [name: string]: (states: States<State>, config: Config) => number | null };
     /** Switches that `self.bug` reads, each with the rule that it breaks. */
     readonly bugs?: { readonly [name: string]: Words };
@@ -88,8 +108,8 @@ export type ProtocolDefinition<State = Config, Message = Config> = Pick<
     readonly scenario?: { readonly [key: string]: unknown };
   };
 
-export function defineProtocol<State = Config, Message = Config>(
-  definition: ProtocolDefinition<State, Message>,
-): ProtocolDefinition<State, Message> {
+export function defineProtocol<State = Config, Message = Config, Request = ClientRequest>(
+  definition: ProtocolDefinition<State, Message, Request>,
+): ProtocolDefinition<State, Message, Request> {
   return definition;
 }

@@ -7,7 +7,7 @@ import type { Interface } from '../../../core/model/protocol.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import type { ProtocolDefinition, Self, States } from './interface.ts';
 
-export type HandlerName = 'start' | 'receive' | 'expire' | 'linkChanged';
+export type HandlerName = 'start' | 'receive' | 'expire' | 'request' | 'linkChanged';
 
 /** What a node knows besides its input. These change rarely, so the sandbox keeps them between calls. */
 export type Known = {
@@ -29,7 +29,7 @@ export type Input = {
 
 /** What a handler has done through `self`, with the line of the source; 0 where lines are not known. */
 export type Action = readonly [
-  method: 'send' | 'setTimer' | 'clearTimer' | 'persist' | 'note',
+  method: 'send' | 'setTimer' | 'clearTimer' | 'persist' | 'note' | 'reply',
   line: number,
   ...args: Json[],
 ];
@@ -44,9 +44,9 @@ export type Mistake = {
 export type Result<Value> = { readonly value: Value } | { readonly mistake: Mistake };
 
 /** `state` is absent where the handler has returned the state that it was given. */
-export type Handled = { readonly state?: Json; readonly actions: readonly Action[] };
+export type Handled = { readonly state?: Json; readonly actions: readonly Action[]; readonly readsClock: boolean };
 
-export type Group = 'invariants' | 'eventually' | 'metrics';
+export type Group = 'invariants' | 'eventually' | 'sometimes' | 'metrics';
 
 /** The functions that say how a state is drawn. */
 export type Shown = 'label' | 'role' | 'arrows' | 'table';
@@ -105,9 +105,10 @@ function flawOf(value: unknown): string | null {
   if (value === null || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)) return null;
   if (typeof value !== 'object' || !isPlain(value)) return `: ${kindOfValue(value)}`;
   if (Object.isFrozen(value)) return null;
-  for (const [key, inner] of Array.isArray(value) ? value.entries() : Object.entries(value)) {
-    const flaw = flawOf(inner);
-    if (flaw !== null) return `.${key}${flaw}`;
+  const parts: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
+  for (let at = 0; at < parts.length; at++) {
+    const flaw = flawOf(parts[at]);
+    if (flaw !== null) return `.${parts === value ? at : Object.keys(value)[at]}${flaw}`;
   }
   Object.freeze(value);
   return null;
@@ -129,19 +130,41 @@ export function mistakeOf(error: unknown, { line }: Trace): Mistake {
   return { kind, what, line: kind === 'loop' ? line : 0, stack: error.stack ?? '' };
 }
 
-function selfOf(input: Input, known: Known, random: (below: number) => number, trace: Trace, actions: Action[]): Self {
+/** What a handler has done so far. */
+type Doings = { readonly actions: Action[]; readsClock: boolean };
+
+type Call = { readonly input: Input; readonly known: Known; readonly random: (below: number) => number };
+
+function isClientRequest(request: { readonly client?: unknown; readonly sequence?: unknown } | undefined): boolean {
+  return typeof request?.client === 'string' && typeof request.sequence === 'number';
+}
+
+/** @param bugs the declared switches */
+function selfOf({ input, known, random }: Call, bugs: object, trace: Trace, doings: Doings): Self {
+  const { actions } = doings;
+  const readClock = (time: number): number => {
+    doings.readsClock = true;
+    return time;
+  };
   const act = (method: Action[0], ...args: (Json | undefined)[]): void => {
     if (actions.length >= ACTIONS_MAX) throw new MistakeError('flood', String(ACTIONS_MAX));
     actions.push([method, trace.line, ...args.map((arg) => arg ?? null)]);
   };
   return {
     id: input.id,
-    now: input.now,
-    monotonic: input.monotonic,
+    get now() {
+      return readClock(input.now);
+    },
+    get monotonic() {
+      return readClock(input.monotonic);
+    },
     peers: known.peers,
     links: known.links,
     config: known.config,
-    bug: (name) => input.bugs.includes(name),
+    bug(name) {
+      if (!Object.hasOwn(bugs, name)) throw new MistakeError('unknown-bug', name);
+      return input.bugs.includes(name);
+    },
     random(below) {
       if (!Number.isSafeInteger(below) || below < 1) throw new MistakeError('random', String(below));
       return random(below);
@@ -166,13 +189,27 @@ function selfOf(input: Input, known: Known, random: (below: number) => number, t
       act('persist', disk, synced);
     },
     note: (key, args) => act('note', key, JSON.parse(JSON.stringify(args ?? {}))),
+    reply(request, answer = {}) {
+      const isAnswer = typeof answer === 'object' && answer !== null;
+      const fits = isAnswer && Object.keys(answer).every((key) => key === 'ok' || key === 'value');
+      if (!isClientRequest(request) || !fits) throw new MistakeError('reply', 'reply');
+      assertJson(request, 'request');
+      const { ok = true, value = null } = answer;
+      act('reply', request, { ok, value: typeof value === 'string' || value === null ? value : JSON.stringify(value) });
+    },
+    redirect(request, to) {
+      if (!isClientRequest(request)) throw new MistakeError('reply', 'redirect');
+      if (to && !known.peers.includes(to)) throw new MistakeError('unknown-node', JSON.stringify(to));
+      assertJson(request, 'request');
+      act('reply', request, { leader: to || null });
+    },
   };
 }
 
 /** @param guarded runs a function of the algorithm, with whatever the environment needs around it */
 export function createRunner(
   // oxlint-disable-next-line typescript/no-explicit-any -- states and messages are checked as the handlers return them
-  definition: ProtocolDefinition<any, any>,
+  definition: ProtocolDefinition<any, any, any>,
   trace: Trace = { line: 0, loops: 0 },
   guarded: <Value>(run: () => Value, self?: Self) => Value = (run) => run(),
 ): Runner {
@@ -191,8 +228,8 @@ export function createRunner(
         JSON.parse(JSON.stringify(definition, (_key, value) => (typeof value === 'function' ? true : value)) ?? 'null'),
       ),
     handle(input, known, random) {
-      const actions: Action[] = [];
-      const self = selfOf(input, known, random, trace, actions);
+      const doings: Doings = { actions: [], readsClock: false };
+      const self = selfOf({ input, known, random }, definition.bugs ?? {}, trace, doings);
       return attempt(() => {
         const { handler, args } = input;
         // Whatever a handler is given is frozen, so that a change fails at its line.
@@ -201,7 +238,9 @@ export function createRunner(
         const state: unknown = Reflect.apply(definition[handler]!, definition, [self, first, ...args]);
         if (state === undefined) throw new MistakeError('no-return', handler);
         assertJson(state, 'state');
-        return handler !== 'start' && state === known.state ? { actions } : { state, actions };
+        return handler !== 'start' && state === known.state
+          ? doings
+          : { state, actions: doings.actions, readsClock: doings.readsClock };
       }, self);
     },
     evaluate: (group, states, config) =>

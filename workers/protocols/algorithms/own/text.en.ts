@@ -11,6 +11,8 @@ export const texts = {
   'own.step.sentence_receive-sends': '<n>{node}</n> receives {input} from <n>{from}</n>, and sends {sent} to {to}.',
   'own.step.sentence_expire': 'The timer {input} of <n>{node}</n> expires.',
   'own.step.sentence_expire-sends': 'The timer {input} of <n>{node}</n> expires, and it sends {sent} to {to}.',
+  'own.step.sentence_request': '<n>{node}</n> handles the request {input}.',
+  'own.step.sentence_request-sends': '<n>{node}</n> handles the request {input}, and sends {sent} to {to}.',
   'own.step.sentence_link': '<n>{node}</n> notices that the link {input} has changed.',
   'own.step.sentence_link-sends': '<n>{node}</n> notices that the link {input} has changed, and sends {sent} to {to}.',
   'own.step.why': '<v>changes of state</v> <b>{changes}</b>',

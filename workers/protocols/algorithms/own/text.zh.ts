@@ -10,6 +10,8 @@ export const texts = {
   'own.step.sentence_receive-sends': '<n>{node}</n> 收到 <n>{from}</n> 发来的 {input}，并向 {to} 发送 {sent}。',
   'own.step.sentence_expire': '<n>{node}</n> 的定时器 {input} 到期。',
   'own.step.sentence_expire-sends': '<n>{node}</n> 的定时器 {input} 到期，向 {to} 发送 {sent}。',
+  'own.step.sentence_request': '<n>{node}</n> 处理请求 {input}。',
+  'own.step.sentence_request-sends': '<n>{node}</n> 处理请求 {input}，向 {to} 发送 {sent}。',
   'own.step.sentence_link': '<n>{node}</n> 发现链路 {input} 的状态变了。',
   'own.step.sentence_link-sends': '<n>{node}</n> 发现链路 {input} 的状态变了，向 {to} 发送 {sent}。',
   'own.step.why': '<v>变化</v> <b>{changes}</b>',

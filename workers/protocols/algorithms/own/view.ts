@@ -44,6 +44,8 @@ export const ownAppearance: ProtocolAppearance<Json> = {
         'receive-sends': [],
         expire: [],
         'expire-sends': [],
+        request: [],
+        'request-sends': [],
         link: [],
         'link-sends': [],
       },

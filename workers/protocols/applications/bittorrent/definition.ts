@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { bittorrentHeadline } from './headline.ts';
 import { bittorrentBytes } from './bytes.ts';
 import { bittorrentCharts } from './charts.ts';
@@ -8,7 +8,7 @@ import { bittorrent } from './protocol.ts';
 import { bittorrentRequests, bittorrentSettings } from './settings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 
-export const bittorrentDefinition = defineProtocol({
+export const bittorrentDefinition = defineEntry({
   protocol: bittorrent,
   view: bittorrentView,
   settings: bittorrentSettings,

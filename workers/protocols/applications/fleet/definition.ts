@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { fleetHeadline } from './headline.ts';
 import { fleetBytes } from './bytes.ts';
 import { fleetCharts } from './charts.ts';
@@ -7,7 +7,7 @@ import { fleetView } from './panels.ts';
 import { fleet } from './protocol.ts';
 import { fleetSettings } from './settings.ts';
 
-export const fleetDefinition = defineProtocol({
+export const fleetDefinition = defineEntry({
   protocol: fleet,
   view: fleetView,
   settings: fleetSettings,

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { multiPrimaryHeadline } from './headline.ts';
 import { multiPrimaryBytes } from './bytes.ts';
 import { multiPrimaryCharts } from './charts.ts';
@@ -7,7 +7,7 @@ import { multiPrimaryView } from './panels.ts';
 import { multiPrimary } from './protocol.ts';
 import { multiPrimarySettings } from './settings.ts';
 
-export const multiPrimaryDefinition = defineProtocol({
+export const multiPrimaryDefinition = defineEntry({
   protocol: multiPrimary,
   view: multiPrimaryView,
   settings: multiPrimarySettings,

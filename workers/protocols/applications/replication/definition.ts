@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { replicationHeadline } from './headline.ts';
 import { replicationBytes } from './bytes.ts';
 import { replicationCharts } from './charts.ts';
@@ -7,7 +7,7 @@ import { replicationView } from './panels.ts';
 import { replication } from './protocol.ts';
 import { replicationRequests, replicationSettings } from './settings.ts';
 
-export const replicationDefinition = defineProtocol({
+export const replicationDefinition = defineEntry({
   protocol: replication,
   view: replicationView,
   bytes: replicationBytes,

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { balanceHeadline } from './checks/headline.ts';
 import { balanceBytes } from './bytes.ts';
 import { balanceCharts } from './charts.ts';
@@ -9,7 +9,7 @@ import { balance } from './protocol.ts';
 import { balancePlacement } from './placement.ts';
 import { balanceRequests, balanceSettings } from './settings.ts';
 
-export const balanceDefinition = defineProtocol({
+export const balanceDefinition = defineEntry({
   protocol: balance,
   view: balanceView,
   settings: balanceSettings,

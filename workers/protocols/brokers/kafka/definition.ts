@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { accounting } from '../delivery/accounting.ts';
 import { handledRate } from '../delivery/throughput.ts';
 import { kafkaUnsimulated } from '../unsimulated.ts';
@@ -16,7 +16,7 @@ import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
 
 const accounts = accounting(kafkaHoldings);
 
-export const kafkaDefinition = defineProtocol({
+export const kafkaDefinition = defineEntry({
   protocol: kafka,
   bytes: kafkaBytes,
   view: kafkaView,

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { mqttUnsimulated } from '../unsimulated.ts';
 import { mqttBytes } from './bytes.ts';
@@ -10,7 +10,7 @@ import { mqttRequests, mqttSettings } from './settings.ts';
 import { mqttWarnings } from './warnings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 
-export const mqttDefinition = defineProtocol({
+export const mqttDefinition = defineEntry({
   protocol: mqtt,
   bytes: mqttBytes,
   view: mqttView,

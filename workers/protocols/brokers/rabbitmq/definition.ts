@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { accounting } from '../delivery/accounting.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { rabbitmqUnsimulated } from '../unsimulated.ts';
@@ -14,7 +14,7 @@ import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
 
 const { metrics, invariant, deliveries, headline } = accounting(rabbitmqHoldings);
 
-export const rabbitmqDefinition = defineProtocol({
+export const rabbitmqDefinition = defineEntry({
   protocol: rabbitmq,
   bytes: rabbitmqBytes,
   view: rabbitmqView,

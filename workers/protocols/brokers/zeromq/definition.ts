@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { zeromqUnsimulated } from '../unsimulated.ts';
 import { zeromqBytes } from './bytes.ts';
@@ -9,7 +9,7 @@ import { zeromqRequests, zeromqSettings } from './settings.ts';
 import { zeromqWarnings } from './warnings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 
-export const zeromqDefinition = defineProtocol({
+export const zeromqDefinition = defineEntry({
   protocol: zeromq,
   bytes: zeromqBytes,
   view: zeromqView,

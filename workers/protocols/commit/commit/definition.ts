@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { commitBytes } from './bytes.ts';
 import { commitBugs } from './bugs.ts';
 import { commitCharts } from './charts.ts';
@@ -9,7 +9,7 @@ import { commit } from './protocol.ts';
 import { commitPlacement } from './placement.ts';
 import { commitRequests, commitSettings } from './settings.ts';
 
-export const commitDefinition = defineProtocol({
+export const commitDefinition = defineEntry({
   protocol: commit,
   view: commitView,
   settings: commitSettings,

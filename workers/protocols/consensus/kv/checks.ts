@@ -3,6 +3,7 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { delayPercentileMetric, meanDelayMetric, workMetric } from '../../shared/folds/headline.ts';
 import { counter } from '../../shared/folds/notes.ts';
 import { advance, emptyLive, liveEvents, type Live } from './online-linearizability.ts';
+import { clientsAnswered } from './served.ts';
 
 const linearizability: Invariant<Live> = {
   name: 'linearizability',
@@ -16,6 +17,8 @@ const linearizability: Invariant<Live> = {
     if (after.broken?.event === event.event) broken(after.broken.args);
     return after;
   },
+  explain: ({ client, text, key, values }) =>
+    `${String(client)} got ${String(text)}, which no order of the operations on ${String(key)} explains; possible values: ${String(values)}`,
   unknown: (value) => unknownKeys(value) > 0,
 };
 
@@ -39,7 +42,7 @@ const undecidedKeys: Metric<Live> = {
   read: unknownKeys,
 };
 
-export const kvInvariants: readonly Invariant[] = [linearizability];
+export const kvInvariants: readonly Invariant[] = [linearizability, clientsAnswered];
 
 export const kvMetrics: readonly Metric[] = [
   counter('operationsOk', 'client.ok'),

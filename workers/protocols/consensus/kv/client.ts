@@ -32,7 +32,8 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
     role: 'client',
     clientId: config.sessions ? null : 0,
     server: config.servers[first] ?? self.id,
-    sequence: 0,
+    // Without a session, only the number tells a request from those before a crash.
+    sequence: config.servedBy === '' ? 0 : (disk?.requests ?? 0),
     requests: disk?.requests ?? 0,
     worked: 0,
     pending: [],
@@ -123,7 +124,7 @@ function register(self: Process, state: ClientState): ClientState {
 function begin(self: Process, state: ClientState, operation: Operation, byHand: boolean): ClientState {
   const request = state.requests + 1;
   const sequence = state.sequence + 1;
-  const disk: Disk = { requests: request };
+  const disk: Disk = self.config.servedBy === '' ? { requests: request } : { requests: request, outlasts: true };
   self.persist(disk);
   const { op, key } = operation;
   self.note('client.invoke', {

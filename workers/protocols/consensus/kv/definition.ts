@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { kvHeadline } from './headline.ts';
 import { kvBytes } from './bytes.ts';
 import { kvInvariants, kvMetrics } from './checks.ts';
@@ -6,7 +6,7 @@ import { kvView } from './panels.ts';
 import { kv } from './protocol.ts';
 import { kvRequests, kvSettings } from './settings.ts';
 
-export const kvDefinition = defineProtocol({
+export const kvDefinition = defineEntry({
   protocol: kv,
   view: kvView,
   settings: kvSettings,

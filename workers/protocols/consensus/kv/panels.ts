@@ -101,12 +101,14 @@ function sessionPanel({ clientId, server, requests }: ClientState): Panel {
 export const kvView: ProtocolView<State, Message> = {
   ...kvAppearance,
   project(state) {
+    if (state.role === 'relay') return { glyph: 'disc', numbers: {} };
     if (state.role === 'server') {
       return { glyph: 'disc', numbers: { keys: state.values.size, lastApplied: state.lastApplied } };
     }
     return { glyph: 'client', numbers: { requests: state.requests, pending: state.pending.length } };
   },
   panels(state) {
+    if (state.role === 'relay') return [];
     if (state.role === 'client') return [operationsPanel(state), sessionPanel(state)];
     return state.sessions.size === 0 ? [valuesPanel(state)] : [valuesPanel(state), sessionsPanel(state)];
   },

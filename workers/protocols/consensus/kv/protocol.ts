@@ -13,10 +13,12 @@ import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { SERVICE, type StoreOperation } from '../../shared/layers/application.ts';
 import type { LogNotification } from '../../shared/layers/replicated-log.ts';
+import type { ServedReply } from '../../shared/layers/served-store.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { delegate, reportEnded } from './application.ts';
 import { expireAtClient, receiveAtClient, requestAtClient, startClient } from './client.ts';
 import { receiveAtServer, startServer, toldAtServer } from './server.ts';
+import { passReply, passRequest } from './served.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 import { storeService } from '../../../wire/codecs/services/consensus-services.ts';
 import { grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
@@ -28,18 +30,27 @@ export const kv: Protocol<Config, State, Message, Timer, Request> = {
   header: TCP_HEADERS,
   settling: () => 0,
   size: grpcLengths(storeService),
-  start: (self, config, disk) =>
-    config.servers.includes(self.id) ? startServer() : startClient(self, config, disk as Disk | undefined),
-  receive: (self, state, from, message) =>
-    state.role === 'server'
-      ? receiveAtServer(self, state, from, message)
-      : reportEnded(self, receiveAtClient(self, state, from, message)),
+  start(self, config, disk) {
+    if (!config.servers.includes(self.id)) return startClient(self, config, disk as Disk | undefined);
+    return config.servedBy === '' ? startServer() : { role: 'relay' };
+  },
+  receive(self, state, from, message) {
+    if (state.role === 'server') return receiveAtServer(self, state, from, message);
+    if (state.role === 'client') return reportEnded(self, receiveAtClient(self, state, from, message));
+    passRequest(self, from, message);
+    return state;
+  },
+  afterDiskLoss: (disk) => ((disk as Disk).outlasts ? disk : undefined),
   expire: (self, state, timer) =>
     state.role === 'client' ? reportEnded(self, expireAtClient(self, state, timer)) : state,
   request: (self, state, request) =>
     state.role === 'client' ? requestAtClient(self, state, request.operation) : state,
   told(self, state, layer, data) {
     if (state.role === 'client') return layer === SERVICE ? delegate(self, state, data as StoreOperation) : state;
+    if (state.role === 'relay') {
+      if (layer === self.config.servedBy) passReply(self, data as ServedReply);
+      return state;
+    }
     return layer === self.config.log && isTold(data) ? toldAtServer(self, state, data) : state;
   },
 };

@@ -12,6 +12,8 @@ export const kvSettings = {
   servers: { type: 'node', list: true, default: [] },
   /** The protocol below on the servers, which keeps their logs the same. */
   log: { type: 'text', choices: ['raft', 'multi-paxos', 'viewstamped'], default: 'raft' },
+  /** A protocol on the servers that answers the requests itself, in the place of this store and its log. */
+  servedBy: { type: 'text', default: '', fixed: true, isAdded: true },
   /** Whether a repeated request is recognised (dissertation, section 6.3). */
   sessions: { type: 'boolean', default: true },
   /** Whether queries go by the log or by Raft's reads (section 6.4); as Raft's own setting. */

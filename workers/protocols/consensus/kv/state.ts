@@ -164,10 +164,11 @@ export type ClientState = {
   readonly delegated: readonly { readonly ref: number; readonly request: number }[];
 };
 
-export type State = ServerState | ClientState;
+/** A `relay` is a server whose store is another protocol (`served.ts`). */
+export type State = ServerState | ClientState | { readonly role: 'relay' };
 export type Timer = 'next' | 'timeout';
-/** A client's disk: operations begun, so that no number is given twice. */
-export type Disk = { readonly requests: number };
+/** A client's disk: operations begun, so that no number is given twice. Without sessions it `outlasts` a lost disk. */
+export type Disk = { readonly requests: number; readonly outlasts?: true };
 
 type Draft<Part> = { -readonly [Field in keyof Part]: Part[Field] };
 

@@ -32,6 +32,7 @@ export const texts = {
     '<n>{node}</n> received a request for a session from <n>{client}</n>. Sessions are opened through the log.',
   'kv.request.sentence': '<n>{node}</n> received a request from <n>{client}</n>: <b>{text}</b>.',
   'kv.request.why': '<v>sequence</v>= <b>{sequence}</b>, attempt <b>{attempt}</b>',
+  'kv.answer.sentence': '<n>{node}</n> answers request <b>{sequence}</b> of <n>{client}</n>.',
   'kv.query.sentence':
     '<n>{node}</n> received a read of <b>{key}</b> from <n>{client}</n>. It can be served without a log entry.',
   'kv.query.why': '<v>sequence</v>= <b>{sequence}</b>, counted by this client',
@@ -97,6 +98,9 @@ export const texts = {
   'invariant.linearizability.violated': 'Operations are not linearizable',
   'invariant.linearizability.broken':
     '<n>{client}</n> got a result that no valid order of the operations on {key} explains: <b>{text}</b>. Possible values: {values}.',
+  'invariant.clients-answered': 'After the faults, clients are answered again',
+  'invariant.clients-answered.violated': 'Clients get no answers',
+  'invariant.clients-answered.broken': 'Everything is repaired, but no client gets its requests carried out.',
   'metric.operationsOk': 'Operations answered',
   'metric.operationsFailed': 'Operations without effect',
   'metric.operationsUnknown': 'Operations of unknown outcome',

@@ -22,6 +22,7 @@ export const texts = {
   'kv.register.sentence': '<n>{node}</n> 收到 <n>{client}</n> 的会话申请。建立会话需要写入日志。',
   'kv.request.sentence': '<n>{node}</n> 收到 <n>{client}</n> 的请求 <b>{text}</b>。',
   'kv.request.why': '<v>sequence</v>= <b>{sequence}</b>，第 <b>{attempt}</b> 次尝试',
+  'kv.answer.sentence': '<n>{node}</n> 答复 <n>{client}</n> 的第 <b>{sequence}</b> 个请求。',
   'kv.query.sentence': '<n>{node}</n> 收到 <n>{client}</n> 对 <b>{key}</b> 的读请求，该请求无需写入日志。',
   'kv.query.why': '<v>sequence</v>= <b>{sequence}</b>，由该客户端编号',
   'kv.proposed.sentence': '<n>{client}</n> 的请求成为 <n>{node}</n> 日志中的条目 {index}。',
@@ -80,6 +81,9 @@ export const texts = {
   'invariant.linearizability.violated': '操作不满足线性一致性',
   'invariant.linearizability.broken':
     '<n>{client}</n> 得到的结果 <b>{text}</b> 无法用 {key} 上任何合法的操作顺序解释，此时可能的值是 {values}。',
+  'invariant.clients-answered': '故障结束后，客户端重新得到答复',
+  'invariant.clients-answered.violated': '客户端得不到答复',
+  'invariant.clients-answered.broken': '故障都已修复，但没有一个客户端的请求得到执行。',
   'metric.operationsOk': '得到答复的操作',
   'metric.operationsFailed': '没有生效的操作',
   'metric.operationsUnknown': '结果不明的操作',

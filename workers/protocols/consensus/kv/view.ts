@@ -80,6 +80,7 @@ export const kvAppearance: ProtocolAppearance<Message> = {
     'client.late': { weight: 12, slots: ['node', 'client', 'server'] },
     'kv.register': { weight: 33, slots: ['node', 'client'] },
     'kv.request': { weight: 36, slots: ['node', 'client', 'sequence', 'attempt', 'text'] },
+    'kv.answer': { weight: 30, slots: ['node', 'client', 'sequence'] },
     'kv.query': { weight: 35, slots: ['node', 'client', 'sequence', 'key'] },
     'kv.proposed': { weight: 22, slots: ['node', 'client', 'sequence', 'index', 'term'] },
     'kv.no-leader': { weight: 37, slots: ['node', 'client', 'leader'] },

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { stateOf } from '../../shared/folds/access.ts';
 import { logHeadline } from '../../shared/folds/log-headline.ts';
 import { raftBytes } from './bytes.ts';
@@ -9,7 +9,7 @@ import { raft } from './protocol.ts';
 import { raftPlacement } from './placement.ts';
 import { raftRequests, raftSettings } from './settings.ts';
 
-export const raftDefinition = defineProtocol({
+export const raftDefinition = defineEntry({
   protocol: raft,
   view: raftView,
   settings: raftSettings,

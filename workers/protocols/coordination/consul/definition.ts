@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { consulBytes } from './bytes.ts';
 import { answerChart, lockChart } from './charts.ts';
 import { consulBugs, consulInvariants, consulMetrics } from './checks.ts';
@@ -9,7 +9,7 @@ import { consulRequests, consulSettings, consulUnsimulated } from './settings.ts
 import { consulWarnings } from './warnings.ts';
 import { overRaft } from '../../shared/layers/lower-layers.ts';
 
-export const consulDefinition = defineProtocol({
+export const consulDefinition = defineEntry({
   protocol: consul,
   bytes: consulBytes,
   view: consulView,

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { gossipBytes } from './bytes.ts';
 import { accusationChart, rumourCharts } from './charts.ts';
 import { gossipBugs, gossipInvariants, gossipMetrics } from './checks.ts';
@@ -7,7 +7,7 @@ import { gossipProtocol } from './protocol.ts';
 import { gossipRequests, gossipSettings } from './settings.ts';
 import { gossipWarnings } from './warnings.ts';
 
-export const gossipDefinition = defineProtocol({
+export const gossipDefinition = defineEntry({
   protocol: gossipProtocol,
   bytes: gossipBytes,
   view: gossipView,

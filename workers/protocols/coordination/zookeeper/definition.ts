@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { counter } from '../../shared/folds/notes.ts';
 import { zookeeperBytes } from './bytes.ts';
 import { zookeeperCharts } from './charts.ts';
@@ -10,7 +10,7 @@ import { zookeeperRequests, zookeeperSettings, zookeeperUnsimulated } from './se
 import { zookeeperWarnings } from './warnings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 
-export const zookeeperDefinition = defineProtocol({
+export const zookeeperDefinition = defineEntry({
   protocol: zookeeper,
   bytes: zookeeperBytes,
   view: zookeeperView,

@@ -1,5 +1,5 @@
 /** The verdict of a test as invariants, and its figures as metrics. */
-import type { TapeEvent } from '../../../core/model/event.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Circumstances, Invariant, Metric } from '../../../core/model/invariant.ts';
 import { isObject } from '../../../core/util/json.ts';
 import { timedByNotes } from '../../shared/folds/headline.ts';
@@ -11,18 +11,48 @@ import { isClient } from './message.ts';
 
 const failures = ['maelstrom.failed', 'maelstrom.not-ready'];
 
+/**
+ * In virtual time a node's work takes no time, so nothing slows down nodes that answer each other for ever. Each request
+ * and each timer therefore earns the nodes some messages to receive, of which they can save this many.
+ */
+const CREDIT_MAX = 100_000;
+const CREDIT_MIN_A_REQUEST = 500;
+
+/** @param nodes a flood in a full mesh, with acknowledgements, takes twice their square */
+function creditAfter(credit: number, key: string, { form }: NoteArgs, nodes: number): number {
+  const isRequest = key === 'maelstrom.invoke' || String(form).startsWith('write');
+  const earned = isRequest
+    ? Math.max(CREDIT_MIN_A_REQUEST, 4 * nodes * nodes)
+    : String(form).startsWith('expire')
+      ? 4 * nodes
+      : -1;
+  return Math.min(CREDIT_MAX + 100 * nodes * nodes, credit + earned);
+}
+
 /** Every node answers init, prints only messages, and runs to the end. */
-export const nodesRun: Invariant<null> = {
+export const nodesRun: Invariant<number> = {
   name: 'maelstrom.nodes-run',
   source: 'Maelstrom, Protocol',
   sense: 'always',
-  on: failures,
-  initial: null,
-  step(value, event, _worldView, broken) {
+  on: [...failures, 'maelstrom.step', 'maelstrom.invoke'],
+  initial: CREDIT_MAX,
+  step(before, event, worldView, broken) {
+    let credit = before;
     for (const { key, args } of notesIn(event)) {
       if (failures.includes(key)) broken({ ...args, sentence: `${key}.sentence_${String(args['form'])}` });
+      else if (credit > 0 && (key === 'maelstrom.step' || key === 'maelstrom.invoke')) {
+        credit = creditAfter(credit, key, args, worldView.nodes.length);
+        if (credit === 0) {
+          broken({
+            node: event.node,
+            input: args['input'] ?? null,
+            form: 'endless',
+            sentence: 'maelstrom.finding.endless',
+          });
+        }
+      }
     }
-    return value;
+    return credit;
   },
 };
 

@@ -1,4 +1,4 @@
-import { defineProtocol, type ProtocolEntry } from '../../../core/model/protocol.ts';
+import { defineEntry, type ProtocolEntry } from '../../../core/model/protocol.ts';
 import { isObject } from '../../../core/util/json.ts';
 import { maelstromBytes } from './bytes.ts';
 import { headline, invariants, metrics } from './checks.ts';
@@ -11,7 +11,7 @@ import { programNetwork } from './state.ts';
 import { Transcripts } from './transcript.ts';
 
 export function definitionWith(programs: Programs): ProtocolEntry {
-  return defineProtocol({
+  return defineEntry({
     protocol: protocolOf(programs),
     view: viewOf(programs),
     settings: maelstromSettings,

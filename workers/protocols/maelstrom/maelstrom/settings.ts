@@ -51,7 +51,7 @@ export const maelstromSettings = {
   },
   keyCount: { type: 'integer', default: null, minimum: 1, maximum: 1000, fixed },
   maxTxnLength: { type: 'integer', default: 4, minimum: 1, maximum: 100, fixed },
-  maxWritesPerKey: { type: 'integer', default: 16, minimum: 1, maximum: 100_000, fixed },
+  maxWritesPerKey: { type: 'integer', default: 16, minimum: 1, maximum: 1_000_000_000, fixed },
   /** The services in the network, besides those that the code names. */
   services: { type: 'text', list: true, choices: SERVICES, default: [], fixed },
   /** The built-in program that runs where a scenario has no code. With `none` a node only says what `write` tells it. */

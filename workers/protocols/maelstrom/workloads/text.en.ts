@@ -60,5 +60,11 @@ export const texts = {
     'Lost update: two transactions both read {value} from key {key} and then wrote that key, the second on {node}.',
   'maelstrom.finding.cycle':
     '{anomaly}: each of these transactions must come before the next, which no order allows: {cycle}.',
+  'maelstrom.finding.own-write-missed':
+    'A transaction on {node} wrote key {key}, and then read it as {value}, as if nobody ever had.',
+  'maelstrom.finding.nothing-kept':
+    'No write is kept: no read shows a write of another transaction, although {count} reads came after a write of their key on the same node.',
+  'maelstrom.finding.endless':
+    'The nodes answer each other without end, so the test was stopped; the last message was {input}, to {node}. Pass a message on only if it is new. --real runs such nodes at the speed of the machine.',
   'maelstrom.finding.other-steps': '{node} was sent the transaction {sent}, and answered with other steps: {got}.',
 };

@@ -50,5 +50,10 @@ export const texts = {
   'maelstrom.finding.lost-update':
     '丢失更新：两个事务都从键 {key} 读到 {value}，随后都写了这个键，第二个在 {node} 上。',
   'maelstrom.finding.cycle': '{anomaly}：下列每个事务都必须排在下一个之前，形成了环：{cycle}。',
+  'maelstrom.finding.own-write-missed': '{node} 上的事务写了键 {key}，随后却读到 {value}，就像这个键从未被写过。',
+  'maelstrom.finding.nothing-kept':
+    '写入全都没有保存：有 {count} 次读发生在同一节点写过该键之后，却没有一次读到其他事务写入的值。',
+  'maelstrom.finding.endless':
+    '节点之间无休止地互发消息，测试已停止；最后一条是发给 {node} 的 {input}。只应转发新消息。加上 --real 可以让这样的节点按机器的实际速度运行。',
   'maelstrom.finding.other-steps': '发给 {node} 的事务是 {sent}，它返回的步骤却是 {got}。',
 };

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { callsHeadline } from './headline.ts';
 import { callsBytes } from './bytes.ts';
 import { callsCharts } from './charts.ts';
@@ -7,7 +7,7 @@ import { callsView } from './panels.ts';
 import { calls } from './protocol.ts';
 import { callsSettings } from './settings.ts';
 
-export const callsDefinition = defineProtocol({
+export const callsDefinition = defineEntry({
   protocol: calls,
   view: callsView,
   bytes: callsBytes,

@@ -1,11 +1,11 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { captureBytes } from './bytes.ts';
 import { captureView } from './panels.ts';
 import { capture } from './protocol.ts';
 import { captureSettings } from './settings.ts';
 import { captureWaterfall } from './waterfall.ts';
 
-export const captureDefinition = defineProtocol({
+export const captureDefinition = defineEntry({
   protocol: capture,
   view: captureView,
   settings: captureSettings,

@@ -1,5 +1,5 @@
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { dnsBytes } from './bytes.ts';
 import { dns } from './protocol.ts';
 import { dnsSettings } from './settings.ts';
@@ -12,7 +12,7 @@ const view: ProtocolView<State, Message> = {
   panels: () => [],
 };
 
-export const dnsDefinition = defineProtocol({
+export const dnsDefinition = defineEntry({
   protocol: dns,
   view,
   settings: dnsSettings,

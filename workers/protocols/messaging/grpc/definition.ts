@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { grpcHeadline } from './headline.ts';
 import { grpcStreamBytes } from './bytes.ts';
 import { grpcCharts } from './charts.ts';
@@ -8,7 +8,7 @@ import { grpc } from './protocol.ts';
 import { grpcSettings } from './settings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 
-export const grpcDefinition = defineProtocol({
+export const grpcDefinition = defineEntry({
   protocol: grpc,
   view: grpcView,
   settings: grpcSettings,

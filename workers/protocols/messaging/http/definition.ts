@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { httpHeadline } from './headline.ts';
 import { httpBytes } from './bytes.ts';
 import { httpCharts } from './charts.ts';
@@ -8,7 +8,7 @@ import { http } from './protocol.ts';
 import { httpSettings } from './settings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 
-export const httpDefinition = defineProtocol({
+export const httpDefinition = defineEntry({
   protocol: http,
   view: httpView,
   settings: httpSettings,

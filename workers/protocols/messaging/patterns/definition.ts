@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { patternsHeadline } from './headline.ts';
 import { patternsBytes } from './bytes.ts';
 import { patternsActivity } from './charts/activity.ts';
@@ -10,7 +10,7 @@ import { patternsSums } from './charts/sums.ts';
 import { patternsWaiting } from './charts/waiting.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
 
-export const patternsDefinition = defineProtocol({
+export const patternsDefinition = defineEntry({
   protocol: patterns,
   view: patternsView,
   settings: patternsSettings,

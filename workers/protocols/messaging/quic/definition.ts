@@ -1,11 +1,11 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { quicBytes } from './bytes.ts';
 import { quicBugs, quicInvariants } from './checks.ts';
 import { quicView } from './panels.ts';
 import { quic } from './protocol.ts';
 import { quicSettings } from './settings.ts';
 
-export const quicDefinition = defineProtocol({
+export const quicDefinition = defineEntry({
   protocol: quic,
   view: quicView,
   settings: quicSettings,

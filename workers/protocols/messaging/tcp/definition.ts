@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { tcpBytes } from './bytes.ts';
 import { tcpCharts } from './charts.ts';
 import { tcpMetrics } from './checks/metrics.ts';
@@ -8,7 +8,7 @@ import { tcp } from './protocol.ts';
 import { tcpRequests, tcpSettings } from './settings.ts';
 import { tcpWarnings } from './checks/warnings.ts';
 
-export const tcpDefinition = defineProtocol({
+export const tcpDefinition = defineEntry({
   protocol: tcp,
   view: tcpView,
   settings: tcpSettings,

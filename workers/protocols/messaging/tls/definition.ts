@@ -1,11 +1,11 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { tlsBytes } from './bytes.ts';
 import { tlsView } from './panels.ts';
 import { tls } from './protocol.ts';
 import { tlsSettings } from './settings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 
-export const tlsDefinition = defineProtocol({
+export const tlsDefinition = defineEntry({
   protocol: tls,
   view: tlsView,
   settings: tlsSettings,

@@ -1,10 +1,10 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { discardBytes } from '../../shared/packets/discard.ts';
 import { udpView } from './panels.ts';
 import { udp } from './protocol.ts';
 import { udpSettings } from './settings.ts';
 
-export const udpDefinition = defineProtocol({
+export const udpDefinition = defineEntry({
   protocol: udp,
   view: udpView,
   settings: udpSettings,

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { logHeadline } from '../../shared/folds/log-headline.ts';
 import { multiPaxosBytes } from './bytes.ts';
 import { multiPaxosBugs } from './bugs.ts';
@@ -9,7 +9,7 @@ import { multiPaxos } from './protocol.ts';
 import { multiPaxosPlacement } from './placement.ts';
 import { multiPaxosRequests, multiPaxosSettings } from './settings.ts';
 
-export const multiPaxosDefinition = defineProtocol({
+export const multiPaxosDefinition = defineEntry({
   protocol: multiPaxos,
   view: multiPaxosView,
   settings: multiPaxosSettings,

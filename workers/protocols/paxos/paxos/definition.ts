@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { paxosBytes } from './bytes.ts';
 import { paxosBugs } from './bugs.ts';
 import { paxosCharts } from './charts.ts';
@@ -9,7 +9,7 @@ import { paxos } from './protocol.ts';
 import { paxosPlacement } from './placement.ts';
 import { paxosRequests, paxosSettings } from './settings.ts';
 
-export const paxosDefinition = defineProtocol({
+export const paxosDefinition = defineEntry({
   protocol: paxos,
   view: paxosView,
   settings: paxosSettings,

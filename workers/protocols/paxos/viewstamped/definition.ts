@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { logHeadline } from '../../shared/folds/log-headline.ts';
 import { viewstampedBugs } from './bugs.ts';
 import { viewstampedBytes } from './bytes.ts';
@@ -9,7 +9,7 @@ import { viewstamped } from './protocol.ts';
 import { viewstampedPlacement } from './placement.ts';
 import { viewstampedRequests, viewstampedSettings } from './settings.ts';
 
-export const viewstampedDefinition = defineProtocol({
+export const viewstampedDefinition = defineEntry({
   protocol: viewstamped,
   view: viewstampedView,
   settings: viewstampedSettings,

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { dijkstraBugs, dijkstraInvariants } from './checks.ts';
 import { dijkstraMetrics } from './metrics.ts';
 import { dijkstraView } from './panels.ts';
@@ -6,7 +6,7 @@ import { dijkstra } from './protocol.ts';
 import { dijkstraPlacement } from './placement.ts';
 import { dijkstraSettings } from './settings.ts';
 
-export const dijkstraDefinition = defineProtocol({
+export const dijkstraDefinition = defineEntry({
   protocol: dijkstra,
   view: dijkstraView,
   settings: dijkstraSettings,

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { exchangeConvergence } from '../convergence-track.ts';
 import { convergenceTime } from '../convergence.ts';
 import { distanceVectorBytes } from './bytes.ts';
@@ -11,7 +11,7 @@ import { distanceVectorPlacement } from './placement.ts';
 import { distanceVectorSettings } from './settings.ts';
 import { distanceVectorWarnings } from './warnings.ts';
 
-export const distanceVectorDefinition = defineProtocol({
+export const distanceVectorDefinition = defineEntry({
   protocol: distanceVector,
   view: distanceVectorView,
   settings: distanceVectorSettings,

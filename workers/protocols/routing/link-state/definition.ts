@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { linkStateBugs } from './bugs.ts';
 import { linkStateBytes } from './bytes.ts';
 import { linkStateCharts } from './charts.ts';
@@ -9,7 +9,7 @@ import { linkStatePlacement } from './placement.ts';
 import { linkStateRequests, linkStateSettings } from './settings.ts';
 import { linkStateWarnings } from './checks/warnings.ts';
 
-export const linkStateDefinition = defineProtocol({
+export const linkStateDefinition = defineEntry({
   protocol: linkState,
   view: linkStateView,
   settings: linkStateSettings,

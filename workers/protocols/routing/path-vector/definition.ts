@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { exchangeConvergence } from '../convergence-track.ts';
 import { pathVectorBytes } from './bytes.ts';
 import { pathVectorBugs, pathVectorInvariants, pathVectorMetrics } from './checks.ts';
@@ -9,7 +9,7 @@ import { pathVectorPlacement } from './placement.ts';
 import { pathVectorSettings } from './settings.ts';
 import { pathVectorWarnings } from './warnings.ts';
 
-export const pathVectorDefinition = defineProtocol({
+export const pathVectorDefinition = defineEntry({
   protocol: pathVector,
   view: pathVectorView,
   settings: pathVectorSettings,

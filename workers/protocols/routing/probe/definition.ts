@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { probeHeadline } from './headline.ts';
 import { discardBytes } from '../../shared/packets/discard.ts';
 import { probeCharts } from './charts.ts';
@@ -7,7 +7,7 @@ import { probeView } from './panels.ts';
 import { probe } from './protocol.ts';
 import { probeSettings } from './settings.ts';
 
-export const probeDefinition = defineProtocol({
+export const probeDefinition = defineEntry({
   protocol: probe,
   view: probeView,
   settings: probeSettings,

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/model/protocol.ts';
+import { defineEntry } from '../../../core/model/protocol.ts';
 import { serviceBytes } from './bytes.ts';
 import { serviceBugs, serviceInvariants, serviceMetrics } from './checks.ts';
 import { serviceHeadline } from './headline.ts';
@@ -11,7 +11,7 @@ import { serviceRequests, serviceSettings } from './settings.ts';
 import { serviceWarnings } from './warnings.ts';
 import { waterfallChart } from './waterfall.ts';
 
-export const serviceDefinition = defineProtocol({
+export const serviceDefinition = defineEntry({
   protocol: service,
   view: serviceView,
   settings: serviceSettings,

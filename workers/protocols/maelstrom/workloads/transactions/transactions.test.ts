@@ -34,7 +34,9 @@ const LADDER = [
 /** The weakest model that the history breaks, and the anomaly that is named first. */
 function weakestBroken(name: 'txn-list-append' | 'txn-rw-register', history: readonly Operation[]): string {
   for (const model of LADDER) {
-    const [first] = verdictOf(name, history, { consistencyModels: [model] }).findings;
+    const [first] = verdictOf(name, history, { consistencyModels: [model] }).findings.filter(
+      ({ key }) => !key.endsWith('own-write-missed'),
+    );
     if (first) return `${model}: ${String(first.args['anomaly'] ?? first.key.split('.').at(-1))}`;
   }
   return 'none';
@@ -160,4 +162,20 @@ describe('beside a search over all serial orders', () => {
     expect(verdictOf('txn-list-append', history).findings).toEqual([]);
     expect(Math.max(...[...store.values()].map((list) => list.length))).toBe(16);
   });
+});
+
+test('a store that keeps no write is valid for read-committed, as in Maelstrom, but not strictly', () => {
+  const judge = (history: readonly Operation[]) => {
+    const { valid, strictlyValid, findings } = verdictOf('txn-rw-register', history, {
+      consistencyModels: ['read-committed'],
+    });
+    return [valid, strictlyValid, findings[0]?.key.split('.').at(-1)];
+  };
+  expect(judge([txn([w(x, 1), r(x, null)])])).toEqual([true, false, 'own-write-missed']);
+  const stale = [
+    txn([w(x, 1)], [0, 1]),
+    ...Array.from({ length: 20 }, (_read, at) => txn([r(x, null)], [at + 2, at + 3])),
+  ];
+  expect(judge(stale)).toEqual([true, false, 'nothing-kept']);
+  expect(judge([...stale, txn([r(x, 1)], [50, 51])])).toEqual([true, true, undefined]);
 });

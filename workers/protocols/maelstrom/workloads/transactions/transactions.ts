@@ -5,7 +5,7 @@ import { isListOf, listOf, notJudged } from '../answers.ts';
 import { drawKey, drawWrite, firstKeys, type Keys } from '../keys.ts';
 import type { Checked, Finding, Judged, Workload } from '../workload.ts';
 import { accessesOf, repeatsRequest, type Write } from './accesses.ts';
-import { anomaliesOf } from './anomalies.ts';
+import { anomaliesOf, findNothingKept } from './anomalies.ts';
 import { findCycle, kindOf, type Dependency } from './cycles.ts';
 import { dependenciesOf, lists, registers, type DataType } from './data-types.ts';
 import { cyclesOf, models, nameOf, ordersOf, type Model } from './models.ts';
@@ -32,6 +32,7 @@ function check(type: DataType, history: readonly Judged[], modelNames: readonly 
     ...anomalies,
     ...(invented && type === lists ? [notJudged(invented)] : []),
     ...(cycle ? [cycle] : []),
+    ...findNothingKept(type, keys, history),
     ...history.filter((each) => each.outcome === 'ok' && !repeatsRequest(each)).map(otherSteps),
   ];
   return { findings, anomaliesChecked: [...forbidden] };

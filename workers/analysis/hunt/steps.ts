@@ -1,0 +1,87 @@
+/** What a hunt can tell of a step without knowing its protocol. */
+import { findNode, processNamed, type ProcessRecord, type World } from '../../core/kernel/world.ts';
+import type { Effect, TapeEvent } from '../../core/model/event.ts';
+import { isObject, type Json } from '../../core/util/json.ts';
+
+export type Send = Extract<Effect, { readonly kind: 'send' }>;
+
+/** A step without its values: `name` has its process, its input, whether it writes, and what it sends. */
+export type Shape = {
+  readonly name: string;
+  /** Whether it writes to a disk. A client's disk holds no promise, and does not count. */
+  readonly writes: boolean;
+  /** 0, 1, or 2 for more. */
+  readonly sends: number;
+  readonly isTimeout: boolean;
+  readonly isOfWorkload: boolean;
+};
+
+/** What a message is called; empty where it does not say. */
+export function kindOf(message: Json): string {
+  const kind = isObject(message) ? (message['kind'] ?? message['type']) : message;
+  return typeof kind === 'string' ? kind : '';
+}
+
+function processOf(world: World, { node, process }: TapeEvent): ProcessRecord {
+  return world.processes[processNamed(world, world.nodes[findNode(world, node!)]!, process!)!]!;
+}
+
+/** When the first timer of a process expires; Infinity without one. */
+export function nextTimerOf(world: World, node: string, process: string): number {
+  const record = world.nodes[findNode(world, node)];
+  const index = record && processNamed(world, record, process);
+  const timers = index === undefined ? [] : [...world.processes[index]!.timers.values()];
+  return Math.min(...timers.map(({ time }) => time));
+}
+
+/** The role that the page would draw for the process of an event. */
+export function roleAfter(world: World, event: TapeEvent): string {
+  const { state, entry } = processOf(world, event);
+  return (state !== undefined && entry.view.project(state).role) || '';
+}
+
+/** The shapes of steps that a seed's runs have had, and the pairs of them that have followed each other on a node. */
+export class Coverage {
+  readonly #shapes = new Map<string, Shape>();
+  readonly #pairs = new Map<Shape | undefined, Set<Shape>>();
+  readonly #last = new Map<string | null, Shape>();
+  /** Grows when a run reaches something new. */
+  size = 0;
+
+  get shapes(): readonly Shape[] {
+    return [...this.#shapes.values()];
+  }
+
+  /** @param event a step of a process */
+  add(world: World, event: TapeEvent): Shape {
+    const [shape, before] = [this.#shapeOf(world, event), this.#last.get(event.node)];
+    const followers = this.#pairs.get(before) ?? new Set();
+    if (!followers.has(shape)) {
+      this.#pairs.set(before, followers.add(shape));
+      this.size++;
+    }
+    this.#last.set(event.node, shape);
+    return shape;
+  }
+
+  #shapeOf(world: World, event: TapeEvent): Shape {
+    const { process, input, effects } = event;
+    let [writes, sends, sent] = [false, 0, ''];
+    for (const effect of effects) {
+      if (effect.kind === 'persist') writes = true;
+      else if (effect.kind === 'tell' && sent === '') sent = effect.layer;
+      else if (effect.kind === 'send' && effect.flight && sends++ === 0) sent = kindOf(effect.message);
+    }
+    sends = Math.min(sends, 2);
+    const name = `${process} ${input.kind === 'receive' ? kindOf(input.message) : input.kind} ${writes} ${sends} ${sent}`;
+    let shape = this.#shapes.get(name);
+    if (!shape) {
+      const isOfWorkload = processOf(world, event).entry.view.workload === true;
+      this.#shapes.set(
+        name,
+        (shape = { name, writes: writes && !isOfWorkload, sends, isTimeout: input.kind === 'timer', isOfWorkload }),
+      );
+    }
+    return shape;
+  }
+}

@@ -1,0 +1,84 @@
+/**
+ * Liveness, judged as in TigerBeetle's simulator and in dslabs: the faults end, everything is repaired, and then a
+ * property must come true within a stated time, and stay true. No verdict depends on later interventions, so branches
+ * can share their past.
+ */
+import type { Invariant, Undecided } from '../model/invariant.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { SECOND, type Nanoseconds } from '../model/time.ts';
+import { isAnyAwaitingRelease } from './packet-interventions.ts';
+import type { World } from './world.ts';
+
+/** The least time that a property without a stated one is given. */
+const WITHIN_MIN = 5 * SECOND;
+/** In a run that never rests, a property counts as fulfilled when it has stayed true for this long. */
+const STAYS = 2 * SECOND;
+
+/** Whether every node runs, every link carries packets, and no packet is held. */
+export function isRepaired(world: World): boolean {
+  const isGone = (node: number): boolean => world.nodes[node]!.removed;
+  return (
+    world.pausedNodes === 0 &&
+    world.nodes.every(({ up, removed }) => up || removed) &&
+    world.links.every(
+      ({ removed, ends, cut, spec }) =>
+        removed ||
+        ends.some(isGone) ||
+        (cut[0] === null && cut[1] === null && spec.directions.every(({ loss }) => loss < 1)),
+    ) &&
+    !isAnyAwaitingRelease(world)
+  );
+}
+
+/** A liveness property of a run. */
+export class Liveness {
+  readonly invariant: Invariant;
+  readonly within: Nanoseconds;
+  readonly #stays: Nanoseconds;
+  /** The index of the property's fold. */
+  readonly #fold: number;
+
+  constructor(invariant: Invariant, fold: number, { horizon }: Scenario) {
+    this.invariant = invariant;
+    this.within = invariant.within ?? Math.max(WITHIN_MIN, horizon);
+    this.#stays = Math.min(STAYS, horizon / 4);
+    this.#fold = fold;
+  }
+
+  /** The time since which the property has been true; null while it is false. */
+  since(world: World): Nanoseconds | null {
+    return world.folds[this.#fold] as Nanoseconds | null;
+  }
+
+  #isViolated({ violations, lastDisturbance }: World): boolean {
+    return violations.some(({ invariant, time }) => invariant === this.invariant.name && time > lastDisturbance);
+  }
+
+  /**
+   * The time at which the property is violated, if the world stays as it is until `nextTime`; otherwise null. Where
+   * nothing more will ever happen, there is no need to wait for the deadline.
+   */
+  violatedAt(world: World, nextTime: Nanoseconds): Nanoseconds | null {
+    if (this.since(world) !== null || world.requests > 0) return null;
+    const deadline = world.lastDisturbance + this.within;
+    const due = nextTime === Infinity ? Math.min(deadline, world.lastForeground + world.settling) : deadline;
+    const time = Math.max(world.time, world.lastDisturbance + 1, due);
+    return nextTime > time && !this.#isViolated(world) && isRepaired(world) ? time : null;
+  }
+
+  /**
+   * Why there is no verdict yet; null if there is one.
+   * @param time until which the world stays as it is
+   */
+  undecided(world: World, time: Nanoseconds): Undecided['why'] | null {
+    const since = this.since(world);
+    if (this.#isViolated(world)) return null;
+    if (since === null) return isRepaired(world) ? 'early' : 'unrepaired';
+    return world.settledAt !== null || time >= Math.max(since, world.lastDisturbance) + this.#stays ? null : 'early';
+  }
+
+  /** The time by which there is a verdict, if the run is repaired and nothing disturbs it again. */
+  decidedBy(world: World): Nanoseconds {
+    return world.lastDisturbance + this.within + this.#stays;
+  }
+}

@@ -1,0 +1,129 @@
+/** No false "fine", and no false accusation. */
+import { expect, test } from 'vitest';
+import { defineProtocol, explore, hunt, simulate, start, type States } from './index.ts';
+
+type Leading = { readonly leads: boolean };
+const leaders = (states: States<Leading>): number => Object.values(states).filter(({ leads }) => leads).length;
+
+/** n1 leads whenever it is up. */
+const fixed = defineProtocol<Leading>({
+  name: 'fixed',
+  scenario: { nodes: 2 },
+  start: (self) => ({ leads: self.id === 'n1' }),
+  receive: (_self, state) => state,
+  eventually: { 'somebody leads': (states) => leaders(states) > 0 },
+});
+
+/** Never rests, and leads in the rounds of 500 ms that `leadsIn` names. */
+const restless = (leadsIn: (round: number) => boolean, background = false) =>
+  defineProtocol<Leading & { readonly round: number }>({
+    name: 'restless',
+    scenario: { nodes: 2 },
+    eventually: { 'somebody leads': (states) => leaders(states) > 0 },
+    start(self) {
+      self.setTimer('again', '500ms', background);
+      return { round: 0, leads: false };
+    },
+    receive: (_self, state) => state,
+    expire(self, { round }) {
+      self.setTimer('again', '500ms', background);
+      return { round: round + 1, leads: leadsIn(round + 1) };
+    },
+  });
+
+const verdict = ({ violations, unknown }: Awaited<ReturnType<typeof simulate>>) =>
+  violations[0] ? `violated at ${violations[0].time / 1e9} s` : (unknown[0]?.why ?? 'holds');
+
+test.each([
+  ['never true', restless(() => false), {}, 'violated at 10 s'],
+  ['never true, in a run that ends before the deadline', restless(() => false), { until: '3s' }, 'early'],
+  ['true in time, without rest', restless((round) => round > 4), {}, 'holds'],
+  ['true only after the run has come to rest', restless((round) => round > 6, true), {}, 'holds'],
+  ['true too late', { ...restless((round) => round > 6), within: '2s' as const }, {}, 'violated at 2 s'],
+  ['true, and false again', { ...restless((round) => round !== 9), within: '2s' as const }, {}, 'violated at 4.5 s'],
+])('eventually, %s', async (_case, protocol, options, expected) => {
+  expect(verdict(await simulate(protocol, options))).toBe(expected);
+});
+
+test('eventually is not judged while a node is down', async () => {
+  const crash = { at: '1s', crash: 'n1' };
+  expect(verdict(await simulate(fixed, { events: [crash, { at: '30s', restart: 'n1' }] }))).toBe('holds');
+  const { unknown, warnings } = await simulate(fixed, { events: [crash] });
+  expect([unknown, warnings[0]?.code]).toEqual([[{ invariant: 'somebody leads', why: 'unrepaired' }], 'not-judged']);
+});
+
+test('a hunt repairs its faults, and runs on to a verdict', async () => {
+  expect((await hunt(fixed, { seeds: 20 })).fine).toBe(20);
+  const never = restless(() => false);
+  expect((await hunt(never, { seeds: 3, until: '3s' })).violations).toHaveLength(3);
+});
+
+test('a check that throws is an error at its line, and so is a bug switch that is not declared', async () => {
+  const invariants = { one: (states: States<Leading>) => states['n9']!.leads };
+  await expect(simulate({ ...fixed, invariants })).rejects.toThrow(/verdicts\.slow\.test\.ts:\d+: TypeError/);
+  const typo = defineProtocol({ ...fixed, bugs: { lead: '' }, start: (self) => ({ leads: self.bug('leads') }) });
+  await expect(simulate(typo)).rejects.toThrow('“leads”, which is not declared under bugs; expected: lead');
+});
+
+const tossing = (leads: (self: { random(below: number): number; now: number }) => boolean) =>
+  defineProtocol<Leading>({
+    name: 'tossing',
+    scenario: { nodes: 2 },
+    start: (self) => ({ leads: leads(self) }),
+    receive: (_self, state) => state,
+    invariants: { 'one leader': (states) => leaders(states) < 2 },
+    sometimes: { 'a leader': (states) => leaders(states) === 1 },
+  });
+
+test('explore tries every value of a small random choice', async () => {
+  const { complete, violations, sometimes } = await explore(tossing((self) => self.random(3) === 1));
+  expect([complete, sometimes]).toEqual([true, { 'a leader': 0 }]);
+  expect(violations).toMatchObject([{ drawsAtStart: { n1: [1], n2: [1] } }]);
+});
+
+test('explore is not complete where it has fixed a wide choice or a clock', async () => {
+  expect(await explore(tossing((self) => self.random(99) === 42))).toMatchObject({ complete: false, gaps: ['random'] });
+  expect(await explore(tossing((self) => self.now > 0))).toMatchObject({ complete: false, gaps: ['clock'] });
+});
+
+/** Each node has a store of its own. */
+const unreplicated = defineProtocol<{ readonly [key: string]: string | null }>({
+  name: 'unreplicated',
+  scenario: { nodes: 1, clients: { nodes: 2, compareAndSets: 0 }, until: '2s' },
+  start: () => ({}),
+  receive: (_self, state) => state,
+  request(self, state, request) {
+    self.reply(request, { value: state[request.key] });
+    return request.op === 'put' ? { ...state, [request.key]: request.value } : state;
+  },
+});
+
+test('clients bring the live metrics and the check for linearizability', async () => {
+  const { headline, violations, unknown } = await simulate(unreplicated);
+  expect([headline.reliability, Math.round(headline.delayP50Ms!), violations, unknown]).toEqual([1, 20, [], []]);
+  expect((await simulate(unreplicated, { nodes: 2 })).violations[0]?.invariant).toBe('linearizability');
+});
+
+test('a store that never answers is linearizable, and not fine', async () => {
+  const silent = defineProtocol({ ...unreplicated, request: (_self, state) => state });
+  expect((await simulate(silent, { until: '6s' })).violations[0]?.invariant).toBe('clients-answered');
+});
+
+test('a workload may ask anything of an algorithm with a handler for requests', async () => {
+  const workload = [{ at: '10ms', request: { kind: 'lead' }, on: 'n2' }];
+  await expect(simulate(fixed, { workload })).rejects.toThrow('needs the handler request(self, state, request)');
+  const asked = defineProtocol({ ...fixed, request: () => ({ leads: true }) });
+  expect(leaders((await simulate(asked, { workload })).states)).toBe(2);
+});
+
+test('a test can step, look at states and inject faults', async () => {
+  const run = await start(restless((round) => round >= 2));
+  expect([run.runUntil((states) => leaders(states) === 2), run.now]).toEqual([true, 1e9]);
+  run.runFor('250ms');
+  run.inject({ crash: 'n1' });
+  expect([Object.keys(run.states), run.now]).toEqual([['n2'], 1.25e9]);
+  run.inject({ restart: 'n1' });
+  expect(run.step()).toMatchObject({ node: 'n1', input: { kind: 'start', reason: 'restart' } });
+  expect(() => run.inject({ crash: 'n7' })).toThrow('n7');
+  expect(verdict(run.finish())).toBe('holds');
+});
