@@ -7,7 +7,7 @@ import type { LinkId } from '../model/topology.ts';
 import { arrive, closeSocket, peerOfTimer } from './connections.ts';
 import type { DrawWords } from './draws.ts';
 import { isDirectionUsable, delayAfter, isUp, passOn, routeFrom, transmit } from './network.ts';
-import { countDrop } from './packet-interventions.ts';
+import { countDrop, reportLoss } from './packet-interventions.ts';
 import { ProcessSelf } from './self.ts';
 import { exitProcess } from './shutdown.ts';
 import {
@@ -71,6 +71,9 @@ export class Handlers {
       case 'link':
         return this.#linkChanged(work.process, work.link);
       case 'drop':
+        if (work.reason === 'queue' && work.link !== null) {
+          reportLoss(this.#world, work.packet, work.reason, work.link, this.#world.time);
+        }
         return this.#drop(work.packet, work.reason, work.node, work.link, work.position);
       case 'carrier':
       case 'exit':
@@ -227,21 +230,31 @@ export class Handlers {
     const link = world.links[transit.direction >> 1]!;
     const side = transit.direction & 1 ? 1 : 0;
     if (transit.stage === 'lose') {
-      return this.#drop(transit.packet, 'loss', null, transit.direction >> 1, transit.lossAt);
+      return this.#lose(transit, 'loss', null, transit.lossAt);
     }
     if (transit.stage === 'reach') {
       // Moving or healing a cut replaces this entry, so the cut is still there.
-      return this.#drop(transit.packet, 'cut', null, transit.direction >> 1, link.cut[side]);
+      return this.#lose(transit, 'cut', null, link.cut[side]);
     }
     const receiver = link.ends[1 - side]!;
     // Every hop checks the frame (IEEE 802.3, section 3.2.9), so a damaged packet gets no further.
     if (transit.damaged && isUp(world, receiver)) {
-      return this.#drop(transit.packet, 'checksum', receiver, transit.direction >> 1, 1);
+      return this.#lose(transit, 'checksum', receiver, 1);
     }
     if (!isUp(world, receiver)) return this.#refuse(transit, receiver);
     return transit.packet.destination === receiver
       ? this.#deliver(transit.packet, receiver, transit.flight.link, delayAfter(transit), link.cut[1 - side] !== null)
       : this.#forward(transit, receiver);
+  }
+
+  #lose(
+    { packet, direction, flight }: Transit,
+    reason: DropReason,
+    node: number | null,
+    position: number | null,
+  ): Handled {
+    reportLoss(this.#world, packet, reason, direction >> 1, flight.queuedAt);
+    return this.#drop(packet, reason, node, direction >> 1, position);
   }
 
   #deliver(packet: Packet, receiver: number, link: LinkId | null, delay: Delay, isWayBackCut = false): Handled {

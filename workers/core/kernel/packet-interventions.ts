@@ -1,4 +1,5 @@
 /** Interventions on packets in flight: drop, delay, hold, release, change, damage and duplicate. */
+import { ownTime } from '../model/clock.ts';
 import type { Effect } from '../model/event.ts';
 import { completed, misfitOf, type Misfit } from '../model/form.ts';
 import type { Json } from '../util/json.ts';
@@ -10,6 +11,7 @@ import {
   type Flight,
   type PacketId,
 } from '../model/packet.ts';
+import type { Loss } from '../model/protocol.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { noteLoss } from './connections.ts';
 import { copyOf, stageOf, stageTime } from './network.ts';
@@ -42,6 +44,7 @@ export function takeOff(world: World, packet: PacketId): Effect | null {
   if (!found.entry.background) world.foreground--;
   world.eventQueue.rewrite((entry) => (entry === found.entry ? null : entry));
   countDrop(world, found.transit.packet, 'hand');
+  reportLoss(world, found.transit.packet, 'hand', found.transit.direction >> 1, found.transit.flight.queuedAt);
   const { flight } = found.transit;
   return { kind: 'lost', packet, link: flight.link, position: positionAt(flight, world.time).tail };
 }
@@ -184,6 +187,18 @@ export function countDrop(world: World, packet: Packet, reason: DropReason): voi
   world.dropped++;
   if (packet.place) noteLoss(world, packet);
   world.drops = { ...world.drops, [reason]: (world.drops[reason] ?? 0) + 1 };
+}
+
+/** Tells the sender of a packet that a link has lost, if its protocol notices losses. */
+export function reportLoss(world: World, packet: Packet, reason: DropReason, link: number, sentAt: Nanoseconds): void {
+  const { sender, message, background, copy } = packet;
+  const { entry, node } = world.processes[sender]!;
+  const { id, directions } = world.links[link]!.spec;
+  const after = entry.protocol.noticesLossAfter?.(message, reason, directions[0].latency + directions[1].latency);
+  if (typeof after !== 'number' || copy > 0) return;
+  const data: Loss<Json> = { message, link: id, sentAt: ownTime(world.nodes[node]!.clock, sentAt) };
+  const work = { kind: 'told', process: sender, layer: 'connection', data } as const;
+  schedule(world, world.time + after, work, world.event, background, null);
 }
 
 function find(world: World, packet: PacketId): { readonly entry: QueueEntry; readonly transit: Transit } | null {

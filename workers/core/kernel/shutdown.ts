@@ -31,7 +31,8 @@ function stopNext(world: World, node: number, by: string | null): void {
   for (const index of world.nodes[node]!.processes.toReversed()) {
     const process = world.processes[index]!;
     if (process.hasExited) continue;
-    if (process.entry.protocol.stop && process.state !== undefined) {
+    const { entry, state, config } = process;
+    if (entry.protocol.stop && state !== undefined && (entry.protocol.needsStop?.(state, config) ?? true)) {
       schedule(world, world.time, { kind: 'stop', process: index }, world.event, false, by);
       return;
     }

@@ -1,6 +1,6 @@
 import type { Json } from '../util/json.ts';
 import type { Parameter, ProcessSpec } from './scenario.ts';
-import type { Range, Settings } from './setting.ts';
+import { defaultsOf, type Range, type Settings } from './setting.ts';
 import { DAY } from './time.ts';
 import { defaultDirection } from './topology.ts';
 
@@ -35,6 +35,7 @@ export function rangeOf(settings: Settings | undefined, name: string): Range | u
     fixed: _fixed,
     isAdded: _isAdded,
     presets: _presets,
+    follows: _follows,
     group: _group,
     live: _live,
     filled: _filled,
@@ -57,9 +58,9 @@ export function parameterOf(
   const [goes] = draft.sets;
   const own: Settings | undefined = goes && (goes.protocol === LINKS ? linkSettings : settings.get(goes.protocol));
   const range = draft.type === undefined ? goes && rangeOf(own, goes.config) : { type: draft.type };
-  const now: Json | undefined =
-    goes && processes.find(({ protocol }) => protocol === goes.protocol)?.config[goes.config];
-  const value = draft.default ?? now ?? (goes && own?.[goes.config]?.default);
+  const given = processes.find(({ protocol }) => protocol === goes?.protocol)?.config ?? {};
+  const value: Json | undefined =
+    draft.default ?? (goes && (given[goes.config] ?? defaultsOf(own ?? {}, given)[goes.config]));
   const name = draft.name ?? goes?.config;
   return range && value !== undefined && name !== undefined ? { ...range, ...draft, name, default: value } : null;
 }

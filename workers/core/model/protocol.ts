@@ -6,7 +6,7 @@ import type { Family } from './presentation/family.ts';
 import type { Headline } from './headline.ts';
 import type { Json, JsonObject } from '../util/json.ts';
 import type { Invariant, Metric } from './invariant.ts';
-import type { CarriedMessage } from './packet.ts';
+import type { CarriedMessage, DropReason } from './packet.ts';
 import type { Placement } from './placement.ts';
 import type { ConfigOf, RequestOf, Requests, Settings } from './setting.ts';
 import type { SizeLimit } from './size-limit.ts';
@@ -36,6 +36,9 @@ export type Interface = {
 /** `refused`: the machine runs, and its process does not. `unanswered`: the machine is off, or cannot be reached. */
 export type Handshake = 'accepted' | 'refused' | 'unanswered';
 
+/** A lost message, with its link and its time of sending by the sender's monotonic clock. */
+export type Loss<Message> = { readonly message: Message; readonly link: LinkId; readonly sentAt: Nanoseconds };
+
 /** The key of a random draw: integers, node ids and names of purposes. */
 export type DrawKey = readonly (number | string)[];
 
@@ -51,7 +54,10 @@ export interface Self<Config, Message, Timer extends string> {
   readonly links: readonly Interface[];
   /** Ids of all nodes that run this protocol, including this node, in a deterministic order. */
   readonly peers: readonly NodeId[];
-  /** The configuration of one of `peers`. A real program cannot know it, so it serves notes only; exploring lacks it. */
+  /**
+   * The configuration of one of `peers`. A real program cannot know it, so it serves only notes, and fields of a message
+   * that the tape leaves out; exploring lacks it.
+   */
   peerConfig?(node: NodeId): Config | undefined;
   /** The node's wall clock: virtual time plus the clock's error. Only an intervention can set this clock back. */
   readonly now: Nanoseconds;
@@ -172,6 +178,11 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   readonly followsConnections?: true;
   /** The protocol can send reliable messages (`ProcessSpec.transport`): `receive` takes `RESET`. */
   readonly takesResets?: true;
+  /**
+   * For a protocol that stands for its own TCP between neighbours, and has no acknowledgements on the tape: when the
+   * sender notices that a message is lost (null: never). Its `told` then gets a `Loss` from the layer `connection`.
+   */
+  readonly noticesLossAfter?: (message: Message, reason: DropReason, roundTrip: Nanoseconds) => Nanoseconds | null;
   /** Whether the scenario's settings drop this message on its first link. */
   readonly shouldDrop?: (message: Message, config: Config, sender: NodeId) => boolean;
   /**
@@ -207,6 +218,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
    * or is killed 30 s later. Without this handler the process exits at once.
    */
   readonly stop?: (self: Self<Config, Message, Timer>, state: State) => State;
+  /** Whether `stop` has anything to do. If not, the process exits at once. Default: it has. */
+  readonly needsStop?: (state: State, config: Config) => boolean;
   /**
    * Sends what the operating system still sends after a process crash while the machine keeps running (`DiskFate`
    * 'kept'), such as TCP resets.

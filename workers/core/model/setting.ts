@@ -60,6 +60,8 @@ export type Setting = Shape & {
   readonly isAdded?: true;
   /** For a choice such as `like`: the defaults that each value gives to other settings. */
   readonly presets?: { readonly [choice: string]: JsonObject };
+  /** The default that follows from the settings that are given; undefined where they imply none. */
+  readonly follows?: (given: JsonObject) => Json | undefined;
   /** The smallest allowed value above 0, for a setting that 0 turns off. */
   readonly least?: number;
   /** Narrower bounds that follow from the values of other settings; null if there are none. */
@@ -337,7 +339,7 @@ export function misfitWithOthers(setting: Setting, config: JsonObject, key: stri
 /**
  * The default configuration. Keys keep the order of the declaration, because a configuration appears on the tape when
  * an intervention changes it.
- * @param given values that choose among `presets`
+ * @param given the values for `presets` and `follows`
  */
 export function defaultsOf<const S extends Settings>(settings: S, given: JsonObject = {}): ConfigOf<S> {
   const entries = Object.entries<Setting>(settings);
@@ -345,7 +347,8 @@ export function defaultsOf<const S extends Settings>(settings: S, given: JsonObj
     const choice = given[name];
     return presets && typeof choice === 'string' && Object.hasOwn(presets, choice) ? [presets[choice]] : [];
   });
-  return Object.assign(Object.fromEntries(entries.map(([name, setting]) => [name, setting.default])), ...chosen);
+  const usual = entries.map(([name, setting]) => [name, setting.follows?.(given) ?? setting.default]);
+  return Object.assign(Object.fromEntries(usual), ...chosen);
 }
 
 /** Some of the settings, in the order of `names`. */

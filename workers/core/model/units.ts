@@ -52,7 +52,7 @@ export type Quantity = keyof typeof units;
 
 /** Settings say by their names what their numbers count. */
 const named: readonly (readonly [RegExp, Quantity])[] = [
-  [/\.ms$/, 'milliseconds'],
+  [/\.ms$|(^|\.)(heartbeat-interval|election-timeout)$/, 'milliseconds'],
   [/^drift$/, 'drift'],
   [/(^|\.)bandwidth$/, 'bandwidth'],
   [/(^|\.)rate(Limit)?$|[a-z]Rate$/, 'rate'],

@@ -118,7 +118,7 @@ function withParameter(scenario: Scenario, name: string, value: Json, registry: 
   };
 }
 
-/** After a choice with `presets`, the other parameters show the defaults that it brings. */
+/** The other parameters show the defaults that a new value brings, by `presets` or `follows`. */
 function showingPresets(
   parameters: readonly Parameter[],
   { sets: [choice] }: Parameter,
@@ -127,7 +127,8 @@ function showingPresets(
 ): readonly Parameter[] {
   const settings = registry.find(({ protocol }) => protocol.name === choice?.protocol)?.settings;
   const spec = processes.find(({ protocol }) => protocol === choice?.protocol);
-  if (!choice || !spec || !settings?.[choice.config]?.presets) return parameters;
+  if (!choice || !spec || !settings) return parameters;
+  if (!settings[choice.config]?.presets && !Object.values(settings).some(({ follows }) => follows)) return parameters;
   return showing(parameters, spec.protocol, { ...defaultsOf(settings, spec.config), ...spec.config });
 }
 

@@ -4,9 +4,10 @@ import type { ProcessSpec, WorkloadRequest } from '../../core/model/scenario.ts'
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
+import { raftSettings } from './raft/settings.ts';
 
 export { kvSettings } from './kv/settings.ts';
-export { raftSettings } from './raft/settings.ts';
+export { raftSettings };
 
 /** Raft on these servers, which are the voters. */
 export function raftOn(servers: readonly NodeId[], config: JsonObject = {}): ProcessSpec {
@@ -48,6 +49,7 @@ export const clientParameters: readonly ParameterDraft[] = [
   { name: 'sessions', sets: [{ protocol: 'kv', config: 'sessions' }] },
   {
     name: 'reads',
+    choices: raftSettings.reads.choices,
     sets: [
       { protocol: 'kv', config: 'reads' },
       { protocol: 'raft', config: 'reads' },

@@ -108,7 +108,10 @@ function withLowerLayers(
   network: Topology,
   registry: Registry,
 ): readonly ProcessSpec[] {
-  const configOf = (at: number): JsonObject => ({ ...defaultsOf(wanted[at]!.entry.settings), ...specs[at]!.config });
+  const configOf = (at: number): JsonObject => ({
+    ...defaultsOf(wanted[at]!.entry.settings, specs[at]!.config),
+    ...specs[at]!.config,
+  });
   const carried = wanted.flatMap(({ entry }, at) => entry.protocol.carriedProtocols?.(configOf(at)) ?? []);
   const isCarrier = (name: string): boolean =>
     registry.some(({ protocol }) => protocol.name === name && protocol.carriedProtocols);

@@ -37,6 +37,20 @@ export const texts = {
     '{node} cannot reach the server {server}: they have no link, and no routing protocol runs.',
   'warning.gossip-probe-timeout':
     'probeTimeout ({timeout}) is not below probeInterval ({interval}), so a probe fails before indirect pings or the TCP ping can answer.',
+  'warning.setting-ineffective': '{name} has no effect without “{needs}”.',
+  'warning.setting-overruled': '{name} ({value}) has no effect, because {other} is {otherValue}.',
+  'warning.setting-completed': '{name} is taken as {value}, because {other} is {otherValue}.',
+  'warning.setting-too-large': '{name} ({value}) is too large for {other} ({otherValue}).',
+  'warning.timeout-too-short':
+    '{name} ({value}) is not above {other} ({otherValue}), so it can expire while nothing has failed.',
+  'warning.range-empty': '{name} ({value}) is not above {other} ({otherValue}), so the time is not random.',
+  'warning.weights-missing': '{name} is shorter than {other}: a server without a weight gets no requests.',
+  'warning.roles-overlap': '{name} and {other} name the same node.',
+  'warning.reads-wait': 'Without {name}, reads wait after each election until a write is committed.',
+  'warning.etcd-refuses':
+    'etcd would refuse an election timeout of {value} with a heartbeat of {otherValue}: it takes from 5 heartbeats to 50s.',
+  'warning.timers-differ':
+    '{a} and {b} form no adjacency: their helloInterval or deadInterval differs (RFC 2328, 10.5).',
   'warning.link-in-no-area':
     'OSPF does not use the link between {a} and {b}, because no area has both ends (such links: {count}). A router or a segment’s switch that "areas" does not name is in area 0.',
   'warning.beyond-infinity':

@@ -32,6 +32,19 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.server-not-linked': '{node} 到不了服务器 {server}：两者之间没有链路，也没有运行路由协议。',
   'warning.gossip-probe-timeout':
     'probeTimeout（{timeout}）不小于 probeInterval（{interval}），间接探测和 TCP 探测来不及回应，探测就已判为失败。',
+  'warning.setting-ineffective': '没有“{needs}”时，{name} 不起作用。',
+  'warning.setting-overruled': '{other} 是 {otherValue}，所以 {name}（{value}）不起作用。',
+  'warning.setting-completed': '{other} 是 {otherValue}，所以 {name} 取 {value}。',
+  'warning.setting-too-large': '相对于 {other}（{otherValue}），{name}（{value}）太大了。',
+  'warning.timeout-too-short': '{name}（{value}）不大于 {other}（{otherValue}），没有故障也可能超时。',
+  'warning.range-empty': '{name}（{value}）不大于 {other}（{otherValue}），这段时间就不再随机了。',
+  'warning.weights-missing': '{name} 比 {other} 短：没有权重的服务器收不到请求。',
+  'warning.roles-overlap': '{name} 和 {other} 里有同一个节点。',
+  'warning.reads-wait': '关掉 {name} 后，每次选举完，读请求都要等到有写入提交才能得到回答。',
+  'warning.etcd-refuses':
+    '心跳间隔为 {otherValue} 时，etcd 不接受 {value} 的选举超时：它至少是心跳间隔的 5 倍，至多 50s。',
+  'warning.timers-differ':
+    '{a} 和 {b} 的 helloInterval 或 deadInterval 不一致，建立不了邻接关系（RFC 2328 第 10.5 节）。',
   'warning.link-in-no-area':
     '{a} 和 {b} 不同属任何区域，OSPF 不会使用它们之间的链路（这样的链路共 {count} 条）。没有写进“areas”的路由器或网段交换机属于区域 0。',
   'warning.beyond-infinity':

@@ -8,6 +8,7 @@ import { balanceView } from './panels.ts';
 import { balance } from './protocol.ts';
 import { balancePlacement } from './placement.ts';
 import { balanceRequests, balanceSettings } from './settings.ts';
+import { balanceWarnings } from './warnings.ts';
 
 export const balanceDefinition = defineEntry({
   protocol: balance,
@@ -23,5 +24,6 @@ export const balanceDefinition = defineEntry({
   atLoad: balanceAtLoad,
   bugs: balanceBugs,
   placements: [balancePlacement],
+  warnings: balanceWarnings,
   limit: { nodes: 1_000 },
 });

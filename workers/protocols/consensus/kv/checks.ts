@@ -1,9 +1,11 @@
 import type { Invariant, Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
+import { configOf } from '../../shared/folds/access.ts';
 import { delayPercentileMetric, meanDelayMetric, workMetric } from '../../shared/folds/headline.ts';
 import { counter } from '../../shared/folds/notes.ts';
 import { advance, emptyLive, liveEvents, type Live } from './online-linearizability.ts';
 import { clientsAnswered } from './served.ts';
+import { kv } from './protocol.ts';
 
 const linearizability: Invariant<Live> = {
   name: 'linearizability',
@@ -12,9 +14,11 @@ const linearizability: Invariant<Live> = {
   sense: 'always',
   on: liveEvents,
   initial: emptyLive,
-  step(value, event, _worldView, broken) {
+  step(value, event, worldView, broken) {
     const after = advance(value, event);
-    if (after.broken?.event === event.event) broken(after.broken.args);
+    if (after.broken?.event !== event.event) return after;
+    const mayBeStale = worldView.nodes.some((node) => configOf(kv, worldView, node)?.reads === 'serializable');
+    broken(after.broken.args, mayBeStale ? { allowed: true } : undefined);
     return after;
   },
   explain: ({ client, text, key, values }) =>

@@ -5,6 +5,7 @@ import { kvInvariants, kvMetrics } from './checks.ts';
 import { kvView } from './panels.ts';
 import { kv } from './protocol.ts';
 import { kvRequests, kvSettings } from './settings.ts';
+import { kvWarnings } from './warnings.ts';
 
 export const kvDefinition = defineEntry({
   protocol: kv,
@@ -17,8 +18,13 @@ export const kvDefinition = defineEntry({
   headline: kvHeadline,
   keyMetric: 'operationGapMaxMs',
   bugs: [],
-  lowerLayers: ({ log, servers }, nodes) => [
-    { protocol: log, nodes: servers.length > 0 ? servers : nodes, config: { stateMachine: 'kv' } },
+  lowerLayers: ({ log, servers, reads }, nodes) => [
+    {
+      protocol: log,
+      nodes: servers.length > 0 ? servers : nodes,
+      config: { stateMachine: 'kv', ...(log === 'raft' && reads === 'lease' && { reads }) },
+    },
   ],
+  warnings: kvWarnings,
   limit: { nodes: 200 },
 });

@@ -95,8 +95,9 @@ function query(
   const after = serverDraft(state);
   const ref = String(++after.refs);
   self.note('kv.query', { node: self.id, client, sequence, key });
-  ask(self, { kind: 'read', ref });
   after.reads = appended(state.reads, { ref, client, sequence, attempt, key });
+  if (self.config.reads === 'serializable') return readable(self, after, ref);
+  ask(self, { kind: 'read', ref });
   return after;
 }
 
@@ -104,6 +105,8 @@ export function toldAtServer(self: Process, state: ServerState, told: LogNotific
   switch (told.kind) {
     case 'proposed':
       return proposed(self, state, told.ref, told.index, told.term);
+    case 'forwarded':
+      return forwarded(self, state, told.ref);
     case 'refused':
       return refused(self, state, told.ref, told.leader);
     case 'apply':
@@ -141,6 +144,18 @@ function proposed(self: Process, state: ServerState, ref: string, index: number,
   const after = serverDraft(state);
   after.proposals = state.proposals.with(place, { ref, client, sequence, attempt, index, term });
   return after;
+}
+
+/** No entry has this index. */
+const ELSEWHERE = -1;
+
+/** Until the leader tells the place, an entry with the same client and number may be an older command. */
+function forwarded(self: Process, state: ServerState, ref: string): ServerState {
+  const place = state.proposals.findIndex((proposal) => proposal.ref === ref);
+  const proposal = state.proposals[place];
+  if (!proposal) return state;
+  self.note('kv.forwarded', { node: self.id, client: proposal.client });
+  return { ...state, proposals: state.proposals.with(place, { ...proposal, index: ELSEWHERE }) };
 }
 
 /** Raft on this node does not lead: the client hears who does, as far as it is known. */
@@ -261,6 +276,7 @@ function readable(self: Process, state: ServerState, ref: string): ServerState {
     sequence: read.sequence,
     text: operationText({ op: 'get', key: read.key }, value),
     index: state.lastApplied,
+    ...(self.config.reads === 'serializable' && { form: 'serializable' }),
   });
   replyToQuery(self, read, 'OK', value, self.id);
   return without(state, ref);

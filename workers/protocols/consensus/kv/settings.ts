@@ -16,8 +16,15 @@ export const kvSettings = {
   servedBy: { type: 'text', default: '', fixed: true, isAdded: true },
   /** Whether a repeated request is recognised (dissertation, section 6.3). */
   sessions: { type: 'boolean', default: true },
-  /** Whether queries go by the log or by Raft's reads (section 6.4); as Raft's own setting. */
-  reads: { type: 'text', choices: ['log', 'read-index', 'lease'], default: 'read-index' },
+  /**
+   * Whether queries go by the log or by Raft's reads (section 6.4). etcd calls `read-index` linearizable; any server
+   * answers a serializable read from its own state.
+   */
+  reads: {
+    type: 'text',
+    choices: ['log', 'read-index', 'lease', 'linearizable', 'serializable'],
+    default: 'read-index',
+  },
   /**
    * Closed: the next request follows an answer, after `interval`. Open: one every `interval`, whatever is under way.
    */

@@ -60,6 +60,10 @@ export const texts = {
     '<n>{node}</n> did not carry out <b>{text}</b>: <n>{client}</n> is no longer waiting for the result.',
   'kv.expired.why': '<v>sequence</v>= <b>{sequence}</b>; this is entry <b>{index}</b>',
   'kv.read.sentence': '<n>{node}</n> read <b>{text}</b> for <n>{client}</n> from its own store.',
+  'kv.read.sentence_serializable':
+    '<n>{node}</n> answers <n>{client}</n> from its own state, which may be stale: {text}.',
+  'kv.forwarded.sentence':
+    '<n>{node}</n> is not the leader. It answers <n>{client}</n> once the leader has committed the request.',
   'kv.read.why': '<v>applied</v>= up to entry <b>{index}</b>; sequence <b>{sequence}</b>',
   'kv.abandon.sentence':
     '<n>{node}</n> can no longer answer the waiting clients, and tells them to try another server.',

@@ -44,6 +44,8 @@ export const texts = {
   'kv.expired.sentence_settled': '<n>{node}</n> 没有执行 <b>{text}</b>：<n>{client}</n> 已不再等待它的结果。',
   'kv.expired.why': '<v>sequence</v>= <b>{sequence}</b>；这是条目 <b>{index}</b>',
   'kv.read.sentence': '<n>{node}</n> 从自己的存储中为 <n>{client}</n> 读出 <b>{text}</b>。',
+  'kv.read.sentence_serializable': '<n>{node}</n> 直接用本地状态回答 <n>{client}</n>，可能是旧值：{text}。',
+  'kv.forwarded.sentence': '<n>{node}</n> 不是领导者，等领导者提交了请求再回答 <n>{client}</n>。',
   'kv.read.why': '<v>已应用</v>= 到条目 <b>{index}</b>；sequence <b>{sequence}</b>',
   'kv.abandon.sentence': '<n>{node}</n> 已无法答复正在等待的客户端，让它们改为请求其他服务器。',
   'kv.abandon.why': '<v>请求</v>= <b>{requests}</b> 个；已写入日志的，仍可能由下一任领导者提交',

@@ -6,4 +6,5 @@ export const raftBytes = grpcBytes<Message>(raftService, '/netsplit.Raft/Talk', 
   'RequestVoteReply',
   'AppendEntriesReply',
   'InstallSnapshotReply',
+  'ForwardReply',
 ]);

@@ -8,6 +8,7 @@ import { raftView } from './panels.ts';
 import { raft } from './protocol.ts';
 import { raftPlacement } from './placement.ts';
 import { raftRequests, raftSettings } from './settings.ts';
+import { raftWarnings } from './warnings.ts';
 
 export const raftDefinition = defineEntry({
   protocol: raft,
@@ -21,7 +22,7 @@ export const raftDefinition = defineEntry({
   headline: logHeadline({
     protocol: 'raft',
     words: raftElection,
-    refuses: ['raft.propose-refused', 'raft.propose-refused-transfer'],
+    refuses: ['raft.propose-refused', 'raft.propose-refused-transfer', 'raft.forward'],
     hasRisingTerms: true,
     voters(worldView, leader) {
       const { voters, votersOld } = stateOf(raft, worldView, leader)!.configuration;
@@ -32,5 +33,7 @@ export const raftDefinition = defineEntry({
   idleMetrics: ['electionTimeMeanMs', 'entriesCommitted'],
   bugs: raftBugs,
   placements: [raftPlacement],
+  warnings: raftWarnings,
+  unsimulated: ['snapshot-count', 'quota-backend-bytes', 'max-*', 'initial-*', 'auto-compaction-*'],
   limit: { nodes: 100 },
 });

@@ -61,7 +61,9 @@ function resign(self: Process, state: State, term: number, leader: NodeId | null
   self.clearTimer('heartbeat');
   self.clearTimer('transfer');
   resetElectionTimer(self);
-  for (const { ref } of state.reads) notifyStateMachine(self, { kind: 'refused', ref, leader });
+  for (const { ref, from } of state.reads) {
+    if (from === null) notifyStateMachine(self, { kind: 'refused', ref, leader });
+  }
   notifyStateMachine(self, { kind: 'stepped-down', term, leader });
 }
 

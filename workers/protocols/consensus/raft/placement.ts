@@ -2,7 +2,7 @@ import type { Placement } from '../../../core/model/placement.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
 
-const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval', 'preVote', 'checkQuorum'];
+const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval', 'preVote', 'checkQuorum', 'like'];
 
 /** Every node is a server and votes. */
 export const raftPlacement: Placement = {

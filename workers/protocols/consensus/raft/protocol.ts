@@ -8,30 +8,39 @@
  * 2. `follower.ts`, `election.ts`, `vote.ts`: leader election, from the timeout to the votes.
  * 3. `replication.ts`, `append.ts`, `commit.ts`: log replication at the leader and at a follower, and the commit rule.
  * 4. `persistence.ts`: what must be on disk before a message may leave.
- * 5. The extensions, in any order: `reads.ts`, `transfer.ts`, `snapshots/`, `membership/`.
+ * 5. The extensions, in any order: `reads.ts`, `transfer.ts`, `forwarding.ts`, `snapshots/`, `membership/`.
  */
 import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { millisecondsOf } from '../../../core/model/time.ts';
-import type { NodeId } from '../../../core/model/topology.ts';
+import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { receiveAppendEntries } from './append.ts';
 import { advanceCommit } from './commit.ts';
 import { count, electionExpired, receiveRequestVoteReply, standNow } from './election.ts';
 import { meetHigherTerm, resetElectionTimer } from './follower.ts';
+import { continueForwarding, forward, receiveForward, receiveForwardReply } from './forwarding.ts';
 import { append, emptyLog } from './log.ts';
 import { changeMembers, continueCatchUp, followConfiguration, useCommitted } from './membership/configuration.ts';
 import { configurationAtStart } from './membership/members.ts';
 import { settle, synced, type Process } from './persistence.ts';
 import { read, serveReads } from './reads.ts';
-import { heartbeatExpired, propose, receiveAppendEntriesReply } from './replication.ts';
+import { announceCommit, heartbeatExpired, propose, receiveAppendEntriesReply } from './replication.ts';
 import { sizeOf } from './size.ts';
 import { receiveInstallSnapshot } from './snapshots/install.ts';
 import { receiveInstallSnapshotReply } from './snapshots/send.ts';
 import { compactIfDue, takeSnapshot } from './snapshots/compaction.ts';
 import type { Config, Disk, Entry, Initial, Message, Request, State, Timer } from './state.ts';
-import { continueTransfer, receiveTimeoutNow, transferExpired, transferLeadership } from './transfer.ts';
+import {
+  continueTransfer,
+  handsOverAtStop,
+  receiveTimeoutNow,
+  stopExpired,
+  stopLeading,
+  transferExpired,
+  transferLeadership,
+} from './transfer.ts';
 import { receiveRequestVote } from './vote.ts';
 
 /**
@@ -40,13 +49,16 @@ import { receiveRequestVote } from './vote.ts';
  */
 export const raft: Protocol<Config, State, Message, Timer, Request> = {
   name: 'raft',
-  behaviour: 3,
+  behaviour: 4,
   header: TCP_HEADERS,
   // A leader that crashed is missed after one election timeout; the others leave room for split votes.
   settling: (config) => 10 * config.electionTimeoutMax,
   size: sizeOf,
   start: (self, config, disk) => start(self, config, disk as Disk | undefined),
-  receive: (self, state, from, message) => conclude(self, state, receive(self, state, from, message)),
+  receive: (self, state, from, message, link) =>
+    self.config.like === 'etcd' && isStalled(self, from, link)
+      ? state
+      : conclude(self, state, receive(self, state, from, message)),
   expire(self, state, timer) {
     const before = timer === 'sync' ? synced(self, state) : state;
     return conclude(self, before, expire(self, before, timer));
@@ -58,7 +70,18 @@ export const raft: Protocol<Config, State, Message, Timer, Request> = {
       : conclude(self, state, answer(self, state, request)),
   told: (self, state, layer, data) =>
     isRequest(layer, data) ? conclude(self, state, answer(self, state, data)) : state,
+  needsStop: handsOverAtStop,
+  stop: (self, state) => conclude(self, state, stopLeading(self, state)),
 };
+
+/** etcd's members talk over TCP, which delivers nothing more once its acknowledgements cannot return. */
+function isStalled(self: Process, from: NodeId, link: LinkId | null): boolean {
+  if (link === null || self.isLinkUsable(link, self.id)) return false;
+  const neighbour = self.links.find((face) => face.link === link)?.neighbour;
+  if (neighbour === undefined || !self.isLinkUsable(link, neighbour)) return false;
+  self.note('raft.stalled', { node: self.id, from });
+  return true;
+}
 
 /**
  * What a server has of itself when it starts: what survived, and nothing else (Figure 2: "When servers start up, they
@@ -85,6 +108,8 @@ function start(self: Process, config: Config, disk: Disk | undefined): State {
     round: 0,
     rounds: [],
     reads: [],
+    forwarded: [],
+    isStopping: false,
     // What it promised to a leader before the crash is forgotten: it waits as if it had just heard of one.
     leaderHeardAt: recoveredAt,
     recoveredAt,
@@ -145,6 +170,10 @@ function receive(self: Process, state: State, from: NodeId, message: Message): S
       return receiveInstallSnapshotReply(self, current, from, message);
     case 'TimeoutNow':
       return receiveTimeoutNow(self, current, from, message.term);
+    case 'Forward':
+      return receiveForward(self, current, from, message);
+    case 'ForwardReply':
+      return receiveForwardReply(self, current, from, message);
   }
 }
 
@@ -156,6 +185,8 @@ function expire(self: Process, state: State, timer: Timer): State {
       return heartbeatExpired(self, state);
     case 'transfer':
       return transferExpired(self, state);
+    case 'stop':
+      return stopExpired(self, state);
     case 'sync':
       return advanceCommit(self, count(self, state));
   }
@@ -167,8 +198,11 @@ function expire(self: Process, state: State, timer: Timer): State {
  */
 function conclude(self: Process, before: State, after: State): State {
   let state = useCommitted(self, before, after);
+  if (state.forwarded.length > 0) state = continueForwarding(self, before, state);
   if (state.lastApplied !== before.lastApplied) state = compactIfDue(self, state);
+  if (state.isStopping && state.role !== 'leader' && state.leaderId !== null) self.exit();
   if (state.role === 'leader') {
+    if (state.commitIndex > before.commitIndex && self.config.like === 'etcd') state = announceCommit(self, state);
     state = serveReads(self, followConfiguration(self, continueTransfer(self, before, continueCatchUp(self, state))));
   }
   if (state.leaderId !== before.leaderId || state.currentTerm !== before.currentTerm) announceLeader(self, state);
@@ -188,13 +222,16 @@ function isRequest(layer: string, data: Json): data is Request & Json {
 }
 
 function answer(self: Process, state: State, request: Request): State {
+  const forwards = state.role !== 'leader' && self.config.like === 'etcd';
   switch (request.kind) {
     case 'propose':
+      if (forwards) return forward(self, state, request.ref, false, request.data);
       return propose(self, state, request.data, request.ref);
     case 'campaign':
       return standNow(self, state);
     case 'read':
-      return read(self, state, request.ref, request.unchecked);
+      if (forwards && !request.unchecked) return forward(self, state, request.ref, true, null);
+      return read(self, state, { ref: request.ref, from: null }, request.unchecked);
     case 'transfer':
       return transferLeadership(self, state, request.to);
     case 'snapshot':

@@ -151,6 +151,12 @@ export const pseudocode: Pseudocode = {
     'raft.timeout-now-sent',
     'raft.timeout-now-late',
     'raft.transfer-aborted',
+    'raft.stop-unanswered',
+    // As in etcd.
+    'raft.forward',
+    'raft.forward-waits',
+    'raft.forward-answered',
+    'raft.stalled',
     // Reads.
     'raft.read-refused',
     'raft.read-waits',

@@ -3,25 +3,23 @@ import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { termAt } from './log.ts';
-import type { Process } from './persistence.ts';
+import { send, type Process } from './persistence.ts';
 import { isQuorum, neededOf, reachedByMajority, tallyOf, withTally } from './membership/quorum.ts';
 import { beginRound } from './replication.ts';
-import { changed, draftOf, type PendingRead, type State } from './state.ts';
+import { changed, draftOf, type PendingRead, type Reader, type State } from './state.ts';
 
 /** A read that waits until the leader knows what is committed: it has no round of heartbeats yet. */
 const NO_ROUND = 0;
 
 /** Handles a read request of the state machine. */
-export function read(self: Process, state: State, ref: string, unchecked = false): State {
+export function read(self: Process, state: State, reader: Reader, unchecked = false): State {
+  const { ref, from } = reader;
   if (state.role !== 'leader') {
     self.note('raft.read-refused', { node: self.id, leader: state.leaderId, term: state.currentTerm });
-    notifyStateMachine(self, { kind: 'refused', ref, leader: state.leaderId });
+    if (from === null) notifyStateMachine(self, { kind: 'refused', ref, leader: state.leaderId });
     return state;
   }
-  if (unchecked) {
-    notifyStateMachine(self, { kind: 'readable', ref });
-    return state;
-  }
+  if (unchecked) return allow(self, state, reader, state.commitIndex);
   if (!hasCommittedOwn(state)) {
     self.note('raft.read-waits', {
       node: self.id,
@@ -29,13 +27,20 @@ export function read(self: Process, state: State, ref: string, unchecked = false
       commitIndex: state.commitIndex,
       committedTerm: termAt(state.log, state.commitIndex) ?? 0,
     });
-    return changed(state, { reads: [...state.reads, { ref, index: 0, round: NO_ROUND }] });
+    return changed(state, { reads: [...state.reads, { ref, from, index: 0, round: NO_ROUND }] });
   }
   if (self.config.reads === 'lease') {
     const left = leaseEnd(self, state) - self.monotonic;
-    if (left > 0) return readInLease(self, state, ref, left);
+    if (left > 0) return readInLease(self, state, reader, left);
   }
-  return ask(self, state, [ref]);
+  return ask(self, state, [reader]);
+}
+
+/** A follower answers its read itself, once it has applied the read index. */
+function allow(self: Process, state: State, { ref, from }: Reader, index: number): State {
+  if (from !== null) return send(self, state, from, { kind: 'ForwardReply', term: state.currentTerm, id: ref, index });
+  notifyStateMachine(self, { kind: 'readable', ref });
+  return state;
 }
 
 /** Step 1 of section 6.4: a new leader has the newest commit index only when an entry of its own term is committed. */
@@ -44,14 +49,16 @@ function hasCommittedOwn({ log, commitIndex, currentTerm }: State): boolean {
 }
 
 /** Steps 2 and 3: the read index is the commit index now; a round of heartbeats shows that nobody else leads. */
-function ask(self: Process, state: State, refs: readonly string[]): State {
+function ask(self: Process, state: State, readers: readonly Reader[]): State {
   const round = state.round + 1;
   self.note(
     'raft.read-index',
     withTally({ node: self.id, index: state.commitIndex, round }, neededOf(self, state.configuration)),
   );
   const asking = draftOf(state);
-  asking.reads = state.reads.concat(refs.map((ref): PendingRead => ({ ref, index: state.commitIndex, round })));
+  asking.reads = state.reads.concat(
+    readers.map(({ ref, from }): PendingRead => ({ ref, from, index: state.commitIndex, round })),
+  );
   return beginRound(self, asking, 'read');
 }
 
@@ -61,17 +68,18 @@ export function serveReads(self: Process, state: State): State {
   const waiting = state.reads.filter(({ round }) => round === NO_ROUND);
   if (waiting.length > 0 && hasCommittedOwn(state)) {
     const reads = state.reads.filter(({ round }) => round !== NO_ROUND);
-    const refs = waiting.map(({ ref }) => ref);
-    return serveReads(self, ask(self, changed(state, { reads }), refs));
+    return serveReads(self, ask(self, changed(state, { reads }), waiting));
   }
   const ready = state.reads.filter((pending) => isReady(self, state, pending));
   if (ready.length === 0) return state;
-  for (const { ref, index, round } of ready) {
+  let after = state;
+  for (const pending of ready) {
+    const { index, round } = pending;
     const answered = tallyOf(self, state.configuration, (server) => hasAnswered(self, state, server, round));
     self.note('raft.read', withTally({ node: self.id, index, round, lastApplied: state.lastApplied }, answered));
-    notifyStateMachine(self, { kind: 'readable', ref });
+    after = allow(self, after, pending, index);
   }
-  const served = draftOf(state);
+  const served = draftOf(after);
   served.reads = state.reads.filter((pending) => !ready.includes(pending));
   return served;
 }
@@ -88,7 +96,7 @@ function hasAnswered(self: Process, { progress }: State, server: NodeId, round: 
   return server === self.id || progress.some((follower) => follower.server === server && follower.round >= round);
 }
 
-function readInLease(self: Process, state: State, ref: string, left: Nanoseconds): State {
+function readInLease(self: Process, state: State, reader: Reader, left: Nanoseconds): State {
   const { clockDriftBound, electionTimeoutMin } = self.config;
   const drift = self.bug('lease-ignores-drift') ? 0 : clockDriftBound / 10_000;
   self.note('raft.read-lease', {
@@ -98,8 +106,7 @@ function readInLease(self: Process, state: State, ref: string, left: Nanoseconds
     timeout: millisecondsOf(electionTimeoutMin),
     drift,
   });
-  notifyStateMachine(self, { kind: 'readable', ref });
-  return state;
+  return allow(self, state, reader, state.commitIndex);
 }
 
 /**

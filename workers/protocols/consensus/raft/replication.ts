@@ -1,7 +1,7 @@
 /** Log replication, as the leader sees it (paper, section 5.3 and Figure 2, "Rules for Servers: Leaders"). */
 import type { Json } from '../../../core/util/json.ts';
 import { appended } from '../../../core/util/list.ts';
-import { millisecondsOf } from '../../../core/model/time.ts';
+import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { advanceCommit } from './commit.ts';
@@ -40,7 +40,7 @@ export function becomeLeader(self: Process, state: State): State {
 /** Repeats what has not been acknowledged, or says that the leader is there. */
 export function heartbeatExpired(self: Process, state: State): State {
   if (state.role !== 'leader') return state;
-  if (self.config.checkQuorum && !hearsMajority(self, state)) return loseQuorum(self, state);
+  if (isQuorumCheckDue(self) && !hearsMajority(self, state)) return loseQuorum(self, state);
   self.setTimer('heartbeat', self.config.heartbeatInterval, true);
   self.note('raft.heartbeat-sent', {
     node: self.id,
@@ -66,23 +66,34 @@ export function beginRound(self: Process, state: State, reason: 'election' | 'he
   return replicate(self, begun, reason);
 }
 
+/** etcd checks once in each election timeout, so its leader steps down after one to two of them. */
+function isQuorumCheckDue({ config, monotonic }: Process): boolean {
+  return (
+    config.checkQuorum && (config.like !== 'etcd' || monotonic % config.electionTimeoutMin < config.heartbeatInterval)
+  );
+}
+
+function quorumTimeout({ config }: Process): Nanoseconds {
+  return config.like === 'etcd' ? config.electionTimeoutMin : config.electionTimeoutMax;
+}
+
 /** A leader steps down if an election timeout passes in which no majority answered it (dissertation, section 6.2). */
 function hearsMajority(self: Process, { configuration, progress }: State): boolean {
-  const since = self.monotonic - self.config.electionTimeoutMax;
+  const since = self.monotonic - quorumTimeout(self);
   const heard = new Set(progress.filter(({ heardAt }) => heardAt >= since).map(({ server }) => server));
   return isQuorum(self, configuration, (server) => server === self.id || heard.has(server));
 }
 
 function loseQuorum(self: Process, state: State): State {
-  const { electionTimeoutMax } = self.config;
+  const timeout = quorumTimeout(self);
   const answered = new Set(
-    state.progress.filter(({ heardAt }) => heardAt >= self.monotonic - electionTimeoutMax).map(({ server }) => server),
+    state.progress.filter(({ heardAt }) => heardAt >= self.monotonic - timeout).map(({ server }) => server),
   );
   const heard = tallyOf(self, state.configuration, (server) => server === self.id || answered.has(server));
   self.note('raft.quorum-lost', {
     node: self.id,
     term: state.currentTerm,
-    timeout: millisecondsOf(electionTimeoutMax),
+    timeout: millisecondsOf(timeout),
     ...heard,
   });
   return becomeFollower(self, state, state.currentTerm, null);
@@ -115,11 +126,17 @@ export function appendOwn(self: Process, state: State, entry: Entry): State {
   return advanceCommit(self, replicate(self, longer, 'news'));
 }
 
+/** etcd tells its followers of a commit at once, because their clients wait for it. */
+export function announceCommit(self: Process, state: State): State {
+  return replicate(self, state, 'commit');
+}
+
 /** Sends AppendEntries to all; `news` only to those that have what was before it and need not answer first. */
-function replicate(self: Process, state: State, reason: 'election' | 'heartbeat' | 'read' | 'news'): State {
+function replicate(self: Process, state: State, reason: 'election' | 'heartbeat' | 'read' | 'news' | 'commit'): State {
   const messages: Outgoing[] = [];
   const progress = state.progress.map((follower) => {
     if (reason === 'news' && (follower.probing || follower.nextIndex > state.log.lastIndex)) return follower;
+    if (reason === 'commit' && follower.probing) return follower;
     return putMessage(self, state, follower, messages, reason === 'heartbeat');
   });
   const sent = draftOf(state);

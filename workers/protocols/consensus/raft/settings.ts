@@ -1,19 +1,53 @@
 import { defaultsOf, type Requests, type Settings } from '../../../core/model/setting.ts';
-import { DAY, MILLISECOND } from '../../../core/model/time.ts';
+import { DAY, MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { electionTiming, halfIfBelow } from '../../shared/scenarios/election-timing.ts';
 
-/**
- * Every optional part of the algorithm is a setting. Timeouts are those that the paper's section 9.3 recommends; a
- * heartbeat every half of the shortest.
- */
+const [ETCD_HEARTBEAT_MS, ETCD_TIMEOUT_MS] = [100, 1000];
+const etcdFlag = { type: 'integer', minimum: 1, maximum: 3_600_000, fixed: true, isAdded: true } as const;
+
+/** One of etcd's flags, if it is given or `like` brings it. */
+function readFlag(given: JsonObject, flag: string, usualMs: number): Nanoseconds | undefined {
+  const milliseconds = given[flag] ?? (given['like'] === 'etcd' ? usualMs : undefined);
+  return typeof milliseconds === 'number' ? milliseconds * MILLISECOND : undefined;
+}
+
+function shortestTimeout(given: JsonObject): Nanoseconds | undefined {
+  const ofEtcd = readFlag(given, 'election-timeout', ETCD_TIMEOUT_MS);
+  if (ofEtcd === undefined) return electionTiming.electionTimeoutMin.follows(given);
+  return 'election-timeout' in given ? ofEtcd : (halfIfBelow(given, ofEtcd) ?? ofEtcd);
+}
+
+function longestTimeout(given: JsonObject): Nanoseconds | undefined {
+  const ofEtcd = readFlag(given, 'election-timeout', ETCD_TIMEOUT_MS);
+  if (ofEtcd === undefined) return electionTiming.electionTimeoutMax.follows(given);
+  return Math.min(DAY, 2 * Number(given['electionTimeoutMin'] ?? ofEtcd));
+}
+
+/** Every optional part of the algorithm is a setting. */
 export const raftSettings = {
   /** Voters of the first configuration; empty: every node that runs Raft. */
   voters: { type: 'node', list: true, default: [] },
   /** Non-voting members of the first configuration (dissertation, section 4.2.1). */
   learners: { type: 'node', list: true, default: [] },
-  /** The election timeout is drawn uniformly from [min, max] (paper, section 5.2); it is `min` where `max` is less. */
-  electionTimeoutMin: { type: 'duration', default: 150 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
-  electionTimeoutMax: { type: 'duration', default: 300 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
-  heartbeatInterval: { type: 'duration', default: 75 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
+  /** `etcd`: its defaults, and its behaviour where that is not the paper's (`forwarding.ts`). */
+  like: {
+    type: 'text',
+    choices: ['paper', 'etcd'],
+    default: 'paper',
+    fixed: true,
+    isAdded: true,
+    presets: { etcd: { preVote: true, checkQuorum: true } },
+  },
+  /** etcd's flags, in milliseconds. They give the three timers below their defaults: timeouts lie in [T, 2T]. */
+  'heartbeat-interval': { ...etcdFlag, default: ETCD_HEARTBEAT_MS },
+  'election-timeout': { ...etcdFlag, default: ETCD_TIMEOUT_MS },
+  electionTimeoutMin: { ...electionTiming.electionTimeoutMin, follows: shortestTimeout },
+  electionTimeoutMax: { ...electionTiming.electionTimeoutMax, follows: longestTimeout },
+  heartbeatInterval: {
+    ...electionTiming.heartbeatInterval,
+    follows: (given) => readFlag(given, 'heartbeat-interval', ETCD_HEARTBEAT_MS),
+  },
   /** Ask whether an election could be won before the term is raised (dissertation, section 9.6). */
   preVote: { type: 'boolean', default: false },
   /**

@@ -117,9 +117,19 @@ export type Message =
       readonly done: boolean;
       readonly round: number;
     }
-  | { readonly kind: 'TimeoutNow'; readonly term: number; readonly leaderId: NodeId };
+  | { readonly kind: 'TimeoutNow'; readonly term: number; readonly leaderId: NodeId }
+  /** A follower passes a proposal (etcd's MsgProp) or a read (MsgReadIndex) on to its leader. */
+  | {
+      readonly kind: 'Forward';
+      readonly term: number;
+      readonly id: string;
+      readonly read: boolean;
+      readonly data: Json;
+    }
+  /** The place of the proposal in the log, or the read index. */
+  | { readonly kind: 'ForwardReply'; readonly term: number; readonly id: string; readonly index: number };
 
-export type Timer = 'election' | 'heartbeat' | 'sync' | 'transfer';
+export type Timer = 'election' | 'heartbeat' | 'sync' | 'transfer' | 'stop';
 
 export type Request = RequestOf<typeof raftRequests>;
 
@@ -144,7 +154,20 @@ export type Progress = {
 };
 
 /** A read waiting for its round of heartbeats and for its index to be applied (dissertation, section 6.4). */
-export type PendingRead = { readonly ref: string; readonly index: number; readonly round: number };
+export type PendingRead = Reader & { readonly index: number; readonly round: number };
+
+/** Who reads: the state machine of this server, or of the follower `from`. */
+export type Reader = { readonly ref: string; readonly from: NodeId | null };
+
+/** A request of the state machine at a server that does not lead. `index` is a read's read index, once that is known. */
+export type Forwarded = {
+  readonly ref: string;
+  readonly since: Nanoseconds;
+  readonly read: boolean;
+  readonly data: Json;
+  readonly isSent: boolean;
+  readonly index: number | null;
+};
 
 /**
  * One round of sending a new server what was in the log when the round began; who comes after it, and what
@@ -175,6 +198,10 @@ export type State = Disk & {
   readonly round: number;
   readonly rounds: readonly { readonly round: number; readonly at: Nanoseconds }[];
   readonly reads: readonly PendingRead[];
+  /** The oldest first. */
+  readonly forwarded: readonly Forwarded[];
+  /** This server was asked to stop while it led, and waits for its successor. */
+  readonly isStopping: boolean;
   /** When this server last heard from a leader of its term (own clock); null: never since it started. */
   readonly leaderHeardAt: Nanoseconds | null;
   /**
@@ -222,6 +249,8 @@ export function draftOf(state: State): Draft {
     round: state.round,
     rounds: state.rounds,
     reads: state.reads,
+    forwarded: state.forwarded,
+    isStopping: state.isStopping,
     leaderHeardAt: state.leaderHeardAt,
     recoveredAt: state.recoveredAt,
     transferTo: state.transferTo,

@@ -308,6 +308,21 @@ export const texts = {
   'raft.transfer-aborted.sentence':
     '<n>{to}</n> did not take over in time, so <n>{node}</n> aborts the transfer and stays leader.',
   'raft.transfer-aborted.why': '<v>waited</v>= <b>{limit}</b> ms, the longest election timeout; term <b>{term}</b>',
+  'raft.stop-unanswered.sentence': '<n>{node}</n> has heard of no new leader, and shuts down all the same.',
+  'raft.stop-unanswered.why': '<v>waited</v>= <b>{limit}</b> ms',
+  'raft.forward.sentence': '<n>{node}</n> forwards the request to its leader <n>{leader}</n>.',
+  'raft.forward.sentence_read': '<n>{node}</n> asks its leader <n>{leader}</n> for a read index.',
+  'raft.forward.why': '<v>currentTerm</v>= <b>{term}</b>; as in etcd, any server takes requests',
+  'raft.forward-waits.sentence': '<n>{node}</n> knows no leader, so the request waits for one.',
+  'raft.forward-waits.why': '<v>currentTerm</v>= <b>{term}</b>; no leader is known in it',
+  'raft.forward-answered.sentence': '<n>{leader}</n> has appended the request that <n>{node}</n> forwarded.',
+  'raft.forward-answered.sentence_read':
+    '<n>{node}</n> got the read index from <n>{leader}</n>, and answers once it has applied that entry.',
+  'raft.forward-answered.why': '<v>index</v>= <b>{index}</b>',
+  'raft.stalled.sentence':
+    '<n>{node}</n> gets nothing from <n>{from}</n>: the way back is cut, so their TCP connection stalls.',
+  'raft.stalled.why': '<v>acknowledgements</v>do not reach {from}',
+  'raft.timer.stop.next': '{node} stops waiting for a successor',
   'raft.read-refused.sentence': '<n>{node}</n> cannot answer the read: it is not the leader.',
   'raft.read-refused.why': '<v>currentTerm</v>= <b>{term}</b>; what another server has may be out of date',
   'raft.read-waits.sentence': '<n>{node}</n> delays the read: it does not know yet which entries are committed.',

@@ -1,10 +1,11 @@
 /** Leadership transfer (dissertation, section 3.10): the target is brought up to date and told to stand at once. */
-import { millisecondsOf } from '../../../core/model/time.ts';
+import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { campaign } from './election.ts';
+import { requestTimeout } from './forwarding.ts';
 import { isVoter } from './membership/members.ts';
 import { send, type Process } from './persistence.ts';
-import { changed, type State } from './state.ts';
+import { changed, type Config, type State } from './state.ts';
 
 /** The leader takes no more proposals until the target leads, or an election timeout has passed. */
 export function transferLeadership(self: Process, state: State, to: NodeId): State {
@@ -72,4 +73,41 @@ export function receiveTimeoutNow(self: Process, state: State, from: NodeId, ter
     return state;
   }
   return campaign(self, state, 'transfer');
+}
+
+/** The systems that stand on Raft end it in their own ways; only the plain one and the store's hands over. */
+export function handsOverAtStop({ role }: State, { stateMachine }: Config): boolean {
+  return role === 'leader' && (stateMachine === '' || stateMachine === 'kv');
+}
+
+/**
+ * A leader that is stopped hands over to one of the voters with the longest log. It runs on until it hears of its
+ * successor, who may need its vote, or until `stopTimeout`.
+ */
+export function stopLeading(self: Process, state: State): State {
+  const { heartbeatInterval } = self.config;
+  const voters = state.progress.filter(({ server }) => isVoter(state.configuration, server));
+  const lastHeard = Math.max(...voters.map(({ heardAt }) => heardAt));
+  const answering = voters.filter(({ heardAt }) => heardAt >= lastHeard - heartbeatInterval);
+  const longest = Math.max(...answering.map(({ matchIndex }) => matchIndex));
+  const best = answering.filter(({ matchIndex }) => matchIndex === longest);
+  if (best.length === 0) {
+    self.exit();
+    return state;
+  }
+  self.setTimer('stop', stopTimeout(self.config));
+  const stopping = changed(state, { isStopping: true });
+  return state.transferTo === null
+    ? transferLeadership(self, stopping, best[self.random(best.length)]!.server)
+    : stopping;
+}
+
+function stopTimeout(config: Config): Nanoseconds {
+  return config.like === 'etcd' ? requestTimeout(config) : config.electionTimeoutMin;
+}
+
+export function stopExpired(self: Process, state: State): State {
+  self.note('raft.stop-unanswered', { node: self.id, limit: millisecondsOf(stopTimeout(self.config)) });
+  self.exit();
+  return state;
 }

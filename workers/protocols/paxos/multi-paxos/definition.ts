@@ -1,4 +1,6 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
+import { findConflicts } from '../../shared/scenarios/conflicts.ts';
+import { timingConflicts } from '../../shared/scenarios/election-timing.ts';
 import { logHeadline } from '../../shared/folds/log-headline.ts';
 import { multiPaxosBytes } from './bytes.ts';
 import { multiPaxosBugs } from './bugs.ts';
@@ -26,5 +28,9 @@ export const multiPaxosDefinition = defineEntry({
   keyMetric: 'longestSilenceMs',
   bugs: multiPaxosBugs,
   placements: [multiPaxosPlacement],
+  warnings: (scenario) =>
+    findConflicts(scenario, 'multi-paxos', multiPaxosSettings, (config, conflicts) => [
+      timingConflicts(scenario, config, conflicts),
+    ]),
   limit: { nodes: 100 },
 });

@@ -1,12 +1,10 @@
 import type { Requests, Settings } from '../../../core/model/setting.ts';
-import { DAY, MILLISECOND } from '../../../core/model/time.ts';
+import { electionTiming } from '../../shared/scenarios/election-timing.ts';
 
 /** The times are Raft's, so that both can be compared under the same faults. */
 export const multiPaxosSettings = {
   /** A server that hears no leader for so long tries to lead; drawn anew each time from [min, max]. */
-  electionTimeoutMin: { type: 'duration', default: 150 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
-  electionTimeoutMax: { type: 'duration', default: 300 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
-  heartbeatInterval: { type: 'duration', default: 75 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
+  ...electionTiming,
   /** Slots that may be under way at once: what comes beyond that waits. */
   window: { type: 'integer', default: 64, minimum: 1, maximum: 10_000 },
   /** The process above, which is told what to apply; empty: none. */

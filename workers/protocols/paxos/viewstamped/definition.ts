@@ -1,4 +1,6 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
+import { findConflicts } from '../../shared/scenarios/conflicts.ts';
+import { timingConflicts } from '../../shared/scenarios/election-timing.ts';
 import { logHeadline } from '../../shared/folds/log-headline.ts';
 import { viewstampedBugs } from './bugs.ts';
 import { viewstampedBytes } from './bytes.ts';
@@ -22,11 +24,15 @@ export const viewstampedDefinition = defineEntry({
   keyMetric: 'longestSilenceMs',
   bugs: viewstampedBugs,
   placements: [viewstampedPlacement],
-  warnings: ({ processes, topology }) => {
+  warnings: (scenario) => {
+    const { processes, topology } = scenario;
     const specs = processes.filter(({ protocol }) => protocol === viewstamped.name);
     const count = specs.reduce((sum, { nodes }) => sum + (nodes === 'all' ? topology.nodes : nodes).length, 0);
     // Recovery needs the answers of a majority, without the recovering replica (section 4.3).
-    return count < 3 ? [{ key: 'warning.too-few-replicas', args: { count } }] : [];
+    const timing = findConflicts(scenario, 'viewstamped', viewstampedSettings, (config, conflicts) => [
+      timingConflicts(scenario, config, conflicts),
+    ]);
+    return count < 3 ? [{ key: 'warning.too-few-replicas', args: { count } }, ...timing] : timing;
   },
   limit: { nodes: 100 },
 });

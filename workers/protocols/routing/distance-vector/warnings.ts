@@ -1,11 +1,12 @@
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { configsOf } from '../../shared/scenarios/configs.ts';
+import { findConflicts } from '../../shared/scenarios/conflicts.ts';
 import { RouteOracle } from '../route-oracle.ts';
 import { distanceVectorSettings } from './settings.ts';
 
 /** Names the first pair of connected routers that get no route, because their distance counts as infinite. */
-export function distanceVectorWarnings(scenario: Scenario): ProtocolWarning[] {
+function beyondInfinity(scenario: Scenario): ProtocolWarning[] {
   const configs = configsOf(scenario, 'distance-vector', distanceVectorSettings);
   const routers = [...configs.keys()];
   const indexOf = new Map(routers.map((node, index) => [node, index]));
@@ -28,4 +29,23 @@ export function distanceVectorWarnings(scenario: Scenario): ProtocolWarning[] {
     }
   }
   return [];
+}
+
+export function distanceVectorWarnings(scenario: Scenario): ProtocolWarning[] {
+  const conflicting = findConflicts(scenario, 'distance-vector', distanceVectorSettings, (config, conflicts) => {
+    const { routeTimeout, updateInterval, updateJitter, triggeredWaitMin, triggeredWaitMax } = config;
+    const isWithinJitter = routeTimeout > updateInterval && routeTimeout <= updateInterval + updateJitter;
+    return [
+      conflicts.outlasts('routeTimeout', 'updateInterval'),
+      conflicts.when(
+        isWithinJitter || updateJitter >= updateInterval,
+        'setting-too-large',
+        'updateJitter',
+        isWithinJitter ? 'routeTimeout' : 'updateInterval',
+      ),
+      conflicts.when(triggeredWaitMax < triggeredWaitMin, 'range-empty', 'triggeredWaitMax', 'triggeredWaitMin'),
+      conflicts.needs(['triggeredWaitMin', 'triggeredWaitMax'], 'triggeredUpdates', config.triggeredUpdates),
+    ];
+  });
+  return [...beyondInfinity(scenario), ...conflicting];
 }

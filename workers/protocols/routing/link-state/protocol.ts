@@ -13,6 +13,7 @@
  */
 import type { Protocol } from '../../../core/model/protocol.ts';
 import { IP_HEADERS } from '../../shared/packets/header-sizes.ts';
+import { refusesHello, shutDown } from './adjacency/hello.ts';
 import { expireIn, linksChangedIn, receiveIn, requestIn, startIn } from './border.ts';
 import { sizeOf } from './lsa.ts';
 import { expire, linkChanged, receive, request, start } from './router.ts';
@@ -25,19 +26,23 @@ import type { Config, Message, Request, State, Timer } from './state.ts';
  */
 export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   name: 'link-state',
-  behaviour: 3,
+  behaviour: 4,
   header: IP_HEADERS,
   // A Hello that is missing is noticed after one and a half intervals; from then on something is under way.
   settling: (config) => 2 * config.helloInterval,
   size: sizeOf,
 
   start: (self) => (self.config.areas.length > 0 ? startIn(self) : start(self, undefined)),
-  receive: (self, state, from, message, link) =>
-    state.area === undefined ? receive(self, state, from, message, link) : receiveIn(self, state, from, message, link),
+  receive(self, state, from, message, link) {
+    if (message.kind === 'Hello' && !state.passive && refusesHello(self, message.by ?? from)) return state;
+    return (state.area === undefined ? receive : receiveIn)(self, state, from, message, link);
+  },
   expire: (self, state, timer) =>
     state.area === undefined ? expire(self, state, timer) : expireIn(self, state, timer),
   request: (self, state, asked) =>
     state.area === undefined ? request(self, state, asked) : requestIn(self, state, asked),
+  needsStop: ({ passive }) => !passive,
+  stop: shutDown,
   told: (_self, state) => state,
   linkChanged: (self, state) => (state.area === undefined ? linkChanged(self, state) : linksChangedIn(self, state)),
 };

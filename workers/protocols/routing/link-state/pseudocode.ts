@@ -116,6 +116,8 @@ export const pseudocode: Pseudocode = {
     },
   ],
   outside: [
+    'link-state.hello-mismatch',
+    'link-state.shut-down',
     // Shared segments and their designated routers.
     'link-state.copied',
     'link-state.not-for-us',

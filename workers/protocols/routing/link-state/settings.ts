@@ -40,3 +40,10 @@ export const linkStateSettings = {
 export const linkStateRequests = { withdraw: {}, return: {} } as const satisfies Requests;
 
 export const linkStateDefaults = defaultsOf(linkStateSettings);
+
+type Timers = { readonly helloInterval: number; readonly deadInterval: number };
+
+/** Only then two routers become neighbours (10.5). */
+export function haveSameTimers(a: Timers, b: Timers): boolean {
+  return a.helloInterval === b.helloInterval && a.deadInterval === b.deadInterval;
+}

@@ -13,6 +13,12 @@ export const texts = {
   'link-state.dead.sentence':
     '<n>{node}</n> received no Hello from <n>{neighbour}</n> for the dead interval and declared it down.',
   'link-state.dead.why': '<v>silence</v>= <b>{silence}</b> s ≥ dead interval <b>{dead}</b> s',
+  'link-state.hello-mismatch.sentence':
+    '<n>{node}</n> drops the Hello of <n>{neighbour}</n>: their timers differ, so they form no adjacency.',
+  'link-state.hello-mismatch.why':
+    '<v>hello and dead interval</v>= <b>{theirHello}</b> and <b>{theirDead}</b> s; its own are <b>{hello}</b> and <b>{dead}</b> s',
+  'link-state.shut-down.sentence':
+    '<n>{node}</n> shuts down. Its last Hellos list no neighbour, which ends its adjacencies.',
   'link-state.one-way.sentence':
     'The Hello from <n>{neighbour}</n> no longer lists <n>{node}</n>, so the adjacency ended.',
   'link-state.copied.sentence':

@@ -10,6 +10,11 @@ export const texts = {
   'link-state.hello-missing.why': '<v>静默时长</v>= <b>{silence}</b> s < 失效间隔 <b>{dead}</b> s',
   'link-state.dead.sentence': '<n>{node}</n> 在整个失效间隔内没有收到 <n>{neighbour}</n> 的 Hello，判定邻居失效。',
   'link-state.dead.why': '<v>静默时长</v>= <b>{silence}</b> s ≥ 失效间隔 <b>{dead}</b> s',
+  'link-state.hello-mismatch.sentence':
+    '<n>{node}</n> 丢弃了 <n>{neighbour}</n> 的 Hello：双方的定时器不一致，建立不了邻接关系。',
+  'link-state.hello-mismatch.why':
+    '<v>Hello 间隔和失效间隔</v>= <b>{theirHello}</b> 秒和 <b>{theirDead}</b> 秒；自己的是 <b>{hello}</b> 秒和 <b>{dead}</b> 秒',
+  'link-state.shut-down.sentence': '<n>{node}</n> 要停机了。它最后发出的 Hello 不列任何邻居，邻接关系随之结束。',
   'link-state.one-way.sentence': '<n>{neighbour}</n> 的 Hello 里不再列出 <n>{node}</n>，邻接关系断开。',
   'link-state.copied.sentence': '交换机 <n>{node}</n> 把 <n>{from}</n> 的数据包复制给网段上的其他路由器。',
   'link-state.copied.why': '<v>副本</v>= <b>{count}</b> 份；目的地址 <b>{group}</b>',

@@ -44,6 +44,11 @@ export const linkStateAppearance: ProtocolAppearance<Message> = {
     'link-state.hello-first': { weight: 20, slots: ['node', 'neighbour'] },
     'link-state.hello-missing': { weight: 50, slots: ['node', 'neighbour', 'silence', 'dead'] },
     'link-state.dead': { weight: 82, slots: ['node', 'neighbour', 'silence', 'dead'] },
+    'link-state.hello-mismatch': {
+      weight: 64,
+      slots: ['node', 'neighbour', 'hello', 'dead', 'theirHello', 'theirDead'],
+    },
+    'link-state.shut-down': { weight: 84, slots: ['node'] },
     'link-state.one-way': { weight: 70, slots: ['node', 'neighbour'] },
     'link-state.copied': { weight: 1, slots: ['node', 'from', 'count', 'group'] },
     'link-state.not-for-us': { weight: 3, slots: ['node', 'from'] },

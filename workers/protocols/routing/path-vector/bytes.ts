@@ -5,7 +5,9 @@ import { SECOND } from '../../../core/model/time.ts';
 import { pathVectorSettings } from './settings.ts';
 import type { Message, Offer } from './state.ts';
 
-const [OPEN, UPDATE, KEEPALIVE] = [1, 2, 4] as const;
+const [OPEN, UPDATE, NOTIFICATION, KEEPALIVE] = [1, 2, 3, 4] as const;
+/** The error code Cease, and its subcode Administrative Shutdown (RFC 4486). */
+const SHUTDOWN = { hex: '0602' };
 const VERSION = 4;
 /** Attributes that every router knows, and one that may be left out. */
 const [WELL_KNOWN, OPTIONAL] = [{ transitive: true }, { optional: true }] as const;
@@ -46,6 +48,7 @@ export const pathVectorBytes: MessageBytes<Message> = {
   fields(message, carriage) {
     const { addressOf, from, config } = carriage;
     if (message.kind === 'Keepalive') return { type: KEEPALIVE };
+    if (message.kind === 'Notification') return { type: NOTIFICATION, data: SHUTDOWN };
     if (message.kind === 'Open') {
       return {
         type: OPEN,

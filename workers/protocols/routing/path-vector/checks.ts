@@ -19,7 +19,7 @@ type Chosen = Table<number> | null;
 
 const PREFERRED = 'path-vector.choose-preferred';
 /** A session that ends and begins anew takes ways away and brings them again: no policy is to blame for that. */
-const sessions = ['path-vector.open', 'path-vector.gap', 'path-vector.hold-expired'];
+const sessions = ['path-vector.open', 'path-vector.gap', 'path-vector.hold-expired', 'path-vector.ceased'];
 
 /** Whether some network is, through others, its own provider. */
 function hasProviderCycle(providers: readonly string[]): boolean {

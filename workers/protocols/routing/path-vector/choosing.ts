@@ -10,9 +10,10 @@ export type Process = Self<Config, Message, Timer>;
 
 /** A changed copy. Written out key by key: this runs for every neighbour at every update, and spreading is slow. */
 export function neighbourWith(neighbour: Neighbour, changes: Partial<Neighbour>): Neighbour {
-  const { link, node, cost, up, open, heard, sent, received, offers, told, waiting, heldUntil } = neighbour;
+  const { link, node, cost, up, open, openedAt, heard, sent, received, early, offers, told, waiting, heldUntil } =
+    neighbour;
   return Object.assign(
-    { link, node, cost, up, open, heard, sent, received, offers, told, waiting, heldUntil },
+    { link, node, cost, up, open, openedAt, heard, sent, received, early, offers, told, waiting, heldUntil },
     changes,
   );
 }

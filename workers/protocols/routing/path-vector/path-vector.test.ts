@@ -86,11 +86,11 @@ describe('RFC 4271', () => {
       run(network([['a', 'b']], { keepaliveInterval: SECOND }), 120 * SECOND, [deaf]),
       'path-vector.hold-expired',
     );
-    // The last message came at 10 s and a hundredth; silence is measured every second.
-    expect(Math.floor(ended!.time / SECOND)).toBe(101);
+    // The last message came at 10 s and a hundredth.
+    expect(Math.floor(ended!.time / SECOND)).toBe(100);
   });
 
-  test('a lost message begins the session anew, and nothing is missing afterwards', () => {
+  test('nothing is missing after a time in which messages are lost', () => {
     const lossy = network(square);
     const links = lossy.topology.links.map((each) => {
       const direction = { ...each.directions[0], loss: 0.2 };

@@ -1,12 +1,23 @@
-import type { Protocol } from '../../../core/model/protocol.ts';
+import type { Loss, Protocol } from '../../../core/model/protocol.ts';
 import { emptyTable, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { decide, neighbourWith, type Process } from './choosing.ts';
-import { advertiseAll, keepaliveExpired, receiveOpen, reset, silent, withNeighbour } from './sessions.ts';
-import type { Choice, Config, Message, Neighbour, Offer, State, Timer } from './state.ts';
+import {
+  advertiseAll,
+  cease,
+  holdExpired,
+  isLate,
+  keepaliveExpired,
+  receiveOpen,
+  reset,
+  silent,
+  withNeighbour,
+} from './sessions.ts';
+import type { Choice, Config, Message, Neighbour, Offer, State, Timer, Update } from './state.ts';
+import { noticesLossAfter, resend } from './transport.ts';
 
-/** A message's marker, length and type; what an Open adds; a prefix of 32 bits (4.1 to 4.3). */
-const [HEADER, OPEN, PREFIX] = [19, 10, 5] as const;
+/** A message's marker, length and type; what an Open adds; a prefix of 32 bits; an error's code (4.1 to 4.5). */
+const [HEADER, OPEN, PREFIX, ERROR] = [19, 10, 5, 2] as const;
 /** Two lengths of an Update; origin, the path's header, and next hop; the accumulated cost (4.3; RFC 7311). */
 const [LENGTHS, ATTRIBUTES, AIGP, AS_NUMBER] = [4, 4 + 5 + 7, 14, 2] as const;
 
@@ -17,31 +28,46 @@ function sizeOfOffer({ path, cost }: Offer): number {
 function sizeOf(message: Message): number {
   if (message.kind === 'Open') return HEADER + OPEN;
   if (message.kind === 'Keepalive') return HEADER;
+  if (message.kind === 'Notification') return HEADER + ERROR;
   // Each way has a message of its own; what is taken back shares one.
   const taken = message.offers.filter(([, offer]) => offer === null).length;
   const told = message.offers.reduce((sum, [, offer]) => sum + (offer ? sizeOfOffer(offer) : 0), 0);
   return told + (taken > 0 ? HEADER + LENGTHS + PREFIX * taken : 0);
 }
 
-function receiveUpdate(
-  self: Process,
-  state: State,
-  neighbour: Neighbour,
-  { number, offers }: Extract<Message, { kind: 'Update' }>,
-): State {
+function receiveUpdate(self: Process, state: State, neighbour: Neighbour, { number, offers }: Update): State {
   const known = offers.reduce(
     (table, [to, offer]) => (offer ? tableSet(table, to, offer) : tableRemove(table, to)),
     neighbour.offers,
   );
-  const sender = neighbourWith(neighbour, { received: number, offers: known });
+  const next = neighbour.early.find((update) => update.number === number + 1);
+  const early = next ? neighbour.early.filter((update) => update.number > next.number) : neighbour.early;
+  const sender = neighbourWith(neighbour, { received: number, offers: known, early });
   const after = withNeighbour(state, sender);
   const destinations = offers.map((offer) => offer[0]);
   const changed = decide(self, after, destinations, sender);
   if (changed === after) self.note('path-vector.kept', { node: self.id, from: neighbour.node, offers: offers.length });
-  return advertiseAll(self, changed);
+  if (!next) return advertiseAll(self, changed);
+  return receiveUpdate(
+    self,
+    changed,
+    changed.neighbours.find(({ link }) => link === sender.link)!,
+    next,
+  );
 }
 
-/** A message of a session; one whose number says that others are missing ends it. */
+/** A message behind a gap waits. A gap that has outlasted a Keepalive will not be filled, so it ends the session. */
+function receiveEarly(self: Process, state: State, sender: Neighbour, message: Message): State {
+  const args = { node: self.id, neighbour: sender.node };
+  if (message.kind === 'Keepalive' && isLate(self, sender)) {
+    self.note('path-vector.gap', args);
+    return advertiseAll(self, reset(self, state, sender));
+  }
+  self.note('path-vector.early', args);
+  if (message.kind !== 'Update') return state;
+  return withNeighbour(state, neighbourWith(sender, { early: [...sender.early, message] }));
+}
+
 function receiveNumbered(
   self: Process,
   state: State,
@@ -49,12 +75,13 @@ function receiveNumbered(
   message: Exclude<Message, { kind: 'Open' }>,
 ): State {
   if (!sender.open) return state;
+  if (message.kind === 'Notification') {
+    self.note('path-vector.ceased', { node: self.id, neighbour: sender.node });
+    return advertiseAll(self, reset(self, state, sender));
+  }
   const neighbour = neighbourWith(sender, { heard: self.monotonic });
   const expected = neighbour.received + (message.kind === 'Update' ? 1 : 0);
-  if (message.number > expected) {
-    self.note('path-vector.gap', { node: self.id, neighbour: neighbour.node });
-    return advertiseAll(self, reset(self, state, neighbour));
-  }
+  if (message.number > expected) return receiveEarly(self, state, sender, message);
   if (message.kind === 'Update' && message.number === expected) return receiveUpdate(self, state, neighbour, message);
   return withNeighbour(state, neighbour);
 }
@@ -89,11 +116,12 @@ function linksChanged(self: Process, state: State): State {
 /** Path-vector routing after BGP-4 (RFC 4271): each node is a network of its own, with one router. */
 export const pathVector: Protocol<Config, State, Message, Timer, never> = {
   name: 'path-vector',
-  behaviour: 2,
+  behaviour: 3,
   header: TCP_HEADERS - FRAME_CHECK,
   // Silence is measured once an interval, and from one and a half intervals of it on something is under way.
   settling: ({ keepaliveInterval }) => 3 * keepaliveInterval,
   size: sizeOf,
+  noticesLossAfter,
 
   start(self, { origins, keepaliveInterval, destination, providers }) {
     const own: Choice = { path: [self.id], cost: 0, link: null };
@@ -126,12 +154,14 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
 
   expire(self, state, timer) {
     if (timer === 'keepalive') return advertiseAll(self, keepaliveExpired(self, state));
+    if (timer === 'hold') return advertiseAll(self, holdExpired(self, state));
     const link = timer.slice('advertise:'.length);
     const neighbour = state.neighbours.find((candidate) => candidate.link === link);
     return neighbour ? advertiseAll(self, withNeighbour(state, neighbourWith(neighbour, { heldUntil: null }))) : state;
   },
 
-  told(self, state, layer) {
+  told(self, state, layer, data) {
+    if (layer === 'connection') return resend(self, state, data as Loss<Message>);
     if (layer !== 'config') return state;
     const every = tableKeys(state.choices);
     // A changed leak changes who is told what. Withdrawals that wait are of destinations without a choice, and stay.
@@ -141,5 +171,6 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
     }));
     return advertiseAll(self, { ...state, neighbours, destination: self.config.destination, isReconfigured: true });
   },
+  stop: cease,
   linkChanged: (self, state) => linksChanged(self, state),
 };

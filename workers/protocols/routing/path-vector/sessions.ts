@@ -13,9 +13,11 @@ export function silent({ link, neighbour, cost, up }: Interface): Neighbour {
     cost,
     up,
     open: false,
+    openedAt: 0,
     heard: 0,
     sent: 0,
     received: 0,
+    early: [],
     offers: emptyTable(),
     told: emptyTable(),
     waiting: [],
@@ -35,6 +37,7 @@ export function reset(self: Process, state: State, neighbour: Neighbour): State 
     open: false,
     heard: self.monotonic,
     received: 0,
+    early: [],
     offers: emptyTable(),
     told: emptyTable(),
     waiting: [],
@@ -45,10 +48,11 @@ export function reset(self: Process, state: State, neighbour: Neighbour): State 
 }
 
 /** Begins to tell a neighbour everything. */
-function begin(state: State, neighbour: Neighbour): State {
+function begin(self: Process, state: State, neighbour: Neighbour): State {
   return withNeighbour(state, {
     ...neighbour,
     open: true,
+    openedAt: self.monotonic,
     sent: 0,
     told: emptyTable(),
     waiting: tableKeys(state.choices),
@@ -58,10 +62,10 @@ function begin(state: State, neighbour: Neighbour): State {
 
 export function receiveOpen(self: Process, state: State, neighbour: Neighbour, heard: boolean): State {
   const known = tableKeys(neighbour.offers);
-  const fresh: Neighbour = { ...neighbour, heard: self.monotonic, received: 0, offers: emptyTable() };
+  const fresh: Neighbour = { ...neighbour, heard: self.monotonic, received: 0, early: [], offers: emptyTable() };
   if (!heard) self.send(neighbour.node, { kind: 'Open', heard: true }, neighbour.link);
   self.note('path-vector.open', { node: self.id, neighbour: neighbour.node });
-  const after = heard && neighbour.open ? withNeighbour(state, fresh) : begin(state, fresh);
+  const after = heard && neighbour.open ? withNeighbour(state, fresh) : begin(self, state, fresh);
   return decide(self, after, known);
 }
 
@@ -117,23 +121,46 @@ export function advertiseAll(self: Process, state: State): State {
   return neighbours.every((neighbour, at) => neighbour === state.neighbours[at]) ? state : { ...state, neighbours };
 }
 
+function endSilentSession(self: Process, state: State, { node, link, heard }: Neighbour): State {
+  const silence = Math.round((self.monotonic - heard) / SECOND);
+  self.note('path-vector.hold-expired', { node: self.id, neighbour: node, silence });
+  return reset(
+    self,
+    state,
+    state.neighbours.find((neighbour) => neighbour.link === link)!,
+  );
+}
+
+const isOverdue = (self: Process, { open, heard }: Neighbour): boolean =>
+  open && self.monotonic - heard >= self.config.holdTime;
+
+/** The hold timer is set only where it would expire before the next Keepalives are sent, which look at it too. */
+function watchSilence(self: Process, state: State): State {
+  const { holdTime, keepaliveInterval } = self.config;
+  const heard = Math.min(...state.neighbours.flatMap((neighbour) => (neighbour.open ? neighbour.heard : [])));
+  const left = heard + holdTime - self.monotonic;
+  if (left < keepaliveInterval) self.setTimer('hold', left, true);
+  return state;
+}
+
+export function holdExpired(self: Process, state: State): State {
+  const overdue = state.neighbours.filter((neighbour) => isOverdue(self, neighbour));
+  return watchSilence(
+    self,
+    overdue.reduce((after, neighbour) => endSilentSession(self, after, neighbour), state),
+  );
+}
+
 /** Tells the neighbours that we are there, and ends the sessions of those who are silent for too long. */
 export function keepaliveExpired(self: Process, state: State): State {
-  const { keepaliveInterval, holdTime } = self.config;
+  const { keepaliveInterval } = self.config;
   let after = state;
   let late = false;
   for (const neighbour of state.neighbours) {
     if (!neighbour.up) continue;
-    const silence = self.monotonic - neighbour.heard;
-    if (neighbour.open && silence >= holdTime) {
-      self.note('path-vector.hold-expired', {
-        node: self.id,
-        neighbour: neighbour.node,
-        silence: Math.round(silence / SECOND),
-      });
-      after = reset(self, after, neighbour);
-    } else if (neighbour.open) {
-      late ||= silence > 1.5 * keepaliveInterval;
+    if (isOverdue(self, neighbour)) after = endSilentSession(self, after, neighbour);
+    else if (neighbour.open) {
+      late ||= isLate(self, neighbour);
       self.send(neighbour.node, { kind: 'Keepalive', number: neighbour.sent }, neighbour.link, true);
     } else {
       self.send(neighbour.node, { kind: 'Open', heard: false }, neighbour.link, true);
@@ -141,5 +168,19 @@ export function keepaliveExpired(self: Process, state: State): State {
   }
   self.note('path-vector.keepalive', { node: self.id, neighbours: state.neighbours.length });
   self.setTimer('keepalive', keepaliveInterval, !late);
-  return after;
+  return watchSilence(self, after);
+}
+
+/** Whether a Keepalive is missing. */
+export function isLate(self: Process, { heard }: Neighbour): boolean {
+  return self.monotonic - heard > 1.5 * self.config.keepaliveInterval;
+}
+
+/** A speaker that shuts down ends its sessions, so that no neighbour waits for the hold time (RFC 4486, section 4). */
+export function cease(self: Process, state: State): State {
+  const open = state.neighbours.filter((neighbour) => neighbour.open);
+  for (const { node, link } of open) self.send(node, { kind: 'Notification' }, link);
+  self.note('path-vector.cease-sent', { node: self.id, neighbours: open.length });
+  self.exit();
+  return state;
 }

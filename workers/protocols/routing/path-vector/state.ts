@@ -11,19 +11,24 @@ export type Config = ConfigOf<typeof pathVectorSettings>;
 export type Offer = { readonly path: readonly NodeId[]; readonly cost?: number };
 
 /**
- * BGP speaks over TCP, which resends what is lost. Here a message that is missing (`number`) ends the session, and it
- * begins anew.
+ * BGP speaks over TCP, for which `number` and `resent` stand here (`transport.ts`): the count of the session's Updates,
+ * and how often this message has been sent again.
  */
 export type Message =
   /** Begins a session. `heard`: the sender answers one. */
   | { readonly kind: 'Open'; readonly heard: boolean }
-  | { readonly kind: 'Keepalive'; readonly number: number }
+  | { readonly kind: 'Keepalive'; readonly number: number; readonly resent?: number }
+  /** A NOTIFICATION with the code Cease (6.7). */
+  | { readonly kind: 'Notification' }
   /** Ways by their destinations; null takes one back. */
   | {
       readonly kind: 'Update';
       readonly number: number;
+      readonly resent?: number;
       readonly offers: readonly (readonly [to: NodeId, offer: Offer | null])[];
     };
+
+export type Update = Extract<Message, { kind: 'Update' }>;
 
 export type Neighbour = {
   readonly link: LinkId;
@@ -32,10 +37,13 @@ export type Neighbour = {
   readonly up: boolean;
   /** Our side of the session has begun. */
   readonly open: boolean;
+  readonly openedAt: Nanoseconds;
   readonly heard: Nanoseconds;
   /** Messages of this session, sent and received. */
   readonly sent: number;
   readonly received: number;
+  /** Updates that have arrived behind a lost one, and wait for it. */
+  readonly early: readonly Update[];
   /** What it offers (Adj-RIB-In), and what it was told (Adj-RIB-Out). */
   readonly offers: Table<Offer>;
   readonly told: Table<Offer>;
@@ -60,4 +68,4 @@ export type State = {
   readonly isReconfigured: boolean;
 };
 
-export type Timer = 'keepalive' | `advertise:${LinkId}`;
+export type Timer = 'keepalive' | 'hold' | `advertise:${LinkId}`;

@@ -13,6 +13,15 @@ export const texts = {
   'path-vector.keepalive.why': '<v>neighbours</v>= <b>{neighbours}</b>',
   'path-vector.kept.sentence': '<n>{node}</n> received an update from <n>{from}</n>. Its best routes do not change.',
   'path-vector.kept.why': '<v>destinations announced</v>= <b>{offers}</b>',
+  'path-vector.resent.sentence': 'TCP on <n>{node}</n> sends the lost {message} to <n>{neighbour}</n> again.',
+  'path-vector.resent.why': '<v>no acknowledgement</v>for <b>{waited}</b> ms; retransmission <b>{resent}</b>',
+  'path-vector.early.sentence':
+    'An earlier update from <n>{neighbour}</n> is missing, so TCP on <n>{node}</n> holds this message back.',
+  'path-vector.cease-sent.sentence': '<n>{node}</n> shuts down, and ends its sessions with a Cease notification.',
+  'path-vector.cease-sent.why': '<v>sessions</v>= <b>{neighbours}</b>',
+  'path-vector.ceased.sentence':
+    '<n>{node}</n> received a Cease from <n>{neighbour}</n>, and dropped all routes through that neighbour.',
+  'path-vector.timer.hold.next': '{node} checks its hold timer',
   'path-vector.gap.sentence': '<n>{node}</n> is missing a message from <n>{neighbour}</n>, so it resets their session.',
   'path-vector.hold-expired.sentence':
     '<n>{node}</n> heard nothing from <n>{neighbour}</n> for {silence} s, and ended their session.',

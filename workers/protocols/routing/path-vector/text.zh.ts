@@ -11,6 +11,13 @@ export const texts = {
   'path-vector.keepalive.why': '<v>邻居</v>= <b>{neighbours}</b>',
   'path-vector.kept.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的更新，最优路由不变。',
   'path-vector.kept.why': '<v>涉及的目的地</v>= <b>{offers}</b>',
+  'path-vector.resent.sentence': '<n>{node}</n> 的 TCP 向 <n>{neighbour}</n> 重传丢失的 {message}。',
+  'path-vector.resent.why': '<v>未获确认</v>已有 <b>{waited}</b> 毫秒；第 <b>{resent}</b> 次重传',
+  'path-vector.early.sentence': '<n>{neighbour}</n> 更早发出的一条更新还没到，<n>{node}</n> 的 TCP 先把这条消息压着。',
+  'path-vector.cease-sent.sentence': '<n>{node}</n> 要停机了，用 Cease 通知结束所有会话。',
+  'path-vector.cease-sent.why': '<v>会话数</v>= <b>{neighbours}</b>',
+  'path-vector.ceased.sentence': '<n>{node}</n> 收到 <n>{neighbour}</n> 的 Cease 通知，删掉了经过它的所有路由。',
+  'path-vector.timer.hold.next': '{node} 检查保持定时器',
   'path-vector.gap.sentence': '<n>{node}</n> 发现 <n>{neighbour}</n> 发来的消息有缺失，于是重置会话。',
   'path-vector.hold-expired.sentence':
     '<n>{node}</n> 已有 {silence} s 没有收到 <n>{neighbour}</n> 的消息，于是关闭会话。',

@@ -12,6 +12,7 @@ export const pathVectorAppearance: ProtocolAppearance<Message> = {
   glyphs: {
     Update: { shape: 'hexagon', hue: 'orange' },
     Open: { shape: 'hexagon', hue: 'orange', hollow: true },
+    Notification: { shape: 'diamond', hue: 'violet' },
     Keepalive: { shape: 'dot', hue: 'slate' },
   },
   versionsIn: () => [],
@@ -20,6 +21,10 @@ export const pathVectorAppearance: ProtocolAppearance<Message> = {
     'path-vector.open': { weight: 22, slots: ['node', 'neighbour'] },
     'path-vector.keepalive': { weight: 2, slots: ['node', 'neighbours'] },
     'path-vector.kept': { weight: 30, slots: ['node', 'from', 'offers'] },
+    'path-vector.resent': { weight: 62, slots: ['node', 'neighbour', 'message', 'resent', 'waited'] },
+    'path-vector.early': { weight: 45, slots: ['node', 'neighbour'] },
+    'path-vector.cease-sent': { weight: 84, slots: ['node', 'neighbours'] },
+    'path-vector.ceased': { weight: 83, slots: ['node', 'neighbour'] },
     'path-vector.gap': { weight: 75, slots: ['node', 'neighbour'] },
     'path-vector.hold-expired': { weight: 82, slots: ['node', 'neighbour', 'silence'] },
     'path-vector.carrier-lost': { weight: 83, slots: ['node', 'neighbour'] },

@@ -8,6 +8,8 @@ export type LogNotification =
   | { readonly kind: 'apply'; readonly index: number; readonly term: number; readonly data: Json }
   /** The proposal has this place in the log; it is committed if `apply` comes with the same term at this index. */
   | { readonly kind: 'proposed'; readonly ref: string; readonly index: number; readonly term: number }
+  /** The proposal goes to another server, or waits for one; `proposed` or `refused` follows. */
+  | { readonly kind: 'forwarded'; readonly ref: string }
   /** Not taken: this server does not lead. `leader` as far as it knows. */
   | { readonly kind: 'refused'; readonly ref: string; readonly leader: NodeId | null }
   /** The read may be answered from the state now. */

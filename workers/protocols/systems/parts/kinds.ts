@@ -263,6 +263,9 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
         'heartbeatInterval',
         'preVote',
         'checkQuorum',
+        'like',
+        'heartbeat-interval',
+        'election-timeout',
       ]),
       /** After this time without an answer, a caller asks the next server. */
       requestTimeout: { type: 'duration', default: SECOND, minimum: MILLISECOND, maximum: DAY },

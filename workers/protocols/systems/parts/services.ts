@@ -202,7 +202,9 @@ export function storeClusters(parts: readonly Part[], part: Part): readonly Clus
 function raftProcesses(parts: readonly Part[], part: Part): readonly ProcessSpec[] {
   const servers = instancesOf(part);
   const callers = callersOf(parts, part).flatMap(instancesOf);
-  const raft = settingsFor(part, raftSettings);
+  // A value that equals its default counts too, because other defaults follow from what is given.
+  const given = Object.entries(part.settings).filter(([name]) => name in raftSettings);
+  const raft = { ...settingsFor(part, raftSettings), ...Object.fromEntries(given) };
   if (callers.length === 0) return [raftOn(servers, raft)];
   const store = { servers, keys: [], start: 0, timeout: numberOf(part, 'requestTimeout') };
   return [

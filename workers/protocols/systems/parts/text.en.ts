@@ -113,6 +113,8 @@ export const texts = {
   'system.setting.requestTimeout': 'Request timeout',
   'system.setting.electionTimeoutMax': 'Election timeout, most',
   'system.setting.heartbeatInterval': 'Heartbeat interval',
+  'system.setting.heartbeat-interval': 'etcd’s heartbeat-interval (ms)',
+  'system.setting.election-timeout': 'etcd’s election-timeout (ms)',
   'system.setting.preVote': 'Pre-vote',
   'system.setting.checkQuorum': 'Check quorum',
 } as const;

@@ -113,6 +113,8 @@ export const texts = {
   'system.setting.requestTimeout': '请求超时',
   'system.setting.electionTimeoutMax': '选举超时上限',
   'system.setting.heartbeatInterval': '心跳间隔',
+  'system.setting.heartbeat-interval': 'etcd 的 heartbeat-interval（毫秒）',
+  'system.setting.election-timeout': 'etcd 的 election-timeout（毫秒）',
   'system.setting.preVote': '预投票',
   'system.setting.checkQuorum': '检查多数派',
 } as const;

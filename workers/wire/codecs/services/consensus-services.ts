@@ -98,6 +98,25 @@ export const raftService: Shape = [
       [2, 'leader_id', 'string'],
     ],
   ],
+  [
+    8,
+    'forward',
+    [
+      [1, 'term', 'uint32'],
+      [2, 'id', 'string'],
+      [3, 'read', 'bool'],
+      [4, 'data', 'json'],
+    ],
+  ],
+  [
+    9,
+    'forward_reply',
+    [
+      [1, 'term', 'uint32'],
+      [2, 'id', 'string'],
+      [3, 'index', 'uint32'],
+    ],
+  ],
 ];
 
 const operation: Shape = [

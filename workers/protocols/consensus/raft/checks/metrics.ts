@@ -31,6 +31,8 @@ function purposeOf(message: Message): keyof Sent | null {
     case 'InstallSnapshotReply':
       return 'replies';
     case 'TimeoutNow':
+    case 'Forward':
+    case 'ForwardReply':
       return null;
   }
 }

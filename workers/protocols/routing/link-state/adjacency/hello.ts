@@ -4,6 +4,9 @@ import { tellShared } from './multicast.ts';
 import { overShared, segmentOf, tell, watch, withNeighbour, type Process } from '../neighbours.ts';
 import { electOn } from './segments.ts';
 import { synchronize } from './synchronize.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { areaStatesOf } from '../area-states.ts';
+import { haveSameTimers } from '../settings.ts';
 import type { Neighbour, Segment, State } from '../state.ts';
 
 /** Tells a neighbour that we are there, and whether we have heard it (9.5). */
@@ -34,6 +37,37 @@ export function helloExpired(self: Process, state: State): State {
   if (count > 0) {
     self.note('link-state.hello-sent', { node: self.id, count, interval: secondsOf(self.config.helloInterval) });
   }
+  return state;
+}
+
+/**
+ * A Hello with another HelloInterval or RouterDeadInterval is dropped (10.5). The tape leaves both fields out of the
+ * message, so they are read from its sender.
+ */
+export function refusesHello(self: Process, sender: NodeId): boolean {
+  const theirs = self.peerConfig?.(sender);
+  if (!theirs || haveSameTimers(self.config, theirs)) return false;
+  self.note('link-state.hello-mismatch', {
+    node: self.id,
+    neighbour: sender,
+    hello: secondsOf(self.config.helloInterval),
+    dead: secondsOf(self.config.deadInterval),
+    theirHello: secondsOf(theirs.helloInterval),
+    theirDead: secondsOf(theirs.deadInterval),
+  });
+  return true;
+}
+
+/** A router that shuts down sends Hellos that list nobody, which end its adjacencies at once (10.5, 1-WayReceived). */
+export function shutDown(self: Process, state: State): State {
+  for (const part of areaStatesOf(state)) {
+    for (const neighbour of part.neighbours) {
+      if (neighbour.carrier && !neighbour.shared) tell(self, neighbour, { kind: 'Hello', neighbours: [] });
+    }
+    for (const segment of part.segments ?? []) sendHelloToAll(self, { ...part, neighbours: [] }, segment);
+  }
+  self.note('link-state.shut-down', { node: self.id });
+  self.exit();
   return state;
 }
 

@@ -9,6 +9,7 @@ import { realNetwork, type RealNetwork } from '../../real-network.ts';
 import { RouteOracle, type Edge } from '../../route-oracle.ts';
 import { MAX_LINK_METRIC } from '../constants.ts';
 import { linkState } from '../protocol.ts';
+import { haveSameTimers } from '../settings.ts';
 import type { State } from '../state.ts';
 
 /** What a router knows in one of its areas. */
@@ -31,6 +32,12 @@ function routerNetwork(worldView: WorldView, whole: RealNetwork): RealNetwork {
   return only({ routers: whole.routers, edges: joined }, (_node, index) => isRouter[index]!);
 }
 
+/** Without the links between routers whose timers differ. */
+function adjacent(worldView: WorldView, { routers, edges }: RealNetwork): RealNetwork {
+  const configs = routers.map((node) => configOf(linkState, worldView, node)!);
+  return { routers, edges: edges.filter(({ from, to }) => haveSameTimers(configs[from]!, configs[to]!)) };
+}
+
 /** The part of a network that has only these routers. */
 function only({ routers, edges }: RealNetwork, isIn: (node: NodeId, index: number) => boolean): RealNetwork {
   const kept = routers.filter(isIn);
@@ -50,7 +57,7 @@ export function areasIn(worldView: WorldView): readonly Area[] {
   const whole = realNetwork(worldView, 'link-state');
   const [first] = whole.routers;
   const listed = first === undefined ? [] : configOf(linkState, worldView, first)!.areas;
-  if (listed.length === 0) return [{ ...routerNetwork(worldView, whole), area: 0, isOnly: true }];
+  if (listed.length === 0) return [{ ...adjacent(worldView, routerNetwork(worldView, whole)), area: 0, isOnly: true }];
   const members = listed.map((names) => new Set(splitNames(names)));
   for (const node of whole.routers) if (!members.some((area) => area.has(node))) members[0]!.add(node);
   const areaOf = ({ from, to }: Edge): number =>
@@ -58,7 +65,7 @@ export function areasIn(worldView: WorldView): readonly Area[] {
   return members.map((nodes, area) => {
     const edges = whole.edges.filter((edge) => areaOf(edge) === area);
     const network = only({ routers: whole.routers, edges }, (node) => nodes.has(node));
-    return { ...routerNetwork(worldView, network), area, isOnly: false };
+    return { ...adjacent(worldView, routerNetwork(worldView, network)), area, isOnly: false };
   });
 }
 

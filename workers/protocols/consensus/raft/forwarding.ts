@@ -1,0 +1,115 @@
+/**
+ * As in etcd, any server takes requests. A follower forwards a proposal to its leader, and asks the leader for the read
+ * index of a read (dissertation, sections 6.2 and 6.4). Without a leader, requests wait for one.
+ */
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
+import { send, type Process } from './persistence.ts';
+import { read } from './reads.ts';
+import { propose } from './replication.ts';
+import { changed, type Config, type Forwarded, type Message, type State } from './state.ts';
+
+/** After this time etcd gives a request up (`ServerConfig.ReqTimeout`). */
+export function requestTimeout({ electionTimeoutMin }: Config): Nanoseconds {
+  return 5 * SECOND + 2 * electionTimeoutMin;
+}
+
+/** A restarted state machine uses its refs again, so the time is part of a request's name. */
+const idOf = ({ since, ref }: Forwarded): string => `${since}:${ref}`;
+
+/** @param ref undefined where no state machine waits for the answer */
+export function forward(self: Process, state: State, ref: string | undefined, isRead: boolean, data: Json): State {
+  const request: Forwarded = { ref: ref ?? '', since: self.monotonic, read: isRead, data, isSent: false, index: null };
+  if (ref === undefined) {
+    return state.leaderId === null ? propose(self, state, data, ref) : sendToLeader(self, state, request);
+  }
+  if (!isRead) notifyStateMachine(self, { kind: 'forwarded', ref });
+  return forwardOrHold(self, state, request);
+}
+
+function forwardOrHold(self: Process, state: State, request: Forwarded): State {
+  const isSent = state.leaderId !== null;
+  if (!isSent) self.note('raft.forward-waits', { node: self.id, term: state.currentTerm });
+  const after = isSent ? sendToLeader(self, state, request) : state;
+  return changed(after, { forwarded: [...state.forwarded, { ...request, isSent }] });
+}
+
+function sendToLeader(self: Process, state: State, request: Forwarded): State {
+  const { leaderId: leader, currentTerm: term } = state;
+  self.note('raft.forward', { node: self.id, leader, term, ...(request.read && { form: 'read' }) });
+  return send(self, state, leader!, {
+    kind: 'Forward',
+    term,
+    id: idOf(request),
+    read: request.read,
+    data: request.data,
+  });
+}
+
+/** A server that cannot take the request does not answer, as in etcd. */
+export function receiveForward(
+  self: Process,
+  state: State,
+  from: NodeId,
+  message: Extract<Message, { kind: 'Forward' }>,
+): State {
+  const { id } = message;
+  if (message.read) return read(self, state, { ref: id, from });
+  const after = propose(self, state, message.data, undefined);
+  if (after.log === state.log) return after;
+  return send(self, after, from, { kind: 'ForwardReply', term: after.currentTerm, id, index: after.log.lastIndex });
+}
+
+export function receiveForwardReply(
+  self: Process,
+  state: State,
+  from: NodeId,
+  { id, index, term }: Extract<Message, { kind: 'ForwardReply' }>,
+): State {
+  const place = state.forwarded.findIndex((request) => idOf(request) === id);
+  const request = state.forwarded[place];
+  self.note('raft.forward-answered', { node: self.id, leader: from, index, ...(request?.read && { form: 'read' }) });
+  if (!request) return state;
+  if (request.read) return changed(state, { forwarded: state.forwarded.with(place, { ...request, index }) });
+  if (index <= state.lastApplied) return state;
+  notifyStateMachine(self, { kind: 'proposed', ref: request.ref, index, term });
+  return changed(state, { forwarded: state.forwarded.toSpliced(place, 1) });
+}
+
+/** A new leader gets what has waited, and the open reads. A proposal is never sent twice: it might be applied twice. */
+function sendAgain(self: Process, state: State): State {
+  const isDue = (request: Forwarded): boolean => !request.isSent || (request.read && request.index === null);
+  const rest: State = changed(state, { forwarded: state.forwarded.filter((request) => !isDue(request)) });
+  return state.forwarded.filter(isDue).reduce((after, request) => {
+    if (after.role !== 'leader') return forwardOrHold(self, after, request);
+    if (request.read) return read(self, after, { ref: request.ref, from: null });
+    // A single server commits at once, so the state machine has to know the place before.
+    notifyStateMachine(self, {
+      kind: 'proposed',
+      ref: request.ref,
+      index: after.log.lastIndex + 1,
+      term: after.currentTerm,
+    });
+    return propose(self, after, request.data, undefined);
+  }, rest);
+}
+
+/** After an event: follows a new leader, answers the reads whose index is applied, and gives up what is too old. */
+export function continueForwarding(self: Process, before: State, now: State): State {
+  const hasNewLeader =
+    now.leaderId !== null && (now.leaderId !== before.leaderId || now.currentTerm !== before.currentTerm);
+  const state = hasNewLeader ? sendAgain(self, now) : now;
+  const oldest = self.monotonic - requestTimeout(self.config);
+  const isReadable = ({ index }: Forwarded): boolean => index !== null && index <= state.lastApplied;
+  const isOver = (request: Forwarded): boolean => isReadable(request) || request.since < oldest;
+  const over = state.forwarded.filter(isOver);
+  for (const request of over) {
+    const { ref } = request;
+    notifyStateMachine(self, isReadable(request) ? { kind: 'readable', ref } : { kind: 'refused', ref, leader: null });
+  }
+  return over.length === 0
+    ? state
+    : changed(state, { forwarded: state.forwarded.filter((request) => !isOver(request)) });
+}
