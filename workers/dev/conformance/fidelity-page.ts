@@ -10,6 +10,11 @@ function rowOf({ suite, system, verdicts }: Result): string {
   return `| ${cells.map((cell) => (cell === '' ? 'none found' : cell)).join(' | ')} |`;
 }
 
+function summaryOf(results: readonly Result[], name: string): string {
+  const { suite, verdicts } = results.find((result) => result.suite.name === name)!;
+  return suite.summarize!(verdicts);
+}
+
 export const fidelityPage = (results: readonly Result[]): string => `# Fidelity
 
 Each suite generates seeded cases, runs them on a real system and on Netsplit, and compares what a user would see. A protocol or a
@@ -35,6 +40,36 @@ may not cause a fast retransmit on Linux.
 
 In \`rabbitmq\`, 2 of 100 fresh cases (seeds 70001 to 70100) differ without a warning: one in a queue's length after a crash, one in the order of a queue that gets dead letters.
 Where a declaration differs from the existing queue in several arguments, the error may name any of them. Before the broker is killed, all consumers but one leave, because the order in which it closes channels varies.
+
+## etcd
+
+Each member runs in a network namespace, with an \`election-timeout\` of 2 or 3 s. Up to three faults strike at once: SIGKILL, SIGTERM, SIGSTOP, or a router that drops packets
+(one link or all links of a member, in one or both directions, or a partition). Elections are random, so a case agrees if etcd's outcome is among those of 24 seeds:
+
+- **Who serves** a write, a linearizable and a serializable read after 7 election timeouts, and whether all do after the repair: exactly.
+- **The term** of each member: exactly if it stays, and otherwise within 1.
+- **The time to a new leader**: from a quarter of an election timeout below the least of the seeds to half of one above the most, and two more for each split vote in etcd.
+
+${summaryOf(results, 'etcd')}
+
+ETCDFRESH
+
+Set aside: the time of recovery and the terms after a repair, which depend on when TCP connects again; the latency of requests; changes of membership and snapshots; faults that follow each other.
+Debian and conda-forge have only etcd 3.4, so PreVote, the default since 3.5, is turned on by its flag. A case is run again if the machine takes over a quarter of an election timeout to make its cuts.
+
+## Routing while it converges
+
+A ping runs five times a second over the shorter of two paths. A link of that path is cut, or its router loses power or gets SIGTERM; the neighbours lose the carrier, or notice nothing.
+In some BGP cases the withdrawal meets a link that loses all packets for 0.5 s, and in some OSPF cases a router has other timers than its neighbours.
+Netsplit runs with its defaults, and FRR is given the same timers. A case agrees if the path has the same length before and after, and FRR loses traffic for as long as Netsplit
+does at one of 31 phases of its timers, within 2 s (RIP, whose updates come at random times: 10 s).
+
+${summaryOf(results, 'convergence')}
+
+CONVFRESH
+
+Set aside: differences below the tolerance, such as the time that FRR takes to compute and install a route; FRR's own timers (its BGP has no advertisement interval by default);
+areas, shared segments and policies; pauses, restarts and repairs; BFD and graceful restart, which Netsplit does not have.
 
 ## Kafka
 

@@ -12,7 +12,9 @@ const results = suites.map((suite) => {
 
 test.each(results)('every case agrees with $system, or its run warns of a known departure', ({ verdicts }) => {
   expect(verdicts).not.toEqual([]);
-  expect(verdicts.filter(({ isUnexplained }) => isUnexplained)).toEqual([]);
+  expect(
+    verdicts.flatMap(({ seed, differences, isUnexplained }) => (isUnexplained ? [{ seed, differences }] : [])),
+  ).toEqual([]);
 });
 
 test('docs/fidelity.md has these results', async () => {

@@ -29,6 +29,7 @@ function report(suite: Suite, system: string, observations: readonly Observation
   const verdicts = observations.map((observation) => judge(suite, observation));
   const differing = verdicts.filter(({ differences }) => differences.length > 0);
   console.log(`${suite.name} (${system}): ${verdicts.length - differing.length} of ${verdicts.length} cases agree`);
+  if (suite.summarize) console.log(suite.summarize(verdicts));
   for (const { seed, differences, isUnexplained } of differing) {
     console.log(`  seed ${seed}${isUnexplained ? '' : ' (a known departure)'}: ${differences.join('; ')}`);
   }

@@ -7,6 +7,8 @@ export type Random = (below: number) => number;
 /** What Netsplit gives for a case, and the codes of the run's warnings. */
 export type Simulated<Result> = { readonly result: Result; readonly warnings: readonly string[] };
 
+export type Compared<Case, Result> = { readonly given: Case; readonly real: Result; readonly simulated: Result };
+
 export interface Suite<Case extends Json = Json, Result extends Json = Json> {
   /** Names the suite on the command line, and its file in `fixtures/`. */
   readonly name: string;
@@ -25,12 +27,14 @@ export interface Suite<Case extends Json = Json, Result extends Json = Json> {
   simulate(given: Case, real: Result): Simulated<Result>;
   /** One sentence for each difference beyond the tolerances. */
   differences(given: Case, real: Result, simulated: Result): readonly string[];
+  /** What only many cases show together, such as a distribution of times. */
+  summarize?(cases: readonly Compared<Case, Result>[]): string;
 }
 
 /** A case, and what the real system did. */
 export type Observation = { readonly seed: number; readonly case: Json; readonly real: Json };
 
-export type Verdict = {
+export type Verdict = Compared<Json, Json> & {
   readonly seed: number;
   readonly differences: readonly string[];
   /** The case differs, and the run warns of none of the known departures. */
@@ -41,5 +45,5 @@ export function judge(suite: Suite, { seed, case: given, real }: Observation): V
   const { result, warnings } = suite.simulate(given, real);
   const differences = suite.differences(given, real, result);
   const isWarned = warnings.some((code) => Object.hasOwn(suite.departures, code));
-  return { seed, differences, isUnexplained: differences.length > 0 && !isWarned };
+  return { seed, given, real, simulated: result, differences, isUnexplained: differences.length > 0 && !isWarned };
 }

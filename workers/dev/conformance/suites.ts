@@ -1,10 +1,12 @@
 import { haproxySuite } from './balancing/haproxy.ts';
 import { nginxSuite } from './balancing/nginx.ts';
 import { consulSuite } from './consul/suite.ts';
+import { etcdSuite } from './etcd/suite.ts';
 import { flowControlSuite } from './http2/flow-control.ts';
 import { tlsErrorsSuite } from './http2/tls-errors.ts';
 import { mqttSuite } from './mqtt/suite.ts';
 import { rabbitmqSuite } from './rabbitmq/suite.ts';
+import { convergenceSuite } from './routing/convergence/suite.ts';
 import { routingSuite } from './routing/suite.ts';
 import type { Suite } from './suite.ts';
 import { tcpSuite } from './tcp/suite.ts';
@@ -16,6 +18,8 @@ import { zookeeperSuite } from './zookeeper/suite.ts';
 export const suites: readonly Suite[] = [
   tcpSuite,
   routingSuite,
+  convergenceSuite,
+  etcdSuite,
   nginxSuite,
   haproxySuite,
   flowControlSuite,

@@ -104,6 +104,7 @@ const rip: Daemon = {
 
 const relations = ['provider', 'peer', 'customer'] as const;
 const asNumberOf = (router: number): number => 65_001 + router;
+export const bgpRouterLine = (router: number): string => `router bgp ${asNumberOf(router)}`;
 
 /** Without policies every neighbour counts as a customer, which is told all routes. */
 function relationTo({ providers }: Case, router: number, neighbour: number): (typeof relations)[number] {
@@ -124,7 +125,7 @@ const bgp: Daemon = {
     ]),
     'route-map customers-only permit 10',
     `match local-preference ${100 * relations.length}`,
-    `router bgp ${asNumberOf(router)}`,
+    bgpRouterLine(router),
     `bgp router-id ${addressOf(router)}`,
     'no bgp ebgp-requires-policy',
     'bgp bestpath as-path multipath-relax',

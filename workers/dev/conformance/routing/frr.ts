@@ -1,56 +1,30 @@
 /** Runs a case on FRR: a network namespace for each node, and a veth pair for each link. Needs root. */
-import { execFile, spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, type ChildProcess } from 'node:child_process';
+import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
+import { closeLabsAtExit, inLab, ip, start, type Lab } from '../lab.ts';
+import { installDebianPackage } from '../programs.ts';
 import { areasOfNode, range, routeText, type Case, type Result, type Tables } from './cases.ts';
 import { addressOf, daemons, portsOf, routerAt } from './daemons.ts';
 
-export const PROGRAMS = '/usr/lib/frr';
+const PROGRAMS = '/usr/lib/frr';
 const POLL_MS = 2_000;
 const PATIENCE_MS = 300_000;
 
-/** What a case has made, and has to remove. Namespaces are named by node. */
-type Lab = { readonly folder: string; readonly namespaces: readonly string[]; readonly children: ChildProcess[] };
-
-const openLabs = new Set<Lab>();
-
-function close(lab: Lab): void {
-  openLabs.delete(lab);
-  for (const child of lab.children) child.kill('SIGKILL');
-  const input = lab.namespaces.map((name) => `netns delete ${name}\n`).join('');
-  spawnSync('ip', ['-force', '-batch', '-'], { input });
-  rmSync(lab.folder, { recursive: true, force: true, maxRetries: 3 });
-  // FRR makes a folder for each daemon's crash log.
-  for (const { spawnargs, pid } of lab.children) {
-    const name = spawnargs[4]!.slice(PROGRAMS.length + 1);
-    rmSync(`/var/tmp/frr/${name}.${pid}`, { recursive: true, force: true });
-  }
-}
-
-export function closeLabsAtExit(): void {
-  process.once('exit', () => openLabs.forEach(close));
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130));
-}
-
-async function ip(commands: readonly string[], namespace?: string): Promise<void> {
-  const running = promisify(execFile)('ip', [...(namespace ? ['-n', namespace] : []), '-batch', '-']);
-  running.child.stdin!.end(`${commands.join('\n')}\n`);
-  await running;
-}
-
 async function wire(given: Case, { namespaces }: Lab): Promise<void> {
-  await ip([
-    ...namespaces.map((name) => `netns add ${name}`),
-    ...given.links.map(
+  await ip(
+    given.links.map(
       ([a, b], at) => `link add link${at} netns ${namespaces[a]} type veth peer link${at} netns ${namespaces[b]}`,
     ),
-  ]);
+  );
   const switchPorts = portsOf(given, given.routers).map(({ name }) => `link set ${name} master switch up`);
   await ip(['link add switch up type bridge mcast_snooping 0', ...switchPorts], namespaces[given.routers]);
+  await giveAddresses(given, namespaces);
+}
+
+export async function giveAddresses(given: Case, namespaces: Lab['namespaces']): Promise<void> {
   for (const router of range(given.routers)) {
     // As in Netsplit, a border router has its address in each of its areas.
     const stubs = areasOfNode(given, router).flatMap((area) => [
@@ -66,7 +40,12 @@ async function wire(given: Case, { namespaces }: Lab): Promise<void> {
   }
 }
 
-async function startDaemon(lab: Lab, router: number, name: string, configuration: readonly string[]): Promise<void> {
+export async function startDaemon(
+  lab: Lab,
+  router: number,
+  name: string,
+  configuration: readonly string[],
+): Promise<ChildProcess> {
   const folder = join(lab.folder, String(router));
   mkdirSync(folder, { recursive: true });
   // The daemons run as the user frr.
@@ -74,13 +53,14 @@ async function startDaemon(lab: Lab, router: number, name: string, configuration
   const file = join(folder, name);
   writeFileSync(`${file}.conf`, `${configuration.join('\n')}\n`);
   const flags = ['-P', '0', '-f', `${file}.conf`, '-i', `${file}.pid`, '-z', `${folder}/zserv`, '--vty_socket', folder];
-  const command = ['netns', 'exec', lab.namespaces[router]!, `${PROGRAMS}/${name}`, ...flags];
-  const child = spawn('ip', command, { stdio: 'ignore' });
-  lab.children.push(child);
+  const child = start(lab, router, [`${PROGRAMS}/${name}`, ...flags], 'ignore');
+  // FRR makes a folder for each daemon's crash log.
+  lab.leftovers.push(`/var/tmp/frr/${name}.${child.pid}`);
   while (!existsSync(`${file}.vty`)) {
     if (child.exitCode !== null || child.signalCode !== null) throw new Error(`FRR's ${name} did not start`);
     await sleep(200);
   }
+  return child;
 }
 
 /** Asks as vtysh does, which is too slow to start for polling: a reply ends with three zeros and a status byte. */
@@ -122,14 +102,8 @@ async function convergedTables(given: Case, lab: Lab): Promise<Tables> {
   throw new Error(`FRR did not converge on ${JSON.stringify(given)}`);
 }
 
-export async function runOnFrr(given: Case, slot: number): Promise<Result> {
-  const lab: Lab = {
-    folder: mkdtempSync(join(tmpdir(), 'netsplit-frr-')),
-    namespaces: range(given.routers + 1).map((node) => `netsplit-frr-${process.pid}-${slot}-${node}`),
-    children: [],
-  };
-  openLabs.add(lab);
-  try {
+export function runOnFrr(given: Case, slot: number): Promise<Result> {
+  return inLab(`frr-${slot}`, given.routers + 1, async (lab) => {
     await wire(given, lab);
     const daemon = daemons[given.protocol];
     for (const router of range(given.routers)) {
@@ -139,7 +113,14 @@ export async function runOnFrr(given: Case, slot: number): Promise<Result> {
     const before = await convergedTables(given, lab);
     for (const cut of given.cuts) await ip([`link set link${cut} down`], lab.namespaces[given.links[cut]![0]]);
     return { before, after: await convergedTables(given, lab) };
-  } finally {
-    close(lab);
-  }
+  });
+}
+
+/** @returns FRR's name and version */
+export function installFrr(): Promise<string> {
+  installDebianPackage('iproute2', '/bin/ip');
+  installDebianPackage('frr', `${PROGRAMS}/zebra`);
+  closeLabsAtExit();
+  const version = /version (\S+)/.exec(execFileSync(`${PROGRAMS}/zebra`, ['--version'], { encoding: 'utf8' }))![1];
+  return Promise.resolve(`FRR ${version}`);
 }

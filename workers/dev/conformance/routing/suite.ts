@@ -1,5 +1,4 @@
 /** OSPF, RIP and BGP against FRR. */
-import { execFileSync } from 'node:child_process';
 import { Kernel } from '../../../core/kernel/kernel.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
@@ -11,11 +10,10 @@ import { plainNode, routingScenario } from '../../../protocols/routing/scenarios
 import { at, continueRun, violations, type Run } from '../../../protocols/routing/testing/run.ts';
 import { link } from '../../../protocols/shared/scenarios/topology.ts';
 import { setupOf } from '../../testing/small.ts';
-import { installDebianPackage } from '../programs.ts';
 import type { Simulated, Suite } from '../suite.ts';
 import { generate, range, routeText, type Case, type Result, type Tables } from './cases.ts';
 import { RIP_INFINITY_BETWEEN_ROUTERS } from './daemons.ts';
-import { closeLabsAtExit, PROGRAMS, runOnFrr } from './frr.ts';
+import { installFrr, runOnFrr } from './frr.ts';
 
 /** Enough for every protocol to converge with its default timers. */
 const PHASE = 400 * SECOND;
@@ -30,7 +28,9 @@ function processOf({ protocol, routers, links, areas, providers, splitHorizon }:
     return { protocol: 'path-vector', nodes: 'all', config };
   }
   const segments = links.some(([, b]) => b === routers) ? [String(routers)] : [];
-  const config = { areas: areas.map((nodes) => nodes.join(' ')), segments, databaseExchange: 'full' };
+  // Networks with an odd number of links have the default exchange of databases.
+  const exchange = links.length % 2 === 0 && { databaseExchange: 'full' };
+  const config = { areas: areas.map((nodes) => nodes.join(' ')), segments, ...exchange };
   return { protocol: 'link-state', nodes: 'all', config };
 }
 
@@ -90,18 +90,12 @@ function differences(_given: Case, real: Result, simulated: Result): string[] {
 export const routingSuite: Suite<Case, Result> = {
   name: 'routing',
   compares:
-    'OSPF (areas, a shared segment; `abr-type standard`), RIP and BGP (with and without providers) on 4 to 6 routers: ' +
+    'OSPF (areas, a shared segment, both values of `databaseExchange`; `abr-type standard`), RIP and BGP (with and without providers) on 4 to 6 routers: ' +
     'the cost and all next hops of every route, exactly, once converged before and after up to three cuts. ' +
-    'Times and AIGP are not compared. A router’s address costs 1 more in FRR, so Netsplit’s RIP runs with `infinity` 15.',
+    'AIGP is not compared. A router’s address costs 1 more in FRR, so Netsplit’s RIP runs with `infinity` 15.',
   departures: {},
   parallel: 16,
-  prepare() {
-    installDebianPackage('iproute2', '/bin/ip');
-    installDebianPackage('frr', `${PROGRAMS}/zebra`);
-    closeLabsAtExit();
-    const version = /version (\S+)/.exec(execFileSync(`${PROGRAMS}/zebra`, ['--version'], { encoding: 'utf8' }))![1];
-    return Promise.resolve(`FRR ${version}`);
-  },
+  prepare: installFrr,
   generate,
   runReal: runOnFrr,
   simulate,

@@ -1,0 +1,176 @@
+/** Runs a case on etcd: each member in a network namespace, and one more namespace that routes between them. */
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { rmSync } from 'node:fs';
+import { request } from 'node:http';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { inLab, inTurn, ip, makeRouter, start, type Lab } from '../lab.ts';
+import { ANSWERED_IN, ASKED_AFTER, range, type Case, type Result } from './cases.ts';
+
+export const PROGRAM = '/usr/bin/etcd';
+const PATIENCE_MS = 90_000;
+const ATTEMPTS = 5;
+const SIGNALS = { crash: 'SIGKILL', stop: 'SIGTERM', pause: 'SIGSTOP' } as const;
+
+const addressOf = (member: number): string => `10.9.${member}.2`;
+const peerUrl = (member: number): string => `http://${addressOf(member)}:2380`;
+/** A Unix socket in the lab's folder. etcd wants its name to look like a host with a port. */
+const socketName = (member: number): string => `client:${member + 1}`;
+
+class Member {
+  child!: ChildProcess;
+  /** From the member's log, whose times do not depend on when it is read. */
+  term = 0;
+  readonly electedAt: number[] = [];
+  readonly #lab: Lab;
+  readonly #given: Case;
+  readonly #number: number;
+
+  constructor(lab: Lab, given: Case, number: number) {
+    [this.#lab, this.#given, this.#number] = [lab, given, number];
+    this.start();
+  }
+
+  start(): void {
+    const [{ members, heartbeat, timeout, preVote }, number] = [this.#given, this.#number];
+    const flags = {
+      name: `m${number}`,
+      'listen-peer-urls': peerUrl(number),
+      'initial-advertise-peer-urls': peerUrl(number),
+      'initial-cluster': range(members)
+        .map((member) => `m${member}=${peerUrl(member)}`)
+        .join(),
+      'listen-client-urls': `unix://${socketName(number)}`,
+      'advertise-client-urls': `unix://${socketName(number)}`,
+      'heartbeat-interval': heartbeat,
+      'election-timeout': timeout,
+      'pre-vote': preVote,
+      'unsafe-no-fsync': true,
+      logger: 'zap',
+    };
+    rmSync(join(this.#lab.folder, socketName(number)), { force: true });
+    // One thread a member costs a busy machine least.
+    const command = [
+      'env',
+      'GOMAXPROCS=1',
+      PROGRAM,
+      ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`),
+    ];
+    this.child = start(this.#lab, number, command, ['ignore', 'ignore', 'pipe']);
+    createInterface({ input: this.child.stderr! }).on('line', (line) => {
+      const [, time, role, term] = /"ts":"([^"]+)".* became (\S+) at term (\d+)/.exec(line) ?? [];
+      if (term) this.term = Number(term);
+      if (role === 'leader') this.electedAt.push(Date.parse(time!));
+    });
+  }
+
+  /** @returns null after an error, and without an answer in time */
+  async call<Answer>(path: string, body: JsonObject = {}): Promise<Answer | null> {
+    const socketPath = join(this.#lab.folder, socketName(this.#number));
+    const signal = AbortSignal.timeout(ANSWERED_IN * this.#given.timeout);
+    try {
+      const call = request({ socketPath, method: 'POST', path: `/v3/${path}`, agent: false, signal });
+      const [response] = await once(
+        call.end(JSON.stringify(body)).on('error', () => {}),
+        'response',
+      );
+      const answer = (await json(response)) as Answer;
+      return response.statusCode === 200 ? answer : null;
+    } catch {
+      return null;
+    }
+  }
+
+  async serves(): Promise<string> {
+    const key = btoa('x');
+    const answers = await Promise.all([
+      this.call('kv/put', { key, value: key }),
+      this.call('kv/range', { key }),
+      this.call('kv/range', { key, serializable: true }),
+    ]);
+    return ['w', 'l', 's'].filter((_kind, at) => answers[at]).join('');
+  }
+}
+
+async function wire({ members }: Case, { namespaces }: Lab): Promise<void> {
+  const hub = namespaces[members]!;
+  await ip(range(members).map((at) => `link add hub netns ${namespaces[at]} type veth peer member${at} netns ${hub}`));
+  await ip(
+    range(members).flatMap((at) => [`address add 10.9.${at}.1/24 dev member${at}`, `link set member${at} up`]),
+    hub,
+  );
+  await makeRouter(hub);
+  for (const member of range(members)) {
+    const commands = ['link set lo up', `address add ${addressOf(member)}/24 dev hub`, 'link set hub up'];
+    await ip([...commands, `route add default via 10.9.${member}.1`], namespaces[member]);
+  }
+}
+
+async function eventually(holds: () => Promise<boolean>): Promise<boolean> {
+  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(1000)) if (await holds()) return true;
+  return false;
+}
+
+async function isWhole(members: readonly Member[]): Promise<boolean> {
+  return (await Promise.all(members.map((member) => member.serves()))).every((kinds) => kinds === 'wls');
+}
+
+/** Hands the leadership to member 0, unless that leads already. */
+async function isLedByFirst(members: readonly Member[]): Promise<boolean> {
+  const status = await members[0]!.call<{ header: { member_id: string }; leader?: string }>('maintenance/status');
+  if (!status) return false;
+  const targetID = status.header.member_id;
+  if (status.leader === targetID) return isWhole(members);
+  await Promise.all(members.map((member) => member.call('maintenance/transfer-leadership', { targetID })));
+  return false;
+}
+
+/** @returns null where the machine was too busy to let all faults strike at once */
+async function observe(given: Case, lab: Lab): Promise<Result | null> {
+  const { faults, cuts, timeout } = given;
+  const setCuts = (verb: 'add' | 'delete'): Promise<void> =>
+    ip(
+      cuts.map(([from, to]) => `rule ${verb} from ${addressOf(from)} to ${addressOf(to)} blackhole`),
+      lab.namespaces.at(-1),
+    );
+  const members = await inTurn(async () => {
+    await wire(given, lab);
+    const started = range(given.members).map((number) => new Member(lab, given, number));
+    await eventually(() => Promise.resolve(started.every(({ term }) => term > 0)));
+    return started;
+  });
+  if (!(await eventually(() => isLedByFirst(members)))) throw new Error(`etcd did not start: ${JSON.stringify(given)}`);
+  await sleep(timeout * (1 + Math.random()));
+  const begunAt = Date.now();
+  if (cuts.length > 0) await setCuts('add');
+  const [struckAt, { term }] = [Date.now(), members[0]!];
+  if (struckAt - begunAt > timeout / 4) return null;
+  for (const [kind, member] of faults) members[member]!.child.kill(SIGNALS[kind]);
+  await sleep(ASKED_AFTER * timeout);
+  const terms = members.map((member) => member.term - term);
+  const elections = members.flatMap(({ electedAt }) => electedAt.filter((time) => time >= struckAt));
+  const serves = await Promise.all(members.map((member) => member.serves()));
+  if (cuts.length > 0) await setCuts('delete');
+  for (const [kind, number] of faults) {
+    const member = members[number]!;
+    if (kind === 'pause') member.child.kill('SIGCONT');
+    else {
+      if (member.child.exitCode === null && member.child.signalCode === null) await once(member.child, 'exit');
+      member.start();
+    }
+  }
+  const electedAfter = elections.length === 0 ? null : Math.min(...elections) - struckAt;
+  return [{ serves, terms, electedAfter, recovers: await eventually(() => isWhole(members)) }];
+}
+
+export async function runOnEtcd(given: Case, slot: number): Promise<Result> {
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    const result = await inLab(`etcd-${slot}`, given.members + 1, (lab) => observe(given, lab));
+    if (result) return result;
+  }
+  throw new Error('The machine is too busy to time etcd');
+}

@@ -1,0 +1,74 @@
+/** Network namespaces, the programs in them and their files, for one case. Needs root. */
+import { execFile, spawn, spawnSync, type ChildProcess, type StdioOptions } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+/** What a case has made, and has to remove. `leftovers` are paths outside its folder. */
+export type Lab = {
+  readonly folder: string;
+  readonly namespaces: readonly string[];
+  readonly children: ChildProcess[];
+  readonly leftovers: string[];
+};
+
+const openLabs = new Set<Lab>();
+
+function close(lab: Lab): void {
+  openLabs.delete(lab);
+  for (const child of lab.children) child.kill('SIGKILL');
+  const input = lab.namespaces.map((name) => `netns delete ${name}\n`).join('');
+  spawnSync('ip', ['-force', '-batch', '-'], { input });
+  for (const path of [lab.folder, ...lab.leftovers]) rmSync(path, { recursive: true, force: true, maxRetries: 3 });
+}
+
+export function closeLabsAtExit(): void {
+  process.once('exit', () => openLabs.forEach(close));
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130));
+}
+
+export async function ip(commands: readonly string[], namespace?: string): Promise<void> {
+  const running = promisify(execFile)('ip', [...(namespace ? ['-n', namespace] : []), '-batch', '-']);
+  running.child.stdin!.end(`${commands.join('\n')}\n`);
+  await running;
+}
+
+/** Makes a namespace forward packets, also those that return on another path. */
+export async function makeRouter(namespace: string): Promise<void> {
+  const script = 'cd /proc/sys/net/ipv4; echo 1 > ip_forward; for way in conf/*; do echo 0 > $way/rp_filter; done';
+  await promisify(execFile)('ip', ['netns', 'exec', namespace, 'sh', '-c', script]);
+}
+
+/** Starts a program in the namespace of a node. */
+export function start(lab: Lab, node: number, command: readonly string[], stdio: StdioOptions): ChildProcess {
+  const child = spawn('ip', ['netns', 'exec', lab.namespaces[node]!, ...command], { stdio, cwd: lab.folder });
+  lab.children.push(child);
+  return child;
+}
+
+/** Runs a case in a lab with one namespace for each node. */
+export async function inLab<Result>(name: string, nodes: number, run: (lab: Lab) => Promise<Result>): Promise<Result> {
+  const lab: Lab = {
+    folder: mkdtempSync(join(tmpdir(), `netsplit-${name}-`)),
+    namespaces: Array.from({ length: nodes }, (_item, node) => `netsplit-${process.pid}-${name}-${node}`),
+    children: [],
+    leftovers: [],
+  };
+  openLabs.add(lab);
+  try {
+    await ip(lab.namespaces.map((namespace) => `netns add ${namespace}`));
+    return await run(lab);
+  } finally {
+    close(lab);
+  }
+}
+
+let lastTurn: Promise<unknown> = Promise.resolve();
+
+/** Starting programs takes most of a case's processor time, so concurrent cases start one after the other. */
+export function inTurn<Result>(begin: () => Promise<Result>): Promise<Result> {
+  const turn = lastTurn.then(begin);
+  lastTurn = turn.catch(() => {});
+  return turn;
+}
