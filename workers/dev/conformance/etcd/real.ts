@@ -23,6 +23,7 @@ const socketName = (member: number): string => `client:${member + 1}`;
 
 class Member {
   child!: ChildProcess;
+  exited!: Promise<unknown>;
   /** From the member's log, whose times do not depend on when it is read. */
   term = 0;
   readonly electedAt: number[] = [];
@@ -61,6 +62,7 @@ class Member {
       ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`),
     ];
     this.child = start(this.#lab, number, command, ['ignore', 'ignore', 'pipe']);
+    this.exited = once(this.child, 'exit');
     createInterface({ input: this.child.stderr! }).on('line', (line) => {
       const [, time, role, term] = /"ts":"([^"]+)".* became (\S+) at term (\d+)/.exec(line) ?? [];
       if (term) this.term = Number(term);
@@ -129,6 +131,15 @@ async function isLedByFirst(members: readonly Member[]): Promise<boolean> {
   return false;
 }
 
+/** The leader's graceful stop comes last: its handover takes milliseconds, and would race with the other faults. */
+async function strike(faults: Case['faults'], members: readonly Member[]): Promise<void> {
+  const others = faults.filter(([kind, member]) => kind !== 'stop' || member > 0);
+  for (const [kind, member] of others) members[member]!.child.kill(SIGNALS[kind]);
+  if (others.length === faults.length) return;
+  await Promise.all(others.flatMap(([kind, member]) => (kind === 'pause' ? [] : [members[member]!.exited])));
+  members[0]!.child.kill(SIGNALS.stop);
+}
+
 /** @returns null where the machine was too busy to let all faults strike at once */
 async function observe(given: Case, lab: Lab): Promise<Result | null> {
   const { faults, cuts, timeout } = given;
@@ -149,7 +160,7 @@ async function observe(given: Case, lab: Lab): Promise<Result | null> {
   if (cuts.length > 0) await setCuts('add');
   const [struckAt, { term }] = [Date.now(), members[0]!];
   if (struckAt - begunAt > timeout / 4) return null;
-  for (const [kind, member] of faults) members[member]!.child.kill(SIGNALS[kind]);
+  await strike(faults, members);
   await sleep(ASKED_AFTER * timeout);
   const terms = members.map((member) => member.term - term);
   const elections = members.flatMap(({ electedAt }) => electedAt.filter((time) => time >= struckAt));
@@ -159,7 +170,7 @@ async function observe(given: Case, lab: Lab): Promise<Result | null> {
     const member = members[number]!;
     if (kind === 'pause') member.child.kill('SIGCONT');
     else {
-      if (member.child.exitCode === null && member.child.signalCode === null) await once(member.child, 'exit');
+      await member.exited;
       member.start();
     }
   }
