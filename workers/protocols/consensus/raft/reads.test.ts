@@ -28,9 +28,9 @@ describe('ReadIndex: the steps of section 6.4', () => {
     const server = new Lone({ terms: [1, 1] }, { noOp: true }).elect();
     server.request({ kind: 'read', ref: 'r' });
     server.takeSent();
-    expect(server.state.reads).toEqual([{ ref: 'r', index: 0, round: 0 }]);
+    expect(server.state.reads).toEqual([{ ref: 'r', from: null, index: 0, round: 0 }]);
     commit(server);
-    expect(server.state.reads).toEqual([{ ref: 'r', index: 3, round: 2 }]);
+    expect(server.state.reads).toEqual([{ ref: 'r', from: null, index: 3, round: 2 }]);
     expect(readable(server)).toEqual([]);
   });
 

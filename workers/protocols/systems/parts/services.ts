@@ -203,8 +203,13 @@ function raftProcesses(parts: readonly Part[], part: Part): readonly ProcessSpec
   const servers = instancesOf(part);
   const callers = callersOf(parts, part).flatMap(instancesOf);
   // A value that equals its default counts too, because other defaults follow from what is given.
-  const given = Object.entries(part.settings).filter(([name]) => name in raftSettings);
-  const raft = { ...settingsFor(part, raftSettings), ...Object.fromEntries(given) };
+  const given = Object.keys(part.settings)
+    .sort()
+    .filter((name) => name in raftSettings);
+  const raft = {
+    ...settingsFor(part, raftSettings),
+    ...Object.fromEntries(given.map((name) => [name, part.settings[name]!])),
+  };
   if (callers.length === 0) return [raftOn(servers, raft)];
   const store = { servers, keys: [], start: 0, timeout: numberOf(part, 'requestTimeout') };
   return [
