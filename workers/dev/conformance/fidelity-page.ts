@@ -52,7 +52,8 @@ Each member runs in a network namespace, with an \`election-timeout\` of 2 or 3 
 
 ${summaryOf(results, 'etcd')}
 
-ETCDFRESH
+Of 100 fresh cases on a busy machine (seeds 5001 to 5100), 96 agree; the recorded ones are 49 of those. The other four give no warning. In two, the leader's handover overtook
+another fault, so its SIGTERM now comes last. In one, etcd elected nobody in time in a partly connected cluster without PreVote. In one, two followers missed requests for an unknown reason.
 
 Set aside: the time of recovery and the terms after a repair, which depend on when TCP connects again; the latency of requests; changes of membership and snapshots; faults that follow each other.
 Debian and conda-forge have only etcd 3.4, so PreVote, the default since 3.5, is turned on by its flag. A case is run again if the machine takes over a quarter of an election timeout to make its cuts.
@@ -66,7 +67,7 @@ does at one of 31 phases of its timers, within 2 s (RIP, whose updates come at r
 
 ${summaryOf(results, 'convergence')}
 
-CONVFRESH
+The recorded cases are fresh ones (seeds 1001 to 1080), run after the model and the tolerances were set.
 
 Set aside: differences below the tolerance, such as the time that FRR takes to compute and install a route; FRR's own timers (its BGP has no advertisement interval by default);
 areas, shared segments and policies; pauses, restarts and repairs; BFD and graceful restart, which Netsplit does not have.
