@@ -21,7 +21,8 @@ function readWarnings(scenario: Scenario, { reads, log, servers: [server = ''] }
   return isIgnored ? ineffective('raft', 'reads', `kv.reads: ${ofRaft}`) : [];
 }
 
-function serversWithoutLog({ processes }: Scenario, { servers, log }: Config): ProtocolWarning[] {
+function serversWithoutLog({ processes }: Scenario, { servers, log, servedBy }: Config): ProtocolWarning[] {
+  if (servedBy !== '') return [];
   const logs = processes.filter(({ protocol }) => protocol === log);
   const nodes = servers.filter((server) => !logs.some((spec) => spec.nodes === 'all' || spec.nodes.includes(server)));
   if (nodes.length > 0) return [{ key: 'warning.named-but-absent', args: { what: log, nodes } }];
