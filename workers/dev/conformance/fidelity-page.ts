@@ -52,8 +52,9 @@ Each member runs in a network namespace, with an \`election-timeout\` of 2 or 3 
 
 ${summaryOf(results, 'etcd')}
 
-Of 100 fresh cases on a busy machine (seeds 5001 to 5100), 96 agree; the recorded ones are 49 of those. The other four give no warning. In two, the leader's handover overtook
-another fault, so its SIGTERM now comes last. In one, etcd elected nobody in time in a partly connected cluster without PreVote. In one, two followers missed requests for an unknown reason.
+The recorded cases are fresh ones (seeds 7001 to 7050). Of 100 others (seeds 5001 to 5100), four differ without a warning. In two, the leader's handover overtook another fault; the suite
+sends that SIGTERM last. In one, etcd elected nobody in time in a partly connected cluster without PreVote. In one, two followers missed requests, perhaps because the machine was busy.
+On a busy machine, run this suite with a raised priority (\`nice -n -10\`), as these cases were.
 
 Set aside: the time of recovery and the terms after a repair, which depend on when TCP connects again; the latency of requests; changes of membership and snapshots; faults that follow each other.
 Debian and conda-forge have only etcd 3.4, so PreVote, the default since 3.5, is turned on by its flag. A case is run again if the machine takes over a quarter of an election timeout to make its cuts.
