@@ -73,6 +73,25 @@ The recorded cases are fresh ones (seeds 1001 to 1080), run after the model and 
 Set aside: differences below the tolerance, such as the time that FRR takes to compute and install a route; FRR's own timers (its BGP has no advertisement interval by default);
 areas, shared segments and policies; pauses, restarts and repairs; BFD and graceful restart, which Netsplit does not have.
 
+## nginx, HAProxy and Envoy
+
+A case is a generated configuration of up to five servers, which the real program runs and Netsplit imports. Only the load and the faults are added. For 10 s, servers are
+killed, lose power, hang, answer 500 or are slow, and return; a quarter of the requests write. The configurations vary weights, backups, limits, timeouts, retries and health checks.
+
+- **Exactly**, for 50 requests, with times within 100 ms: nginx's round-robin, \`least_conn\` and \`hash\`; HAProxy's \`roundrobin\`, \`static-rr\`, \`leastconn\`, \`first\` and
+  \`source\`. For \`source\`, each client's address is the hash that Netsplit has for its key.
+- **By shares**, for 400 requests, where the program draws at random or hashes otherwise: \`ip_hash\`, \`hash … consistent\`, \`random\` and \`random two\`; \`url_param\` with both
+  hash types, \`random(1)\` and \`random\`. The count of each server and status must agree within 3.5 standard deviations (6 for hashes), and so must the seconds in which
+  a server is in use (for nginx, one without a fault) and whether keys move between sound servers. This finds wrong rules, but not small errors in shares.
+- **Set aside:** cases whose result in Netsplit changes when times shift by up to 15 ms, which are drawn again; the checks of a \`disabled\` server; sticky sessions, slow start, connections
+  that are kept alive, and more than one worker or thread. The suites run with real-time priority, and play a case again if the machine has delayed it.
+
+The recorded cases are seeds 1001 to 1100. Two more of those in \`haproxy\` (1028 and 1033) differed without a warning, and are not kept: after a check had timed out, HAProxy's
+later checks came about 50 ms late, and so on the other side of a fault. Of 60 fresh cases each (seeds 5001 to 5060), all agree in \`nginx\`, and 57 in \`haproxy\`: two of the
+others give the warning, and one does not.
+
+Envoy is not run, because neither Debian nor conda-forge has it. \`like: envoy\` follows its documentation; [Balancers](balancers.md) lists the rules and what they leave out.
+
 ## Kafka
 
 No Kafka broker is run, because neither Debian nor conda-forge has one. The model takes its rules and defaults from the source and tests of Kafka 4.0 and from the KIPs.

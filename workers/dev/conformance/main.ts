@@ -12,11 +12,13 @@ function randomOf(suite: Suite, seed: number): Random {
 
 async function observe(suite: Suite, first: number, count: number): Promise<Observation[]> {
   const observations: Observation[] = [];
+  // Generating can take long enough to delay the cases that are running.
+  const cases = Array.from({ length: count }, (_, at) => suite.generate(randomOf(suite, first + at)));
   let next = first;
   const work = async (slot: number): Promise<void> => {
     while (next < first + count) {
       const seed = next++;
-      const given = suite.generate(randomOf(suite, seed));
+      const given = cases[seed - first]!;
       observations.push({ seed, case: given, real: await suite.runReal(given, slot) });
     }
   };

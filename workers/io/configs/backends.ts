@@ -74,13 +74,15 @@ function balancerSettings({ name, like, settings }: Backend, leftOut: string[]):
   return { like, ...Object.fromEntries(entries) };
 }
 
-function serverSettings(servers: readonly Server[], service: string): JsonObject {
+function serverSettings({ like, servers }: Backend, service: string): JsonObject {
   const weights = servers.map(({ weight }) => weight);
+  // For nginx equal weights matter too: a heavier server takes longer to recover from a failure.
+  const usual = like === 'nginx' ? 1 : weights[0];
   const named = (wanted: Server['role']): readonly string[] =>
     servers.flatMap(({ role }, at) => (role === wanted ? [servers.length > 1 ? `${service}-${at + 1}` : service] : []));
   const [backups, draining] = [named('backup'), named('draining')];
   return {
-    ...(weights.some((weight) => weight !== weights[0]) && { weights }),
+    ...(weights.some((weight) => weight !== usual) && { weights }),
     ...(backups.length > 0 && { backups }),
     ...(draining.length > 0 && { draining }),
   };
@@ -104,7 +106,7 @@ export function importBackends(all: readonly Backend[], block: string, others: r
     const { name, servers } = backend;
     const prefix = backends.length > 1 ? `${name}-` : '';
     const [service, users, balancer] = [name, `${prefix}users`, `${prefix}lb`].map((each) => freeName(each, taken));
-    const settings = { ...balancerSettings(backend, leftOut), ...serverSettings(servers, service!) };
+    const settings = { ...balancerSettings(backend, leftOut), ...serverSettings(backend, service!) };
     return [
       [users, { is: 'clients', rate: `${rateFor(servers)}/s`, calls: balancer }],
       [balancer, { is: 'balancer', ...settings, calls: service }],

@@ -1,72 +1,138 @@
-/** Plays a case through a real proxy. Clients, proxy and servers talk over Unix sockets in a temporary folder. */
-import { spawn } from 'node:child_process';
+/** Plays a case through a real proxy, in real time. Each case has loopback addresses of its own. */
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, get, type OutgoingHttpHeaders, type ServerResponse } from 'node:http';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { text } from 'node:stream/consumers';
+import { request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
+import { createServer, type AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { REFUSED, type Picks, type Traffic } from './cases.ts';
-
-export type Sockets = { readonly folder: string; readonly front: string; readonly servers: readonly string[] };
+import { END, type Answer, type CaseRequest, type Change, type Outcome, type ProxyCase } from './cases.ts';
+import { startHost, type Host } from './host.ts';
+import { Server, type Address, type Schedule } from './servers.ts';
 
 export type Proxy = {
-  readonly program: string;
-  argumentsFor(configFile: string): string[];
-  config(traffic: Traffic, sockets: Sockets): string;
-  headers?(request: number): OutgoingHttpHeaders;
+  /** The program and its arguments, up to the configuration file. */
+  readonly command: readonly string[];
+  /** When the case's time begins, by `performance.now`: the proxy's own clocks must agree with those of Netsplit. */
+  startTime(given: ProxyCase, output: Host['output']): Promise<number>;
+  /** How a request shows its key. */
+  optionsFor(key: string): RequestOptions;
+  /** What a line of the proxy's output says of a server's health. */
+  changeIn?(line: string): Omit<Change, 'at'> | null;
 };
 
-type Arrival = { readonly server: number; readonly response?: ServerResponse };
+/** A case is played again if the machine has delayed any of its actions by more than this (ms). */
+const DELAY_MAX = 20;
+const PLAYS_MAX = 10;
 
-const START_POLL_MS = 5;
-/** A proxy creates its socket file a moment before it listens, and frees a server a moment after its answer. */
-const SETTLE_MS = 5;
+class Clock {
+  delay = 0;
+  start = 0;
 
-async function ask(socketPath: string, headers: OutgoingHttpHeaders): Promise<void> {
-  const [response] = await once(get({ socketPath, headers, agent: false }), 'response');
-  await text(response);
-  await sleep(SETTLE_MS);
-}
+  readonly schedule: Schedule = (time, action) => {
+    setTimeout(
+      () => {
+        this.notice(time);
+        action();
+      },
+      Math.max(0, time - performance.now()),
+    );
+  };
 
-/** No clock decides the order: a request is sent when its predecessor has arrived and all due answers are in. */
-async function play(proxy: Proxy, traffic: Traffic, front: string, nextArrival: () => Promise<Arrival>) {
-  const sent: (Arrival & { readonly answered: Promise<void> })[] = [];
-  for (const request of traffic.holds.keys()) {
-    const arrival = nextArrival();
-    const answered = ask(front, proxy.headers?.(request) ?? {});
-    const refusal = answered.then(() => ({ server: REFUSED }));
-    sent.push({ ...(await Promise.race([arrival, refusal])), answered });
-    const isLast = request === traffic.holds.length - 1;
-    const due = sent.filter((_, earlier) => isLast || traffic.holds[earlier] === request - earlier);
-    for (const { response } of due) response?.end();
-    await Promise.all(due.map((one) => one.answered));
+  /** Something that was due at `time` has happened now. */
+  notice(time: number): void {
+    this.delay = Math.max(this.delay, performance.now() - time);
   }
-  return sent.map(({ server }) => server);
+
+  get now(): number {
+    return Math.round(performance.now() - this.start);
+  }
+
+  until(time: number): Promise<void> {
+    return new Promise((resolve) => this.schedule(this.start + time, resolve));
+  }
 }
 
-export async function picksOf(proxy: Proxy, traffic: Traffic): Promise<Picks> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'netsplit-'));
-  const front = path.join(folder, 'front');
-  const sockets = traffic.weights.map((_, server) => path.join(folder, `server${server}`));
-  const configFile = path.join(folder, 'config');
-  writeFileSync(configFile, proxy.config(traffic, { folder, front, servers: sockets }));
+async function ask(proxy: Proxy, front: Address, { at, key, write }: CaseRequest, clock: Clock): Promise<Answer> {
+  await clock.until(at);
+  const options = { ...front, method: write ? 'POST' : 'GET', path: `/?key=${key}`, agent: false };
+  const [response] = await once(httpRequest({ ...options, ...proxy.optionsFor(key) }).end(), 'response');
+  const { statusCode = 0, headers } = (response as IncomingMessage).resume();
+  const tried = [...String(headers['x-tried']).matchAll(/\.(\d+):/g)].map(([, host]) => Number(host) - 1);
+  return { status: statusCode, server: Number(headers['x-server'] ?? -1), at: clock.now, tried };
+}
 
-  let onArrival: (arrival: Arrival) => void;
-  const servers = sockets.map((socket, server) =>
-    createServer((_, response) => onArrival({ server, response })).listen(socket),
+async function play(proxy: Proxy, given: ProxyCase, front: Address, servers: readonly Server[], clock: Clock) {
+  const faults = given.faults.map(async ({ at, server, kind }) => {
+    await clock.until(at);
+    await servers[server]!.suffer(kind);
+    clock.notice(clock.start + at);
+  });
+  const answers = await Promise.all(
+    given.requests.map((request) => ask(proxy, front, request, clock).catch(unlessRefused)),
   );
-  const child = spawn(proxy.program, proxy.argumentsFor(configFile), { stdio: ['ignore', 'ignore', 'inherit'] });
-  const exited = once(child, 'exit');
-  try {
-    while (!existsSync(front) && child.exitCode === null) await sleep(START_POLL_MS);
-    await sleep(SETTLE_MS);
-    return await play(proxy, traffic, front, () => new Promise((resolve) => (onArrival = resolve)));
-  } finally {
-    child.kill();
-    await exited;
-    for (const server of servers) server.close();
-    rmSync(folder, { recursive: true });
+  await Promise.all([...faults, clock.until(Math.max(END, clock.now))]);
+  return answers;
+}
+
+/** Null if the proxy has not listened in time. */
+function unlessRefused(error: NodeJS.ErrnoException): null {
+  if (error.code !== 'ECONNREFUSED') throw error;
+  return null;
+}
+
+const hosts = new Map<number, Host>();
+
+/**
+ * All addresses of a case have one port. A listener holds it, so that no other program answers for a dead server.
+ * @returns null if the machine has delayed the case
+ */
+async function playOnce(proxy: Proxy, given: ProxyCase, slot: number): Promise<Outcome | null> {
+  const [host, clock] = [hosts.get(slot)!, new Clock()];
+  const holder = createServer().listen({ host: `127.77.${slot}.254`, port: 0 });
+  await once(holder, 'listening');
+  const { port } = holder.address() as AddressInfo;
+  const addressAt = (number: number): Address => ({ host: `127.77.${slot}.${number}`, port });
+  const front = addressAt(100);
+  const config = given.config
+    .replace('FRONT', `${front.host}:${port}`)
+    .replaceAll(/SERVER(\d)/g, (_, index) => `${addressAt(Number(index) + 1).host}:${port}`);
+  const common = { slowWork: given.slowWork, schedule: clock.schedule, host };
+  const servers = given.works.map(
+    (work, index) => new Server({ ...common, index, work, address: addressAt(index + 1) }),
+  );
+  await Promise.all(servers.map((server) => server.listen()));
+  const changes: Change[] = [];
+  host.output.removeAllListeners('line').on('line', (line) => {
+    const change = proxy.changeIn?.(line);
+    if (change) changes.push({ ...change, at: clock.now });
+    else if (/\[emerg\]|\[ALERT\].*config|Error/.test(line)) console.error(line);
+  });
+  [clock.start] = await Promise.all([proxy.startTime(given, host.output), host.tell('start', proxy.command, config)]);
+  const answers = await play(proxy, given, front, servers, clock);
+  await host.tell('stop');
+  for (const server of servers) server.stop();
+  holder.close();
+  const isOnTime = clock.delay <= (given.comparison === 'exact' ? DELAY_MAX : 3 * DELAY_MAX);
+  return isOnTime && answers.every((answer) => answer !== null) ? { answers, changes } : null;
+}
+
+const STAGGER = 430;
+let playing = 0;
+
+/** On a busy machine only real-time scheduling keeps timers within `DELAY_MAX`. The proxies inherit it. */
+function setRealTime(isOn: boolean): void {
+  execFileSync('chrt', ['--all-tasks', isOn ? '--rr' : '--other', '--pid', isOn ? '1' : '0', String(process.pid)]);
+}
+
+export async function runProxy(proxy: Proxy, given: ProxyCase, slot: number): Promise<Outcome> {
+  if (playing++ === 0) setRealTime(true);
+  if (!hosts.has(slot)) hosts.set(slot, startHost());
+  // Cases that begin together would delay each other.
+  await sleep((slot * STAGGER) % 3000);
+  for (let plays = 1; plays <= PLAYS_MAX; plays++) {
+    const outcome = await playOnce(proxy, given, slot);
+    if (!outcome) continue;
+    if (--playing === 0) setRealTime(false);
+    return outcome;
   }
+  throw new Error(`The machine is too busy: it has delayed a case ${PLAYS_MAX} times`);
 }

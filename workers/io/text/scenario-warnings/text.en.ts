@@ -61,6 +61,8 @@ export const texts = {
   'warning.no-roles':
     'No node was given a role in {protocol}, so little may happen. These settings name nodes: {roles}.',
   'warning.transport-without-parts': '"transport" has no effect: it concerns the calls between "parts".',
+  'warning.haproxy-queue':
+    'If a server fails while requests wait for room, the real HAProxy may give out the free places in another order. Single requests then wait longer or shorter.',
   'warning.messages-with-loss':
     'Links lose packets. Calls are sent again, but without the shrinking window of TCP, so delays come out too short, p99 most. "transport: tcp" simulates it.',
   'warning.messages-too-large':

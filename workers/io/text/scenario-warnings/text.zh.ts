@@ -55,6 +55,8 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.no-roles':
     '没有给任何节点指定 {protocol} 中的角色，运行中可能什么都不发生。可以用这些设置指定节点：{roles}。',
   'warning.transport-without-parts': '"transport" 只管 "parts" 之间的调用，在这里不起作用。',
+  'warning.haproxy-queue':
+    '请求排队期间若有服务器出故障，真实的 HAProxy 分配空位的顺序可能不同，个别请求的等待时间会有出入。',
   'warning.messages-with-loss':
     '链路会丢包。调用会重传，但没有模拟 TCP 窗口的收缩，时延会偏低，p99 尤其明显。用 "transport: tcp" 可以如实模拟。',
   'warning.messages-too-large':

@@ -9,6 +9,7 @@ import { balance } from './protocol.ts';
 import { balancePlacement } from './placement.ts';
 import { balanceRequests, balanceSettings } from './settings.ts';
 import { balanceWarnings } from './warnings.ts';
+import { departureWarnings } from './departures.ts';
 
 export const balanceDefinition = defineEntry({
   protocol: balance,
@@ -24,6 +25,6 @@ export const balanceDefinition = defineEntry({
   atLoad: balanceAtLoad,
   bugs: balanceBugs,
   placements: [balancePlacement],
-  warnings: balanceWarnings,
+  warnings: (scenario) => [...balanceWarnings(scenario), ...departureWarnings(scenario, 'balance')],
   limit: { nodes: 1_000 },
 });

@@ -2,6 +2,7 @@
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
+import { departureWarnings } from '../../balancing/balance/departures.ts';
 import type { LinkDirection } from '../../../core/model/topology.ts';
 
 /** Ten segments: TCP sends more only after a round trip, until its window has grown (RFC 6928). */
@@ -12,7 +13,7 @@ function slowsLargeBodies({ latency = 0, bandwidth = 0 }: Partial<LinkDirection>
   return latency > 0 && (bandwidth === 0 || (2 * latency * bandwidth) / SECOND > 8 * INITIAL_WINDOW);
 }
 
-export function serviceWarnings({ processes, topology, interventions }: Scenario): readonly ProtocolWarning[] {
+function transportWarnings({ processes, topology, interventions }: Scenario): readonly ProtocolWarning[] {
   const own = processes.filter(({ protocol, transport }) => protocol === 'service' && transport);
   if (own.length === 0) return [];
   const directions: readonly Partial<LinkDirection>[] = [
@@ -27,4 +28,8 @@ export function serviceWarnings({ processes, topology, interventions }: Scenario
     ...(isLossy ? [{ key: 'warning.messages-with-loss', args: {} } as const] : []),
     ...(isLarge ? [{ key: 'warning.messages-too-large', args: { bytes } } as const] : []),
   ];
+}
+
+export function serviceWarnings(scenario: Scenario): readonly ProtocolWarning[] {
+  return [...transportWarnings(scenario), ...departureWarnings(scenario, 'service')];
 }

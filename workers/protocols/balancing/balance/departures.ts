@@ -1,0 +1,20 @@
+/** Where a balancer is known to differ from the program that it is like. */
+import type { ProtocolWarning } from '../../../core/model/protocol.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { configsOf } from '../../shared/scenarios/configs.ts';
+import { hasLimits } from './balancer/available.ts';
+import { goesByKey } from './balancer/choosing.ts';
+import { balancerSettings } from './settings.ts';
+import type { BalancerConfig } from './state.ts';
+
+/** HAProxy's queues are followed exactly, except where places change hands between servers or retries. */
+function mayReorderQueue(config: BalancerConfig): boolean {
+  const { like, attempts, retryOn, retryAt, backups, policy } = config;
+  const losesPlace = attempts > 1 && (retryOn.includes('reset') || (retryAt === 'other' && goesByKey(policy)));
+  return like === 'haproxy' && hasLimits(config) && (losesPlace || backups.length > 0);
+}
+
+export function departureWarnings(scenario: Scenario, protocol: string): readonly ProtocolWarning[] {
+  const differs = [...configsOf(scenario, protocol, balancerSettings).values()].some(mayReorderQueue);
+  return differs ? [{ key: 'warning.haproxy-queue', args: {} }] : [];
+}
