@@ -69,7 +69,7 @@ function balancerSettings({ name, like, settings }: Backend, leftOut: string[]):
       leftOut.push(`${name}: ${written}`);
       return [];
     }
-    return key !== 'policy' && isSame(value, defaults[key]!) ? [] : [[key, writtenValue(setting, value, key)] as const];
+    return key !== 'policy' && isSame(value, defaults[key]) ? [] : [[key, writtenValue(setting, value, key)] as const];
   });
   return { like, ...Object.fromEntries(entries) };
 }

@@ -2,6 +2,7 @@ import type { ComponentProps, ReactNode } from 'react';
 import type { KindOfPart, ShortForm } from '../../../../workers/service/contract.ts';
 import type { PartLoad } from '../../../../workers/core/model/presentation/system.ts';
 import type { WorkReport } from '../../../../workers/core/model/headline.ts';
+import { defaultsOf } from '../../../../workers/core/model/setting.ts';
 import { isObject, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { hasText, useText, type Translate } from '../../../base/i18n/text.ts';
 import { classes } from '../../scene/classes.ts';
@@ -26,7 +27,8 @@ type Props = Omit<ComponentProps<'button'>, 'form'> & {
 };
 
 function summarise({ name, settings }: KindOfPart, given: JsonObject, text: Translate): string | null {
-  const values = Object.entries(settings).map(([key, shape]) => [key, summariseValue(shape, key, given[key])]);
+  const present = { ...defaultsOf(settings, given), ...given };
+  const values = Object.entries(settings).map(([key, shape]) => [key, summariseValue(shape, key, present[key])]);
   const variant = listEndpoints(given).size > 0 ? '.steps' : given['users'] ? '.users' : given['trace'] ? '.log' : '';
   const key = `system.summary.${name}${variant}`;
   return hasText(key) ? text(key, Object.fromEntries(values)) : null;

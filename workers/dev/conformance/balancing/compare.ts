@@ -46,8 +46,9 @@ function shareDifferences(given: ProxyCase, real: readonly Answer[], simulated: 
             .length,
       ) as [number, number];
     const [theirs, ours] = counts(0, END);
-    if (Math.abs(theirs - ours) > deviations * Math.sqrt(theirs + ours))
+    if (Math.abs(theirs - ours) > deviations * Math.sqrt(theirs + ours)) {
       return [`${name}: ${ours} times, really ${theirs}`];
+    }
     // In nginx the draws also decide when a server with a fault is taken out, and so when it comes back.
     if (given.program === 'nginx' && given.faults.some(({ server }) => name.endsWith(`server ${server}`))) return [];
     const seconds = Array.from({ length: END / 1000 }, (_, second) => counts(1000 * second, 1000 * (second + 1)));

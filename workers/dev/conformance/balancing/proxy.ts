@@ -104,7 +104,7 @@ async function playOnce(proxy: Proxy, given: ProxyCase, slot: number): Promise<O
   host.output.removeAllListeners('line').on('line', (line) => {
     const change = proxy.changeIn?.(line);
     if (change) changes.push({ ...change, at: clock.now });
-    else if (/\[emerg\]|\[ALERT\].*config|Error/.test(line)) console.error(line);
+    else if (/\[emerg\]|\[ALERT\].*config|Error/.test(line)) process.stderr.write(`${line}\n`);
   });
   [clock.start] = await Promise.all([proxy.startTime(given, host.output), host.tell('start', proxy.command, config)]);
   const answers = await play(proxy, given, front, servers, clock);

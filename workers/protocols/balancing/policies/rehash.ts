@@ -24,8 +24,9 @@ export const rehash: Policy<{ readonly current: readonly number[] }> = {
     const { key, attempt, pool } = asked;
     const all = (pool?.all ?? candidates).filter(({ isBackup }) => !isBackup);
     const total = all.reduce((sum, { weight }) => sum + weight, 0);
+    const rounds = total > 0 ? MISSES_MAX + attempt : 0;
     const steps: string[] = [];
-    for (let round = 0, hash = 0; total > 0 && round < MISSES_MAX + attempt; round++) {
+    for (let round = 0, hash = 0; round < rounds; round++) {
       hash += hashText(round === 0 ? key : `${round}${key}`);
       const { index, server } = ownerOf(all, hash % total);
       const step = `h${round === 0 ? '' : round}(${key}) mod ${decimal(total)} = ${decimal(hash % total)}`;

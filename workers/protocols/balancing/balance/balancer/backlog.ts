@@ -49,8 +49,9 @@ const firstPlace = (backlog: Backlog): number => numberMapFirst(backlog)?.place 
 export function nextInBacklogs(config: BalancerConfig, state: BalancerState): { from: number; to: number } | null {
   for (const known of state.servers) {
     const { index, backlog, healthy } = known;
-    if (backlog.size > 0 && !healthy && !state.panic && config.retryAt === 'other')
+    if (backlog.size > 0 && !healthy && !state.panic && config.retryAt === 'other') {
       return { from: index, to: ANY_SERVER };
+    }
     if (!hasRoom(config, known)) continue;
     const takesCommon = firstPlace(state.backlog) < firstPlace(backlog) && state.open.includes(index);
     if (takesCommon || backlog.size > 0) return { from: takesCommon ? ANY_SERVER : index, to: index };

@@ -303,8 +303,9 @@ function answered(
   const isError = status >= 500 && !self.bug('errors-ignored');
   const after = judged(self, settled(self, state, underway, known), underway.server, isError);
   armTimeout(self, after);
-  if (status === 200)
+  if (status === 200) {
     return reply(self, countAttempt(self, after, underway.server, false), underway, status, server, queue, bytes);
+  }
   const failure = failures.find((each) => each === String(status)) ?? '500';
   return failedAt(self, after, underway, { failure, status, queue });
 }

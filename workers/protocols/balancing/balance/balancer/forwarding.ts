@@ -47,8 +47,9 @@ function roomOf({ config: { connectionsMax } }: Process): number {
 /** Forwards a request, unless the circuit breaker's limits make it wait or refuse it. */
 export function dispatch(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { pendingMax } = self.config;
-  if (state.underway.size + state.connecting.size < roomOf(self) || asked.staysAt !== undefined)
+  if (state.underway.size + state.connecting.size < roomOf(self) || asked.staysAt !== undefined) {
     return sendOn(self, state, asked);
+  }
   const { client, request } = asked;
   const waiting = state.waiting.size;
   if (waiting >= pendingMax) {
