@@ -20,13 +20,13 @@ const BROKERS: readonly KindName[] = ['kafka', 'rabbitmq', 'mqtt'];
 /** By the name of the image. Null: a tool beside the system, which serves none of its requests. */
 const kindsOfImages: readonly (readonly [RegExp, KindName | null])[] = [
   [
-    /exporter|admin|commander|insight|-express$|-ui$|kafdrop|akhq|console|prometheus|grafana|alertmanager|control-center|jaeger|zipkin|kibana|otel|opentelemetry|zookeeper|watchtower|portainer|mailhog|mailpit|certbot|schema-registry|kafka-(connect|rest)/,
+    /(^|[-_])(exporter|\w*admin4?|adminer|commander|\w*insight|kafdrop|akhq|console|prometheus|grafana|alertmanager|control-center|jaeger|jaegertracing|zipkin|kibana|otel|otelcol|opentelemetry-collector|zookeeper|watchtower|portainer|mailhog|mailpit|certbot|schema-registry|kafka-(connect|rest))($|[-_])|mongo-express|-ui$/,
     null,
   ],
   [/^(nginx|haproxy|traefik|envoy|caddy|kong|openresty)/, 'balancer'],
   [/^(redis|valkey|memcached|keydb|dragonfly)/, 'cache'],
   [
-    /postg|pgvector|timescale|mysql|mariadb|mongo|mssql|azure-sql|cockroach|cassandra|clickhouse|elasticsearch|opensearch|couch|neo4j|influx/,
+    /postgres(?!t)|postgis|pgvector|timescale|mysql|mariadb|mongo|mssql|azure-sql|cockroach|cassandra|clickhouse|elasticsearch|opensearch|couch|neo4j|influx/,
     'database',
   ],
   [/kafka|redpanda|^cp-server$/, 'kafka'],
@@ -50,7 +50,7 @@ function kindOf(name: string, { image }: JsonObject): KindName | null {
     .replace(/@.*/s, '')
     .replace(/:[^/]*$/, '')
     .split('/');
-  const last = path.at(-1) === 'server' ? path.slice(-2).join('-') : path.at(-1)!;
+  const last = ['server', 'all-in-one'].includes(path.at(-1)!) ? path.slice(-2).join('-') : path.at(-1)!;
   const known = kindsOfImages.find(([pattern]) => pattern.test(last));
   return known ? known[1] : 'service';
 }
@@ -87,8 +87,17 @@ function servicesOf(listed: JsonObject, taken: Set<string>, leftOut: string[]): 
     const count = kind === null ? 0 : countOf(name, kind, fields, leftOut);
     const broker =
       kind && BROKERS.includes(kind) && [...services.values()].find((other) => BROKERS.includes(other.kind));
+    // A service with `profiles` runs only when one of them is asked for (compose-spec, "Profiles").
+    const isInactive = textsOf(fields['profiles']).length > 0;
     const isJob = /(^|[-_])(init|setup|migrat\w*|seed)($|[-_])/.test(name);
-    if (!kind || count === 0 || isJob || services.size >= SERVICES_MAX || (broker && broker.kind !== kind)) {
+    if (
+      !kind ||
+      count === 0 ||
+      isJob ||
+      isInactive ||
+      services.size >= SERVICES_MAX ||
+      (broker && broker.kind !== kind)
+    ) {
       leftOut.push(`services.${name}`);
     } else if (broker) {
       broker.count = Math.min(broker.count + count, kind === 'mqtt' ? 1 : 7);

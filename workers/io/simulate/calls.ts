@@ -25,6 +25,8 @@ export type Call = {
   readonly topic?: string;
   /** The consumer group or the queue, where the recording names it. */
   readonly group?: string | undefined;
+  /** What a trace says besides. */
+  readonly span?: NonNullable<Config['requests'][number]['call']>['span'];
 };
 
 /** A request, and its answer as far as it has come. */
@@ -146,12 +148,12 @@ export function callsIn(segments: readonly Segment[], latencyOf: LatencyOf): rea
 export function listedCalls(requests: Config['requests']): readonly Call[] {
   return requests.flatMap(({ call, start, phases, status }): Call[] => {
     if (!call) return [];
-    const { from, to, arrow = 'calls', bytes = 0, topic = '', group } = call;
+    const { from, to, arrow = 'calls', bytes = 0, topic = '', group, span } = call;
     const kind = kindNames.find((name) => name === call.kind) ?? 'service';
     const [time, latency] = [
       start + sum(phases.slice(0, 4)),
       status === 0 || arrow === 'publishes' ? null : sum(phases.slice(4)),
     ];
-    return [{ from, arrow, to, kind, time, latency, bytes, topic, group, failed: status === 0 || status >= 500 }];
+    return [{ from, arrow, to, kind, time, latency, bytes, topic, group, span, failed: status === 0 || status >= 500 }];
   });
 }

@@ -37,11 +37,16 @@ function captureOfStart(model: Scenario, registry: Registry): Scenario | null {
   }
 }
 
-/** The calls of the simulation, with the ids of its nodes. */
+/** The calls of the simulation, with the names of its parts or nodes. */
 function simulatedCalls(scenario: Scenario, registry: Registry): readonly Call[] {
   const capture = captureOfStart(scenario, registry);
   if (!capture) return [];
-  const ids = new Map(scenario.topology.nodes.map(({ id }, at) => [idOf(ipOf(at + 1)), id]));
+  const partOf = (node: NodeId): string => {
+    const part = scenario.processes.find(({ protocol, nodes }) => protocol === 'service' && nodes.includes(node))
+      ?.config['part'];
+    return typeof part === 'string' ? part : node;
+  };
+  const ids = new Map(scenario.topology.nodes.map(({ id }, at) => [idOf(ipOf(at + 1)), partOf(id)]));
   return trafficIn(capture).calls.map((call) => ({
     ...call,
     from: ids.get(call.from) ?? '',

@@ -1,5 +1,8 @@
 /** A system of parts that makes the recorded calls: a part for each host. */
-import { MILLISECOND, SECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
+import { TraceModel } from './fit/model.ts';
+import { fitArrivals } from './fit/arrivals.ts';
+import { fitTimes, writeTime } from './fit/times.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { BrokerPart, topicsOf } from './broker-part.ts';
@@ -9,11 +12,14 @@ import { fitted, REPEATS_MAX } from './roles.ts';
 import { linkOf, type Guess, type Setting } from './setting.ts';
 import type { Traffic } from './traffic.ts';
 
-const HOUR = 3600 * SECOND;
 const RESPONSE_BYTES_MAX = 100_000_000;
+/** The run goes on so long after a counted number of requests. */
+const TAIL = 5 * SECOND;
 const COUNT_MAX = 1_000_000;
 /** Below this coefficient of variation, times count as constant; an exponential distribution has 1. */
 const STEADY = 0.4;
+/** Below this one, a mean says all. */
+const ALIKE = 0.05;
 /** Fewer arrivals tell nothing about their distribution. */
 const SAMPLE_MIN = 10;
 /** Where one request tells no rate, so many come, one a second. */
@@ -27,7 +33,6 @@ type Host = {
   readonly published: readonly Call[];
 };
 
-const duration = (time: Nanoseconds): string => writeDuration(Math.round(rounded(Math.min(HOUR, Math.max(0, time)))));
 const latenciesOf = (calls: readonly Call[]): readonly number[] => calls.flatMap(({ latency }) => latency ?? []);
 
 /** A server that is called twice for each request is listed twice; one that is called for every other has a share. */
@@ -103,14 +108,16 @@ function serverOf(host: Host, nameOf: (host: NodeId) => string): JsonObject {
   const { whole, waiting, manner } = timesOf(host);
   const failures = (calls: readonly Call[]): number => calls.filter(({ failed }) => failed).length;
   const errors = rounded((failures(inputs) - failures(callees.flat())) / inputs.length);
+  const times = latenciesOf(inputs);
   const bytes = median(requests.flatMap((call) => call.bytes || []));
   const workers = Math.min(100_000, Math.max(4, 2 * concurrencyOf(inputs)));
   return {
     is,
     ...(requests.length > 0 && { [is === 'database' ? 'connections' : 'workers']: workers }),
     ...(inputs.every(({ isSerial }) => isSerial) && { workers: 1 }),
-    work: duration(whole - waiting),
-    ...(variation(latenciesOf(inputs)) < STEADY && { distribution: 'constant' }),
+    ...(callees.length === 0 && times.length >= SAMPLE_MIN && variation(times) > ALIKE
+      ? { work: fitTimes(times) }
+      : { work: writeTime(whole - waiting), ...(variation(times) < STEADY && { distribution: 'constant' }) }),
     ...(errors > 0 && { errors }),
     ...(bytes !== null && { responseBytes: Math.min(RESPONSE_BYTES_MAX, bytes) }),
     ...manner,
@@ -136,9 +143,12 @@ class System {
   /** How long the clients take to make their requests. */
   length: Nanoseconds = 0;
   readonly broker: BrokerPart | null;
+  readonly traced: TraceModel | null;
   readonly #nameOf: (host: NodeId) => string;
 
-  constructor(calls: readonly Call[], nameOf: (host: NodeId) => string) {
+  constructor(calls: readonly Call[], latencyOf: LatencyOf, nameOf: (host: NodeId) => string) {
+    this.traced = calls.some(({ span }) => span) ? new TraceModel(calls, latencyOf, nameOf) : null;
+    if (this.traced) this.guessed.add('sampling');
     const transfers = calls.filter(({ arrow }) => arrow !== 'calls');
     this.broker = transfers.length > 0 ? new BrokerPart(transfers) : null;
     this.#nameOf = nameOf;
@@ -167,20 +177,39 @@ class System {
       ...(this.broker && { start: '1s' }),
       ...calls,
       ...(host.callees.length > 1 && { parallel: true }),
-      ...(slowest > 2 * SECOND && { timeout: duration(10 * slowest) }),
+      ...(slowest > 2 * SECOND && { timeout: writeTime(10 * slowest) }),
     };
   }
 
-  /** @param balancers hosts that look like balancers; one that has another behind it is taken for a service */
+  /** Undefined for a host that only publishes, and where the recording is no trace. */
+  #tracedPartOf(id: NodeId, { inputs, callees }: Host, publishes: readonly string[]): JsonObject | undefined {
+    if (!this.traced || inputs.length + callees.length === 0) return undefined;
+    if (inputs.length > 0) return this.traced.fitServer(id, publishes);
+    const calls = callees.flat().toSorted((a, b) => a.time - b.time);
+    const { settings, length } = fitArrivals(calls, this.traced.nameCall);
+    const slowest = latenciesOf(calls).reduce((most, latency) => Math.max(most, latency), 0);
+    this.length = Math.max(this.length, length + ('trace' in settings ? slowest : -TAIL));
+    return {
+      is: 'clients',
+      ...settings,
+      ...(this.broker && { start: '1s' }),
+      ...(publishes.length > 0 && { publishes }),
+      ...(slowest > 2 * SECOND && { timeout: writeTime(10 * slowest) }),
+    };
+  }
+
   partOf(id: NodeId, host: Host, balancers: ReadonlySet<NodeId>): JsonObject {
-    const { inputs, callees, published } = host;
-    if (balancers.has(id) && !callees.some(([call]) => balancers.has(call!.to))) return balancerOf(host, this.#nameOf);
+    const { inputs, published } = host;
+    const broker = this.broker ? this.#nameOf(this.broker.hosts[0]!) : '';
+    const publishes = topicsOf(published).map((topic) => `${broker}/${topic}`);
+    const traced = this.#tracedPartOf(id, host, publishes);
+    if (traced) return { ...traced, ...this.broker?.consumes(id, broker) };
+    if (balancers.has(id)) return balancerOf(host, this.#nameOf);
     if (inputs.some(({ arrow }) => arrow === 'calls')) this.guessed.add('workers');
     if (inputs.length > 0 && latenciesOf(inputs).length === 0) this.guessed.add('work');
-    const broker = this.broker ? this.#nameOf(this.broker.hosts[0]!) : '';
     return {
       ...(inputs.length === 0 ? this.#clientsOf(host) : serverOf(host, this.#nameOf)),
-      ...(published.length > 0 && { publishes: topicsOf(published).map((topic) => `${broker}/${topic}`) }),
+      ...(published.length > 0 && { publishes }),
       ...this.broker?.consumes(id, broker),
     };
   }
@@ -215,7 +244,7 @@ export function systemSetting(
 ): Setting | null {
   const { calls, guessed } = fitted(recorded);
   if (calls.length === 0) return null;
-  const system = new System(calls, nameOf);
+  const system = new System(calls, latencyOf, nameOf);
   const brokers = system.broker?.hosts ?? [];
   const hosts = [...hostsOf(calls, latencyOf)].filter(([id]) => !brokers.includes(id));
   const balancers = new Set(hosts.flatMap(([id, host]) => (host.inputs.length > 0 && isBalancer(host) ? [id] : [])));
@@ -228,11 +257,12 @@ export function systemSetting(
     document: {
       parts: { ...parts, ...(system.broker && { [nameOf(brokers[0]!)]: system.broker.settings(messages) }) },
       links: { pairs },
-      until: duration(SECOND * Math.ceil(system.length / SECOND + 5)),
+      until: writeTime(SECOND * Math.max(1, Math.ceil((system.length + TAIL) / SECOND))),
     },
     calls,
     hosts: [...hosts.map(([id]) => id), ...brokers],
     nodeOf: nameOf,
     guessed: [...guessed, ...system.guessed],
+    ...(system.traced && { traced: system.traced }),
   };
 }

@@ -2,6 +2,7 @@ import { MICROSECOND, writeDuration, type Nanoseconds } from '../../core/model/t
 import type { NodeId } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import type { GUESSES } from '../scenarios/short/recorded.ts';
+import type { TraceModel } from './fit/model.ts';
 import type { Call } from './calls.ts';
 
 export type Guess = (typeof GUESSES)[number];
@@ -15,6 +16,7 @@ export type Setting = {
   readonly hosts: readonly NodeId[];
   readonly nodeOf: (host: NodeId) => NodeId;
   readonly guessed: readonly Guess[];
+  readonly traced?: TraceModel;
 };
 
 /** A broker's protocol with its settings, as a capture shows them. */

@@ -1,4 +1,5 @@
 /** From a capture, an HTTP archive or a trace to a scenario in the short form, which can be cut and changed. */
+import { compareEndpoints } from './fit/check.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
@@ -77,8 +78,15 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
   if (!setting) throw new InputError('capture.no-setting');
   const document = { ...textsOf(capture, traffic), ...setting.document };
   const leftOut = leftOutOf(hosts, traffic, setting);
+  const { scenario } = expandShort(document, registry);
+  const { traced } = setting;
+  const samples = setting.calls.flatMap((call) => {
+    const endpoint = call.arrow === 'calls' ? traced?.nameCall(call) : undefined;
+    return endpoint?.includes('/') ? [{ endpoint, latency: call.latency ?? 0, failed: call.failed === true }] : [];
+  });
   const recorded = {
-    compared: compared(setting, expandShort(document, registry).scenario, registry),
+    ...(traced && { endpoints: compareEndpoints(samples, scenario, registry), workers: traced.workers }),
+    compared: compared(setting, scenario, registry),
     ...(setting.guessed.length > 0 && { guessed: setting.guessed }),
     ...(leftOut.length > 0 && { leftOut }),
   };

@@ -70,7 +70,11 @@ function parts(): JsonObject {
       ...arrows,
       ...plain,
       ...or('work', reference('work')),
-      ...(kind === 'clients' && { ...or('rate', listOf(point)), calls: { anyOf: [names, tableOf({})] } }),
+      ...(kind === 'clients' && {
+        ...or('rate', listOf(point)),
+        ...or('trace', { type: 'string' }),
+        calls: { anyOf: [names, tableOf({})] },
+      }),
       ...(kind === 'service' && or('count', objectOf(propertiesOf(autoscalingSettings), ['max']))),
       ...(partKinds[kind].hasSteps && { steps: reference('steps'), endpoints: tableOf(reference('steps')) }),
     };

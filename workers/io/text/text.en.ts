@@ -338,6 +338,8 @@ const plain = {
   'short.no-step': '{path} is {found}; a step has one of these keys: {known}.',
   'short.beside-steps': '{path} cannot stand beside “{key}”, which says all that a request does; make it a step.',
   'short.mix': 'The shares in {path} add up to {percent}%, not to 100%.',
+  'short.requests':
+    '{path} lists times with their units, as in “0s; 1.5s”; a file is given by --set PART.trace=@FILE, or under Settings.',
   'short.structured': '{name} has several values of its own, so it can be set only in the file.',
   'short.run-by-parts': 'The parts run {protocol} already; leave it out of "run", and set it on the part.',
   'short.documents': 'A second YAML document begins here; a file holds one scenario.',

@@ -299,6 +299,7 @@ const plain: Plain = {
   'short.no-step': '{path} 是 {found}；一个步骤须有下列键之一：{known}。',
   'short.beside-steps': '{path} 不能与“{key}”同时使用：请求要做的事都由步骤描述，请把它写成一个步骤。',
   'short.mix': '{path} 里的比例加起来是 {percent}%，不是 100%。',
+  'short.requests': '{path} 应列出带单位的时刻，例如“0s; 1.5s”；文件请通过 --set 部件.trace=@文件 或“设置”提供。',
   'short.structured': '{name} 由多个值组成，只能在文件里设置。',
   'short.run-by-parts': '组件已经在运行 {protocol}；请从 "run" 中去掉它，改在组件上设置。',
   'short.documents': '这里开始了第二个 YAML 文档，而一个文件只能放一个场景。',

@@ -17,6 +17,8 @@ export type SpanCall = {
   readonly group?: string;
   /** The span that covers the call at its caller, or else at its callee. */
   readonly at: Placed;
+  /** The span of the callee, or of the consumer; null where it wrote none. */
+  readonly served: Placed | null;
   readonly duration: Nanoseconds;
   readonly failed: boolean;
   /** The time that is in the caller's span and not in the callee's; null where there is only one. */
@@ -81,6 +83,7 @@ function transferOf(at: Placed): SpanCall {
     topic: [source, span, consumer].map((one) => tagOf(one, ...TOPIC_TAGS)).find(Boolean) ?? 'messages',
     ...(isConsumer && { group }),
     at,
+    served: isConsumer ? at : null,
     duration: ends.reduce((most, end) => Math.max(most, end), span.duration),
     failed: span.failed,
     roundTrip: null,
@@ -93,6 +96,7 @@ function callOf(at: Placed): SpanCall | null {
     arrow: 'calls',
     kind: 'service',
     at,
+    served: at,
     duration: span.duration,
     failed: hasFailed(span),
     roundTrip: null,
@@ -105,14 +109,45 @@ function callOf(at: Placed): SpanCall | null {
     const call = { ...own, from: parent.span.service, to: span.service };
     if (parent.span.kind !== 'client' || parent.children.length > 1) return call;
     const { duration } = parent.span;
-    return { ...call, at: parent, duration, roundTrip: duration >= span.duration ? duration - span.duration : null };
+    // A caller that has given up has failed, whatever its callee answered later.
+    const failed = call.failed || hasFailed(parent.span);
+    return {
+      ...call,
+      at: parent,
+      duration,
+      failed,
+      roundTrip: duration >= span.duration ? duration - span.duration : null,
+    };
   }
   if (span.kind !== 'client') return parent ? null : { ...own, from: CLIENTS, to: span.service };
   const isInnermost = children.every((child) => child.span.service === span.service && child.span.kind === 'internal');
   const peer = isInnermost ? peerOf(span) : null;
-  return peer && { ...own, from: span.service, ...peer };
+  return peer && { ...own, from: span.service, served: null, ...peer };
 }
 
 export function callsOf(spans: readonly Placed[]): readonly SpanCall[] {
   return spans.flatMap((span) => callOf(span) ?? []).filter(({ from, to }) => from !== to);
+}
+
+/** The route, or else the span's name without the ids in its path. */
+export function nameEndpoint({ served, at }: SpanCall): string {
+  const { span } = served ?? at;
+  const [method, route] = [tagOf(span, 'http.request.method', 'http.method'), tagOf(span, 'http.route')];
+  if (route !== undefined) return method === undefined ? route : `${method} ${route}`;
+  return span.name.replace(/\?.*/s, '').replace(/\/(\d+|[\da-f-]{16,})(?=\/|$)/gi, '/{id}');
+}
+
+/** For each call, the place of the call during which it was made; null where it begins a trace. */
+export function findCauses(calls: readonly SpanCall[]): readonly (number | null)[] {
+  const within = new Map<Placed, number | null>(
+    calls.flatMap(({ served }, at) => (served ? [[served, at] as const] : [])),
+  );
+  return calls.map(({ at, served }) => {
+    const passed: Placed[] = [];
+    let above = at === served ? at.parent : at;
+    for (; above && !within.has(above); above = above.parent) passed.push(above);
+    const cause = (above && within.get(above)) ?? null;
+    for (const span of passed) within.set(span, cause);
+    return cause;
+  });
 }

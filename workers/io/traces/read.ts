@@ -8,7 +8,7 @@ import { withoutLongPauses } from '../captures/pauses.ts';
 import { scenarioOf } from '../captures/scenario.ts';
 import type { Warning } from '../scenarios/warnings.ts';
 import { InputError } from '../text/input-error.ts';
-import { callsOf, statusOf, type SpanCall } from './calls.ts';
+import { callsOf, findCauses, nameEndpoint, statusOf, type SpanCall } from './calls.ts';
 import type { TraceFormat } from './detect.ts';
 import { spansIn } from './spans.ts';
 import { forestOf, type Forest, type Placed } from './tree.ts';
@@ -58,12 +58,23 @@ function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requ
     start: placed.start,
     phases: [0, 0, 0, 0, 0, Math.round(duration)],
   });
+  const causes = findCauses(calls);
+  // Only numbers are kept: the names of instances are those of machines.
+  const instances = [...new Set(calls.map(({ served }) => served?.span.instance))];
   const called = new Set(calls.map(({ at }) => at));
   return [
-    ...calls.map(({ at, duration, failed, roundTrip: _roundTrip, ...call }) => ({
-      ...rowOf(at, duration, failed),
-      call: { ...call, from: idOf(call.from), to: idOf(call.to) },
-    })),
+    ...calls.map((whole, id) => {
+      const { at, served, duration, failed, roundTrip: _roundTrip, ...call } = whole;
+      const cause = causes[id] ?? null;
+      const span = {
+        id,
+        endpoint: nameEndpoint(whole),
+        ...(cause !== null && { cause }),
+        ...(served && { instance: instances.indexOf(served.span.instance), start: served.start }),
+        ...(served && call.arrow === 'calls' && { duration: Math.round(served.span.duration) }),
+      };
+      return { ...rowOf(at, duration, failed), call: { ...call, from: idOf(call.from), to: idOf(call.to), span } };
+    }),
     ...spans.filter((one) => !called.has(one)).map((one) => rowOf(one, one.span.duration, one.span.failed)),
   ].toSorted((a, b) => a.start - b.start);
 }

@@ -13,6 +13,8 @@ export type Span = {
   readonly id: string;
   readonly parent: string;
   readonly service: string;
+  /** Empty where the file does not tell a service's instances apart. */
+  readonly instance: string;
   readonly name: string;
   readonly kind: (typeof KINDS)[number];
   /** Since 1970; NaN where the file does not say. */
@@ -45,9 +47,14 @@ function field(object: JsonObject, name: string): Json | undefined {
   return object[name] ?? object[name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)];
 }
 
+const INSTANCE_TAGS = ['service.instance.id', 'k8s.pod.name', 'container.id', 'host.name', 'hostname'];
+
+const instanceIn = (tags: ReadonlyMap<string, string>): string =>
+  INSTANCE_TAGS.map((key) => tags.get(key)).find(Boolean) ?? '';
+
 function otlpSpans(content: JsonObject): readonly Span[] {
   return objectsOf(field(content, 'resourceSpans') ?? content['batches']).flatMap((batch) => {
-    const service = tagsOf(objectOf(batch['resource'])['attributes']).get('service.name') ?? '';
+    const resource = tagsOf(objectOf(batch['resource'])['attributes']);
     const scopes = objectsOf(field(batch, 'scopeSpans') ?? field(batch, 'instrumentationLibrarySpans'));
     return scopes
       .flatMap(({ spans }) => objectsOf(spans))
@@ -57,7 +64,8 @@ function otlpSpans(content: JsonObject): readonly Span[] {
           trace: textOf(field(span, 'traceId')),
           id: textOf(field(span, 'spanId')),
           parent: textOf(field(span, 'parentSpanId')),
-          service,
+          service: resource.get('service.name') ?? '',
+          instance: instanceIn(resource),
           name: textOf(span['name']),
           kind: kindOf(span['kind']),
           start,
@@ -74,11 +82,13 @@ function jaegerSpans({ spans, processes }: JsonObject): readonly Span[] {
     const tags = tagsOf(span['tags']);
     const references = objectsOf(span['references']);
     const parent = references.find(({ refType }) => refType === 'CHILD_OF') ?? references[0];
+    const process = objectOf(span['process'] ?? objectOf(processes)[textOf(span['processID'])]);
     return {
       trace: textOf(span['traceID']),
       id: textOf(span['spanID']),
       parent: textOf(parent?.['spanID'] ?? span['parentSpanID']),
-      service: textOf(objectOf(span['process'] ?? objectOf(processes)[textOf(span['processID'])])['serviceName']),
+      service: textOf(process['serviceName']),
+      instance: instanceIn(tagsOf(process['tags'])),
       name: textOf(span['operationName']),
       kind: kindOf(tags.get('span.kind')),
       start: timeOf(span['startTime']) * MICROSECOND,
@@ -101,6 +111,7 @@ function zipkinSpans(span: JsonObject): readonly Span[] {
       id: textOf(span['id']),
       parent: textOf(span['parentId']),
       service: textOf(objectOf(span['localEndpoint'])['serviceName']),
+      instance: instanceIn(tags) || textOf(objectOf(span['localEndpoint'])['ipv4']),
       name: textOf(span['name']),
       kind: kindOf(span['kind']),
       start: timeOf(span['timestamp']) * MICROSECOND,

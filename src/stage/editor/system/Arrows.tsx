@@ -37,7 +37,16 @@ export function Arrows({ arrows, flows, layout, downward }: Props): ReactNode {
         const ends = layout.cards.filter(({ part }) => part === to);
         const end = ends.find(({ region }) => region === start?.region) ?? ends[0];
         if (!start || !end) return null;
-        const { path, middle } = curveBetween(start, end, downward);
+        const { path, middle: halfway } = curveBetween(start, end, downward);
+        // Arrows that fan out cross each other's middles, so their figures stand at their ends.
+        const count = (isOwn: (flow: Flow) => boolean): number =>
+          distinct.filter(([, each]) => isOwn(flowOf(each))).length;
+        const fansOut =
+          !downward &&
+          end.x > start.x &&
+          count((each) => each.from === from) > 2 &&
+          count((each) => each.to === to) === 1;
+        const middle = fansOut ? { x: end.x - 24, y: end.y + end.height / 2 } : halfway;
         const topics = arrows.flatMap(
           (each) => (keyOf(each) === key && each.kind !== 'calls' && topicOfEnd(each.end)) || [],
         );

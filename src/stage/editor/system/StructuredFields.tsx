@@ -9,7 +9,7 @@ import { OpenMenuContext } from '../../../base/ui/open-menu.ts';
 import { TypedField, type ParseResult } from '../../../base/ui/TypedField.tsx';
 import { listOf, objectOf, withValue } from './document.ts';
 import { SettingFields, type Change } from './SettingFields.tsx';
-import { shownValue } from './values.ts';
+import { countRequests, shownValue } from './values.ts';
 
 type Props = {
   readonly shape: Declarations[string];
@@ -198,7 +198,7 @@ export function CountFields({
 export function LogField({ value, change }: Props): ReactNode {
   const text = useText();
   const open = use(OpenMenuContext);
-  const count = listOf(value).length;
+  const count = countRequests(value);
   return (
     <div className="settingrow">
       <span>{count > 0 ? text('system.log.requests', { count }) : text('system.setting.trace')}</span>

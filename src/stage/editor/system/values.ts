@@ -18,6 +18,10 @@ export function shownValue(shape: Shape & { readonly default?: Json }, key: stri
     .join(', ');
 }
 
+/** A log is a list, or one line with semicolons. */
+export const countRequests = (log: Json | undefined): number =>
+  (typeof log === 'string' ? log.split(';') : listOf(log)).length;
+
 /** A value in a few characters: of a curve its range, and of percentiles or a histogram the first of them. */
 export function summariseValue(
   shape: Shape & { readonly default?: Json },
@@ -29,7 +33,7 @@ export function summariseValue(
     return isObject(inner) ? `≤ ${Object.keys(inner).at(-1)}` : `${name} ${shownValue(shape, key, inner)}`;
   }
   if (key !== 'rate' || !Array.isArray(given)) {
-    return shape.type === 'trace' ? String(listOf(given).length) : shownValue(shape, key, given);
+    return shape.type === 'trace' ? String(countRequests(given)) : shownValue(shape, key, given);
   }
   const rates = listOf(given).map(
     (point) => readQuantity(shownValue(shape, key, objectOf(point)['rate']), 'rate') ?? 0,

@@ -3,7 +3,7 @@ import { defaultsOf, type Setting, type Settings } from '../../../core/model/set
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { autoscalingSettings, callOptions, kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { rateRange, shareOfPercentile, workRange } from './part-values.ts';
-import { isList, objectOf } from './reader.ts';
+import { isList, objectOf, omitted } from './reader.ts';
 
 /** A value inside a part as it is written. `path` leads to it, and `name` is what follows the part's name. */
 export type PartValue = { readonly name: string; readonly path: readonly (string | number)[]; readonly shape: Setting };
@@ -75,7 +75,8 @@ export function withPartValue(written: Json | undefined, [key, ...rest]: PartVal
   if (key === undefined) return value;
   if (isList(written)) return written.with(Number(key), withPartValue(written[Number(key)], rest, value));
   const object = typeof written === 'string' ? { call: written } : objectOf(written);
-  return { ...object, [key]: withPartValue(object[key], rest, value) };
+  // A rate takes the place of a log.
+  return { ...(key === 'rate' ? omitted(object, ['trace']) : object), [key]: withPartValue(object[key], rest, value) };
 }
 
 export function readPartValue(written: Json | undefined, [key, ...rest]: PartValue['path']): Json | undefined {

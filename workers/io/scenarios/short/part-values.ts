@@ -1,4 +1,5 @@
 /** The settings of a part that may be more than a number: a time of work, a rate, and the count of instances. */
+import { isTraced } from '../../../core/model/trace.ts';
 import { readQuantity } from '../../../core/model/units.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { defaultsOf, type Range } from '../../../core/model/setting.ts';
@@ -109,4 +110,14 @@ export function readAutoscaling(reader: Reader, value: JsonObject, path: Path): 
     reader.report([...path, 'max'], 'settings.minimum', { found: rules.max, minimum: rules.min });
   }
   return { count: rules.max, autoscaling: rules };
+}
+
+/** Requests in one line, each a time and perhaps a key: `0s; 1.5s shop/buy`. */
+export function readRequests(reader: Reader, text: string, path: Path): JsonObject {
+  const trace = text.split(';').map((entry) => {
+    const [, written = '', key] = /^(\S*)(?:\s+(.+))?$/s.exec(entry.trim()) ?? [];
+    const time = readQuantity(written, 'duration') ?? -1;
+    return key === undefined ? time : { time, key };
+  });
+  return trace.every(isTraced) ? { trace } : (reader.report(path, 'short.requests') ?? {});
 }

@@ -11,7 +11,7 @@ import { endOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { NODES_MAX } from '../../graphs/graph.ts';
 import { readEndpoints, readMix, type ReadEnd } from './endpoints.ts';
 import { placeInRegion, type Names } from './nodes.ts';
-import { readAutoscaling, readCurve, readWork } from './part-values.ts';
+import { readAutoscaling, readCurve, readRequests, readWork } from './part-values.ts';
 import { isList, itemsOf, objectOf, type Path, type Reader } from './reader.ts';
 import { checkBounds, readSettings } from './values.ts';
 
@@ -32,10 +32,11 @@ function readStructured(
   given: JsonObject,
   path: Path,
 ): { readonly [key: string]: JsonObject } {
-  const { work, rate, count } = given;
+  const { work, rate, count, trace } = given;
   return {
     ...(isObject(work) && 'work' in partKinds[is].settings && { work: readWork(reader, work, [...path, 'work']) }),
     ...(isList(rate) && is === 'clients' && { rate: readCurve(reader, rate, [...path, 'rate']) }),
+    ...(typeof trace === 'string' && is === 'clients' && { trace: readRequests(reader, trace, [...path, 'trace']) }),
     ...(isObject(count) && is === 'service' && { count: readAutoscaling(reader, count, [...path, 'count']) }),
   };
 }

@@ -1,10 +1,10 @@
 /** The key `recorded`: how a scenario that was made of a capture or a trace compares with it. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
-import type { Json } from '../../../core/util/json.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { itemsOf, objectOf } from './reader.ts';
 
 /** What a recording does not show. Each has the sentence `warning.guessed-NAME`. */
-export const GUESSES = ['workers', 'work', 'rate', 'groups', 'producer'] as const;
+export const GUESSES = ['workers', 'work', 'rate', 'groups', 'producer', 'sampling'] as const;
 
 const figures = {
   type: 'object',
@@ -14,9 +14,31 @@ const figures = {
 
 const flow = { from: { type: 'text' }, to: { type: 'text' }, recorded: figures, simulated: figures } as const;
 
+const summary = {
+  type: 'object',
+  fields: { count: { type: 'integer' }, failed: { type: 'integer' }, p50: { type: 'text' }, p99: { type: 'text' } },
+} as const;
+
+/** `misses`: by more than 20%. */
+const endpoint = {
+  name: { type: 'text' },
+  recorded: summary,
+  simulated: summary,
+  misses: { type: 'boolean', optional: true },
+} as const;
+
+/** A number of workers is inferred from queueing, or else assumed, and then the recording shows `atLeast` so many. */
+const workers = {
+  name: { type: 'text' },
+  value: { type: 'integer' },
+  atLeast: { type: 'integer', optional: true },
+} as const;
+
 export const recordedKey = {
   type: 'object',
   fields: {
+    endpoints: { type: 'object', list: true, fields: endpoint, optional: true },
+    workers: { type: 'object', list: true, fields: workers, optional: true },
     compared: { type: 'object', list: true, fields: flow, optional: true },
     guessed: { type: 'text', list: true, choices: GUESSES, optional: true },
     leftOut: { type: 'text', list: true, optional: true },
@@ -42,10 +64,43 @@ function comparisonOf(written: Json): ProtocolWarning {
   return { key: 'warning.compared', args };
 }
 
+function endpointWarnings(endpoints: readonly JsonObject[]): readonly ProtocolWarning[] {
+  const names = endpoints.flatMap(({ name, misses }) => (misses === true ? textOf(name) : []));
+  const describe = (written: Json | undefined): string => {
+    const { count, failed, p50, p99 } = objectOf(written);
+    return `p50 ${textOf(p50)}, p99 ${textOf(p99)}, n ${textOf(count)}, 5xx ${textOf(failed)}`;
+  };
+  return [
+    ...(names.length > 0 ? [{ key: 'warning.model-misses', args: { names } } as const] : []),
+    ...endpoints.map(
+      ({ name, recorded, simulated }) =>
+        ({
+          key: 'warning.compared-endpoint',
+          args: { name: textOf(name), recorded: describe(recorded), simulated: describe(simulated) },
+        }) as const,
+    ),
+  ];
+}
+
+function workerWarnings(all: readonly JsonObject[]): readonly ProtocolWarning[] {
+  const inferred = all.flatMap(({ name, value, atLeast }) =>
+    atLeast === undefined ? `${textOf(name)}=${textOf(value)}` : [],
+  );
+  const assumed = all.flatMap(({ name, value, atLeast }) =>
+    atLeast === undefined ? [] : `${textOf(name)}=${textOf(value)} (≥ ${textOf(atLeast)})`,
+  );
+  return [
+    ...(assumed.length > 0 ? [{ key: 'warning.assumed-workers', args: { assumed } } as const] : []),
+    ...(inferred.length > 0 ? [{ key: 'warning.inferred-workers', args: { inferred } } as const] : []),
+  ];
+}
+
 export function recordedWarnings(recorded: Json | undefined): readonly ProtocolWarning[] {
-  const { compared, guessed, leftOut } = objectOf(recorded);
+  const { compared, endpoints, workers: known, guessed, leftOut } = objectOf(recorded);
   const names = listOf(leftOut).map(textOf);
   return [
+    ...endpointWarnings(listOf(endpoints).map(objectOf)),
+    ...workerWarnings(listOf(known).map(objectOf)),
     ...listOf(compared).map(comparisonOf),
     ...GUESSES.filter((guess) => listOf(guessed).includes(guess)).map(
       (guess) => ({ key: `warning.guessed-${guess}`, args: {} }) as const,

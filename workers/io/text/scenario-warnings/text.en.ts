@@ -17,6 +17,14 @@ export const texts = {
   'warning.parts-setting': '{part}.{name} has no effect without “{needs}”.',
   'warning.imported':
     'The {from} file says nothing about traffic: the clients, their rate, the time of work and the links are assumed.',
+  'warning.model-misses':
+    'This model misses its own recording by more than 20% at {names}. Do not rely on its predictions there.',
+  'warning.compared-endpoint': '{name}: recorded {recorded}; simulated {simulated}.',
+  'warning.assumed-workers':
+    'The trace shows no limit for these, so they are assumed: {assumed}. They decide how much load the system takes: set the real numbers, and “blocking” where a worker waits for its calls.',
+  'warning.inferred-workers':
+    'Inferred from requests that waited for each other: {inferred}. That waiting is not counted as work.',
+  'warning.guessed-sampling': 'The load is that of the recorded traces. If one in ten was sampled, set “scale” to 10.',
   'warning.compared':
     '{from} → {to}: recorded {rate} and {latency}; first simulated {simulatedRate} and {simulatedLatency}.',
   'warning.not-simulated': 'Recorded but not simulated: {names}.',

@@ -71,6 +71,19 @@ const request = {
       bytes: { type: 'integer', minimum: 0, optional: true },
       topic: { type: 'text', optional: true },
       group: { type: 'text', optional: true },
+      /** Of a trace: the call's number, that of the call which caused it, and the callee's own span where it wrote one. */
+      span: {
+        type: 'object',
+        optional: true,
+        fields: {
+          id: { type: 'integer', minimum: 0 },
+          cause: { type: 'integer', minimum: 0, optional: true },
+          endpoint: { type: 'text' },
+          instance: { type: 'integer', minimum: 0, optional: true },
+          start: { type: 'duration', optional: true },
+          duration: { type: 'duration', optional: true },
+        },
+      },
     },
   },
 } as const;

@@ -81,9 +81,16 @@ export function makeRequest(self: Process, instance: Instance): void {
   const number = ++instance.begun;
   remember(self, instance);
   const trace = spanOf(self.id, number);
-  const key = (typeof traced === 'object' ? traced.key : undefined) ?? drawKey(self, number);
+  const logged = typeof traced === 'object' ? traced.key : undefined;
+  const named = logged && self.config.endpoints.find(({ name }) => name === logged);
+  const key = (named ? undefined : logged) ?? drawKey(self, number);
   const scope = { trace, parent: '', key, write: happens(self, writes, 'write', number), deadline: null };
   const args = { node: self.id, part: instance.part, trace, key };
   self.note('service.request', calls.length === 0 ? { ...args, form: 'publishes' } : args);
-  takeSteps(self, instance, createJob(self, id, { kind: 'user' }, scope, drawEndpoint(self, number)), 1);
+  takeSteps(
+    self,
+    instance,
+    createJob(self, id, { kind: 'user' }, scope, named ? named.name : drawEndpoint(self, number)),
+    1,
+  );
 }

@@ -1,0 +1,52 @@
+/** The load of clients, from the times of their recorded requests. */
+import { MICROSECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import type { Call } from '../calls.ts';
+import { grouped, rateOf, rounded, sum, variation } from '../messages.ts';
+import { writeTime } from './times.ts';
+
+/** Up to so many requests are played again as they came: drawn at random, they would be other counts. */
+const REPLAYED_MAX = 200;
+const WINDOWS = 10;
+/** Chance exceeds this χ² of ten windows once in a thousand. */
+const STEADY_MAX = 27.9;
+/** Below this coefficient of variation, gaps count as constant. */
+const EVEN = 0.4;
+
+const writeRate = (rate: number): string => `${Math.min(1_000_000, Math.max(0.001, rounded(rate)))}/s`;
+
+function fitRate(times: readonly Nanoseconds[]): JsonObject {
+  const width = times.at(-1)! / WINDOWS;
+  const windows = grouped(times, (time) => Math.min(WINDOWS - 1, Math.floor(time / width)));
+  const counts = Array.from({ length: WINDOWS }, (_, at) => windows.get(at)?.length ?? 0);
+  const usual = times.length / WINDOWS;
+  const isSteady = sum(counts.map((count) => (count - usual) ** 2 / usual)) <= STEADY_MAX;
+  const points = counts.map((count, at) => ({
+    at: writeTime((at + 0.5) * width),
+    rate: writeRate((count * SECOND) / width),
+  }));
+  const isEven = variation(times.slice(1).map((time, at) => time - times[at]!)) < EVEN;
+  return { rate: isSteady ? writeRate(rateOf(times)) : points, ...(isEven && { arrivals: 'constant' }) };
+}
+
+/** @returns the settings of the clients, and how long their load lasts */
+export function fitArrivals(
+  calls: readonly Call[],
+  nameCall: (call: Call) => string,
+): { settings: JsonObject; length: Nanoseconds } {
+  const times = calls.map(({ time }) => time - calls[0]!.time);
+  const mix = [...grouped(calls, nameCall)];
+  const isReplayed = calls.length <= REPLAYED_MAX || times.at(-1) === 0;
+  const entries = calls.map(
+    (call, at) => `${Math.round(times[at]! / MICROSECOND) / 1e6}s${mix.length > 1 ? ` ${nameCall(call)}` : ''}`,
+  );
+  const trace = entries.join('; ');
+  const shares = mix.map(([to, own]) => [to, `${Number(((100 * own.length) / calls.length).toFixed(3))}%`]);
+  return {
+    settings: {
+      ...(isReplayed ? { trace } : fitRate(times)),
+      calls: mix.length > 1 ? Object.fromEntries(shares) : mix[0]![0],
+    },
+    length: times.at(-1)!,
+  };
+}

@@ -1,0 +1,128 @@
+/** The endpoints of a service with their steps, from the requests that a trace shows it to handle. */
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { Json, JsonObject } from '../../../core/util/json.ts';
+import type { Call } from '../calls.ts';
+import { grouped, mean, rounded } from '../messages.ts';
+import { fitTimes } from './times.ts';
+import { endOfCall, isAwaited, type Visit } from './visits.ts';
+
+const ENDPOINTS_MAX = 20;
+const CALLS_MAX = 150;
+/** An endpoint whose requests take at most so many ways becomes one endpoint for each. */
+const WAYS_MAX = 3;
+const MESSAGES = 'messages';
+
+/** The callees that a request has asked, each once. */
+const wayOf = ({ made }: Visit): string => JSON.stringify([...new Set(made.map(({ to }) => to))].sort());
+
+/**
+ * The endpoint of each request. Shares of single calls cannot say that calls come together or not at all, so an
+ * endpoint at which traces begin is divided by the ways that its requests take.
+ */
+export function assignEndpoints(visits: readonly Visit[]): ReadonlyMap<Call, string> {
+  const byName = grouped(visits, ({ call }) =>
+    call.arrow === 'consumes' ? MESSAGES : call.span!.endpoint.replaceAll(';', ',').trim().slice(0, 60) || '/',
+  );
+  const busiest = new Set(
+    [...byName]
+      .sort(([, a], [, b]) => b.length - a.length)
+      .slice(0, ENDPOINTS_MAX)
+      .map(([name]) => name),
+  );
+  return new Map(
+    [...byName].flatMap(([name, own]) => {
+      const ways = [...new Set(own.map(wayOf))];
+      const isDivided =
+        name !== MESSAGES &&
+        ways.length > 1 &&
+        ways.length <= WAYS_MAX &&
+        own.every(({ call }) => call.span!.cause === undefined);
+      const nameFor = (visit: Visit): string => (isDivided ? `${name} (${ways.indexOf(wayOf(visit)) + 1})` : name);
+      return own.map(
+        (visit) => [visit.call, busiest.has(name) || name === MESSAGES ? nameFor(visit) : 'other'] as const,
+      );
+    }),
+  );
+}
+
+/** The n-th call of a request to one endpoint, in all requests that make it. */
+type Slot = { readonly to: string; readonly calls: Map<Visit, Call> };
+
+function listSlots(visits: readonly Visit[], nameCall: (call: Call) => string): readonly Slot[] {
+  const slots = new Map<string, Slot>();
+  for (const visit of visits) {
+    for (const [to, calls] of grouped(visit.made, nameCall)) {
+      for (const [number, call] of calls.entries()) {
+        const key = `${number} ${to}`;
+        slots
+          .set(key, slots.get(key) ?? { to, calls: new Map() })
+          .get(key)!
+          .calls.set(visit, call);
+      }
+    }
+  }
+  const place = ({ calls }: Slot): number => mean([...calls].map(([{ made }, call]) => made.indexOf(call)))!;
+  const usual = [...slots.values()].sort((a, b) => b.calls.size - a.calls.size).slice(0, CALLS_MAX);
+  return usual
+    .map((slot) => [slot, place(slot)] as const)
+    .sort(([, a], [, b]) => a - b)
+    .map(([slot]) => slot);
+}
+
+const mostly = (verdicts: readonly boolean[]): boolean => 2 * verdicts.filter(Boolean).length > verdicts.length;
+
+function overlap(one: Slot, other: Slot): boolean {
+  const pairs = [...one.calls].flatMap(([visit, call]) =>
+    other.calls.has(visit) ? [[call, other.calls.get(visit)!] as const] : [],
+  );
+  // Rounded clocks let a call begin a moment before the one before it ends.
+  const isTogether = ([a, b]: readonly [Call, Call]): boolean =>
+    Math.min(endOfCall(a), endOfCall(b)) - Math.max(a.time, b.time) > 0.25 * Math.min(a.latency ?? 0, b.latency ?? 0);
+  return mostly(pairs.map(isTogether));
+}
+
+function writeCall({ to, calls }: Slot, requests: number): JsonObject {
+  const failed = [...calls].filter(([, call]) => call.failed);
+  return {
+    call: to,
+    ...(calls.size < requests && { share: rounded(calls.size / requests) }),
+    ...(mostly([...calls].map(([visit, call]) => !isAwaited(call, visit))) && { async: true }),
+    ...(mostly(failed.map(([visit]) => !visit.call.failed)) && { optional: true }),
+  };
+}
+
+/** All own time of a request is one step: its pieces between the calls are not independent of each other. */
+export function fitWork(visits: readonly Visit[], waits: ReadonlyMap<Visit, Nanoseconds>): JsonObject {
+  const errors = visits.filter(({ call, made }) => call.failed && !made.some(({ failed }) => failed)).length;
+  const work = fitTimes(visits.map((visit) => Math.max(0, visit.own - (waits.get(visit) ?? 0))));
+  return { work, ...(errors > 0 && { errors: rounded(errors / visits.length) }) };
+}
+
+export function fitEndpoints(
+  visits: readonly Visit[],
+  waits: ReadonlyMap<Visit, Nanoseconds>,
+  endpoints: ReadonlyMap<Call, string>,
+  nameCall: (call: Call) => string,
+  last: readonly Json[],
+): JsonObject {
+  const fitSteps = (own: readonly Visit[]): readonly Json[] => {
+    const groups: Slot[][] = [];
+    for (const slot of listSlots(own, nameCall)) {
+      if (groups.at(-1)?.some((other) => overlap(slot, other))) groups.at(-1)!.push(slot);
+      else groups.push([slot]);
+    }
+    const calls = groups.map((group) => group.map((slot) => writeCall(slot, own.length)));
+    return [
+      fitWork(own, waits),
+      ...calls.map((parallel) => (parallel.length > 1 ? { parallel } : parallel[0]!)),
+      ...last,
+    ];
+  };
+  // A consumer handles its messages with its first endpoint.
+  const messagesFirst = visits.toSorted(
+    (a, b) => Number(b.call.arrow === 'consumes') - Number(a.call.arrow === 'consumes'),
+  );
+  return Object.fromEntries(
+    [...grouped(messagesFirst, ({ call }) => endpoints.get(call)!)].map(([name, own]) => [name, fitSteps(own)]),
+  );
+}

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { registry } from '../../../protocols/registry.ts';
+import { runOf } from '../../../protocols/systems/testing/system.ts';
+import { applySettings } from '../../scenarios/settings.ts';
+import { readTraces } from '../../traces/read.ts';
+import { simulated } from '../simulate.ts';
+
+/** A front end that calls a back end with a few workers for a third of its requests. It shares nothing with the simulator. */
+function record(rate: number, requests: number, workers: number, seed = 1) {
+  const uniform = () => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
+  const freeAt = Array.from({ length: workers }, () => 0);
+  const [spans, delays]: [object[], number[]] = [[], []];
+  for (let [request, time] = [1, 0]; request <= requests; request++) {
+    time -= Math.log(uniform()) / rate;
+    const span = (id: string, parentId: string, serviceName: string, name: string, from: number, to: number) =>
+      spans.push({
+        traceId: String(request),
+        id,
+        parentId,
+        name,
+        kind: 'SERVER',
+        localEndpoint: { serviceName },
+        timestamp: 1e15 + Math.round(from * 1e6),
+        duration: Math.round((to - from) * 1e6),
+      });
+    const asked = time + 0.005;
+    let end = asked;
+    if (uniform() < 1 / 3) {
+      const first = Math.min(...freeAt);
+      end = freeAt[freeAt.indexOf(first)] = Math.max(asked, first) + 0.05 + 0.1 * uniform();
+      span('b', 'a', 'back', 'pay', asked, end);
+      delays.push(1000 * (end - time));
+    }
+    span('a', '', 'front', end > asked ? `buy/${request}` : 'browse', time, end);
+  }
+  delays.sort((a, b) => a - b);
+  return { spans, p50: delays[Math.floor(delays.length / 2)]!, p99: delays[Math.floor(0.99 * delays.length)]! };
+}
+
+const modelOf = ({ spans }: { spans: object[] }) =>
+  simulated(readTraces(JSON.parse(JSON.stringify(spans)), 'Zipkin', 'trace'), registry);
+
+test('a model made at 40% utilisation finds the workers, and predicts the delay at 80%', () => {
+  const model = modelOf(record(36, 1500, 3));
+  expect(model.source!.document).toMatchObject({
+    parts: { back: { workers: 3 }, front: { endpoints: { browse: [{}], 'buy/{id}': [{}, { call: 'back/pay' }] } } },
+    recorded: { endpoints: expect.not.arrayContaining([expect.objectContaining({ misses: true })]) },
+  });
+  const { kernel } = runOf(applySettings(model, { set: { scale: 2, until: 400e9 } }, registry));
+  const predicted = kernel.folds.report(kernel.world)!.groups.find(({ name }) => name === 'front/buy/{id}')!;
+  const real = record(72, 100_000, 3, 2);
+  expect(Math.abs(predicted.delayP50Ms! / real.p50 - 1)).toBeLessThan(0.2);
+  expect(Math.abs(predicted.delayP99Ms! / real.p99 - 1)).toBeLessThan(0.3);
+});
+
+test.each([1, 2, 3, 4, 5])('where nothing waits, no limit is inferred (seed %i)', (seed) => {
+  const { recorded } = modelOf(record(36, 600, 1000, seed)).source!.document;
+  expect(recorded).toMatchObject({ workers: [{ atLeast: expect.any(Number) }, { atLeast: expect.any(Number) }] });
+});
