@@ -109,6 +109,9 @@ function bottleneckLine({ name, kind, reason, count, utilisation }: Bottleneck):
   const why = {
     down: 'is down',
     unreachable: kind === 'link' ? 'is cut' : 'cannot be reached',
+    'was-down': `was down for ${count} calls`,
+    paused: 'is paused',
+    erring: `failed ${count} requests with errors of its own`,
     leaderless: 'has no leader with a majority',
     refusing: `refused ${count} requests`,
     waiting: `is where work waits longest${count > 0 ? `, ${count} at the end` : ''}`,

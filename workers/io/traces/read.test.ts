@@ -111,15 +111,15 @@ test('a span that was moved is reported', async () => {
 });
 
 test('the services become parts, each with its own time of work', async () => {
-  expect(simulated(await opened(zipkin(0)), registry).source!.document).toMatchObject({
-    parts: {
-      clients: { is: 'clients', calls: ['shop'] },
-      shop: { is: 'service', work: '16ms', calls: ['stock'] },
-      stock: { is: 'service', work: '10ms', calls: ['mysql'] },
-      mysql: { is: 'database', work: '20ms' },
-    },
-    recorded: { guessed: ['rate', 'workers'] },
-  });
+  const { parts } = simulated(await opened(zipkin(0)), registry).source!.document as Record<
+    string,
+    Record<string, { endpoints: object }>
+  >;
+  expect(['shop', 'stock', 'mysql'].map((name) => Object.values(parts![name]!.endpoints)[0])).toMatchObject([
+    [{ work: { max: '16ms' } }, { call: expect.stringMatching(/^stock\//) }],
+    [{ work: { max: '10ms' } }, { call: expect.stringMatching(/^mysql\//) }],
+    [{ work: { max: '20ms' } }],
+  ]);
 });
 
 test('a file without spans is refused by the name of its format', async () => {

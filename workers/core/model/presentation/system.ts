@@ -26,7 +26,17 @@ export type PartLoad = {
 export type Bottleneck = {
   readonly name: string;
   readonly kind: 'part' | 'link';
-  readonly reason: 'down' | 'unreachable' | 'leaderless' | 'refusing' | 'waiting' | 'pool' | 'busy';
+  readonly reason:
+    | 'down'
+    | 'was-down'
+    | 'paused'
+    | 'unreachable'
+    | 'leaderless'
+    | 'refusing'
+    | 'erring'
+    | 'waiting'
+    | 'pool'
+    | 'busy';
   readonly count: number;
   readonly utilisation: number;
 };

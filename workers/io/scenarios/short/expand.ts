@@ -1,4 +1,6 @@
 /** Expands the short form of a scenario into the full form. docs/scenario-files.md describes both. */
+import type { RatePoint } from '../../../protocols/shared/requests/arrivals.ts';
+import { timeOf, type Traced } from '../../../core/model/trace.ts';
 import { PartChanges } from './part-changes.ts';
 import * as v from 'valibot';
 import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
@@ -189,7 +191,12 @@ function importWarnings({ imported }: JsonObject): ProtocolWarning[] {
   return names.length > 0 ? [assumed, { key: 'warning.left-out', args: { from, names } }] : [assumed];
 }
 
-function warningsOf(document: JsonObject, names: Names, { interventions, horizon }: Scenario): ProtocolWarning[] {
+function warningsOf(
+  document: JsonObject,
+  names: Names,
+  { interventions, horizon }: Scenario,
+  parts: readonly Part[],
+): ProtocolWarning[] {
   const { links } = document;
   const hasOneRegion = new Set(names.nodes.map(({ id }) => names.regions.get(id))).size < 2;
   const late = interventions.filter(({ at }) => at.time > horizon).length;
@@ -201,6 +208,14 @@ function warningsOf(document: JsonObject, names: Names, { interventions, horizon
     ...recordedWarnings(document['recorded']),
     ...(isObject(links) && 'between' in links && hasOneRegion
       ? [{ key: 'warning.one-region', args: {} } as const]
+      : []),
+    ...(endOfLoad(parts) > horizon
+      ? [
+          {
+            key: 'warning.late-load',
+            args: { end: writeDuration(endOfLoad(parts)), until: writeDuration(horizon) },
+          } as const,
+        ]
       : []),
     ...(late > 0
       ? [{ key: 'warning.late-events', args: { count: late, until: writeDuration(horizon) } } as const]
@@ -228,6 +243,19 @@ function horizonOfSystem(events: readonly number[], parts: readonly Part[]): num
   if (events.length === 0 || callers.length === 0) return 0;
   const timeout = Math.min(TIMEOUT_AWAITED_MAX, Math.max(...callers.map((part) => numberOf(part, 'timeout'))));
   return events.reduce((latest, time) => Math.max(latest, time), 0) + timeout + AFTER_LAST_EVENT;
+}
+
+/** The last point of a curve, or the last request of a log. */
+function endOfLoad(parts: readonly Part[]): number {
+  const ends = parts.map(({ settings }) => {
+    const {
+      curve = [],
+      trace = [],
+      scale = 1,
+    } = settings as { curve?: readonly RatePoint[]; trace?: readonly Traced[]; scale?: number };
+    return Math.max(curve.at(-1)?.at ?? 0, Math.ceil(timeOf(trace.at(-1) ?? 0) / scale));
+  });
+  return Math.max(0, ...ends);
 }
 
 function aboutParts(system: System | undefined, names: Names): Omit<Expanded, 'scenario'> {
@@ -292,10 +320,11 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const given = document['workload'];
   const workload =
     given === undefined ? (running.workload ?? []) : [...(system?.workload ?? []), ...readWorkload(given, context)];
+  const { parts, instances, warnings } = aboutParts(system, names);
   const times = events.map(([{ at }]) => at.time);
   const usualHorizon = Math.max(
-    horizonAfter([...times, ...workload.map(({ time }) => time)], running.horizon),
-    horizonOfSystem(times, system?.parts ?? []),
+    horizonAfter([...times, endOfLoad(parts), ...workload.map(({ time }) => time)], running.horizon),
+    horizonOfSystem(times, parts),
   );
   const draft: Scenario = {
     version: SCENARIO_VERSION,
@@ -318,9 +347,8 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const bugsAndExpectations = names.isIncomplete ? {} : readBugsAndExpectations(reader, document, draft, registry);
   const known = namesOf(draft, draft.interventions, registry);
   for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
-  const { parts, instances, warnings } = aboutParts(system, names);
   const isTest = runsMaelstrom(document);
-  const all = [...(isTest ? [] : running.warnings), ...warnings, ...warningsOf(document, names, draft)];
+  const all = [...(isTest ? [] : running.warnings), ...warnings, ...warningsOf(document, names, draft, parts)];
   const scenario = isTest ? completedTest(draft) : draft;
   const { warnings: unfit, ...suggested } = readSuggestion(document['suggestion'], draft, context);
   const whole = { ...scenario, ...bugsAndExpectations, ...suggested };

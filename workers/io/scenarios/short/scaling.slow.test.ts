@@ -171,3 +171,25 @@ events: [${events}]`).headline;
     delayP50Ms: expect.toSatisfy((delay: number) => delay > 100),
   });
 });
+
+test('a run without an end lasts as long as its curve', () => {
+  const { kernel } = runYaml(
+    'parts: { users: { is: clients, rate: [{ at: 0s, rate: 1/s }, { at: 40s, rate: 2/s }], calls: api }, api: service }',
+  );
+  expect(kernel.setup.scenario.horizon).toBe(45e9);
+});
+
+test.each([
+  ['pause: db-1', 'paused'],
+  ['partition: db-1', 'unreachable'],
+  ['configure: db, set: { errors: 50% }', 'erring'],
+])('after “%s” the database is named, not the pool that waits for it', (event, reason) => {
+  const { bottleneck } = runYaml(`
+parts:
+  users: { is: clients, rate: 20/s, timeout: 1s, calls: api }
+  api: { is: service, pool: 2, blocking: true, calls: db }
+  db: { is: database, count: 2 }
+events: [{ at: 1s, ${event} }]
+until: 6s`);
+  expect(bottleneck).toMatchObject({ name: expect.stringContaining('db'), reason });
+});

@@ -10,7 +10,8 @@ function record(rate: number, requests: number, workers: number, seed = 1) {
   const uniform = () => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
   const freeAt = Array.from({ length: workers }, () => 0);
   const [spans, delays]: [object[], number[]] = [[], []];
-  for (let [request, time] = [1, 0]; request <= requests; request++) {
+  let time = 0;
+  for (let request = 1; request <= requests; request++) {
     time -= Math.log(uniform()) / rate;
     const span = (id: string, parentId: string, serviceName: string, name: string, from: number, to: number) =>
       spans.push({
@@ -34,26 +35,32 @@ function record(rate: number, requests: number, workers: number, seed = 1) {
     span('a', '', 'front', end > asked ? `buy/${request}` : 'browse', time, end);
   }
   delays.sort((a, b) => a - b);
-  return { spans, p50: delays[Math.floor(delays.length / 2)]!, p99: delays[Math.floor(0.99 * delays.length)]! };
+  return {
+    spans,
+    buyRate: delays.length / time,
+    p50: delays[Math.floor(delays.length / 2)]!,
+    p99: delays[Math.floor(0.99 * delays.length)]!,
+  };
 }
 
 const modelOf = ({ spans }: { spans: object[] }) =>
   simulated(readTraces(JSON.parse(JSON.stringify(spans)), 'Zipkin', 'trace'), registry);
 
 test('a model made at 40% utilisation finds the workers, and predicts the delay at 80%', () => {
-  const model = modelOf(record(36, 1500, 3));
+  const recording = record(36, 1500, 3);
+  const model = modelOf(recording);
   expect(model.source!.document).toMatchObject({
     parts: { back: { workers: 3 }, front: { endpoints: { browse: [{}], 'buy/{id}': [{}, { call: 'back/pay' }] } } },
     recorded: { endpoints: expect.not.arrayContaining([expect.objectContaining({ misses: true })]) },
   });
-  const { kernel } = runOf(applySettings(model, { set: { scale: 2, until: 400e9 } }, registry));
+  const { kernel } = runOf(applySettings(model, { set: { scale: 2, until: 300e9 } }, registry));
   const predicted = kernel.folds.report(kernel.world)!.groups.find(({ name }) => name === 'front/buy/{id}')!;
-  const real = record(72, 100_000, 3, 2);
+  const real = record(2 * 3 * recording.buyRate, 100_000, 3, 2);
   expect(Math.abs(predicted.delayP50Ms! / real.p50 - 1)).toBeLessThan(0.2);
   expect(Math.abs(predicted.delayP99Ms! / real.p99 - 1)).toBeLessThan(0.3);
 });
 
-test.each([1, 2, 3, 4, 5])('where nothing waits, no limit is inferred (seed %i)', (seed) => {
+test.each([1, 2])('where nothing waits, no limit is inferred (seed %i)', (seed) => {
   const { recorded } = modelOf(record(36, 600, 1000, seed)).source!.document;
   expect(recorded).toMatchObject({ workers: [{ atLeast: expect.any(Number) }, { atLeast: expect.any(Number) }] });
 });

@@ -13,6 +13,7 @@ export const texts = {
   'warning.parts-message-endpoint': '{part} has several endpoints; its messages are handled by the first, {name}.',
   'warning.parts-trace-work':
     'The column “work” of {part}.trace is not used: the services have their own times of work.',
+  'warning.late-load': 'The load is described up to {end}, but the run ends at {until}; raise “until”.',
   'warning.parts-unread': '{part} consumes the topic {topic}, to which nobody publishes.',
   'warning.parts-setting': '{part}.{name} has no effect without “{needs}”.',
   'warning.imported':

@@ -12,6 +12,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.parts-own-keys': '{part} 的 keys 或 skew 与客户端不同，因此每次调用都会另抽一个键。',
   'warning.parts-message-endpoint': '{part} 有多个接口，消息由第一个接口 {name} 处理。',
   'warning.parts-trace-work': '{part}.trace 的“work”列未被使用：处理时间由各个服务自己决定。',
+  'warning.late-load': '负载一直描述到 {end}，但运行在 {until} 就结束了；请调大“until”。',
   'warning.parts-unread': '{part} 消费主题 {topic}，但没有组件向它发布消息。',
   'warning.parts-setting': '没有“{needs}”，{part}.{name} 不起作用。',
   'warning.imported': '{from} 文件不包含流量信息：客户端、速率、处理时间和链路都是假定的。',

@@ -28,6 +28,7 @@ type Candidate = Bottleneck & { readonly harm: number };
 
 /** From this utilisation on, queues grow fast. */
 const BUSY = 0.7;
+const FAILURES: readonly Bottleneck['reason'][] = ['refusing', 'was-down', 'erring'];
 const REFUSED_MIN = 0.01;
 const WAIT_SHARE_MIN = 0.1;
 const POOL_SHARE_MIN = 0.25;
@@ -66,6 +67,7 @@ function findUnavailable(parts: readonly Part[], period: Period, isWhole: boolea
     nodes.length > 0 && (isWhole ? nodes.every(isMissing) : nodes.some(isMissing));
   const check = (caller: NodeId, { name, nodes }: Callee): Bottleneck | [] => {
     const reached = reachable(caller);
+    if (lacks(nodes, (node) => worldView.isPaused(node))) return named(name, 'paused');
     if (!lacks(nodes, (node) => !reached.has(node))) {
       return leaderless.includes(nodes[0]!) ? named(name, 'leaderless') : [];
     }
@@ -96,10 +98,15 @@ function partCandidates(part: Part, load: PartLoad | undefined, period: Period, 
     1,
     calls.reduce((sum, flow) => sum + flow.calls, 0),
   );
-  const refused =
-    countInPeriod(period, nodes, 'refused') + calls.reduce((sum, { unconnected }) => sum + unconnected, 0);
-  const refusing = { ...named(name, 'refusing'), count: refused, harm: refused / arrived };
-  const found = refusing.harm >= REFUSED_MIN ? [refusing] : [];
+  const counts = [
+    ['refusing', countInPeriod(period, nodes, 'refused')],
+    ['was-down', calls.reduce((sum, { unconnected }) => sum + unconnected, 0)],
+    // A few errors are no bottleneck while the users are served.
+    ['erring', isWell(period.query.report.headline.state) ? 0 : countInPeriod(period, nodes, 'erred')],
+  ] as const;
+  const found = counts
+    .map(([reason, count]) => ({ ...named(name, reason), count, harm: count / arrived }))
+    .filter(({ harm }) => harm >= REFUSED_MIN);
   if (!load) {
     // A balancer's queue is known by the share of the requests that had to wait in it.
     const count = nodes.reduce(
@@ -146,6 +153,11 @@ function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], peri
   const unavailable = isSuffering ? findUnavailable(parts, period, true) : undefined;
   if (unavailable) return unavailable;
   const allTime = requestTime(parts, period);
+  const { headline } = period.query.report;
+  const { failed } = period.query.period === 'whole' ? headline : headline.recent;
+  // What accounts for most failures comes before any wait.
+  const explains = ({ reason, count }: Candidate): number =>
+    Number(FAILURES.includes(reason) && failed > 0 && 2 * count >= failed);
   const [worst] = [
     ...parts.flatMap((part) =>
       partCandidates(
@@ -157,7 +169,12 @@ function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], peri
     ),
     ...parts.flatMap((part) => poolCandidates(part, period, allTime)),
     ...linkCandidates(period, allTime),
-  ].sort((a, b) => b.harm - a.harm);
+  ].sort((a, b) => explains(b) - explains(a) || b.harm - a.harm);
+  const partly = isSuffering ? findUnavailable(parts, period, false) : undefined;
+  // A pool or a blocking worker waits for its callee, so a callee that is missing is the cause.
+  const waitsForCallee =
+    worst?.reason === 'pool' || parts.some(({ name, config }) => name === worst?.name && config.blocking);
+  if (partly && (waitsForCallee || worst?.reason === 'was-down')) return partly;
   if (worst) {
     return {
       name: worst.name,
@@ -167,7 +184,6 @@ function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], peri
       utilisation: worst.utilisation,
     };
   }
-  const partly = isSuffering ? findUnavailable(parts, period, false) : undefined;
   const [busiest] = loads;
   const isBusy = busiest && busiest.utilisationMax >= BUSY;
   return (

@@ -18,7 +18,7 @@ import { accrued } from './utilisation.ts';
  */
 export type NodeCounts = {
   readonly [
-    count in 'done' | 'failed' | 'refused' | 'queued' | 'waited' | 'worked' | 'took' | 'peak' | 'pooled'
+    count in 'done' | 'failed' | 'refused' | 'erred' | 'queued' | 'waited' | 'worked' | 'took' | 'peak' | 'pooled'
   ]: number;
 };
 
@@ -50,6 +50,7 @@ export const noNodeCounts: NodeCounts = {
   done: 0,
   failed: 0,
   refused: 0,
+  erred: 0,
   queued: 0,
   waited: 0,
   worked: 0,
@@ -103,6 +104,7 @@ const changes = new Map<string, Change>([
       // An instance's own refusal answers the request at once. Any other status has come from a callee.
       const isAtOnce = input.kind === 'receive' && isObject(input.message) && input.message['kind'] === 'Request';
       if (isAtOnce && (form === 'overload' || form === 'rate-limit')) counts.refused++;
+      if (form === 'error' && input.kind === 'timer') counts.erred++;
     },
   ],
   ['service.pool', (counts, args) => (counts.pooled += timeOf(args, 'waited'))],
@@ -147,11 +149,14 @@ function countAll({ counts, uncounted }: Counters): Counts {
     const node = next.event.node!;
     let draft = drafts.get(node);
     if (!draft) {
-      const { done, failed, refused, queued, waited, worked, took, peak, pooled } =
+      const { done, failed, refused, erred, queued, waited, worked, took, peak, pooled } =
         tableGet(counts.nodes, node) ?? noNodeCounts;
       drafts.set(
         node,
-        (draft = { own: { done, failed, refused, queued, waited, worked, took, peak, pooled }, calls: new Map() }),
+        (draft = {
+          own: { done, failed, refused, erred, queued, waited, worked, took, peak, pooled },
+          calls: new Map(),
+        }),
       );
     }
     countNotes(next.event, draft, counts);
