@@ -161,10 +161,13 @@ describe('events', () => {
   - { at: 1s, remove-node: d }
   - { at: 1s, request: campaign, on: a }
   - { at: 1s, configure: raft, set: { heartbeatInterval: 20ms } }
+  - { at: 1s, pause: a, for: 2s }
+  - { at: 1s, resume: a }
   - { at: 1s, redraw: [{ kind: remove-link, link: a-b }] }`);
     const kinds = interventionSchema.options.map(({ entries }) => entries.kind.literal);
     expect(actions.map(({ kind }) => kind).toSorted()).toEqual(kinds.toSorted());
     expect(actions).toContainEqual({ kind: 'partition', cuts: [{ link: 'a-c' }, { link: 'b-c' }] });
+    expect(actions).toContainEqual({ kind: 'pause', node: 'a', for: 2_000_000_000 });
     expect(actions).toContainEqual({ kind: 'set-clock', node: 'a', offset: -2 * SECOND, drift: 200 });
   });
 
