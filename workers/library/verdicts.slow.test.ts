@@ -1,5 +1,6 @@
 /** No false "fine", and no false accusation. */
 import { expect, test } from 'vitest';
+import raft from '../dev/bench/classic/raft.ts';
 import { defineProtocol, explore, hunt, simulate, start, type States } from './index.ts';
 
 type Leading = { readonly leads: boolean };
@@ -127,3 +128,12 @@ test('a test can step, look at states and inject faults', async () => {
   expect(() => run.inject({ crash: 'n7' })).toThrow('n7');
   expect(verdict(run.finish())).toBe('holds');
 });
+
+test('aimed faults find a vote that is not on the disk, and the story shows the restart that forgets it', async () => {
+  const options = { seeds: 1, bugs: ['unsaved-vote'] };
+  expect((await hunt(raft, { ...options, effort: 0 })).violations).toEqual([]);
+  const { story } = await hunt(raft, { ...options, shrink: true });
+  expect(story.map(({ text }) => text)).toContainEqual(expect.stringMatching(/starts again; votedFor n\d → null$/));
+  expect(story.at(-1)?.text).toMatch(/^one leader a term: two nodes lead/);
+  expect((await hunt(raft, { seeds: 1 })).fine).toBe(1);
+}, 120_000);

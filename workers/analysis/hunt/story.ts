@@ -149,7 +149,10 @@ function rankSteps(events: readonly Told[], key: Json | undefined): readonly num
   const operations = steps.filter((step) => isAnswer(step) && notesOf(step).some(({ args }) => args['key'] === key));
   const newRoles = steps.filter(({ becomes }) => becomes);
   const writes = steps.filter(({ effects }) => effects.some(({ kind }) => kind === 'persist'));
-  const lastWrites = writes.filter((step) => writes.find(({ node }) => node === step.node) === step);
+  const isOfClient = (step: Told): boolean => notesOf(step).some((note) => note.key === 'client.invoke');
+  const lastWrites = writes.filter(
+    (step) => !isOfClient(step) && writes.find(({ node }) => node === step.node) === step,
+  );
   const ranked = [
     causes,
     operations.slice(0, 4),
