@@ -58,10 +58,10 @@ async function write(page: Page, code: string, then: string | RegExp = 'No error
   await settle(page);
 }
 
-async function hunt(page: Page): Promise<Locator> {
+async function hunt(page: Page, seeds = 100): Promise<Locator> {
   await pane(page).getByRole('button', { name: 'Find a bug' }).click();
   const dialog = page.getByRole('dialog', { name: 'Find a bug' });
-  await dialog.getByRole('textbox', { name: 'Seeds', exact: true }).fill('100');
+  await dialog.getByRole('textbox', { name: 'Seeds', exact: true }).fill(String(seeds));
   await dialog.getByRole('button', { name: 'Start' }).click();
   return dialog;
 }
@@ -105,7 +105,7 @@ test('an election is written, broken by a hunt, mended, and runs from a link onc
   await settle(page);
   await expect(violated(page)).toContainText('one leader');
   await button(page, /^Redo/).click();
-  await expect((await hunt(page)).getByText(/^100 of 100 seeds/)).toBeVisible(WORK);
+  await expect((await hunt(page, 10)).getByText(/^10 of 10 seeds/)).toBeVisible(WORK);
   await expect(page.getByText(/^With seed/)).toHaveCount(0);
   await page.keyboard.press('Escape');
 

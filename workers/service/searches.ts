@@ -3,7 +3,6 @@
  * worker of their own.
  */
 import { isOfRealProcesses } from '../core/kernel/folds.ts';
-import { EFFORT_USUAL } from '../core/model/fault.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { counterexample } from '../analysis/hunt/counterexample.ts';
 import { Explorer, type Exploration } from '../analysis/explore/explore.ts';
@@ -13,6 +12,9 @@ import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest
 import { writeLink } from '../io/recordings/share.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import { requestedScenario, type LoadedScenario } from './requested-scenario.ts';
+
+/** Less than on the command line: the page has one thread, and runs own code in the sandbox. */
+const EFFORT = 3;
 
 /** Methods throw an InputError where the request is wrong. */
 export class Searches {
@@ -67,7 +69,7 @@ export class Searches {
   async #huntOf({ faults, ...request }: HuntRequest): Promise<Hunt> {
     const requested = await requestedScenario(request, this.#catalog);
     if (isOfRealProcesses(requested.scenario, requested.registry)) throw new InputError('node.recorded');
-    return { ...requested, faults, effort: EFFORT_USUAL };
+    return { ...requested, faults, effort: EFFORT };
   }
 
   async #linked(way: Omit<Counterexample, 'link'> | null): Promise<Counterexample | null> {
