@@ -107,6 +107,9 @@ test('a directed drawing is read in one sentence, its costs are made whole, and 
     'A graph of 3 nodes and 3 links. Costs are taken from “weight”, node positions from the file.',
     WORK,
   );
+  await expect(dialog.getByRole('radio', { name: /Link-State/ })).toBeDisabled();
+  await dialog.getByLabel('Direction of the edges').selectOption('false');
+  await dialog.getByRole('radio', { name: /Link-State/ }).check();
   await expect(dialog).toContainText('2 edges are one-way in the file; they are used in both directions.');
   await expect(dialog.getByLabel('Divide the costs by')).toHaveValue('0.1');
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
@@ -131,6 +134,27 @@ test('a graph is pasted as text, and a word opens nothing', async ({ page, conte
     'A graph of 2 nodes and 1 link. Costs are taken from “weight”, and the file has no node positions.',
     WORK,
   );
+});
+
+test('a pasted list is read as directed, and the table of Dijkstra’s steps follows its arrows', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await visit(page, '#/');
+  await page.evaluate(async () => navigator.clipboard.writeText('P Q 5\nQ R 1\nR P 1'));
+  await page.keyboard.press('Control+V');
+  const dialog = page.getByRole('dialog', { name: 'Pasted text' });
+  await dialog.getByLabel('Direction of the edges').selectOption('true', WORK);
+  await expect(dialog.getByRole('list', { name: 'The first links' })).toContainText(/R.? → .?P.?: 1/);
+  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+  await openedFromFile(page);
+  await expect(page.locator('.arrowhead')).toHaveCount(3);
+  await page.keyboard.press('End');
+  await expect(page.getByRole('cell', { name: 'PQR' })).toBeVisible(WORK);
+  await page.getByRole('button', { name: 'Copy as Markdown' }).click();
+  await expect(page.getByText('Copied as Markdown')).toBeVisible();
+  expect(await page.evaluate(async () => navigator.clipboard.readText())).toContain('| 1 | PQ |  | 6, Q |');
 });
 
 test('a broken file is refused in one sentence that says where, and what was open still is', async ({ page }) => {

@@ -170,12 +170,16 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     });
   command(
     'routes <graph>',
-    `runs a routing protocol on a GraphML, GML or node-link JSON file (at most ${NODES_MAX} nodes, ${LINKS_MAX} links, ${BYTES_MAX / 1_000_000} MB) and prints every route`,
+    `runs a routing protocol on a graph, such as an edge list, a matrix, DOT, draw.io or GraphML (at most ${NODES_MAX} nodes, ${LINKS_MAX} links, ${BYTES_MAX / 1_000_000} MB) and prints every route`,
   )
     .option('--protocol <name>', 'link-state, dijkstra, distance-vector or path-vector', 'dijkstra')
     .option('--from <node>', 'only the routes of this node: its id, or a label that is unique')
-    .option('--cost <attribute>', 'the edge attribute that is the cost (default: 1 a hop)')
+    .option('--cost <attribute>', 'the edge attribute that is the cost (default: 1 a hop, but the entries of a matrix)')
     .option('--cost-divide <n>', 'divide costs by this, and round them')
+    .option('--directed', 'an edge without an opposite leads one way only (default for a matrix that is not symmetric)')
+    .option('--undirected', 'an edge without an opposite is used both ways (default for other files)')
+    .option('--steps', 'print the table of Dijkstra’s steps from the node of --from (default: the first)')
+    .option('--format <name>', 'of the table of --steps: markdown, csv or latex')
     .option(
       '--set <name=value>',
       'a setting of the protocol, such as infinity=100 of distance-vector; may repeat',

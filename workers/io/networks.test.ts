@@ -57,6 +57,7 @@ test.each([
   ['x', 'sequenceDiagram\n  a->>b: hello', 'This Mermaid diagram is of the type sequenceDiagram'],
   ['x', 'graph LR\n  a --> b\n  b --> ?', 'Line 3 of this Mermaid flowchart'],
   ['x', '// lab\ngraph {\n  a -- ;\n}', /^Line 3, column \d+: this Graphviz file .* gv2gml/],
+  ['x', 'hello', 'This file format is not supported. Graphs: draw.io, GEXF, GraphML, '],
   ['x.csv', 'name,price\ntea,3', 'Line 1: the columns are "name,price"'],
   ['x.csv', 'source,target\na,b\nc,', 'Line 3: the edge'],
   ['recorded/access.log', undefined, 'This is an access log'],

@@ -3,7 +3,7 @@ import type { ReactNode, Ref } from 'react';
 type Props = {
   readonly ref: Ref<HTMLInputElement>;
   readonly label: string;
-  readonly accept: string;
+  readonly accept?: string;
   readonly take: (file: File) => void;
 };
 

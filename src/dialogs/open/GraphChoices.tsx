@@ -1,6 +1,7 @@
 import { useId, type ReactNode } from 'react';
 import type { GraphProtocol, GraphSummary, OpenFileRequest } from '../../../workers/service/contract.ts';
 import { formatCount } from '../../base/i18n/format.ts';
+import { isolated } from '../../base/i18n/isolate.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
@@ -9,16 +10,18 @@ export type GraphOptions = Omit<OpenFileRequest, 'name' | 'bytes'>;
 
 /** What is chosen before anybody has chosen. */
 export function defaultGraphOptions(summary: GraphSummary): GraphOptions {
-  const cost = summary.costs.find((name) => /^(cost|weight|metric)$/i.test(name));
-  const protocol = summary.protocols.find((each) => fits(each, summary));
+  const { likelyCost: cost } = summary;
+  const directed = summary.oneWay > 0;
+  const protocol = summary.protocols.find((each) => fits(each, summary, directed));
   return {
     ...(protocol && { protocol: protocol.name }),
+    ...(directed && { directed }),
     ...(cost !== undefined && { cost, ...divisorOf(summary, protocol, cost) }),
   };
 }
 
-function fits({ most = Infinity }: GraphProtocol, { nodes }: GraphSummary): boolean {
-  return nodes.length <= most;
+function fits(protocol: GraphProtocol, { nodes }: GraphSummary, directed: boolean): boolean {
+  return nodes.length <= (protocol.most ?? Infinity) && (!directed || protocol.directed === true);
 }
 
 /** Where only whole numbers are carried, others are divided and rounded. */
@@ -42,23 +45,38 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const group = useId();
-  const { source, cost, costDivide } = choice;
+  const { source, cost, costDivide, directed = false } = choice;
   const protocol = summary.protocols.find(({ name }) => name === choice.protocol);
   const changeTo = (next: {
     readonly protocol?: GraphProtocol;
     readonly source?: string;
     readonly cost?: string;
+    readonly directed?: boolean;
   }): void => {
-    const whole = { protocol, source: source ?? '', cost: cost ?? '', ...next };
+    const wanted = { protocol, source: source ?? '', cost: cost ?? '', directed, ...next };
+    const whole = {
+      ...wanted,
+      protocol: [wanted.protocol, ...summary.protocols].find((each) => each && fits(each, summary, wanted.directed)),
+    };
     choose({
       ...(whole.protocol && { protocol: whole.protocol.name }),
+      ...(whole.directed && { directed: true }),
       ...(whole.source !== '' && { source: whole.source }),
       ...(whole.cost !== '' && { cost: whole.cost, ...divisorOf(summary, whole.protocol, whole.cost) }),
     });
   };
   return (
     <>
-      <Read summary={summary} cost={cost} />
+      <Read summary={summary} cost={cost} directed={directed} />
+      {summary.directable > 0 ? (
+        <label className="pick">
+          {text('open.direction')}
+          <select value={String(directed)} onChange={(event) => changeTo({ directed: event.target.value === 'true' })}>
+            <option value="false">{text('open.direction.both')}</option>
+            <option value="true">{text('open.direction.one')}</option>
+          </select>
+        </label>
+      ) : null}
       <fieldset>
         <legend>{text('open.protocol')}</legend>
         {summary.protocols.map((each) => (
@@ -67,14 +85,16 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
               type="radio"
               name={group}
               checked={protocol === each}
-              disabled={!fits(each, summary)}
+              disabled={!fits(each, summary, directed)}
               onChange={() => changeTo({ protocol: each })}
             />
             <b>{appearanceOf(each.name)?.title?.[language] ?? each.name}</b>
             <span className="muted">
-              {fits(each, summary)
+              {fits(each, summary, directed)
                 ? text(runtimeKey(`${each.name}.on-graphs`))
-                : text('open.most', { most: formatCount(each.most ?? 0) })}
+                : fits(each, summary, false)
+                  ? text('open.both-ways')
+                  : text('open.most', { most: formatCount(each.most ?? 0) })}
             </span>
           </label>
         ))}
@@ -123,9 +143,17 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
 }
 
 /** What the file holds, and what is taken from it. */
-function Read({ summary, cost }: { readonly summary: GraphSummary; readonly cost: string | undefined }): ReactNode {
+function Read({
+  summary,
+  cost,
+  directed,
+}: {
+  readonly summary: GraphSummary;
+  readonly cost: string | undefined;
+  readonly directed: boolean;
+}): ReactNode {
   const text = useText();
-  const { nodes, links, places, oneWay } = summary;
+  const { nodes, links, places, oneWay, sample, notes } = summary;
   const amountOf = (key: TextKey, count: number): string => text(key, { count, amount: formatCount(count) });
   const graph = text('open.graph', {
     nodes: amountOf('open.graph.nodes', nodes.length),
@@ -135,7 +163,19 @@ function Read({ summary, cost }: { readonly summary: GraphSummary; readonly cost
   return (
     <>
       <p>{text('open.read', { graph, costs, places: text(places ? 'open.taken.places' : 'open.taken.no-places') })}</p>
-      {oneWay > 0 ? <p>{text('open.one-way', { count: oneWay })}</p> : null}
+      <ul className="linksample" aria-label={text('open.sample')}>
+        {sample.map(({ ends, hasDirection, values }, at) => (
+          <li key={at}>
+            {ends.map(isolated).join(directed && hasDirection ? ' → ' : ' – ')}:{' '}
+            <b>{values[summary.costs.indexOf(cost ?? '')] ?? 1}</b>
+          </li>
+        ))}
+        {links > sample.length ? <li>…</li> : null}
+      </ul>
+      {oneWay > 0 && !directed ? <p>{text('open.one-way', { count: oneWay })}</p> : null}
+      {notes.map(({ key, args }, at) => (
+        <p key={at}>{text(runtimeKey(key), args)}</p>
+      ))}
     </>
   );
 }

@@ -48,12 +48,7 @@ export function OpenFile({ simulator, open, children }: Props): ReactNode {
   return (
     <OpenFileContext value={choose}>
       <OpenRequestContext value={open}>{children}</OpenRequestContext>
-      <FileInput
-        ref={input}
-        label={text('open.file')}
-        accept=".graphml,.gexf,.gml,.dot,.gv,.mmd,.md,.csv,.tsv,.edges,.edgelist,.json,.yaml,.yml,.properties,.conf,.cfg,.jsonl,.cyjs,.gns3,.xml,.pcapng,.pcap,.cap,.netsplit,.gz,.har,.log,.txt,.js,.mjs,.ts,.mts,.wasm"
-        take={setFile}
-      />
+      <FileInput ref={input} label={text('open.file')} take={setFile} />
       {hovering ? (
         <div className="dropsheet">
           <p>{text('open.drop')}</p>

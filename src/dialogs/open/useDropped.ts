@@ -5,11 +5,15 @@ function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.closest('input, textarea, select, [contenteditable]') !== null;
 }
 
+/** Brackets, a diagram's first word, two lines that end in a value, or lines of two names each. */
+const FILE_LIKE =
+  /^\s*[<{[]|=\s*[\w.(]*[[{]|graph\b[^\n]{0,80}[[{]|(^|\n)\s*(graph|flowchart)\s|([\d∞}]|inf)[\s,;|]*\n.*[\s,;|]\S{0,20}([\d∞}]|inf)|^(\S+[ \t,]\S+(\r?\n|$)){2,}$/i;
+
 /** A file, or a text that can be one: words that were pasted by mistake open nothing. */
 function pastedFile(data: DataTransfer | null, name: string): File | null {
   const [file] = data?.files ?? [];
   const text = data?.getData('text/plain') ?? '';
-  return file ?? (/^\s*[<{[]|(^|\s)graph\s*\[/i.test(text) ? new File([text], name) : null);
+  return file ?? (FILE_LIKE.test(text.slice(0, 2000)) ? new File([text], name) : null);
 }
 
 /** Takes a file that is dropped or pasted anywhere in the window. @returns whether one is held over it */

@@ -22,6 +22,11 @@ const LogPanel = lazyComponent(
   (module) => module.LogPanel,
 );
 
+const StepsPanel = lazyComponent(
+  () => import('./StepsPanel.tsx'),
+  (module) => module.StepsPanel,
+);
+
 type Props<Kind extends Panel['kind'] = Panel['kind']> = {
   readonly session: Session;
   readonly panel: Extract<Panel, { kind: Kind }>;
@@ -44,6 +49,8 @@ function PanelBody({ session, panel }: Props): ReactNode {
       return <TreePanel session={session} panel={panel} />;
     case 'fields':
       return <FieldsPanel session={session} panel={panel} />;
+    case 'steps':
+      return <StepsPanel table={panel.table} />;
     case 'log':
       return <LogPanel panel={panel} />;
     case 'hash-ring':

@@ -110,6 +110,7 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
           scale,
           inSheet !== null ? null : opens ? 'opening' : 'open',
         );
+        if (link.spec.oneWay) drawArrow(element, link.curve, scale);
         written.set(element, { appearance, curve: link.curve, scale, inSheet, until });
       });
     },
@@ -206,6 +207,19 @@ function drawWhole(element: SVGGElement, curve: Curve, until: number): void {
   group.selectChildren().remove();
   group.append(whole.tag).attr('class', 'hit').attr(whole.attribute, whole.value);
   group.append(seen.tag).attr('class', 'net').attr(seen.attribute, seen.value);
+}
+
+/** The head of a one-way link, at the rim of the node to which it leads. */
+function drawArrow(element: SVGGElement, curve: Curve, scale: number): void {
+  const { x, y } = pointAt(curve, 1);
+  select(element)
+    .append('path')
+    .attr('class', 'arrowhead')
+    .attr('d', 'M0 0L-14-6V6z')
+    .attr(
+      'transform',
+      `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${degrees(angleAt(curve, 1))}) scale(${scale})`,
+    );
 }
 
 /** A folded link keeps a stub of this length at each end (px). */

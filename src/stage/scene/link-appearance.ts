@@ -123,7 +123,7 @@ export class LinkAppearances {
 
 /** The short names of both ends: `DNVR–KSCY`. */
 export function endsOf(link: LinkMark): string {
-  return link.ends.map((end) => isolated(end.spec.label)).join('–');
+  return link.ends.map((end) => isolated(end.spec.label)).join(link.spec.oneWay ? '→' : '–');
 }
 
 function nameOfLink(link: LinkMark, cut: ReturnType<typeof cutOf>, costs: readonly number[]): string {

@@ -104,9 +104,9 @@ async function recordSeed(
 }
 
 async function hunted(name: string, options: HuntOptions, catalog: Catalog, context: Context): Promise<HuntResult> {
-  const { scenario, registry } = prepared(await findScenario(name, catalog, context), options);
+  const { scenario, registry, warnings: ofOptions } = prepared(await findScenario(name, catalog, context), options);
   if (isOfRealProcesses(scenario, registry)) throw new InputError('node.recorded');
-  warn(warningsOf(scenario, registry), context.terminal);
+  warn([...ofOptions, ...warningsOf(scenario, registry)], context.terminal);
   const faults = faultsOf(options.faults, protocolsOf(scenario, registry));
   const seeds = seedsOf(options.seeds);
   const shard = shardOf(options.shard);

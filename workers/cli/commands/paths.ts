@@ -27,10 +27,10 @@ export class PathFinder {
     this.#indices = new Map(ids.map((id, index) => [id, index]));
     this.#scale = costScale(worldView.nodes.length, worldView.links);
     const cheapest = ids.map(() => new Map<number, number>());
-    for (const { id, ends, directions } of worldView.links) {
+    for (const { id, ends, directions, oneWay } of worldView.links) {
       for (const side of [0, 1] as const) {
         const [from, to] = [this.#index(ends[side]), this.#index(ends[1 - side] ?? '')];
-        if (from === to || !worldView.isLinkUsable(id, ends[side])) continue;
+        if (from === to || (oneWay && side === 1) || !worldView.isLinkUsable(id, ends[side])) continue;
         const cost = countsHops ? 1 : directions[side].cost;
         cheapest[from]?.set(to, Math.min(cost, cheapest[from].get(to) ?? Infinity));
       }

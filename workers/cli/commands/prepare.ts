@@ -2,17 +2,20 @@ import { decodeText } from '../../io/text/decode.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { applySettings, checkParameterNames, isFromFile, readSetting } from '../../io/scenarios/settings.ts';
 import { withExpectations } from '../../io/scenarios/expectations.ts';
-import { readTrace } from '../../io/scenarios/trace.ts';
+import { readTrace, traceWarnings } from '../../io/scenarios/trace.ts';
 import type { Json } from '../../core/util/json.ts';
 import { readFile, wholeNumber } from '../system/input.ts';
 import { CommandError } from '../system/terminal.ts';
 import type { LoadedScenario } from '../../service/requested-scenario.ts';
+import type { Warning } from '../../io/scenarios/warnings.ts';
 import { declaring } from '../../io/scenarios/short/source.ts';
 
-/** `NAME=VALUE` as typed; the scenario says what type VALUE has. `NAME=@FILE` reads what may come from a file. */
+/** `NAME=VALUE` as typed; the scenario says what type VALUE has. `NAME=@FILE` reads what may come from a file.
+ * @param warnings gets what was left out of such a file */
 export function settingsOf(
   { scenario, registry }: LoadedScenario,
   texts: readonly string[],
+  warnings: Warning[] = [],
 ): { readonly [name: string]: Json } {
   return Object.fromEntries(
     texts.map((text) => {
@@ -23,7 +26,11 @@ export function settingsOf(
       checkParameterNames(scenario, [name], registry);
       const declared = declaring(scenario, [name], registry);
       if (value.startsWith('@') && isFromFile(declared, name)) {
-        return [name, readFile(value.slice(1), (_file, bytes) => readTrace(decodeText(bytes)))] as const;
+        return readFile(value.slice(1), (_file, bytes) => {
+          const table = decodeText(bytes);
+          warnings.push(...traceWarnings(table));
+          return [name, readTrace(table)] as const;
+        });
       }
       const typed = readSetting(declared, name, value);
       return [name, typeof typed === 'string' && isFromFile(declared, name) ? readTrace(typed) : typed] as const;
@@ -43,10 +50,11 @@ export function prepared(
     readonly bug?: readonly string[];
     readonly expect?: readonly string[];
   },
-): LoadedScenario {
+): LoadedScenario & { readonly warnings: readonly Warning[] } {
   const { scenario, registry } = loaded;
-  const set = settingsOf(loaded, options.set ?? []);
+  const warnings: Warning[] = [];
+  const set = settingsOf(loaded, options.set ?? [], warnings);
   const seed = options.seed === undefined ? scenario.seed : wholeNumber('--seed', options.seed);
   const changed = applySettings(scenario, { seed, set, bugs: options.bug ?? [] }, registry);
-  return { scenario: withExpectations(changed, options.expect ?? [], registry), registry };
+  return { scenario: withExpectations(changed, options.expect ?? [], registry), registry, warnings };
 }

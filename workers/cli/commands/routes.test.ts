@@ -127,7 +127,10 @@ test('a directed edge that is used both ways is said on standard error, and the 
   );
   const { status, out, error } = await say(['routes', file, '--cost', 'weight', '--json']);
   const { routes: found } = JSON.parse(out) as { readonly routes: readonly RouteLine[] };
-  expect([status, error]).toEqual([0, 'netsplit: 1 edge is one-way in the file; it is used in both directions\n']);
+  expect([status, error]).toEqual([
+    0,
+    'netsplit: 1 edge is one-way in the file; it is used in both directions, unless --directed is given\n',
+  ]);
   expect(found.map(({ from, to, cost }) => `${from}${to}${cost}`)).toEqual([
     'ab1',
     'ac10',

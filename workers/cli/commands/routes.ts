@@ -10,6 +10,11 @@ import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Violation } from '../../core/model/invariant.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
+import { stepRows } from '../../core/model/presentation/steps.ts';
+import { tableFormats } from '../../core/util/table-text.ts';
+import { likelyCost } from '../../io/graphs/costs.ts';
+import type { State } from '../../protocols/routing/dijkstra/state.ts';
+import { stepTable } from '../../protocols/routing/dijkstra/step-table.ts';
 import { kernelOf, run } from './execution.ts';
 import { load } from '../system/input.ts';
 import { PathFinder } from './paths.ts';
@@ -27,6 +32,10 @@ export type RoutesOptions = {
   readonly from?: string;
   readonly cost?: string;
   readonly costDivide?: string;
+  readonly directed?: true;
+  readonly undirected?: true;
+  readonly steps?: true;
+  readonly format?: string;
   readonly set?: readonly string[];
   readonly cut?: readonly string[];
   readonly json?: true;
@@ -206,8 +215,88 @@ async function writeTables(
   await terminal.write(`${totals.events} events, ${totals.messages} messages, ${totals.time / SECOND} s\n`);
 }
 
-function oneWayWarnings({ oneWay: count }: Graph): Warning[] {
-  return count === 0 ? [] : [{ key: count === 1 ? 'warning.one-way-edge' : 'warning.one-way-edges', args: { count } }];
+function checkOptions({ protocol, directed, undirected, steps, format, json }: RoutesOptions): void {
+  if (directed && undirected) throw new CommandError('--directed and --undirected exclude each other', {});
+  if (steps && protocol !== 'dijkstra') throw new CommandError('--steps needs --protocol dijkstra', {});
+  if (format === undefined) return;
+  if (!steps || json) throw new CommandError('--format goes with --steps, and not with --json', {});
+  if (!Object.hasOwn(tableFormats, format)) {
+    throw new CommandError('--format is {text}; markdown, csv or latex is expected', { text: shown(format) });
+  }
+}
+
+/** The options, and what the file states where they are silent. */
+function choiceFor(
+  { stated = {} }: Graph,
+  options: RoutesOptions,
+): { readonly cost?: string; readonly directed: boolean } {
+  const cost = options.cost ?? stated.cost;
+  return {
+    ...(cost !== undefined && { cost }),
+    directed: !options.undirected && (options.directed ?? stated.directed ?? false),
+  };
+}
+
+/** What the file has that was not used, with the option that uses it. */
+function readingWarnings(graph: Graph, options: RoutesOptions): Warning[] {
+  const { links, costs, oneWay: count } = graph;
+  const { cost, directed } = choiceFor(graph, options);
+  const warnings: Warning[] = [...graph.notes];
+  const varied = costs.filter((name) =>
+    links.some((link) => [link, link.back].some((way) => way && Number(way.attributes.get(name)) !== 1)),
+  );
+  if (cost === undefined && varied.length > 0) {
+    const likely = likelyCost(varied) ?? varied[0]!;
+    const option = /^[\p{L}\p{N}_.:-]+$/u.test(likely) ? likely : shown(likely);
+    warnings.push({
+      key: 'warning.cost-unused',
+      args: { names: varied.slice(0, 5).map((name) => shown(name)), option },
+    });
+  }
+  const single = links.filter(({ from }) => from !== undefined).length;
+  const isPaired = links.some(({ back }) => back);
+  if (options.directed && single === 0 && !isPaired) warnings.push({ key: 'warning.no-directions', args: {} });
+  if (options.undirected || single === 0) return warnings;
+  if (directed) {
+    if (!options.directed) warnings.push({ key: 'warning.read-directed', args: { count: single } });
+  } else if (count > 0)
+    warnings.push({ key: count === 1 ? 'warning.one-way-edge' : 'warning.one-way-edges', args: { count } });
+  else if (isPaired || graph.stated?.cost !== undefined)
+    warnings.push({ key: 'warning.both-ways', args: { count: single } });
+  return warnings;
+}
+
+/** The table has a row and a column for each node, and each row names the settled ones. */
+const STEPPED_NODES_MAX = 500;
+
+/** Dijkstra's algorithm, step by step to its end. */
+function searched({ scenario, registry }: LoadedScenario, source: string, terminal: Terminal): State {
+  const count = scenario.topology.nodes.length;
+  if (count > STEPPED_NODES_MAX) {
+    throw new CommandError('--steps takes up to {maximum} nodes; the graph has {count}', {
+      maximum: STEPPED_NODES_MAX,
+      count,
+    });
+  }
+  const processes = [{ protocol: 'dijkstra', nodes: [source], config: { source, stepped: true } }];
+  const kernel = kernelOf({ ...scenario, processes }, [], registry);
+  run(kernel, toQuiescence, terminal);
+  return kernel.worldView.state(source, 'dijkstra') as State;
+}
+
+function stepsText(
+  graph: Graph,
+  state: State,
+  { json, format }: RoutesOptions,
+  warnings: readonly WrittenWarning[],
+): string {
+  const steps = stepTable(state);
+  if (json) return `${JSON.stringify({ from: state.source, ...steps, warnings })}\n`;
+  const names = namesOf(graph);
+  const rows = stepRows(steps, (id) => names.get(id) ?? id);
+  return format === undefined
+    ? table(rows[0]!, rows.slice(1))
+    : tableFormats[format as keyof typeof tableFormats].write(rows);
 }
 
 /**
@@ -224,6 +313,7 @@ export async function routes(
   catalog: Catalog,
 ): Promise<number> {
   const { protocol } = options;
+  checkOptions(options);
   const registry = await routingRegistry(protocol, catalog);
   if (protocol === 'link-state') setFlagsFromString(`--heap-growing-percent=${GARBAGE}`);
   const costDivide = divisorOf(options.costDivide);
@@ -235,7 +325,7 @@ export async function routes(
         read,
         {
           protocol,
-          ...(options.cost !== undefined && { cost: options.cost }),
+          ...choiceFor(read, options),
           ...(costDivide !== undefined && { costDivide }),
         },
         registry,
@@ -250,9 +340,14 @@ export async function routes(
   const processes = runsOf(scenario, sources).flatMap((part) => part.scenario.processes);
   const links = scenario.topology.links.filter(({ id }) => !cuts.includes(id));
   const afterCuts = { ...scenario, processes, topology: { ...scenario.topology, links } };
-  const warnings = warn([...oneWayWarnings(graph), ...warningsOf(afterCuts, registry)], terminal);
+  const warnings = warn([...readingWarnings(graph, options), ...warningsOf(afterCuts, registry)], terminal);
   const totals: Totals = { events: 0, time: 0, messages: 0 };
   const broken: Violation[] = [];
+  if (options.steps) {
+    const state = searched({ scenario: afterCuts, registry }, sources[0]!, terminal);
+    await terminal.write(stepsText(graph, state, options, warnings));
+    return 0;
+  }
   const groups = routeLines(graph, { scenario, registry }, sources, cuts, totals, broken, terminal);
   await (options.json
     ? writeJson(graph, groups, totals, warnings, terminal)

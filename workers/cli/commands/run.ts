@@ -123,13 +123,16 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
     mask: options.mask,
     terminal,
   });
-  const { scenario, registry } = prepared(found, options);
+  const { scenario, registry, warnings: ofOptions } = prepared(found, options);
   const end = endOf(options, scenario, recording);
   const interventions = interventionsOf(scenario, addedInterventions(options.with, scenario, registry));
   // So many events may fit where the whole run does not.
   if (end.events === Infinity) checkHeap({ ...scenario, interventions }, registry, end.until);
   const ofRecording = recording ? recordingWarnings(recording, registry) : [];
-  const warnings = warn([...ofRecording, ...warningsOf({ ...scenario, interventions }, registry)], terminal);
+  const warnings = warn(
+    [...ofOptions, ...ofRecording, ...warningsOf({ ...scenario, interventions }, registry)],
+    terminal,
+  );
   const kernel = kernelOf(scenario, interventions, registry);
   const signal = terminal.catchInterrupt?.();
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal);

@@ -83,7 +83,7 @@ function* documentsOf(file: string, skipped: Skipped): Generator<Placed<Value>> 
       skipped.first ??= { entry: own.slice(0, 100), line };
       continue;
     }
-    const isWhole = own.trimStart().startsWith('[');
+    const isWhole = /^\s*[[(]/.test(own);
     const documents = isWhole
       ? documentsIn('\n'.repeat(line - 1) + joined(own, lines))
       : inLine(line, () => documentsIn(own));

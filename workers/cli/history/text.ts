@@ -31,7 +31,7 @@ const loggedOperation = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:(\S+
 
 /** Whether a file that begins with this line is what a logger wrote, with other lines between the operations. */
 export function beginsLog(line: string): boolean {
-  return !/^\s*(\{|#|\[\s*($|[{#\]])|\S+\s+:(invoke|ok|fail|info)\s)/.test(line);
+  return !/^\s*(\{|#|[[(]\s*($|[{#\])])|\S+\s+:(invoke|ok|fail|info)\s)/.test(line);
 }
 
 /** @returns null where the line is no operation */
@@ -46,9 +46,9 @@ export function loggedIn(line: string): readonly Value[] | null {
  * @throws InputError or CommandError where it holds none
  */
 export function documentsIn(text: string): readonly Value[] {
-  if (/^\s*\[?\s*(#[\w.]+\s*)?\{\s*:/.test(text)) {
+  if (/^\s*[[(]?\s*(#[\w.]+\s*)?\{\s*:/.test(text)) {
     const values = ednValues(text);
-    return text.trimStart().startsWith('[') ? (values[0] as readonly Value[]) : values;
+    return /^\s*[[(]/.test(text) ? (values[0] as readonly Value[]) : values;
   }
   const logged = /^\s*[[{]/.test(text) ? null : logLine.exec(text);
   if (logged) {

@@ -7,6 +7,7 @@ import { asRecording, asScenario, loadFile, type LoadOptions, type Opened } from
 import type { CaptureReader } from '../../io/recordings/attached.ts';
 import { readCapture } from '../../io/captures/read.ts';
 import { BLOCK_BYTES, BlockCache, type FileBytes } from '../../io/file-bytes.ts';
+import { unpacked } from '../../io/text/gzip.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import { recordedScenario } from '../../io/recordings/recording.ts';
@@ -68,7 +69,7 @@ export function readFile<Value>(file: string, read: (name: string, bytes: Uint8A
     const { size } = statSync(file);
     // Whoever reads it may take less.
     if (size > SAVED_BYTES_MAX) throw new InputError('file.too-large', { bytes: size, maximum: SAVED_BYTES_MAX });
-    return read(file, readFileSync(file));
+    return read(file, unpacked(readFileSync(file)));
   });
 }
 

@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { decoderOf, encodingOf, placeAt, type TextPlace } from '../../io/text/decode.ts';
+import { isGzip, unpacked } from '../../io/text/gzip.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import { CommandError } from './terminal.ts';
 
@@ -26,10 +27,21 @@ function beyond({ line, column }: TextPlace, text: string, offset: number): Text
   return inner.line === 1 ? { line, column: column + offset } : { line: line + inner.line - 1, column: inner.column };
 }
 
+/** A packed file is unpacked in memory. */
+function* plainPiecesOf(file: string): Generator<Uint8Array> {
+  const packed: Uint8Array[] = [];
+  let isPacked: boolean | undefined;
+  for (const piece of piecesOf(file)) {
+    if ((isPacked ??= isGzip(piece))) packed.push(Uint8Array.from(piece));
+    else yield piece;
+  }
+  if (isPacked) yield unpacked(Buffer.concat(packed));
+}
+
 function* textsOf(file: string): Generator<string> {
   let decoders: readonly [TextDecoder, TextDecoder] | null = null;
   let place: TextPlace = { line: 1, column: 1 };
-  for (const piece of piecesOf(file)) {
+  for (const piece of plainPiecesOf(file)) {
     const encoding: string = decoders ? decoders[0].encoding : encodingOf(piece);
     decoders ??= [decoderOf(encoding), decoderOf(encoding, { fatal: true })];
     const [lenient, strict] = decoders;

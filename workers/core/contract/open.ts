@@ -1,5 +1,6 @@
 /** Requests to open a run, and summaries of files. */
 import type { CaptureOptions, PickedFile } from '../model/attachment.ts';
+import type { NoteArgs } from '../model/event.ts';
 import type { Json } from '../util/json.ts';
 import type { PlacementText, RoleChoice } from '../model/placement.ts';
 import type { Runs } from '../model/scenario.ts';
@@ -34,6 +35,8 @@ export type OpenFileRequest = {
   readonly cost?: string;
   /** Costs are divided by this and rounded, to at least 1. */
   readonly costDivide?: number;
+  /** Edges that have a direction and no opposite are one-way links. Default: they carry both ways. */
+  readonly directed?: boolean;
   readonly capture?: CaptureOptions;
 };
 
@@ -54,6 +57,8 @@ export type GraphProtocol = {
   readonly hasSource: boolean;
   /** The protocol needs integer costs. Costs that are too large are divided (`divisors`) and rounded. */
   readonly wholeCosts: boolean;
+  /** The protocol follows one-way links. */
+  readonly directed?: true;
   /** The maximum number of nodes, because of memory. */
   readonly most?: number;
 };
@@ -73,8 +78,20 @@ export type GraphSummary = {
   readonly divisors: { readonly [cost: string]: number };
   /** Whether the file has positions of nodes, geographic or drawn. */
   readonly places: boolean;
-  /** The number of directed edges without a reverse edge. Each such edge is used in both directions. */
+  /** The number of directed edges without a reverse edge. */
   readonly oneWay: number;
+  /** The number of links that are one-way if the graph is taken as directed. */
+  readonly directable: number;
+  /** The attribute that is most likely the cost. */
+  readonly likelyCost?: string;
+  /** The first links as they were read, each with its value of every attribute in `costs`. */
+  readonly sample: readonly {
+    readonly ends: readonly [string, string];
+    readonly hasDirection: boolean;
+    readonly values: readonly string[];
+  }[];
+  /** What the reader guessed or left out. */
+  readonly notes: readonly { readonly key: string; readonly args: NoteArgs }[];
 };
 
 /** A placement that the page offers for a drawn network. */

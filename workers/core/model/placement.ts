@@ -36,9 +36,9 @@ export type Placement = PlacementText & {
   readonly most?: number;
   /**
    * The protocol computes routes between all nodes, so the file dialog and `netsplit routes` offer this placement.
-   * `whole` restricts link costs to integers from 1 to 65,535.
+   * `whole` restricts link costs to integers from 1 to 65,535. With `directed`, the protocol follows one-way links.
    */
-  readonly routes?: { readonly costs: 'any' | 'whole' };
+  readonly routes?: { readonly costs: 'any' | 'whole'; readonly directed?: true };
   /** A time by which the routers have converged. A fault that a user makes before the run begins happens then. */
   readonly convergedBy?: Nanoseconds;
   /** The roles among which each node can choose. The last one is that of all nodes without another (`rolesOf`). */

@@ -69,6 +69,11 @@ export type LinkSpec = {
    * detect that.
    */
   readonly detection: Nanoseconds | null;
+  /**
+   * An edge of a directed graph: paths lead over it only from `ends[0]` to `ends[1]`. Packets cross it both ways, so it
+   * means something only to a protocol that computes on the map.
+   */
+  readonly oneWay?: true;
 };
 
 /** The nodes and links of a network. */
@@ -87,6 +92,11 @@ export const defaultDirection: LinkDirection = {
 
 /** The default delay until an interface detects the loss or return of carrier. */
 export const DEFAULT_DETECTION: Nanoseconds = 10_000_000;
+
+/** Whether a path may enter a link at this end. */
+export function leadsFrom(link: LinkSpec, node: NodeId): boolean {
+  return !link.oneWay || link.ends[0] === node;
+}
 
 /** The other end of a link; for a self-loop, the node itself. */
 export function otherEnd(link: LinkSpec, node: NodeId): NodeId {

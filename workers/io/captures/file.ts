@@ -42,8 +42,5 @@ export const CAPTURE_BYTES_MAX = 500_000_000;
 export const INLINE_PACKETS_MAX = 100_000;
 export const INLINE_BYTES_MAX = 64_000_000;
 
-/** A gzipped file is unpacked in memory. */
-export const UNPACKED_BYTES_MAX = 64_000_000;
-
 /** Longer than any packet (`MAXIMUM_SNAPLEN` of libpcap): what says so is damaged. */
 export const PACKET_BYTES_MAX = 262_144;

@@ -153,7 +153,9 @@ describe('a file', () => {
   });
 
   test('that is compressed and holds no capture is refused', () => {
-    expect(() => openFile('x.gz', gzipSync(new TextEncoder().encode('hello')), registry)).toThrow('compressed (gzip)');
+    expect(() => openFile('x.gz', gzipSync(new TextEncoder().encode('hello')), registry)).toThrow(
+      'This file format is not supported',
+    );
   });
 });
 

@@ -4,7 +4,17 @@ import { hasAt, isPrintable, u16At, u32At } from './bytes.ts';
 import { amqp, isKafkaRequest, kafka, mqtt, mqttBody } from './framing/brokers.ts';
 import { chainOf } from './framing/framing.ts';
 import { isHttpStart } from './framing/http1.ts';
-import { areFrames, bgp, FRAME_HEAD, HEADERS, http2, isGrpcData, isTlsHello, tls } from './framing/internet.ts';
+import {
+  areFrames,
+  bgp,
+  FRAME_HEAD,
+  HEADERS,
+  http2,
+  isGrpcData,
+  isTlsHello,
+  tls,
+  websocket,
+} from './framing/internet.ts';
 import { TCP, UDP } from './headers.ts';
 
 /** The name of a codec in `workers/wire/codecs.ts`, and who sends such bytes, where they tell that. */
@@ -90,6 +100,18 @@ function isRunningMqtt(bytes: Uint8Array): boolean {
   return isPing || isAck || mqtt.isStart!(bytes, 0, 'client', null);
 }
 
+/** Whole frames that fill the segment, the first with a text. Only a client masks them (RFC 6455, section 5.3). */
+function isWebSocketText(bytes: Uint8Array): boolean {
+  if (bytes[0] !== 0x81 || !chainOf(websocket, bytes, 0, 'client')?.isExact) return false;
+  const short = bytes[1]! & 0x7f;
+  const key = short === 126 ? 4 : short === 127 ? 10 : 2;
+  const start = bytes[1]! >= 0x80 ? key + 4 : key;
+  const text = Uint8Array.from(bytes.subarray(start, websocket.length(bytes, 0, 'client')), (byte, at) =>
+    start === key ? byte : byte ^ bytes[key + (at % 4)]!,
+  );
+  return text.length > 1 && !/(?![\t\r\n])[\p{Cc}\uFFFD]/u.test(new TextDecoder().decode(text));
+}
+
 /** A segment of a connection whose beginning was not captured. */
 export function byRunning(bytes: Uint8Array): Recognized | null {
   if (tls.isStart!(bytes, 0, 'client', null)) return { format: 'tls-1.3' };
@@ -99,7 +121,8 @@ export function byRunning(bytes: Uint8Array): Recognized | null {
   if (isKafkaRequest(bytes, 0) && chainOf(kafka, bytes, 0, 'client')) return { format: 'kafka', sender: 'client' };
   const isHeaders = bytes[3] === HEADERS && hpackSenders[bytes[FRAME_HEAD]!] !== undefined;
   if (isHeaders ? http2.isStart!(bytes, 0, 'client', null) : areFrames(bytes, 0)) return runningHttp2(bytes);
-  return isRunningMqtt(bytes) ? sentBy('mqtt-3.1.1', mqttSenders[bytes[0]!]) : null;
+  if (isRunningMqtt(bytes)) return sentBy('mqtt-3.1.1', mqttSenders[bytes[0]!]);
+  return isWebSocketText(bytes) ? sentBy('websocket', bytes[1]! >= 0x80 ? 'client' : 'server') : null;
 }
 
 export const byTcpPort = (srcPort: number, dstPort: number): string | null =>

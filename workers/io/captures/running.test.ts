@@ -257,3 +257,14 @@ describe('a selection', () => {
     expect(() => read(file, { filter: 'http.method == "GET"' })).toThrow('cannot use http.method');
   });
 });
+
+test('an answer that goes on after the capture is named, and marked as incomplete', () => {
+  const answer = text('HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n7\r\ndata: 1\r\n');
+  const { said } = stream(80, ['>', text('GET /a HTTP/1.1\r\nHost: a\r\n\r\n')], ['<', answer]);
+  expect(said[1]).toMatch(/^200 .*\[incomplete]$/);
+});
+
+test('WebSocket is known by a frame of text, where its handshake was not captured', () => {
+  const found = stream(8080, ['>', hex('8182 01020304 696b')], ['<', [0x81, 2, ...text('ho')]]);
+  expect(count(found, 'Text')).toBe(2);
+});

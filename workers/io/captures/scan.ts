@@ -1,11 +1,9 @@
 /** Goes through a file of packets, and notes where those stand that are asked for. No packet is decoded. */
-import { Gunzip } from 'fflate';
 import type { CaptureOptions, PacketsSummary } from '../../core/contract/types.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
-import { joined } from '../../wire/joined.ts';
 import type { FileBytes } from '../file-bytes.ts';
 import { InputError } from '../text/input-error.ts';
-import { u16At } from './bytes.ts';
+import { gunzip, isGzip } from '../text/gzip.ts';
 import {
   CAPTURE_BYTES_MAX,
   CAPTURE_FILE_BYTES_MAX,
@@ -13,7 +11,6 @@ import {
   INLINE_PACKETS_MAX,
   PACKETS_MAX,
   PAUSE_PACKETS,
-  UNPACKED_BYTES_MAX,
   type CapturedPacket,
   type CaptureFile,
   type Reading,
@@ -22,29 +19,6 @@ import { PacketIndex } from './packet-index.ts';
 import { isPcap, readPcap } from './pcap.ts';
 import { isPcapng, readPcapng } from './pcapng.ts';
 import { selectorOf } from './selection.ts';
-
-const isGzip = (file: FileBytes): boolean => u16At(file.subarray(0, 2), 0) === 0x1f8b;
-
-/** Packed bytes that are unpacked at once: they grow by a factor of 1,032 at most. */
-const PIECE_BYTES = 16_384;
-
-/** As much as can be unpacked: the file may have been cut off. Nothing is unpacked beyond the limit. */
-function unpacked(bytes: FileBytes): Uint8Array {
-  const pieces: Uint8Array[] = [];
-  let size = 0;
-  const stream = new Gunzip((piece) => {
-    pieces.push(piece);
-    size += piece.length;
-    if (size > UNPACKED_BYTES_MAX) throw new InputError('capture.unpacked', { maximum: UNPACKED_BYTES_MAX });
-  });
-  try {
-    for (let at = 0; at < bytes.length; at += PIECE_BYTES) stream.push(bytes.subarray(at, at + PIECE_BYTES));
-  } catch (error) {
-    // Where it is damaged, what came before is read.
-    if (error instanceof InputError) throw error;
-  }
-  return joined(pieces);
-}
 
 /** How many packets a file has, or a selection of them, their captured bytes, and the time between first and last. */
 class Extent {
@@ -75,7 +49,7 @@ class Extent {
 
 /** @returns null where the file is no capture */
 function captureIn(packed: FileBytes): FileBytes | null {
-  const file = isGzip(packed) ? unpacked(packed) : packed;
+  const file = isGzip(packed) ? gunzip(packed).bytes : packed;
   if (!isPcap(file) && !isPcapng(file)) return null;
   if (file.length > CAPTURE_FILE_BYTES_MAX) {
     throw new InputError('file.too-large', { bytes: file.length, maximum: CAPTURE_FILE_BYTES_MAX });

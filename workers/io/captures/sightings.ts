@@ -106,6 +106,8 @@ class Reader {
   readonly #fragments = new Fragments();
   readonly #queues = new Queues();
   readonly #texts = new Map<string, string>();
+  /** The last segment with data in each direction of the open connections. */
+  readonly #lastData = new Map<number, { draft: Draft; header: Header; place: Place; hints: Hints }>();
   readonly #survey: Survey;
   readonly #decodeAs: DecodeAs;
   readonly #report: Report;
@@ -137,6 +139,8 @@ class Reader {
     if (moves.length > 0) draft.moves = moves;
     if (hints !== noHints) draft.hints = hints;
     this.drafts.push(draft);
+    if (place && header.length > 0 && repeats === null)
+      this.#lastData.set(2 * place.connection.number + place.side, { draft, header, place, hints });
     if (place && this.#survey.lastPackets[place.connection.number] === index) this.#close(place);
   }
 
@@ -173,8 +177,17 @@ class Reader {
     return known ?? text;
   }
 
+  /** A message that the capture ends in is read as far as it came, and names the last of its segments. */
   #close({ connection }: Place): void {
-    this.#report.count('incomplete', this.#streams.close(connection));
+    for (const [side, messages] of this.#streams.close(connection).entries()) {
+      const last = this.#lastData.get(2 * connection.number + side);
+      this.#lastData.delete(2 * connection.number + side);
+      if (!last || messages.length === 0) continue;
+      const { draft, header, place, hints } = last;
+      this.#report.take(header, place, { ...unheard, messages, sender: senderOf(place) }, { ...hints, missed: 0 });
+      const { name, about } = together(header, messages);
+      if (draft.name === 'part') Object.assign(draft, { name, about });
+    }
     this.ways.close(connection);
   }
 }

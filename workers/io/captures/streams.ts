@@ -38,11 +38,14 @@ export class Streams {
     this.#isBrief = detail === 'brief';
   }
 
-  /** Forgets a connection after its last segment. @returns the number of its messages that have begun and not ended */
-  close({ number }: Connection): number {
-    const splitters = this.#streams.get(number)?.conversation.splitters ?? [];
+  /** Forgets a connection after its last segment. @returns by side, a message that has begun and not ended */
+  close({ number }: Connection): readonly (readonly Message[])[] {
+    const conversation = this.#streams.get(number)?.conversation;
     this.#streams.delete(number);
-    return splitters.filter((one) => one.isWaiting).length;
+    return (conversation?.splitters ?? []).map((splitter) => {
+      if (splitter.isWaiting) splitter.end();
+      return conversation!.drain();
+    });
   }
 
   /** @param payload what was captured behind the headers */

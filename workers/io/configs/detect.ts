@@ -15,9 +15,8 @@ export function isCompose(text: string): boolean {
 const KAFKA_KEY =
   /^[ \t]*(spring\.kafka\.|(bootstrap\.servers|acks|linger\.ms|group\.id|log\.dirs?|num\.partitions|process\.roles|broker\.id)[ \t]*[=:])/m;
 
-/** The formats that are neither JSON nor YAML. */
-export function textFormatOf(fileName: string, text: string): ConfigFormat | null {
-  if (/^[ \t]*(upstream[ \t]+[^\s{]+|http|stream|server)\s*\{/m.test(text)) return 'nginx';
-  if (/^[ \t]*(backend|frontend|listen)[ \t]+[\w.:-]+/m.test(text)) return 'haproxy';
-  return /\.properties$/i.test(fileName) || KAFKA_KEY.test(text) ? 'kafka' : null;
-}
+export const isKafka = (text: string): boolean => KAFKA_KEY.test(text);
+
+export const isNginx = (text: string): boolean => /^[ \t]*(upstream[ \t]+[^\s{]+|http|stream|server)\s*\{/m.test(text);
+
+export const isHaproxy = (text: string): boolean => /^[ \t]*(backend|frontend|listen)[ \t]+[\w.:-]+/m.test(text);

@@ -1,6 +1,7 @@
-import { numberOf } from './attributes.ts';
+import { numberOf, plainName } from './attributes.ts';
 import type { Attribute } from './attributes.ts';
 import { InputError, shown } from '../text/input-error.ts';
+import type { Note } from './graph.ts';
 import { isIdentity } from './links.ts';
 import type { GraphLink, GraphWay } from './links.ts';
 import { nearest } from '../text/nearest.ts';
@@ -46,6 +47,37 @@ export function costsOf(links: readonly GraphLink[]): readonly string[] {
     .map(([name]) => name);
 }
 
+/** Whether an attribute is called as costs are, in English or Chinese, with a unit or without. */
+export function isCostName(name: string): boolean {
+  return /^(cost|weight|metric|distance|dist|length|label|w|权重|权值|权|代价|开销|费用|成本|距离|长度)([(（].*)?$/.test(
+    plainName(name),
+  );
+}
+
+export function likelyCost(costs: readonly string[]): string | undefined {
+  return costs.find((name) => /^(cost|weight|metric)$/i.test(name)) ?? costs.find(isCostName);
+}
+
+/** An attribute that looks like the cost and cannot be it must not be passed over in silence. */
+export function costNotes(links: readonly GraphLink[], costs: readonly string[]): Note[] {
+  const ways = waysOf(links);
+  const names = new Set<string>();
+  for (const { attributes } of ways) {
+    for (const [name, value] of attributes.own) if (!names.has(name) && /^-?\d/.test(String(value))) names.add(name);
+  }
+  return [...names]
+    .filter((name) => isCostName(name) && !costs.includes(name))
+    .slice(0, 3)
+    .map((attribute) => {
+      const isWrong = (way: GraphWay | undefined): boolean =>
+        way !== undefined && !isCost(way.attributes.get(attribute));
+      const link = links.find((each) => each.ends[0] !== each.ends[1] && (isWrong(each) || isWrong(each.back)))!;
+      const value = numberOf((isWrong(link) ? link : link.back!).attributes.get(attribute));
+      const args = { attribute: shown(attribute), link: shown(link.ends.join('–')), value };
+      return { key: value === null ? 'warning.cost-incomplete' : 'warning.cost-negative', args };
+    });
+}
+
 /** @throws InputError naming what was probably meant */
 export function assertAttribute(links: readonly GraphLink[], costs: readonly string[], attribute: string): void {
   const names = new Set(
@@ -82,6 +114,7 @@ export function costOf(
   if (from === to) return 1;
   const wrong = { link: shown(`${from}–${to}`), attribute };
   if (found === undefined) throw placedError('graph.cost-missing', place, wrong);
+  if (number !== null && number < 0) throw placedError('graph.cost-negative', place, { ...wrong, value: number });
   if (Number.isNaN(cost)) throw placedError('graph.cost-bad', place, { ...wrong, value: shown(found) });
   throw placedError(cost > OSPF_COST_MAX ? 'graph.cost-large' : 'graph.cost-whole', place, { ...wrong, value: cost });
 }

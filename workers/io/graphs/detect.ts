@@ -1,19 +1,17 @@
 /** Tells the networks that people write as text. Their readers are loaded only when one is opened. */
 import { plainName } from './attributes.ts';
 
-export type NetworkFormat = 'dot' | 'mermaid' | 'containerlab' | 'edge-list';
-
 /** The line that begins a diagram of Mermaid, with the diagram's type. */
 export const MERMAID_START =
   /^[ \t]*(?:(graph|flowchart)(?:-elk)?(?:[ \t]+(?:TB|TD|BT|LR|RL)[ \t]*(?:;|%%.*|$)|[ \t]*$(?!\s*[[{]))|(\w+Diagram(?:-v2)?|\w+-beta|gantt|mindmap|gitGraph|C4[A-Z]\w+)[ \t]*$)/m;
 
 const DOT_COMMENT = /\/\*[^]*?\*\/|^[ \t]*(?:\/\/|#).*/gm;
-const DOT_START = /^\s*(strict\s+)?(di)?graph\b\s*("[^"]*"|[^\s[{]+)?\s*(\/\/.*\s*)?\{/i;
+const DOT_START = /^\s*(strict\s+)?(di)?graph\b\s*("[^"]*"|[^\s[{=]+)?\s*(\/\/.*\s*)?\{/i;
 
 /** How tables name the two ends of an edge (plain names). */
 const END_NAMES = [
-  /^(source|src|from|start|origin|tail)(node|id|name|host|router|device)?$|^(node|host|router|device|site|end|id)?[a1]$|^u$/,
-  /^(target|dst|dest|destination|to|end|head)(node|id|name|host|router|device)?$|^(node|host|router|device|site|end|id)?[bz2]$|^v$/,
+  /^(source|src|from|start|origin|tail)(node|id|name|host|router|device)?$|^(node|host|router|device|site|end|id)?[a1]$|^u$|^(起点|起始点?|起始节点|始点|源点?|源节点|出发地|从|节点1|顶点1)$/,
+  /^(target|dst|dest|destination|to|end|head)(node|id|name|host|router|device)?$|^(node|host|router|device|site|end|id)?[bz2]$|^v$|^(终点|终止点?|终止节点|目标|目标节点|目的地?|目的节点|到|节点2|顶点2)$/,
 ];
 
 /** @returns the places of the source and the target among the names of columns; null where one is missing */
@@ -25,16 +23,58 @@ export function endColumns(fields: readonly string[]): readonly [number, number]
   return source >= 0 && target >= 0 ? [source, target] : null;
 }
 
-/** @param start the beginning of `text` */
-export function networkFormatOf(fileName: string, start: string, text: string): NetworkFormat | null {
-  if (/^\s*(\{\s*"|\[)/.test(start)) return null;
-  if (/^topology:/m.test(text) && /^\s+nodes:/m.test(text) && !/^(version|processes):/m.test(text)) {
-    return 'containerlab';
-  }
-  if (DOT_START.test(start.replace(DOT_COMMENT, ''))) return 'dot';
-  if (MERMAID_START.test(start) || /^```mermaid/m.test(text)) return 'mermaid';
-  if (/\.(dot|gv)$/i.test(fileName)) return 'dot';
-  if (/\.(csv|tsv|edges|edgelist|ncol)$/i.test(fileName)) return 'edge-list';
-  const hasHeader = start.split(/\r\n?|\n/, 10).some((line) => endColumns(line.replaceAll('"', '').split(/[,;|\t]/)));
-  return hasHeader && !/\.(ya?ml|gml)$/i.test(fileName) ? 'edge-list' : null;
+export function isContainerlab(text: string): boolean {
+  return /^topology:/m.test(text) && /^\s+nodes:/m.test(text) && !/^(version|processes):/m.test(text);
+}
+
+export const isDot = (start: string): boolean => DOT_START.test(start.replace(DOT_COMMENT, ''));
+
+export const isMermaid = (start: string, text: string): boolean =>
+  MERMAID_START.test(start) || /^```mermaid/m.test(text);
+
+/** Remarks, and what a program has before a value: `int graph[V][V] =`, `graph = np.array(`. */
+const BEFORE_VALUE = String.raw`^\s*(?:(?:#|//).*[\r\n]\s*)*(?:[\w ,.:<>[\]]{1,80}=\s*(?:[\w .]{1,30}(?:\(|(?:\[\])+)\s*)?)?`;
+
+/** A list of lists of plain values. What it matches ends before the first bracket. */
+export const NESTED_START = new RegExp(
+  String.raw`${BEFORE_VALUE}(?=(?:\[\s*(?:#.*\n\s*)?[[(]|\{\s*(?://.*\n\s*)?\{)\s*[^\s[{\]])`,
+);
+
+const KEY = String.raw`(?:"[^"\n]*"|'[^'\n]*'|\w+)`;
+
+/** A dictionary whose first value holds neighbours. */
+export const ADJACENCY_START = new RegExp(
+  String.raw`${BEFORE_VALUE}\{\s*(?!.?(?:nodes|edges|links|vertices)\b)${KEY}\s*:\s*(?:\{\s*${KEY}\s*:\s*(?:-?\d|\{\s*.weight)|\[\s*[[(]?\s*${KEY}\s*[,\]])(?![^]*["'](?:nodes|edges|links|vertices)["'])`,
+);
+
+export function hasEndColumns(start: string): boolean {
+  return start.split(/\r\n?|\n/, 10).some((line) => endColumns(line.replaceAll('"', '').split(/[,;|\t]/)));
+}
+
+const VALUE = /^(-?[\d.]+(e[+-]?\d+)?|inf|∞|-|\{.*)$/i;
+
+/** Whether most lines are an edge or a row of a matrix: a name, and values behind it or behind a second name. */
+export function hasRows(start: string): boolean {
+  const rows = start
+    .normalize('NFKC')
+    .split(/\r\n?|\n/)
+    .filter((line) => !/^\s*([#%]|\/\/|c(\s+\D+)?$)/.test(line))
+    .map(
+      (line) =>
+        line.replace(/-+>|→|\s-+(?=\s+[a-z])|(?<=^[a-z]\w?)-(?=[a-z])/gi, ' ').match(/\{.*|"[^"]+"|[^\s,;|"]+/g) ?? [],
+    )
+    .map((fields) => fields.map((field) => field.replaceAll('"', '')))
+    .filter((fields) => fields.length > 1);
+  const valued = rows.filter(
+    (fields) => fields.length > 2 && fields.every((field, at) => at === 0 || at % 2 === 1 || VALUE.test(field)),
+  );
+  const arcs = rows.filter((fields) => /^[ae] \d+ \d+/.test(fields.join(' ')));
+  if (2 * Math.max(valued.length, arcs.length) >= Math.max(rows.length, 3)) return true;
+  const ends = rows.flat();
+  return (
+    rows.length > 1 &&
+    ends.length === 2 * rows.length &&
+    new Set(ends).size < ends.length &&
+    !/[:=]\s/.test(start.replace(/^\s*[#%].*/gm, ''))
+  );
 }

@@ -65,7 +65,8 @@ class Statements {
           const pair = JSON.stringify(directed ? [source, target] : [source, target].toSorted());
           if (this.#graph.strict && this.#pairs.has(pair)) continue;
           this.#pairs.add(pair);
-          this.mentions.link({ source, target, directed, attributes, place });
+          const [from, to] = directed && attributes.get('dir') === 'back' ? [target, source] : [source, target];
+          this.mentions.link({ source: from, target: to, directed, attributes, place });
         }
       }
     }

@@ -2,8 +2,9 @@ import { LINKS_MAX, NODES_MAX } from './limits.ts';
 import type { DrawingPosition, GeographicPosition } from '../../core/model/topology.ts';
 import { Attributes, plainly } from './attributes.ts';
 import type { Attribute } from './attributes.ts';
-import { costsOf } from './costs.ts';
-import { InputError, shown } from '../text/input-error.ts';
+import { costNotes, costsOf } from './costs.ts';
+import type { NoteArgs } from '../../core/model/event.ts';
+import { InputError, shown, type ProblemKey } from '../text/input-error.ts';
 import { joined } from './links.ts';
 import type { FoundLink, GraphLink } from './links.ts';
 import { namesOf } from './names.ts';
@@ -25,6 +26,9 @@ export type GraphNode = {
   readonly drawn?: DrawingPosition;
 };
 
+/** What a reader guessed or left out. */
+export type Note = { readonly key: Extract<ProblemKey, `warning.${string}`>; readonly args: NoteArgs };
+
 /** A network as a file has it, whatever the format. */
 export type Graph = {
   readonly name: string;
@@ -32,8 +36,11 @@ export type Graph = {
   readonly links: readonly GraphLink[];
   /** Attributes that are a number, zero or more, on every link: each can be the cost. */
   readonly costs: readonly string[];
-  /** Directed edges without one that leads back: each is used both ways. */
+  /** Directed edges without one that leads back. */
   readonly oneWay: number;
+  /** What holds unless somebody chooses otherwise: the entries of a matrix are costs, and have a direction. */
+  readonly stated?: { readonly cost?: string; readonly directed?: boolean };
+  readonly notes: readonly Note[];
 };
 
 export type FoundNode = {
@@ -113,11 +120,13 @@ export function graphOf({ name, nodes, links, defaults, downwards }: Found): Gra
   assertEnds(links, assertIds(standing));
   const joint = joined(links, defaults?.link);
   assertSize('graph.too-many-links', joint.links.length, LINKS_MAX);
+  const costs = costsOf(joint.links);
   return {
     name,
     nodes: nodesOf(standing, defaults?.node, downwards),
     links: joint.links,
-    costs: costsOf(joint.links),
+    costs,
+    notes: costNotes(joint.links, costs),
     oneWay: joint.oneWay,
   };
 }

@@ -174,11 +174,6 @@ describe('what is wrong is said with its place and what was expected', () => {
 
   test.each([
     ['an empty file', '', 'The file is empty.'],
-    [
-      'plain text',
-      'hello',
-      'This file format is not supported. Graphs can be GraphML, GEXF, GML, node-link JSON, DOT, Mermaid, an edge list in CSV or a lab of containerlab; scenarios are YAML or JSON, and recordings JSON. Captures, HAR, traces, and configurations of RabbitMQ, Kafka, nginx, HAProxy and Compose are read too.',
-    ],
     ['text after the end', '<graphml></graphml>x', 'Line 1, column 20: the XML is broken. Extra text at the end'],
     [
       'a file that was cut off',

@@ -7,6 +7,8 @@ export type FoundLink = {
   readonly source: string;
   readonly target: string;
   readonly directed: boolean;
+  /** The file does not say whether the edge is one-way, as a plain list of edges does not. */
+  readonly unstated?: boolean;
   readonly attributes: ReadonlyMap<string, Attribute>;
   readonly place: FilePosition;
 };
@@ -22,6 +24,8 @@ export type GraphLink = GraphWay & {
   readonly id: string;
   readonly ends: readonly [string, string];
   readonly back?: GraphWay;
+  /** Where the link begins if the graph is taken as directed. Without it, the link carries both ways even then. */
+  readonly from?: string;
 };
 
 /** Link ids: `a-b`, and `a-b.2` for the second between the same two nodes, whichever way round it is written. */
@@ -87,7 +91,7 @@ function opposites(links: readonly FoundLink[]): ReadonlyMap<FoundLink, FoundLin
 
 /**
  * Makes links of edges. Two directed edges that lead there and back become one, all others stay what they are.
- * @returns `oneWay` counts directed edges without an opposite one: here they carry both ways
+ * @returns `oneWay` counts edges that the file calls directed, and that have no opposite
  */
 export function joined(
   edges: readonly FoundLink[],
@@ -111,8 +115,9 @@ export function joined(
       const [there, back] = edge.source === ends[0] ? [edge, other] : [other, edge];
       links.push({ id, ends, ...wayOf(there), back: wayOf(back) });
     } else {
-      if (edge.directed && edge.source !== edge.target) oneWay += 1;
-      links.push({ id, ends, ...wayOf(edge) });
+      const hasDirection = (edge.directed || edge.unstated === true) && edge.source !== edge.target;
+      if (hasDirection && !edge.unstated) oneWay += 1;
+      links.push({ id, ends, ...wayOf(edge), ...(hasDirection && { from: edge.source }) });
     }
   }
   return { links, oneWay };

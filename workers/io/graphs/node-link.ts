@@ -61,11 +61,12 @@ export function isNodeLink(document: Json): boolean {
  * Whether edges are directed that do not say so themselves. Those of graphology are, unless the graph is undirected;
  * those of Neo4j always.
  */
-function isDirected(document: JsonObject, holder: JsonObject, links: readonly Element[]): boolean {
+function isDirected(document: JsonObject, holder: JsonObject, links: readonly Element[]): boolean | null {
   if (links.some(({ value }) => isObject(value) && value['type'] === 'relationship')) return true;
   const { options } = document;
   if (isObject(options) && 'type' in options) return options['type'] !== 'undirected';
-  return isTrue(holder['directed'] ?? document['directed']);
+  const said = holder['directed'] ?? document['directed'];
+  return said === undefined ? null : isTrue(said);
 }
 
 /**

@@ -180,13 +180,13 @@ function framesOf(nodes: readonly Element[]): ReadonlySet<string> {
 
 /**
  * Nodes and edges as they are found in a file.
- * @param directed what an edge is that says nothing of it
+ * @param directed what an edge is that says nothing of it; null where the graph says nothing either
  * @throws InputError with the place of a node or an edge that names no id
  */
 export function elementsOf(
   nodes: readonly Element[],
   edges: readonly Element[],
-  directed: boolean,
+  directed: boolean | null,
 ): { readonly nodes: readonly FoundNode[]; readonly links: readonly FoundLink[] } {
   const ids = idsOf(nodes);
   const frames = framesOf(nodes);
@@ -215,7 +215,14 @@ export function elementsOf(
     links: edges.map(({ value, place }, at): FoundLink => {
       const attributes = edgeAttributes(value, ends[at]?.names ?? []);
       const [source = '', target = ''] = (texts[at] ?? []).map((text) => idOf.get(text) ?? text);
-      return { source, target, directed: isDirected(attributes, directed), attributes, place };
+      return {
+        source,
+        target,
+        directed: isDirected(attributes, directed ?? false),
+        unstated: directed === null && !attributes.has('directed') && !attributes.has('undirected'),
+        attributes,
+        place,
+      };
     }),
   };
 }

@@ -3,7 +3,7 @@ import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { sheetOf } from '../../core/model/sheet.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { DEFAULT_DETECTION, defaultDirection } from '../../core/model/topology.ts';
+import { DEFAULT_DETECTION, defaultDirection, otherEnd } from '../../core/model/topology.ts';
 import type { GeographicPosition, LinkDirection, LinkSpec, Topology } from '../../core/model/topology.ts';
 import { assertAttribute, costOf } from '../graphs/costs.ts';
 import type { CostChoice } from '../graphs/costs.ts';
@@ -46,7 +46,7 @@ export function slug(name: string): string {
 }
 
 /** The graph as a network: what each way costs, and how long light takes on it. */
-function networkOf(graph: Graph, choice: CostChoice): Topology {
+function networkOf(graph: Graph, choice: CostChoice, directed: boolean): Topology {
   const { cost: attribute, costDivide } = choice;
   if (costDivide !== undefined && !(Number.isFinite(costDivide) && costDivide > 0)) {
     throw new InputError('graph.divide', { value: shown(costDivide) });
@@ -61,7 +61,10 @@ function networkOf(graph: Graph, choice: CostChoice): Topology {
       latency: a && b ? latencyBetween(a, b) : defaultDirection.latency,
     };
     const back = link.back ? { ...there, cost: costOf(link.back, [link.ends[1], link.ends[0]], choice) } : there;
-    return { id: link.id, ends: link.ends, directions: [there, back], detection: DEFAULT_DETECTION };
+    const spec = { id: link.id, ends: link.ends, directions: [there, back], detection: DEFAULT_DETECTION } as const;
+    return directed && link.from !== undefined
+      ? { ...spec, ends: [link.from, otherEnd(spec, link.from)], oneWay: true }
+      : spec;
   });
   return { nodes: graph.nodes, links };
 }
@@ -70,13 +73,22 @@ function networkOf(graph: Graph, choice: CostChoice): Topology {
  * A scenario of a graph from a file. It plays as soon as it is open.
  * @throws InputError when the graph is too large for the protocol, or an edge has no cost that it can carry
  */
-export function scenarioOf(graph: Graph, { protocol, source, ...costs }: GraphChoice, registry: Registry): Scenario {
+export function scenarioOf(
+  graph: Graph,
+  { protocol, source, directed = false, ...costs }: GraphChoice,
+  registry: Registry,
+): Scenario {
   const protocols = graphProtocolsOf(registry);
-  const { name: what, wholeCosts } =
-    protocols.find(({ name, most = Infinity }) =>
-      protocol === undefined ? graph.nodes.length <= most : name === protocol,
-    ) ?? protocols[0]!;
-  const network = networkOf(graph, { ...costs, wholeCosts });
+  const isDirected = directed && graph.links.some(({ from }) => from !== undefined);
+  const {
+    name: what,
+    wholeCosts,
+    directed: follows,
+  } = protocols.find(({ name, most = Infinity, directed: can = false }) =>
+    protocol === undefined ? graph.nodes.length <= most && (can || !isDirected) : name === protocol,
+  ) ?? protocols[0]!;
+  if (isDirected && !follows) throw new InputError('graph.needs-both-ways', { protocol: what });
+  const network = networkOf(graph, { ...costs, wholeCosts }, isDirected);
   const title = shortened(graph.name);
   const sheet = sheetOf(`routing-${slug(graph.name)}`, { en: title, zh: title }, network, {
     what,

@@ -132,6 +132,7 @@ export function graphProtocolsOf(registry: Registry): readonly GraphProtocol[] {
             name,
             hasSource: roles.en.includes('{first}'),
             wholeCosts: routes.costs === 'whole',
+            ...(routes.directed && { directed: routes.directed }),
             ...(most !== undefined && { most }),
           },
         ]

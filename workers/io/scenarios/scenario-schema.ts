@@ -72,6 +72,7 @@ const linkSpec = object({
   ends: v.strictTuple([name, name]),
   directions: v.strictTuple([direction, direction]),
   detection: v.nullable(time),
+  oneWay: v.exactOptional(v.literal(true)),
 });
 
 const processSpec = object({

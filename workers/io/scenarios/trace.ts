@@ -10,6 +10,7 @@ import { hasDecimalComma, isAmbiguous, plainCharacters, withPoint } from '../tex
 import { spelledDuration, spelledTime, unitOf, type Spelled } from '../text/spelled-time.ts';
 import { tableIn, type Row } from '../text/table.ts';
 import { isAccessLog, readAccessLog } from './access-log.ts';
+import type { Warning } from './warnings.ts';
 import { maskUrls } from '../text/secrets.ts';
 
 const COLUMNS = ['time', 'key', 'work'] as const;
@@ -186,6 +187,16 @@ const maskClient = (client: string): string =>
   /^([\d.:]+|[\da-fA-F.[\]]*:[\da-fA-F.:[\]]*|[a-z][a-z\d-]{0,14}|([a-z\d-]+\.)+[a-z]+|-)$/.test(client)
     ? client
     : 'client';
+
+/** A line about the columns of a table that are not read, if it has any. */
+export function traceWarnings(text: string): Warning[] {
+  const [header] = isAccessLog(text) ? [] : (tableIn(text, isHeader) ?? []);
+  const used = header ? [...columnsOf(header).values()].map(({ at }) => at) : [];
+  const names = (header?.fields ?? [])
+    .filter((name, at) => name !== '' && !used.includes(at))
+    .map((name) => shown(name));
+  return names.length === 0 ? [] : [{ key: 'warning.trace-columns', args: { names: names.slice(0, 20) } }];
+}
 
 function requestsIn(text: string, clock: Clock): Traced[] {
   if (isAccessLog(text)) {

@@ -24,6 +24,7 @@ const checks: readonly ((scenario: Scenario, registry: Registry) => readonly War
   sizeWarnings,
   protocolWarnings,
   captureWarnings,
+  oneWayWarnings,
 ];
 
 const hasPrefix = (warning: ProtocolWarning): warning is Warning => warning.key.startsWith(PREFIX);
@@ -40,6 +41,15 @@ function captureWarnings({ processes }: Scenario): Warning[] {
   return processes.flatMap(({ protocol, config: { warnings } }) =>
     protocol === 'capture' && Array.isArray(warnings) ? warnings.filter(isWarning) : [],
   );
+}
+
+function oneWayWarnings(scenario: Scenario, registry: Registry): Warning[] {
+  const count = scenario.topology.links.filter(({ oneWay }) => oneWay).length;
+  if (count === 0) return [];
+  const names = protocolsOf(scenario, registry)
+    .filter(({ placements = [] }) => !placements.some(({ routes }) => routes?.directed))
+    .map(({ protocol }) => protocol.name);
+  return names.length === 0 ? [] : [{ key: 'warning.one-way-ignored', args: { count, names } }];
 }
 
 function protocolWarnings(scenario: Scenario, registry: Registry): Warning[] {

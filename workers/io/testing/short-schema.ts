@@ -9,7 +9,7 @@ import { autoscalingSettings, callOptions, kindNames, partKinds } from '../../pr
 import { clockSettings, eventKinds } from '../scenarios/short/events.ts';
 import { suggestedViews } from '../../core/model/presentation/suggestion.ts';
 import { openingKeys, plainKeys, TEXT_KEYS } from '../scenarios/short/expand.ts';
-import { directionSettings, linkValues, SHAPES } from '../scenarios/short/links.ts';
+import { directionSettings, linkValues, pairValues, SHAPES } from '../scenarios/short/links.ts';
 import { runnablesOf } from '../scenarios/short/run.ts';
 import { writtenValue } from '../scenarios/short/values.ts';
 import { schemaOfOne } from './settings-schema.ts';
@@ -93,7 +93,7 @@ function links(): JsonObject {
   const values = propertiesOf(linkValues);
   const ends = { ...listOf(names), minItems: 2, maxItems: 2 };
   const back = objectOf(propertiesOf(directionSettings));
-  const pairs = listOf({ anyOf: [ends, objectOf({ ends, id: name, back, ...values }, ['ends'])] });
+  const pairs = listOf({ anyOf: [ends, objectOf({ ends, id: name, back, ...propertiesOf(pairValues) }, ['ends'])] });
   const shape = { enum: SHAPES };
   return {
     anyOf: [shape, pairs, objectOf({ shape, within: objectOf(values), between: objectOf(values), pairs, ...values })],

@@ -13,6 +13,8 @@ const placed = {
     'the edge from {source} to {target} names the node {id}, which the file does not have (did you mean {nearest}?)',
   'graph.cost-missing': 'the edge {link} has no {attribute}; to be the cost, every edge must have it',
   'graph.cost-bad': 'the edge {link} has {attribute} = {value}; a cost is a number, zero or more',
+  'graph.cost-negative':
+    'the edge {link} has {attribute} = {value}; negative costs need Bellman–Ford, which the scenario algorithm-bellman-ford shows; links here cost zero or more',
   'graph.cost-whole':
     'the edge {link} has {attribute} = {value}; this protocol carries whole numbers from 1 to 65535, --cost-divide N divides and rounds',
   'graph.cost-large':
@@ -116,7 +118,7 @@ const plain = {
     'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
   'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
   'file.unknown-format':
-    'This file format is not supported. Graphs can be GraphML, GEXF, GML, node-link JSON, DOT, Mermaid, an edge list in CSV or a lab of containerlab; scenarios are YAML or JSON, and recordings JSON. Captures, HAR, traces, and configurations of RabbitMQ, Kafka, nginx, HAProxy and Compose are read too.',
+    'This file format is not supported. Graphs: {graphs}. Traffic: {traffic}. Configurations: {configurations}. Scenarios are YAML or JSON, and recordings JSON.',
   'file.access-log':
     'This is an access log. It serves as the setting "trace" of a load-balancing scenario: netsplit run balance --set trace=@FILE, or "From a file…" in the settings.',
   'file.history': 'This is a history of operations; netsplit check FILE judges it.',
@@ -128,7 +130,50 @@ const plain = {
   'mermaid.type': 'This Mermaid diagram is of the type {type}; only flowcharts are read as networks.',
   'mermaid.several': 'The file has {count} Mermaid diagrams; save the one to open as a file of its own.',
   'edge-list.header':
-    'Line {line}: the columns are {found}; a table is read as a list of edges, with the columns source and target.',
+    'Line {line}: the columns are {found}; a table is read as a square matrix, or as a list of edges with the columns source and target.',
+  'file.gzip-damaged': 'This gzip file is cut off or damaged.',
+  'graph.needs-both-ways':
+    '{protocol} needs links that carry both ways, and this graph is read as directed. Use Dijkstra, or read it as undirected (--undirected).',
+  'matrix.row': 'Line {line}: this row of the matrix has {found} entries, and {expected} are expected.',
+  'matrix.entry':
+    'Line {line}: the matrix has the entry {found}; a number is expected, or 0, -1, inf or nothing for no link.',
+  'matrix.shape':
+    'Line {line}: {rows} rows of {columns} fields are neither a square matrix nor a list of edges with named columns.',
+  'adjacency.syntax': 'This dictionary of neighbours cannot be read: {detail}.',
+  'adjacency.neighbours':
+    'The neighbours of {node} cannot be read; names are expected, each perhaps with a number behind it.',
+  'drawio.damaged': 'The compressed page of this draw.io file is damaged.',
+  'warning.drawio-pages': 'Only the first page, {page}, is read. Other pages: {count}.',
+  'warning.drawio-unconnected': 'Lines that do not join two shapes are left out ({count}).',
+  'warning.drawio-loose': 'Ends of lines that are not attached count for the shape that they touch ({count}).',
+  'warning.drawio-numbers':
+    'Numbers that stand beside a line are taken as the label of the nearest one ({count}); check them.',
+  'warning.graph-lines': 'Lines that are no part of the graph are left out: {count}, the first is line {line}.',
+  'warning.matrix-unnamed': 'Read as an adjacency matrix; its nodes are numbered from 0.',
+  'warning.matrix-or-list':
+    'Read as an adjacency matrix of the nodes 0, 1 and 2. If the rows are three edges, write source,target,weight above them.',
+  'warning.matrix-large': 'The entry {value} is taken for “no link”.',
+  'warning.matrix-zero':
+    'The matrix has another sign for “no link”, so a 0 outside the diagonal is a link that costs nothing.',
+  'warning.edge-list-ends':
+    'The first row is read as names of columns, with {source} and {target} as the ends of an edge.',
+  'warning.edge-list-wide':
+    'The {count} columns have no names: the first two are read as the ends of an edge, and the third as its weight.',
+  'warning.edge-list-counts':
+    'The numbers from line {line} on ({counts}) are read as the size of the graph; edges that follow: {edges}.',
+  'warning.cost-unused': 'Each link costs 1, and the numbers in {names} are not used; --cost {option} uses them.',
+  'warning.cost-incomplete': '{attribute} cannot be the cost: the edge {link} has no plain number there.',
+  'warning.cost-negative':
+    '{attribute} cannot be the cost: the edge {link} has {value}. Negative costs need Bellman–Ford, which the scenario algorithm-bellman-ford shows; links here cost zero or more.',
+  'warning.no-directions': 'The file says that its edges are undirected, so --directed changes nothing.',
+  'warning.read-directed':
+    'Edges without an opposite lead one way only ({count}); --undirected uses them in both directions.',
+  'warning.both-ways':
+    'Edges without an opposite are used in both directions ({count}); with --directed they lead one way only.',
+  'warning.one-way-ignored':
+    'One-way links ({count}) are used in both directions by {names}; only Dijkstra follows their arrows.',
+  'warning.trace-columns':
+    'Columns of the trace that are not used: {names}. Only time, key and work are; rename a column to use it.',
   'edge-list.end': 'Line {line}: the edge {found} lacks one of its two ends.',
   'trace.access': 'Line {line} of this access log has no time of a request: {found}.',
   'warning.history-lines':
@@ -144,7 +189,7 @@ const plain = {
   'compared.rate': 'Rate: recorded | simulated',
   'compared.latency': 'Latency: recorded | simulated',
   'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
-  'file.no-graph': 'This is a {kind}, but a graph is expected: GraphML, GML or node-link JSON.',
+  'file.no-graph': 'This is a {kind}, but a graph is expected.',
   'file.no-scenario': 'This is a {kind}, but a scenario is expected.',
   'file.no-recording': 'This is a {kind}, but a recording is expected.',
   'file.unknown-document':
@@ -253,8 +298,9 @@ const plain = {
   'json.ends-early': 'Line {line}, column {column}: the JSON ends too early.',
   'json.too-deep': 'Line {line}, column {column}: brackets are nested more than {maximum} deep.',
 
-  'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions',
-  'warning.one-way-edges': '{count} edges are one-way in the file; they are used in both directions',
+  'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions, unless --directed is given',
+  'warning.one-way-edges':
+    '{count} edges are one-way in the file; they are used in both directions, unless --directed is given',
   'size.memory':
     '{what} on these {count} nodes needs more than the {gigabytes} GB of memory that a run can have; Dijkstra finds the shortest paths of such a network.',
   'size.grown': 'This setting makes a network of {nodes} nodes and {links} new links, which does not fit into memory.',

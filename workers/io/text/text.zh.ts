@@ -11,6 +11,8 @@ const placed: Placed = {
     '从 {source} 到 {target} 的边指向节点 {id}，文件里没有这个节点（你是想写 {nearest} 吗？）',
   'graph.cost-missing': '边 {link} 没有 {attribute}；用作代价的属性，每条边都必须有',
   'graph.cost-bad': '边 {link} 的 {attribute} 是 {value}；代价必须是不小于 0 的数',
+  'graph.cost-negative':
+    '边 {link} 的 {attribute} 是 {value}；负代价要用 Bellman–Ford 算法，见场景 algorithm-bellman-ford；这里链路的代价不能小于 0',
   'graph.cost-whole':
     '边 {link} 的 {attribute} 是 {value}；这个协议的代价是 1 到 65535 的整数，可用 --cost-divide N 相除并取整',
   'graph.cost-large': '边 {link} 的 {attribute} 是 {value}；这个协议的代价最大为 65535，可用 --cost-divide N 把它变小',
@@ -103,7 +105,7 @@ const plain: Plain = {
     '第 {line} 行第 {column} 列：这些字节不符合 {encoding} 编码，文件使用的是其他编码；请另存为 UTF-8。',
   'file.packed': '这个文件是压缩文件（{format}）；请先解压，或者另存为文本，表格请存为 CSV。',
   'file.unknown-format':
-    '不支持这种文件格式。图可以是 GraphML、GEXF、GML、node-link JSON、DOT、Mermaid、CSV 边列表或 containerlab 拓扑；场景是 YAML 或 JSON，录制是 JSON。也可以读取抓包文件、HAR、链路追踪数据，以及 RabbitMQ、Kafka、nginx、HAProxy 和 Compose 的配置。',
+    '不支持这种文件格式。图：{graphs}。流量：{traffic}。配置：{configurations}。场景是 YAML 或 JSON，录制是 JSON。',
   'file.access-log':
     '这是访问日志，可用作负载均衡场景的 "trace" 设置：运行 netsplit run balance --set trace=@FILE，或在设置里从文件载入。',
   'file.history': '这是操作历史，请用 netsplit check FILE 检查。',
@@ -114,7 +116,38 @@ const plain: Plain = {
   'mermaid.syntax': 'Mermaid 流程图第 {line} 行：这里是 {found}，应为节点或连线。',
   'mermaid.type': '这个 Mermaid 图的类型是 {type}；只有流程图才能读作网络。',
   'mermaid.several': '文件里有 {count} 个 Mermaid 图；请把要打开的那个单独存成文件。',
-  'edge-list.header': '第 {line} 行：各列是 {found}；表格按边列表读取，需要 source 和 target 两列。',
+  'edge-list.header': '第 {line} 行：各列是 {found}；表格应当是方阵，或者带 source 和 target 两列的边列表。',
+  'file.gzip-damaged': '这个 gzip 文件不完整或已损坏。',
+  'graph.needs-both-ways':
+    '{protocol} 需要双向链路，而这个图是按有向图读取的。请改用 Dijkstra 算法，或按无向图读取（--undirected）。',
+  'matrix.row': '第 {line} 行：矩阵的这一行有 {found} 个元素，应当是 {expected} 个。',
+  'matrix.entry': '第 {line} 行：矩阵中有元素 {found}；应当是数字，没有链路时写 0、-1、inf 或留空。',
+  'matrix.shape': '第 {line} 行：{rows} 行、每行 {columns} 个字段，既不是方阵，也不是带列名的边列表。',
+  'adjacency.syntax': '无法读取这个邻接表：{detail}。',
+  'adjacency.neighbours': '无法读取 {node} 的邻居；应当是节点名，每个名字后面可以跟一个数字。',
+  'drawio.damaged': '这个 draw.io 文件中压缩的页面已损坏。',
+  'warning.drawio-pages': '只读取了第一页 {page}，另有 {count} 页未读。',
+  'warning.drawio-unconnected': '有 {count} 条线没有连接两个图形，已略过。',
+  'warning.drawio-loose': '有 {count} 个线端没有吸附到图形上，按它碰到的图形计。',
+  'warning.drawio-numbers': '有 {count} 个数字只是写在线旁，已当作最近一条线的标签，请核对。',
+  'warning.graph-lines': '有 {count} 行不属于这个图，已略过，最早的是第 {line} 行。',
+  'warning.matrix-unnamed': '按邻接矩阵读取，节点从 0 开始编号。',
+  'warning.matrix-or-list': '按节点 0、1、2 的邻接矩阵读取。如果这三行是三条边，请在前面加一行 source,target,weight。',
+  'warning.matrix-large': '矩阵中的 {value} 按“没有链路”处理。',
+  'warning.matrix-zero': '矩阵另有表示“没有链路”的记号，因此对角线以外的 0 是代价为 0 的链路。',
+  'warning.edge-list-ends': '第一行按列名读取，{source} 和 {target} 是边的两个端点。',
+  'warning.edge-list-wide': '这 {count} 列没有列名：前两列按边的端点读取，第三列按权重读取。',
+  'warning.edge-list-counts': '从第 {line} 行起的数字（{counts}）按图的规模读取，其后有 {edges} 条边。',
+  'warning.cost-unused': '每条链路的代价都是 1，没有使用 {names} 中的数字；加上 --cost {option} 即可使用。',
+  'warning.cost-incomplete': '{attribute} 不能用作代价：边 {link} 的这一项不是数字。',
+  'warning.cost-negative':
+    '{attribute} 不能用作代价：边 {link} 的值是 {value}。负代价要用 Bellman–Ford 算法，见场景 algorithm-bellman-ford；这里链路的代价不能小于 0。',
+  'warning.no-directions': '文件声明它的边是无向的，--directed 不起作用。',
+  'warning.read-directed': '有 {count} 条边没有反向边，按单向使用；加上 --undirected 可按双向使用。',
+  'warning.both-ways': '有 {count} 条边没有反向边，按双向使用；加上 --directed 则按单向使用。',
+  'warning.one-way-ignored': '{names} 会把 {count} 条单向链路按双向使用；只有 Dijkstra 算法遵循箭头方向。',
+  'warning.trace-columns':
+    '到达记录中没有用到的列：{names}。只读取 time、key 和 work 三列；要使用某一列，请改成这些名字。',
   'edge-list.end': '第 {line} 行：边 {found} 缺少一个端点。',
   'trace.access': '访问日志第 {line} 行没有请求的时间：{found}。',
   'warning.history-lines': '日志中有 {read} 行读作客户端的操作。其余 {count} 行已略过，最早的是第 {line} 行。',
@@ -128,7 +161,7 @@ const plain: Plain = {
   'compared.rate': '速率：记录 | 模拟',
   'compared.latency': '延迟：记录 | 模拟',
   'file.runs': '这个文件包含从场景总览导出的全部运行；请在页面里打开它，再单独保存需要的那一次。',
-  'file.no-graph': '这个文件的类型是 {kind}，这里需要的是图文件：GraphML、GML 或 node-link JSON。',
+  'file.no-graph': '这个文件的类型是 {kind}，这里需要的是图文件。',
   'file.no-scenario': '这个文件的类型是 {kind}，这里需要的是场景。',
   'file.no-recording': '这个文件的类型是 {kind}，这里需要的是录像。',
   'file.unknown-document':
@@ -221,8 +254,8 @@ const plain: Plain = {
   'json.ends-early': '第 {line} 行第 {column} 列：JSON 不完整，提前结束了。',
   'json.too-deep': '第 {line} 行第 {column} 列：括号嵌套超过了 {maximum} 层。',
 
-  'warning.one-way-edge': '文件里有 1 条单向边，这里按双向使用',
-  'warning.one-way-edges': '文件里有 {count} 条单向边，这里都按双向使用',
+  'warning.one-way-edge': '文件里有 1 条单向边，这里按双向使用；加上 --directed 则按单向使用',
+  'warning.one-way-edges': '文件里有 {count} 条单向边，这里都按双向使用；加上 --directed 则按单向使用',
   'size.memory':
     '{what} 在这 {count} 个节点上所需的内存超过了一次运行可用的 {gigabytes} GB；这样的网络可以用 Dijkstra 求最短路径。',
   'size.grown': '这个设置会生成 {nodes} 个节点、{links} 条新链路，内存放不下。',

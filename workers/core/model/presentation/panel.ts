@@ -1,4 +1,5 @@
 import type { LinkId, NodeId } from '../topology.ts';
+import type { StepTable } from './steps.ts';
 import type { TextRef } from './view.ts';
 
 /** A list of nodes with optional values, shown in one line: `HSTN 902, IPLS 548`. */
@@ -58,6 +59,13 @@ export type Panel =
       readonly links: readonly LinkId[];
       /** The nodes in the order in which the algorithm settled them. */
       readonly settled: readonly { readonly node: NodeId; readonly distance: number; readonly current?: boolean }[];
+    }
+  | {
+      readonly kind: 'steps';
+      readonly id: string;
+      readonly title: TextRef;
+      readonly aside?: TextRef;
+      readonly table: StepTable;
     }
   | {
       readonly kind: 'fields';

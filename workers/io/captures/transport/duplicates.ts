@@ -52,11 +52,15 @@ function hashOf({ packet, header: { id, srcPort, dstPort, length, tcp, fragment,
   return hash >> 1;
 }
 
-/** In one place, a packet without an identification may as well have been sent twice. */
+/**
+ * In one place, a packet without an identification may as well have been sent twice. Not so a SYN-ACK, to which Linux
+ * gives none: it is sent again only after a timeout.
+ */
 function isDuplicate(before: Sighted, now: Sighted): boolean {
   if (!isSamePacket(before, now)) return false;
   const waited = now.at - before.at;
-  return isSamePlace(before, now) ? now.header.id !== 0 && waited < MIRRORED_WITHIN : waited < ELSEWHERE_WITHIN;
+  const isUnique = now.header.id !== 0 || now.header.tcp?.flags.syn === true;
+  return isSamePlace(before, now) ? isUnique && waited < MIRRORED_WITHIN : waited < ELSEWHERE_WITHIN;
 }
 
 export class Duplicates {

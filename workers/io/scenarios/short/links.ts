@@ -27,6 +27,8 @@ export const linkValues = {
   detection: { type: 'duration', default: null },
 } as const satisfies Settings;
 
+export const pairValues = { ...linkValues, oneWay: { type: 'boolean', default: false } } as const satisfies Settings;
+
 /** For each node but the first, the earlier nodes to which a shape links the node. */
 const shapes = {
   mesh: null,
@@ -66,16 +68,16 @@ export function linksObject(value: Json | undefined): Json | undefined {
 /** The link with other values. `back` holds those of the direction from the second end to the first. */
 function withValues(link: LinkSpec, values: JsonObject, back: JsonObject = {}, reversed = false): LinkSpec {
   const { detection = link.detection } = values;
-  const there = omitted(values, ['detection']);
+  const there = omitted(values, ['detection', 'oneWay']);
   const sets = reversed ? [{ ...there, ...back }, there] : [there, { ...there, ...back }];
-  return {
-    ...link,
-    directions: [
-      { ...link.directions[0], ...sets[0] },
-      { ...link.directions[1], ...sets[1] },
-    ],
-    detection: typeof detection === 'number' ? detection : null,
-  };
+  const directions = [
+    { ...link.directions[0], ...sets[0] },
+    { ...link.directions[1], ...sets[1] },
+  ] as const;
+  const changed = { ...link, directions, detection: typeof detection === 'number' ? detection : null };
+  if (values['oneWay'] !== true) return changed;
+  const turned = { ends: [link.ends[1], link.ends[0]], directions: [directions[1], directions[0]] } as const;
+  return { ...changed, ...(reversed && turned), oneWay: true };
 }
 
 /** The links of a scenario while they are read, and when events add to them. */
@@ -139,7 +141,7 @@ export function readEnds(reader: Reader, value: Json | undefined, path: Path, na
 /** An item of `pairs` changes the links that its ends have already. Where they have none, or with an id, it adds links. */
 function readPair(reader: Reader, item: Json, path: Path, names: Names, links: Links): void {
   const given = isObject(item) ? item : { ends: item };
-  const values = readSettings(reader, linkValues, given, path, null, ['ends', 'id', 'back']);
+  const values = readSettings(reader, pairValues, given, path, null, ['ends', 'id', 'back']);
   const back = readSettings(reader, directionSettings, given['back'], [...path, 'back'], null);
   const pairs = readEnds(reader, given['ends'], isObject(item) ? [...path, 'ends'] : path, names);
   const id = given['id'] === undefined ? undefined : reader.name(given['id'], [...path, 'id']);

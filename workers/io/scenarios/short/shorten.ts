@@ -56,6 +56,7 @@ function linkSpellings(links: readonly LinkSpec[]): readonly Json[] {
       ...((withId || link.id !== link.ends.join('-')) && { id: link.id }),
       ...writtenSettings(linkValues, changed(valuesOf(link), { ...usual, ...shared })),
       ...(!isEmpty(back) && { back }),
+      ...(link.oneWay && { oneWay: true }),
     };
     return isEmpty(more) ? link.ends : { ends: link.ends, ...more };
   };

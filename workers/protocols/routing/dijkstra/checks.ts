@@ -49,8 +49,8 @@ const routesOptimal: Invariant = {
     const nodes = worldView.nodes.filter((node) => worldView.isUp(node));
     const indexOf = new Map(nodes.map((node, index) => [node, index]));
     const scale = costScale(worldView.nodes.length, worldView.links);
-    const edges = worldView.links.flatMap(({ id, ends, directions }) =>
-      ([0, 1] as const).flatMap((side): Edge[] => {
+    const edges = worldView.links.flatMap(({ id, ends, directions, oneWay }) =>
+      (oneWay ? ([0] as const) : ([0, 1] as const)).flatMap((side): Edge[] => {
         const [from, to] = [indexOf.get(ends[side]), indexOf.get(ends[1 - side]!)];
         if (from === undefined || to === undefined || from === to || !worldView.isLinkUsable(id, ends[side])) return [];
         return [{ link: id, from, to, cost: unitsOf(directions[side].cost, scale) }];

@@ -1,6 +1,6 @@
 import type { Self } from '../../../core/model/protocol.ts';
 import { emptyTable } from '../../../core/util/table.ts';
-import type { LinkId, NodeId } from '../../../core/model/topology.ts';
+import { leadsFrom, type LinkId, type NodeId } from '../../../core/model/topology.ts';
 import { routesFrom } from '../routes.ts';
 import { costScale, unitsOf } from '../shortest-path/cost-unit.ts';
 import { buildGraph } from '../shortest-path/graph.ts';
@@ -20,9 +20,10 @@ export function compute(self: Self<Config, never, Timer>, source: NodeId, before
     cost: [],
     link: [],
   };
-  for (const { id, ends, directions } of links) {
+  for (const link of links) {
+    const { id, ends, directions } = link;
     for (const side of [0, 1] as const) {
-      if (!self.isLinkUsable(id, ends[side])) continue;
+      if (!leadsFrom(link, ends[side]) || !self.isLinkUsable(id, ends[side])) continue;
       edges.from.push(indexOf.get(ends[side])!);
       edges.to.push(indexOf.get(ends[1 - side]!)!);
       edges.cost.push(unitsOf(directions[side].cost, scale));

@@ -5,6 +5,7 @@ import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Search, SearchedNode } from '../../../core/model/presentation/view.ts';
 import { forwardingPanel } from '../forwarding-panel.ts';
 import type { Edge, Label, State } from './state.ts';
+import { stepTable } from './step-table.ts';
 import { dijkstraAppearance } from './view.ts';
 
 type Row = Extract<Panel, { kind: 'table' }>['rows'][number];
@@ -111,6 +112,14 @@ function distancesPanel({ labels, edges, relaxed, phase, current, source }: Stat
   };
 }
 
+/** The table of steps has a row and a column for each node. */
+const STEPS_MAX = 30;
+
+function stepsPanels(state: State): Panel[] {
+  if (state.labels.size > STEPS_MAX) return [];
+  return [{ kind: 'steps', id: 'steps', title: { key: 'dijkstra.panel.steps' }, table: stepTable(state) }];
+}
+
 const trees = new WeakMap<readonly Edge[], Panel>();
 
 /** The tree grows when a node is settled; until the next one it is the same object, which travels once. */
@@ -159,9 +168,15 @@ export const dijkstraView: ProtocolView<State, never> = {
   panels(state) {
     if (state.phase === 'computed') return [forwardingPanel(state.routes, state.previous)];
     if (state.phase === 'done') {
-      return [distancesPanel(state), treePanel(state), forwardingPanel(state.routes, state.previous)];
+      return [
+        ...stepsPanels(state),
+        distancesPanel(state),
+        treePanel(state),
+        forwardingPanel(state.routes, state.previous),
+      ];
     }
     return [
+      ...stepsPanels(state),
       queuePanel(state.queue),
       distancesPanel(state),
       ...(state.labels.size <= TREE_MAX ? [treePanel(state)] : []),

@@ -16,7 +16,7 @@ export const dijkstraPlacement: Placement = {
     zh: '点播放，或单步前进，看算法逐条尝试链路；再切断最短路径上的一条链路。',
   },
   least: 1,
-  routes: { costs: 'any' },
+  routes: { costs: 'any', directed: true },
   place: (_network, source) => ({
     processes: [{ protocol: 'dijkstra', nodes: [source], config: { source, stepped: true } }],
     parameters: [{ sets: [{ protocol: 'dijkstra', config: 'source' }], places: { protocol: 'dijkstra' } }],

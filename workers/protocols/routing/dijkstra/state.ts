@@ -3,6 +3,7 @@ import type { ConfigOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import type { dijkstraSettings } from './settings.ts';
+import type { StepEntry } from '../../../core/model/presentation/steps.ts';
 import type { TriedLink } from '../../../core/model/presentation/view.ts';
 
 export type Config = ConfigOf<typeof dijkstraSettings>;
@@ -18,6 +19,8 @@ export type Label = {
   readonly predecessors: readonly Predecessor[];
   /** Which one it was to be settled, from 0; null while it is not. */
   readonly settled: number | null;
+  /** The paths that a shorter one has replaced, for the table of steps. */
+  readonly replaced?: readonly StepEntry[];
 };
 
 /** An edge out of the node that was settled last; what it costs, in decimal places that can be added. */

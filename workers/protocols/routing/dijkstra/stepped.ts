@@ -8,7 +8,7 @@ import {
   tableSet,
   type Table,
 } from '../../../core/util/table.ts';
-import { otherEnd, type LinkSpec, type NodeId } from '../../../core/model/topology.ts';
+import { leadsFrom, otherEnd, type LinkSpec, type NodeId } from '../../../core/model/topology.ts';
 import { addCosts, costScale } from '../shortest-path/cost-unit.ts';
 import type { TriedLink } from '../../../core/model/presentation/view.ts';
 import type { Config, Edge, Label, Predecessor, State, Timer } from './state.ts';
@@ -102,7 +102,7 @@ function settle(self: Process, state: State, node: NodeId): State {
 function edgesFrom(self: Process, node: NodeId, scale: number): Edge[] {
   const leavesNode = ({ id, ends: [a, b] }: LinkSpec) =>
     a !== b && (a === node || b === node) && self.isLinkUsable(id, node);
-  const links = self.map().links.filter(leavesNode);
+  const links = self.map().links.filter((link) => leavesNode(link) && leadsFrom(link, node));
   return links.map((link) => ({
     link: link.id,
     to: otherEnd(link, node),
@@ -140,7 +140,7 @@ function relax(self: Process, state: State): State {
     else self.note(isShorter ? 'dijkstra.improve' : 'dijkstra.replace', args);
     return {
       ...after('taken', label.predecessors),
-      labels: tableSet(state.labels, to, { ...label, distance, predecessors: [predecessor] }),
+      labels: tableSet(state.labels, to, { ...withPathReplaced(label), distance, predecessors: [predecessor] }),
       queue: tableSet(state.queue, to, distance),
     };
   }
@@ -153,6 +153,15 @@ function relax(self: Process, state: State): State {
   }
   self.note(label.settled === null ? 'dijkstra.keep' : 'dijkstra.already-settled', args);
   return after('refused');
+}
+
+function withPathReplaced(label: Label): Label {
+  const {
+    distance,
+    predecessors: [first],
+    replaced = [],
+  } = label;
+  return first ? { ...label, replaced: [...replaced, { distance, predecessor: first.node }] } : label;
 }
 
 function finish(self: Process, state: State): State {

@@ -50,6 +50,7 @@ export const texts = {
   'setting.source': '起点',
   'setting.dijkstra.source': '起点',
   'setting.source.here': '从这里出发',
+  'dijkstra.panel.steps': '迭代步骤表',
   'dijkstra.panel.queue': '队列',
   'dijkstra.panel.queue.aside': '按距离从小到大',
   'dijkstra.panel.queue.nearest': '{size} 个节点中最近的 {shown} 个',

@@ -1,0 +1,24 @@
+/** The table of Dijkstra's algorithm as Kurose and Ross print it (Computer Networking, section 5.2.1). */
+import type { NodeId } from '../topology.ts';
+
+/** D(v) and p(v). Both are null while no path is known. */
+export type StepEntry = { readonly distance: number | null; readonly predecessor: NodeId | null };
+
+export type StepTable = {
+  /** All but the source. */
+  readonly nodes: readonly NodeId[];
+  /** The node that each step settles, and an entry for each of `nodes`: null for those that are settled. */
+  readonly steps: readonly { readonly settled: NodeId; readonly entries: readonly (StepEntry | null)[] }[];
+};
+
+/** The table as texts, the first row its heading. Names of one letter stand together, as in the book: `uxy`. */
+export function stepRows({ nodes, steps }: StepTable, nameOf: (node: NodeId) => string, step = 'step'): string[][] {
+  const settled = steps.map((row) => nameOf(row.settled));
+  const between = [...settled, ...nodes.map(nameOf)].every((name) => /^\p{L}$/u.test(name)) ? '' : ', ';
+  const textOf = (entry: StepEntry | null): string =>
+    entry === null ? '' : entry.predecessor === null ? '∞' : `${entry.distance}, ${nameOf(entry.predecessor)}`;
+  return [
+    [step, 'N′', ...nodes.map(nameOf).map((name) => `D(${name}), p(${name})`)],
+    ...steps.map(({ entries }, at) => [String(at), settled.slice(0, at + 1).join(between), ...entries.map(textOf)]),
+  ];
+}

@@ -1,0 +1,33 @@
+/** A table as text for a document. Its first row is its heading. */
+import { csvOf } from './csv.ts';
+
+type Rows = readonly (readonly string[])[];
+
+function markdown([heading = [], ...rows]: Rows): string {
+  const line = (cells: readonly string[]): string =>
+    `| ${cells.map((cell) => cell.replace(/[\\|*_`<[]/g, '\\$&')).join(' | ')} |\n`;
+  return [heading, heading.map(() => '---'), ...rows].map(line).join('');
+}
+
+const latexSigns = new Map([
+  ['\\', String.raw`\textbackslash{}`],
+  ['~', String.raw`\textasciitilde{}`],
+  ['^', String.raw`\textasciicircum{}`],
+  ['<', '$<$'],
+  ['>', '$>$'],
+  ['∞', String.raw`$\infty$`],
+  ['′', "$'$"],
+]);
+
+function latex([heading = [], ...rows]: Rows): string {
+  const line = (cells: readonly string[]): string =>
+    `${cells.map((cell) => cell.replace(/[\\~^<>∞′&%$#_{}]/g, (sign) => latexSigns.get(sign) ?? `\\${sign}`)).join(' & ')} \\\\\n`;
+  const body = `\\hline\n${line(heading)}\\hline\n${rows.map(line).join('')}\\hline\n`;
+  return `\\begin{tabular}{${'l'.repeat(heading.length)}}\n${body}\\end{tabular}\n`;
+}
+
+export const tableFormats = {
+  markdown: { name: 'Markdown', write: markdown },
+  csv: { name: 'CSV', write: csvOf },
+  latex: { name: 'LaTeX', write: latex },
+} as const;

@@ -1,0 +1,353 @@
+/**
+ * The formats that are read, each with its way to recognise itself. The message about an unknown file, the manifest
+ * and the manual take their lists from this table. A reader that few files need is loaded when one is opened.
+ */
+import type { Scenario } from '../core/model/scenario.ts';
+import { isObject, type Json, type JsonObject } from '../core/util/json.ts';
+import { isHar, readHar } from './captures/har.ts';
+import { isShiViz } from './captures/shiviz-events.ts';
+import { readShiViz } from './captures/shiviz.ts';
+import { isCompose, isDefinitions, isHaproxy, isKafka, isNginx, type ConfigFormat } from './configs/detect.ts';
+import {
+  ADJACENCY_START,
+  hasEndColumns,
+  hasRows,
+  isContainerlab,
+  isDot,
+  isMermaid,
+  NESTED_START,
+} from './graphs/detect.ts';
+import { readGexf } from './graphs/gexf.ts';
+import { readGml } from './graphs/gml.ts';
+import type { Graph } from './graphs/graph.ts';
+import { readGraphml } from './graphs/graphml.ts';
+import { isNodeLink, readNodeLink } from './graphs/node-link.ts';
+import { isAccessLog } from './scenarios/access-log.ts';
+import { isCodeFile, isShortDocument, isShortText } from './scenarios/short/detect.ts';
+import { placesIn } from './text/decode.ts';
+import { InputError } from './text/input-error.ts';
+import { parseJson } from './text/json-text.ts';
+import { parseXml } from './text/xml.ts';
+import { traceFormatOf, type TraceFormat } from './traces/detect.ts';
+
+/** A file whose kind is known. Validating a scenario or a recording takes the protocols that it names. */
+export type Parsed =
+  | { readonly kind: 'graph'; readonly graph: Graph }
+  | { readonly kind: 'capture'; readonly scenario: Scenario }
+  | { readonly kind: 'scenario' | 'recording'; readonly document: Json }
+  /** A scenario in the short form, as YAML or JSON. */
+  | { readonly kind: 'short'; readonly text: string }
+  | { readonly kind: 'code'; readonly text: string }
+  /** A node for Maelstrom: its source, or a WebAssembly module. */
+  | { readonly kind: 'node'; readonly program: string | Uint8Array }
+  | { readonly kind: 'traces'; readonly format: TraceFormat; readonly spans: Json }
+  | { readonly kind: 'network'; readonly read: () => Promise<Graph> }
+  | { readonly kind: 'config'; readonly format: ConfigFormat; readonly text: string };
+
+/**
+ * A letter and its accent as one character, as people type them: some systems write two, and nobody sees that a name is
+ * another one.
+ */
+export const composed = (text: string): string => text.normalize('NFC');
+
+/** The file's name without folders and ending, for what has no name of its own. */
+export function baseName(name: string): string {
+  return name.replace(/^.*[/\\]/, '').replace(/(\.[^.]*)?(\.gz)?$/i, '') || name;
+}
+
+/** An object a line, as Neo4j exports graphs, as one list. No text in JSON holds the end of a line. */
+function listOfLines(text: string): string {
+  return /^\s*\{.*\}[ \t]*\r?\n\s*\{/.test(text) ? `[${text.replace(/\}([ \t]*\r?\n\s*)\{/g, '},$1{')}]` : text;
+}
+
+/** `[12:00:00.001] INFO`: no list of JSON has text behind it. */
+const LOG_START = /^\[[^\]\n{["]+\](?!\s*$)/;
+
+/** A text, as the formats look at it. */
+class TextFile {
+  readonly name: string;
+  readonly text: string;
+  readonly start: string;
+  /** The secrets of a HAR file are masked. */
+  readonly isMasked: boolean;
+  #json: Json | undefined;
+
+  constructor(name: string, text: string, isMasked: boolean) {
+    this.name = name.replace(/\.gz$/i, '');
+    this.text = text;
+    this.start = text.slice(0, 10_000).trimStart();
+    this.isMasked = isMasked;
+  }
+
+  get syntax(): 'xml' | 'json' | 'text' {
+    const { start, name } = this;
+    if (start.startsWith('<')) return 'xml';
+    const isBracketed = start.startsWith('{') || (start.startsWith('[') && !LOG_START.test(start));
+    const isLiteral = NESTED_START.test(start) || (/^\{\s*['\w]/.test(start) && ADJACENCY_START.test(start));
+    return isBracketed && !isLiteral && !/\.ya?ml$/i.test(name) ? 'json' : 'text';
+  }
+
+  /** @throws InputError where it is none */
+  get json(): Json {
+    return (this.#json ??= parseJson(listOfLines(this.text)));
+  }
+
+  /** Whether it is an object of JSON that passes a test. */
+  holds(test: (document: JsonObject) => boolean): boolean {
+    return isObject(this.json) && test(this.json);
+  }
+}
+
+type Format = {
+  readonly name: string;
+  readonly holds: 'graph' | 'scenario' | 'traffic' | 'configuration';
+  /** Usual endings. They decide only where the content does not. */
+  readonly endings: readonly string[];
+  /** With a media type, the installed page offers to open files with these endings. */
+  readonly mediaType?: string;
+  /** By each syntax in which it is written. A capture has none: it is known by its first bytes. */
+  readonly recognises: { readonly [Syntax in TextFile['syntax']]?: (file: TextFile) => boolean };
+  readonly read?: (file: TextFile) => Parsed;
+};
+
+function xmlGraph(read: typeof readGraphml): (file: TextFile) => Parsed {
+  return (file) => {
+    const text = composed(file.text);
+    const placeOf = placesIn(text);
+    return { kind: 'graph', graph: read(parseXml(text), (element) => placeOf(element.offset), baseName(file.name)) };
+  };
+}
+
+function network(load: () => Promise<(text: string, name: string) => Graph>): (file: TextFile) => Parsed {
+  return ({ text, name }) => ({ kind: 'network', read: async () => (await load())(composed(text), baseName(name)) });
+}
+
+function config(format: ConfigFormat): (file: TextFile) => Parsed {
+  return ({ text }) => ({ kind: 'config', format, text });
+}
+
+const hasRoot = ({ start }: TextFile, tags: string): boolean =>
+  new RegExp(String.raw`^\s*<(\w+:)?(${tags})[\s/>]`).test(start.replace(/<!--[^]*?-->|<[?!][^>]*>/g, ''));
+
+const readTable = network(async () => (await import('./graphs/edge-list.ts')).readGraphTable);
+
+/** The first that recognises a file reads it, so a format with a sure sign stands before one that is known by its shape. */
+export const formats: readonly Format[] = [
+  {
+    name: 'pcap, pcapng',
+    holds: 'traffic',
+    endings: ['.pcap', '.pcapng', '.cap'],
+    mediaType: 'application/vnd.tcpdump.pcap',
+    recognises: {},
+  },
+  {
+    name: 'draw.io',
+    holds: 'graph',
+    endings: ['.drawio'],
+    mediaType: 'application/vnd.jgraph.mxfile',
+    recognises: {
+      xml: (file) =>
+        hasRoot(file, 'mxfile|mxGraphModel') || (hasRoot(file, 'svg') && file.start.includes('&lt;mxfile')),
+    },
+    read: network(async () => (await import('./graphs/drawio.ts')).readDrawio),
+  },
+  {
+    name: 'GEXF',
+    holds: 'graph',
+    endings: ['.gexf'],
+    mediaType: 'application/gexf+xml',
+    recognises: { xml: (file) => hasRoot(file, 'gexf') },
+    read: xmlGraph(readGexf),
+  },
+  // Its reader names the root of any other XML.
+  {
+    name: 'GraphML',
+    holds: 'graph',
+    endings: ['.graphml'],
+    mediaType: 'application/graphml+xml',
+    recognises: { xml: () => true },
+    read: xmlGraph(readGraphml),
+  },
+  {
+    name: 'HAR',
+    holds: 'traffic',
+    endings: ['.har'],
+    mediaType: 'application/json',
+    recognises: { json: (file) => file.holds(isHar) },
+    read: ({ json, name, isMasked }) => ({
+      kind: 'capture',
+      scenario: readHar(json as JsonObject, `${baseName(name)}.har`, isMasked),
+    }),
+  },
+  {
+    name: 'Netsplit (recording)',
+    holds: 'scenario',
+    endings: ['.json'],
+    mediaType: 'application/json',
+    recognises: { json: (file) => file.holds((document) => 'netsplit' in document) },
+    read: ({ json }) => ({ kind: 'recording', document: json }),
+  },
+  {
+    name: 'RabbitMQ',
+    holds: 'configuration',
+    endings: ['.json'],
+    recognises: { json: (file) => file.holds(isDefinitions) },
+    read: config('rabbitmq'),
+  },
+  {
+    name: 'containerlab',
+    holds: 'graph',
+    endings: ['.clab.yml'],
+    recognises: { text: ({ text }) => isContainerlab(text) },
+    read: network(async () => (await import('./configs/containerlab.ts')).readContainerlab),
+  },
+  {
+    name: 'DOT',
+    holds: 'graph',
+    endings: ['.dot', '.gv'],
+    mediaType: 'text/vnd.graphviz',
+    recognises: { text: ({ start }) => isDot(start) },
+    read: network(async () => (await import('./graphs/dot.ts')).readDot),
+  },
+  {
+    name: 'Mermaid',
+    holds: 'graph',
+    endings: ['.mmd'],
+    mediaType: 'text/vnd.mermaid',
+    recognises: { text: ({ start, text }) => isMermaid(start, text) },
+    read: network(async () => (await import('./graphs/mermaid.ts')).readMermaid),
+  },
+  {
+    name: 'Compose',
+    holds: 'configuration',
+    endings: ['.yaml', '.yml'],
+    recognises: { text: ({ text }) => isCompose(text) },
+    read: config('compose'),
+  },
+  {
+    name: 'Netsplit (short form)',
+    holds: 'scenario',
+    endings: ['.yaml', '.yml'],
+    mediaType: 'application/yaml',
+    recognises: { json: (file) => file.holds(isShortDocument), text: ({ name, start }) => isShortText(name, start) },
+    read: ({ text }) => ({ kind: 'short', text }),
+  },
+  {
+    name: 'Netsplit (scenario)',
+    holds: 'scenario',
+    endings: ['.json'],
+    // NetJSON and GNS3 have a version too.
+    recognises: {
+      json: (file) =>
+        file.holds((document) => !isNodeLink(document) && ('version' in document || 'topology' in document)),
+    },
+    read: ({ json }) => ({ kind: 'scenario', document: json }),
+  },
+  {
+    name: 'OTLP, Jaeger, Zipkin',
+    holds: 'traffic',
+    endings: ['.json', '.jsonl'],
+    recognises: { json: ({ json }) => Boolean(traceFormatOf(json)) },
+    read: ({ json }) => ({ kind: 'traces', format: traceFormatOf(json)!, spans: json }),
+  },
+  {
+    name: 'node-link JSON',
+    holds: 'graph',
+    endings: ['.json', '.cyjs', '.gns3'],
+    mediaType: 'application/json',
+    recognises: { json: ({ json }) => isNodeLink(json) },
+    // Ids may be numbers that only text holds exactly.
+    read: ({ text, name }) => ({
+      kind: 'graph',
+      graph: readNodeLink(
+        parseJson(composed(listOfLines(text)), (digits) => digits),
+        baseName(name),
+      ),
+    }),
+  },
+  {
+    name: 'adjacency list',
+    holds: 'graph',
+    endings: [],
+    recognises: { json: ({ start }) => ADJACENCY_START.test(start), text: ({ start }) => ADJACENCY_START.test(start) },
+    read: network(async () => (await import('./graphs/adjacency.ts')).readAdjacency),
+  },
+  {
+    name: 'GML',
+    holds: 'graph',
+    endings: ['.gml'],
+    mediaType: 'text/x-gml',
+    recognises: { text: ({ start }) => /(^|\s)graph\s*\[/i.test(start) && !NESTED_START.test(start) },
+    read: ({ text, name }) => ({ kind: 'graph', graph: readGml(composed(text), baseName(name)) }),
+  },
+  {
+    name: 'ShiViz',
+    holds: 'traffic',
+    endings: [],
+    recognises: { text: ({ text }) => isShiViz(text) },
+    read: ({ text, name }) => ({ kind: 'capture', scenario: readShiViz(text, name.replace(/^.*[/\\]/, '')) }),
+  },
+  {
+    name: 'nginx',
+    holds: 'configuration',
+    endings: [],
+    recognises: { text: ({ text }) => isNginx(text) },
+    read: config('nginx'),
+  },
+  {
+    name: 'HAProxy',
+    holds: 'configuration',
+    endings: [],
+    recognises: { text: ({ text, start }) => isHaproxy(text) && !hasRows(start) },
+    read: config('haproxy'),
+  },
+  {
+    name: 'Kafka',
+    holds: 'configuration',
+    endings: ['.properties'],
+    recognises: { text: ({ text }) => isKafka(text) },
+    read: config('kafka'),
+  },
+  {
+    name: 'edge list / adjacency matrix',
+    holds: 'graph',
+    endings: ['.csv', '.tsv', '.edges', '.edgelist', '.ncol'],
+    mediaType: 'text/csv',
+    recognises: {
+      text: ({ start, text }) =>
+        NESTED_START.test(start) || hasEndColumns(start) || (hasRows(start) && !otherUse(text)),
+    },
+    read: readTable,
+  },
+];
+
+/** Some files are read, but not by opening them. */
+function otherUse(text: string): 'file.history' | 'file.access-log' | null {
+  if (/\s:invoke[\s,]|"type":\s*":?invoke"/.test(text)) return 'file.history';
+  return isAccessLog(text) ? 'file.access-log' : null;
+}
+
+/** A node reads its messages from stdin, and an algorithm gets them from Netsplit. */
+function parseCode(text: string): Parsed {
+  const isNode = /\bstdin\b/.test(text) && !/defineProtocol|export\s+default/.test(text);
+  return isNode ? { kind: 'node', program: text } : { kind: 'code', text };
+}
+
+const namesOf = (holds: Format['holds']): string[] =>
+  formats.filter((format) => format.holds === holds).map(({ name }) => name);
+
+/** @throws InputError where no format recognises the text, or its format cannot read it */
+export function parseText(name: string, text: string, isMasked: boolean): Parsed {
+  const file = new TextFile(name, text, isMasked);
+  if (isCodeFile(file.name)) return parseCode(text);
+  const { syntax } = file;
+  const hasEnding = ({ endings, recognises }: Format): boolean =>
+    syntax === 'text' && syntax in recognises && endings.some((ending) => file.name.toLowerCase().endsWith(ending));
+  const format = formats.find(({ recognises }) => recognises[syntax]?.(file)) ?? formats.find(hasEnding);
+  if (format?.read) return format.read(file);
+  if (syntax === 'json') throw new InputError(otherUse(text) ?? 'file.unknown-document');
+  // What stands before the JSON is named with its place.
+  if (/\.json$/i.test(file.name)) parseJson(text);
+  const lists = { graphs: namesOf('graph'), traffic: namesOf('traffic'), configurations: namesOf('configuration') };
+  throw new InputError(otherUse(text) ?? 'file.unknown-format', lists);
+}

@@ -1,0 +1,44 @@
+/** The neighbours of each node, as a dictionary of Python or JSON: `{'A': {'B': 5}}`, `{'A': [('B', 5)]}`, `{'A': ['B']}`. */
+import { parse } from 'yaml';
+import { InputError, shown } from '../text/input-error.ts';
+import { numberOf } from './attributes.ts';
+import type { Graph } from './graph.ts';
+import { Mentions } from './mentions.ts';
+
+const place = { line: 1, column: 1 };
+
+/** With brackets for its tuples, Python's literal is YAML. */
+function dictionaryIn(text: string): Map<unknown, unknown> {
+  const literal = text
+    .slice(text.indexOf('{'), text.lastIndexOf('}') + 1)
+    .replace(/"[^"]*"|'[^']*'|[():]/g, (mark) => ({ '(': '[', ')': ']', ':': ': ' })[mark] ?? mark);
+  try {
+    return parse(literal, { mapAsMap: true, schema: 'failsafe', logLevel: 'error' }) as Map<unknown, unknown>;
+  } catch (error) {
+    throw new InputError('adjacency.syntax', {
+      detail: shown(error instanceof Error ? error.message.split('\n')[0] : ''),
+    });
+  }
+}
+
+/** @throws InputError that names the node whose neighbours cannot be read */
+export function readAdjacency(text: string, name: string): Graph {
+  const mentions = new Mentions();
+  const dictionary = dictionaryIn(text);
+  for (const id of dictionary.keys()) mentions.node(String(id), place);
+  for (const [id, neighbours] of dictionary) {
+    const wrong = new InputError('adjacency.neighbours', { node: shown(id) });
+    if (!(neighbours instanceof Map || Array.isArray(neighbours))) throw wrong;
+    for (const entry of neighbours as Iterable<unknown>) {
+      const [target, given, ...more] = (Array.isArray(entry) ? entry : [entry]) as readonly unknown[];
+      const weight: unknown = given instanceof Map ? given.get('weight') : given;
+      const number = typeof weight === 'string' ? numberOf(weight) : null;
+      if (typeof target !== 'string' || more.length > 0 || (weight && number === null)) throw wrong;
+      const attributes = new Map(number === null ? [] : [['weight', number]]);
+      mentions.link({ source: String(id), target, directed: true, attributes, place });
+    }
+  }
+  const graph = mentions.graph(name);
+  const hasWeights = graph.links.some(({ attributes }) => attributes.own.size > 0);
+  return { ...graph, stated: { ...(hasWeights && { cost: 'weight' }), directed: graph.oneWay > 0 } };
+}

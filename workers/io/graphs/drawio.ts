@@ -1,0 +1,236 @@
+/** Diagrams of draw.io: shapes are nodes, and connectors are edges. */
+import { toByteArray } from 'base64-js';
+import { Inflate } from 'fflate';
+import type { DrawingPosition } from '../../core/model/topology.ts';
+import { joined } from '../../wire/joined.ts';
+import { BYTES_MAX, placesIn } from '../text/decode.ts';
+import { InputError, shown } from '../text/input-error.ts';
+import { parseXml, type XmlElement } from '../text/xml.ts';
+import { numberOf, type Attribute } from './attributes.ts';
+import { graphOf, LINKS_MAX, NODES_MAX, type Graph, type Note } from './graph.ts';
+import type { FoundLink } from './links.ts';
+
+type Cell = {
+  readonly id: string;
+  readonly label: string;
+  readonly style: ReadonlyMap<string, string>;
+  readonly element: XmlElement;
+  /** What "Edit Data" adds. */
+  readonly data: ReadonlyMap<string, string>;
+};
+
+type Box = DrawingPosition & { readonly width: number; readonly height: number };
+
+const childOf = (element: XmlElement | undefined, tag: string): XmlElement | undefined =>
+  element?.children.find((child) => child.tag === tag);
+
+const numberIn = (element: XmlElement | undefined, name: string): number =>
+  numberOf(element?.attributes.get(name)) ?? 0;
+
+/** A compressed page is its XML, escaped as in a URL, deflated and in Base64. */
+function inflated(text: string): string {
+  const pieces: Uint8Array[] = [];
+  let size = 0;
+  const stream = new Inflate((piece) => {
+    if ((size += piece.length) > BYTES_MAX) throw new InputError('file.too-large', { bytes: size, maximum: BYTES_MAX });
+    pieces.push(piece);
+  });
+  try {
+    const bytes = toByteArray(text.replace(/\s/g, ''));
+    for (let at = 0; at < bytes.length; at += 16_384)
+      stream.push(bytes.subarray(at, at + 16_384), at + 16_384 >= bytes.length);
+    return decodeURIComponent(new TextDecoder().decode(joined(pieces))).normalize('NFC');
+  } catch (error) {
+    throw error instanceof InputError ? error : new InputError('drawio.damaged');
+  }
+}
+
+function plainText(html: string): string {
+  const entities = new Map([
+    ['&nbsp;', ' '],
+    ['&lt;', '<'],
+    ['&gt;', '>'],
+    ['&amp;', '&'],
+    ['&quot;', '"'],
+  ]);
+  return html
+    .replace(/<(?:br|\/?div|\/?p)\b[^<>]*>/gi, ' ')
+    .replace(/<\/?[a-z][^<>]*>/gi, '')
+    .replace(/&\w+;/g, (entity) => entities.get(entity) ?? entity)
+    .replace(/\s+/g, ' ')
+    .trim();
+}
+
+function cellsOf(page: XmlElement): readonly Cell[] {
+  const model =
+    page.tag === 'mxGraphModel'
+      ? page
+      : (childOf(page, 'mxGraphModel') ?? (page.text ? parseXml(inflated(page.text)) : undefined));
+  return (childOf(model, 'root')?.children ?? []).map((outer) => {
+    const element = childOf(outer, 'mxCell') ?? outer;
+    const style = (element.attributes.get('style') ?? '').split(';').map((entry) => entry.split('='));
+    return {
+      id: outer.attributes.get('id') ?? '',
+      label: plainText(outer.attributes.get('label') ?? outer.attributes.get('value') ?? ''),
+      style: new Map(style.map(([name = '', value = '']) => [name, value])),
+      element,
+      data: outer === element ? new Map<string, string>() : outer.attributes,
+    };
+  });
+}
+
+const parentOf = ({ element }: Cell): string => element.attributes.get('parent') ?? '';
+const isEdge = ({ element }: Cell): boolean => element.attributes.get('edge') === '1';
+const isText = ({ style }: Cell): boolean => style.has('text') || style.has('edgeLabel');
+
+/** How far a loose end may be from its shape, and a number from its connector (px). */
+const [END_REACH, LABEL_REACH] = [12, 40];
+
+/** Groups within groups. */
+const DEPTH_MAX = 20;
+
+function distanceToLine(point: DrawingPosition, from: DrawingPosition, to: DrawingPosition): number {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const along = Math.min(
+    1,
+    Math.max(0, ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy || 1)),
+  );
+  return Math.hypot(point.x - from.x - along * dx, point.y - from.y - along * dy);
+}
+
+class Page {
+  readonly #cells: ReadonlyMap<string, Cell>;
+  /** By their centres. */
+  readonly shapes = new Map<Cell, Box>();
+  /** Ends that touch a shape without being attached to it. */
+  loose = 0;
+
+  constructor(cells: readonly Cell[]) {
+    this.#cells = new Map(cells.map((cell) => [cell.id, cell]));
+    for (const cell of cells) {
+      const parent = this.#cells.get(parentOf(cell));
+      if (cell.element.attributes.get('vertex') !== '1' || (parent && isEdge(parent))) continue;
+      const geometry = childOf(cell.element, 'mxGeometry');
+      const [width, height] = [numberIn(geometry, 'width'), numberIn(geometry, 'height')];
+      const { x, y } = this.#onPage(cell, geometry);
+      this.shapes.set(cell, { x: x + width / 2, y: y + height / 2, width, height });
+    }
+  }
+
+  /** Positions count from the corner of the group. */
+  #onPage(cell: Cell, point: XmlElement | undefined): DrawingPosition {
+    let [x, y] = [numberIn(point, 'x'), numberIn(point, 'y')];
+    let group = this.#cells.get(parentOf(cell));
+    for (let depth = 0; group && depth < DEPTH_MAX; depth++, group = this.#cells.get(parentOf(group))) {
+      const geometry = childOf(group.element, 'mxGeometry');
+      [x, y] = [x + numberIn(geometry, 'x'), y + numberIn(geometry, 'y')];
+    }
+    return { x, y };
+  }
+
+  /** The shape to which an end is attached, or else the smallest that it touches. */
+  shapeAt(edge: Cell, end: 'source' | 'target'): Cell | undefined {
+    const attached = this.#cells.get(edge.element.attributes.get(end) ?? '');
+    if (attached) return this.shapes.has(attached) ? attached : undefined;
+    const point = childOf(edge.element, 'mxGeometry')?.children.find(
+      ({ attributes }) => attributes.get('as') === `${end}Point`,
+    );
+    if (!point) return undefined;
+    const { x, y } = this.#onPage(edge, point);
+    const touched = [...this.shapes].filter(
+      ([cell, box]) =>
+        !isText(cell) &&
+        Math.abs(x - box.x) <= box.width / 2 + END_REACH &&
+        Math.abs(y - box.y) <= box.height / 2 + END_REACH,
+    );
+    if (touched.length > 0) this.loose += 1;
+    return touched.toSorted(([, a], [, b]) => a.width * a.height - b.width * b.height)[0]?.[0];
+  }
+}
+
+type Connector = { readonly cell: Cell; readonly from: Cell; readonly to: Cell; label: string };
+
+/** Gives each number that stands free to the nearest connector, if that has no label. @returns how many were given */
+function attachNumbers({ shapes }: Page, texts: readonly Cell[], connectors: readonly Connector[]): number {
+  let count = 0;
+  for (const text of texts) {
+    let [nearest, least]: [Connector | null, number] = [null, LABEL_REACH];
+    for (const each of connectors) {
+      const distance = distanceToLine(shapes.get(text)!, shapes.get(each.from)!, shapes.get(each.to)!);
+      if (each.label === '' && distance < least) [nearest, least] = [each, distance];
+    }
+    if (nearest) [nearest.label, count] = [text.label, count + 1];
+  }
+  return count;
+}
+
+function linkOf(
+  { cell: { style, data }, from, to, label }: Connector,
+  ids: ReadonlyMap<Cell, string>,
+): Omit<FoundLink, 'place'> {
+  const [atStart, atEnd] = [(style.get('startArrow') ?? 'none') !== 'none', style.get('endArrow') !== 'none'];
+  const [source, target] = atStart && !atEnd ? [to, from] : [from, to];
+  const attributes = new Map<string, Attribute>(
+    [...data].filter(([name]) => name !== 'label' && name !== 'placeholders'),
+  );
+  if (label !== '') attributes.set('label', label.replace(/^(\d+),(\d{1,2})$/, '$1.$2'));
+  return { source: ids.get(source)!, target: ids.get(target)!, directed: atStart !== atEnd, attributes };
+}
+
+function pagesOf(text: string): readonly XmlElement[] {
+  const outer = parseXml(text);
+  const root = outer.tag === 'svg' ? parseXml(outer.attributes.get('content') ?? '') : outer;
+  return root.tag === 'mxfile' ? root.children.filter(({ tag }) => tag === 'diagram') : [root];
+}
+
+/** Reads the first page. @throws InputError */
+export function readDrawio(text: string, name: string): Graph {
+  const pages = pagesOf(text);
+  const cells = pages[0] ? cellsOf(pages[0]) : [];
+  if (cells.length > 2 * (NODES_MAX + LINKS_MAX)) throw new InputError('graph.many-edges', { maximum: LINKS_MAX });
+  const page = new Page(cells);
+  const labels = new Map(cells.filter(({ label }) => label !== '').map((cell) => [parentOf(cell), cell.label]));
+  const edges = cells.filter(isEdge);
+  const connectors = edges.flatMap((cell): Connector[] => {
+    const [from, to] = [page.shapeAt(cell, 'source'), page.shapeAt(cell, 'target')];
+    return from && to ? [{ cell, from, to, label: cell.label || (labels.get(cell.id) ?? '') }] : [];
+  });
+  const linked = new Set(connectors.flatMap(({ from, to }) => [from, to]));
+  const groups = new Set(cells.map(parentOf));
+  const shapes = [...page.shapes.keys()];
+  const nodes = shapes.filter(
+    (cell) => linked.has(cell) || (!isText(cell) && !groups.has(cell.id) && cell.label !== ''),
+  );
+  const numbers = shapes.filter((cell) => !linked.has(cell) && isText(cell) && numberOf(cell.label) !== null);
+  const attached = attachNumbers(page, numbers, connectors);
+  // The ids of draw.io are random, so labels serve where they can.
+  const areNames =
+    new Set(nodes.map(({ label }) => label)).size === nodes.length &&
+    nodes.every(({ label }) => label !== '' && label.length <= 40);
+  const ids = new Map(nodes.map((cell) => [cell, areNames ? cell.label : cell.id]));
+  const placeIn = placesIn(text);
+  const isPlain = pages[0]?.text === '' && !text.includes('<svg');
+  const placeOf = ({ element }: Cell) => placeIn(isPlain ? element.offset : 0);
+  const graph = graphOf({
+    name,
+    nodes: nodes.map((cell) => {
+      const { x, y } = page.shapes.get(cell)!;
+      return {
+        id: ids.get(cell)!,
+        attributes: new Map<string, Attribute>(Object.entries({ label: cell.label, x, y })),
+        place: placeOf(cell),
+      };
+    }),
+    links: connectors.map((connector) => ({ ...linkOf(connector, ids), place: placeOf(connector.cell) })),
+    downwards: true,
+  });
+  const counted = (key: Note['key'], count: number): Note[] =>
+    count > 0 ? [{ key, args: { count, page: shown(pages[0]?.attributes.get('name') ?? '') } }] : [];
+  const notes = [
+    ...counted('warning.drawio-pages', pages.length - 1),
+    ...counted('warning.drawio-unconnected', edges.length - connectors.length),
+    ...counted('warning.drawio-loose', page.loose),
+    ...counted('warning.drawio-numbers', attached),
+  ];
+  return { ...graph, notes: [...notes, ...graph.notes] };
+}

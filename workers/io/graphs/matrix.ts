@@ -1,0 +1,158 @@
+/** An adjacency matrix: the cost from the node of a row to the node of a column. */
+import { InputError, shown } from '../text/input-error.ts';
+import type { Row } from '../text/table.ts';
+import { numberOf } from './attributes.ts';
+import type { Graph, Note } from './graph.ts';
+import { Mentions } from './mentions.ts';
+import { cellReader, isNumeral, leftOutNotes, trimmed } from './rows.ts';
+
+const INFINITE = /^(\+?∞|oo|\\infty|([a-z]+\.)?(inf|infty|infinity|max|maxsize|max_value|int_max)|无穷大?)$/i;
+const NOTHING = /^([-–—.x×*/_]|--|nan?|n\/a|none|null|nil)?$/i;
+
+/** What programs write for infinity. */
+const LARGE = /^(9{2,}|10{3,}|32767|65535|1061109567|2147483647)$/;
+
+const isEntry = (field: string): boolean => isNumeral(field) || INFINITE.test(field) || NOTHING.test(field);
+const isNoCost = (field: string): boolean =>
+  isEntry(field) && (!isNumeral(field) || Number(field) === 0 || field === '-1' || LARGE.test(field));
+
+/** A title, the number of nodes and the like. */
+const ROWS_BEFORE_MAX = 6;
+
+type Matrix = {
+  readonly names: readonly string[] | null;
+  /** With nothing but their entries. */
+  readonly rows: readonly Row[];
+  /** The rows of the file that it takes. */
+  readonly range: readonly [number, number];
+};
+
+const entriesOf = ({ fields, line }: Row, from: number, size: number): Row => ({
+  fields: Array.from({ length: size }, (_, at) => fields[from + at] ?? ''),
+  line,
+});
+
+/** Names above the columns, and the same beside the rows, in any order. */
+function namedTwice(rows: readonly Row[], at: number): Matrix | null {
+  const { fields } = rows[at]!;
+  for (const names of [fields.slice(1), fields]) {
+    const body = new Map(rows.slice(at + 1, at + 1 + names.length).map((row) => [row.fields[0], row]));
+    if (names.length < 2 || body.size !== names.length || new Set(names).size !== names.length) continue;
+    if (!names.every((name) => name !== '' && body.has(name))) continue;
+    // Numbers are names only beside an empty corner, or above rows that are one field longer.
+    const isLonger = [...body.values()].every((row) => row.fields.length > fields.length);
+    if (isNumeral(fields[0]!) && !isLonger) continue;
+    // Three edges can look so: `1 2 3`, `2 3 4`, `3 1 5`.
+    const isEmpty = (name: string, column: number): boolean => isNoCost(body.get(name)!.fields[column + 1] ?? '');
+    if (fields[0] !== '' && names.length <= 3 && !names.every(isEmpty)) continue;
+    const long = [...body.values()].find((row) => row.fields.length > names.length + 1);
+    if (long && fields[0] !== '') continue;
+    if (long) throw rowError(long, long.fields.length - 1, names.length);
+    const ordered = names.map((name) => entriesOf(body.get(name)!, 1, names.length));
+    return { names, rows: ordered, range: [at, at + 1 + names.length] };
+  }
+  return null;
+}
+
+function rowError({ line }: Row, found: number, expected: number): InputError {
+  return new InputError('matrix.row', { line, found, expected });
+}
+
+/** As many rows of entries as columns, with names above them, beside them, or none. */
+function square(rows: readonly Row[], at: number): Matrix | null {
+  const from = isEntry(rows[at]!.fields[0] ?? '') ? 0 : 1;
+  const fits = ({ fields }: Row): boolean => fields.slice(from).every(isEntry);
+  const width = rows[at]!.fields.length - from;
+  // A row may end in empty entries, as the first does that has no link to the last node.
+  const all = rows.slice(at);
+  const end = all.findIndex((row) => !fits(row) || (row.fields.length < 3 && width > 3 && row.fields.at(-1) !== ''));
+  const count = end < 0 ? all.length : end;
+  const size = count > width && all.slice(width, count).every(({ fields }) => fields.length < width) ? width : count;
+  const body = all.slice(0, size);
+  if (size < 2 || width < size || body.some((row) => trimmed(row).fields.length - from > size)) return null;
+  const entries = body.map((row) => entriesOf(row, from, size));
+  if (size <= 4 && !entries.every(({ fields }, row) => isNoCost(fields[row]!)) && !isSymmetric(entries)) return null;
+  const short = body.find(({ fields }) => fields.length - from < size);
+  if (short && size <= 3) return null;
+  if (short) throw rowError(short, short.fields.length - from, size);
+  const above = at > 0 ? trimmed(rows[at - 1]!).fields.filter((field, column) => column > 0 || field !== '') : [];
+  const hasNames = above.length === size && new Set(above).size === size;
+  // Under the names of three columns, or a count of edges, three rows are three edges.
+  if (at > 0 && size <= 3 && rows[at - 1]!.fields.length > 1 && !isSymmetric(entries) && above.some(isNumeral))
+    return null;
+  const beside = body.map(({ fields }) => fields[0]!.replace(/:$/, ''));
+  if (from === 1 && new Set(beside).size < size) return null;
+  return {
+    names: from === 1 ? beside : hasNames ? above : null,
+    rows: entries,
+    range: [hasNames ? at - 1 : at, at + size],
+  };
+}
+
+/** With one value all along its diagonal. */
+function isSymmetric(rows: readonly Row[]): boolean {
+  const isMirrored = ({ fields }: Row, row: number): boolean =>
+    fields[row] === rows[0]!.fields[0] && fields.every((field, column) => field === rows[column]!.fields[row]);
+  return rows.length > 2 && rows.every(isMirrored);
+}
+
+/** @returns null where the rows are no matrix */
+export function findMatrix(rows: readonly Row[]): Matrix | null {
+  const filled = rows.map(trimmed);
+  const widest = filled.reduce((most, { fields }) => Math.max(most, fields.length), 0);
+  for (let at = 0; at < Math.min(ROWS_BEFORE_MAX, rows.length); at++) {
+    const found = namedTwice(filled, at) ?? square(rows, at);
+    if (found) return found;
+    // The last rows of a list are not a matrix of their own.
+    const { fields } = filled[at]!;
+    if (fields.length === widest && isNumeral(fields.at(-1) ?? '') && (widest <= 4 || at > 0)) return null;
+  }
+  return null;
+}
+
+/** Which numbers stand for "no link", by what the matrix has outside its diagonal. */
+function absentNumbers(entries: readonly string[]): readonly number[] {
+  const numbers = entries.flatMap((entry) => numberOf(entry) ?? []);
+  const hasMinusOne = numbers.includes(-1) && numbers.every((number) => number >= 0 || number === -1);
+  if (entries.some((entry) => INFINITE.test(entry))) return [];
+  if (hasMinusOne) return [-1];
+  if (numbers.includes(0)) return [0];
+  const [largest = 0, next = 0] = [...new Set(numbers)].toSorted((a, b) => b - a);
+  return LARGE.test(String(largest)) && largest > 2 * next && next > 0 ? [largest] : [];
+}
+
+/** @throws InputError that names the line of an entry that is none */
+export function readMatrix({ names, rows, range }: Matrix, all: readonly Row[], name: string): Graph {
+  const ids = names ?? rows.map((_, at) => String(at));
+  const read = cellReader(rows.flatMap(({ fields }) => fields));
+  const cells = rows.map(({ fields }) => fields.map(read));
+  const outside = cells.flatMap((fields, row) => fields.filter((_, column) => column !== row));
+  const absent = absentNumbers(outside);
+  const mentions = new Mentions();
+  ids.forEach((id, at) => mentions.node(id, { line: rows[at]!.line, column: 1 }));
+  // A table of distances has one half empty.
+  const isHalf = [1, -1].some((side) =>
+    cells.every((fields, row) => fields.every((cell, column) => side * (row - column) <= 0 || cell === '')),
+  );
+  for (const [row, { line }] of rows.entries()) {
+    for (const [column, cell] of cells[row]!.entries()) {
+      const weight = numberOf(cell);
+      if (weight === null && (isNumeral(cell) || !isEntry(cell)))
+        throw new InputError('matrix.entry', { line, found: shown(cell) });
+      if (weight === null || row === column || absent.includes(weight)) continue;
+      const edge = { source: ids[row]!, target: ids[column]!, directed: true, unstated: isHalf };
+      mentions.link({ ...edge, attributes: new Map([['weight', weight]]), place: { line, column: 1 } });
+    }
+  }
+  const graph = mentions.graph(name);
+  const others = all.filter(
+    ({ fields }, at) => (at < range[0] || at >= range[1]) && fields.join('') !== String(ids.length),
+  );
+  const notes: Note[] = leftOutNotes(others);
+  if (!names) notes.push({ key: ids.length === 3 ? 'warning.matrix-or-list' : 'warning.matrix-unnamed', args: {} });
+  if (absent[0]! > 0) notes.push({ key: 'warning.matrix-large', args: { value: absent[0]! } });
+  if (absent[0] !== 0 && outside.some((cell) => numberOf(cell) === 0))
+    notes.push({ key: 'warning.matrix-zero', args: {} });
+  const stated = { ...(graph.links.length > 0 && { cost: 'weight' }), directed: graph.oneWay > 0 };
+  return { ...graph, stated, notes: [...notes, ...graph.notes] };
+}
