@@ -110,7 +110,7 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
           scale,
           inSheet !== null ? null : opens ? 'opening' : 'open',
         );
-        if (link.spec.oneWay) drawArrow(element, link.curve, scale);
+        drawArrow(element, link, scale);
         written.set(element, { appearance, curve: link.curve, scale, inSheet, until });
       });
     },
@@ -210,7 +210,8 @@ function drawWhole(element: SVGGElement, curve: Curve, until: number): void {
 }
 
 /** The head of a one-way link, at the rim of the node to which it leads. */
-function drawArrow(element: SVGGElement, curve: Curve, scale: number): void {
+function drawArrow(element: SVGGElement, { spec, curve }: LinkMark, scale: number): void {
+  if (!spec.oneWay) return;
   const { x, y } = pointAt(curve, 1);
   select(element)
     .append('path')

@@ -139,8 +139,9 @@ class Reader {
     if (moves.length > 0) draft.moves = moves;
     if (hints !== noHints) draft.hints = hints;
     this.drafts.push(draft);
-    if (place && header.length > 0 && repeats === null)
+    if (place && header.length > 0 && repeats === null) {
       this.#lastData.set(2 * place.connection.number + place.side, { draft, header, place, hints });
+    }
     if (place && this.#survey.lastPackets[place.connection.number] === index) this.#close(place);
   }
 

@@ -37,8 +37,9 @@ function inflated(text: string): string {
   });
   try {
     const bytes = toByteArray(text.replace(/\s/g, ''));
-    for (let at = 0; at < bytes.length; at += 16_384)
+    for (let at = 0; at < bytes.length; at += 16_384) {
       stream.push(bytes.subarray(at, at + 16_384), at + 16_384 >= bytes.length);
+    }
     return decodeURIComponent(new TextDecoder().decode(joined(pieces))).normalize('NFC');
   } catch (error) {
     throw error instanceof InputError ? error : new InputError('drawio.damaged');
@@ -231,6 +232,7 @@ export function readDrawio(text: string, name: string): Graph {
     ...counted('warning.drawio-unconnected', edges.length - connectors.length),
     ...counted('warning.drawio-loose', page.loose),
     ...counted('warning.drawio-numbers', attached),
+    ...counted('warning.drawio-stray', numbers.length - attached),
   ];
   return { ...graph, notes: [...notes, ...graph.notes] };
 }

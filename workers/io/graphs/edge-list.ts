@@ -39,8 +39,9 @@ function withoutMarks(rows: readonly GraphRow[]): readonly GraphRow[] {
     if (isDimacs) return first === 'c' ? [] : marked(rest, first === 'a' ? 'directed' : 'undirected');
     const [, from, mark, to, weight] =
       /^([^\s<>-]+) ?(-+>|→|<-+>|--|[-–—](?= |\D))\s?([^\s:=]+)(?:[ :=]+([\d.-]+))?$/.exec(row.fields.join(' ')) ?? [];
-    if (from === undefined || (mark === '-' && row.fields.length > 1 && !isNumeral(rest[0]!) && rest[0] !== '-'))
+    if (from === undefined || (mark === '-' && row.fields.length > 1 && !isNumeral(rest[0]!) && rest[0] !== '-')) {
       return [row];
+    }
     if (mark === '-' && first.includes('-') && (weight === undefined || isWhole(from))) return [row];
     return marked(
       [from, to!, ...(weight === undefined ? [] : [weight])],

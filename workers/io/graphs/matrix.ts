@@ -58,35 +58,37 @@ function rowError({ line }: Row, found: number, expected: number): InputError {
   return new InputError('matrix.row', { line, found, expected });
 }
 
-/** As many rows of entries as columns, with names above them, beside them, or none. */
-function square(rows: readonly Row[], at: number): Matrix | null {
-  const from = isEntry(rows[at]!.fields[0] ?? '') ? 0 : 1;
-  const fits = ({ fields }: Row): boolean => fields.slice(from).every(isEntry);
-  const width = rows[at]!.fields.length - from;
-  // A row may end in empty entries, as the first does that has no link to the last node.
-  const all = rows.slice(at);
-  const end = all.findIndex((row) => !fits(row) || (row.fields.length < 3 && width > 3 && row.fields.at(-1) !== ''));
+/** The entries of as many rows as there are columns. @param from 1 where the rows begin with names */
+function squareFrom(all: readonly Row[], from: number): readonly Row[] | null {
+  const width = all[0]!.fields.length - from;
+  const isRow = ({ fields }: Row): boolean => fields.slice(from).every(isEntry) && (fields.length >= 3 || width <= 3);
+  const end = all.findIndex((row) => !isRow(row));
   const count = end < 0 ? all.length : end;
+  // Shorter rows behind the matrix ask for a route.
   const size = count > width && all.slice(width, count).every(({ fields }) => fields.length < width) ? width : count;
   const body = all.slice(0, size);
   if (size < 2 || width < size || body.some((row) => trimmed(row).fields.length - from > size)) return null;
   const entries = body.map((row) => entriesOf(row, from, size));
   if (size <= 4 && !entries.every(({ fields }, row) => isNoCost(fields[row]!)) && !isSymmetric(entries)) return null;
   const short = body.find(({ fields }) => fields.length - from < size);
-  if (short && size <= 3) return null;
-  if (short) throw rowError(short, short.fields.length - from, size);
+  if (short && size > 3) throw rowError(short, short.fields.length - from, size);
+  return short ? null : entries;
+}
+
+/** A matrix with names above it, beside it, or none. */
+function square(rows: readonly Row[], at: number): Matrix | null {
+  const from = isEntry(rows[at]!.fields[0] ?? '') ? 0 : 1;
+  const entries = squareFrom(rows.slice(at), from);
+  if (!entries) return null;
+  const size = entries.length;
   const above = at > 0 ? trimmed(rows[at - 1]!).fields.filter((field, column) => column > 0 || field !== '') : [];
+  // Under a count of nodes and edges, three rows are three edges.
+  if (size <= 3 && above.length > 1 && above.some(isNumeral) && !isSymmetric(entries)) return null;
   const hasNames = above.length === size && new Set(above).size === size;
-  // Under the names of three columns, or a count of edges, three rows are three edges.
-  if (at > 0 && size <= 3 && rows[at - 1]!.fields.length > 1 && !isSymmetric(entries) && above.some(isNumeral))
-    return null;
-  const beside = body.map(({ fields }) => fields[0]!.replace(/:$/, ''));
+  const beside = rows.slice(at, at + size).map(({ fields }) => fields[0]!.replace(/:$/, ''));
   if (from === 1 && new Set(beside).size < size) return null;
-  return {
-    names: from === 1 ? beside : hasNames ? above : null,
-    rows: entries,
-    range: [hasNames ? at - 1 : at, at + size],
-  };
+  const names = from === 1 ? beside : hasNames ? above : null;
+  return { names, rows: entries, range: [hasNames ? at - 1 : at, at + size] };
 }
 
 /** With one value all along its diagonal. */
@@ -137,8 +139,9 @@ export function readMatrix({ names, rows, range }: Matrix, all: readonly Row[], 
   for (const [row, { line }] of rows.entries()) {
     for (const [column, cell] of cells[row]!.entries()) {
       const weight = numberOf(cell);
-      if (weight === null && (isNumeral(cell) || !isEntry(cell)))
+      if (weight === null && (isNumeral(cell) || !isEntry(cell))) {
         throw new InputError('matrix.entry', { line, found: shown(cell) });
+      }
       if (weight === null || row === column || absent.includes(weight)) continue;
       const edge = { source: ids[row]!, target: ids[column]!, directed: true, unstated: isHalf };
       mentions.link({ ...edge, attributes: new Map([['weight', weight]]), place: { line, column: 1 } });
@@ -151,8 +154,9 @@ export function readMatrix({ names, rows, range }: Matrix, all: readonly Row[], 
   const notes: Note[] = leftOutNotes(others);
   if (!names) notes.push({ key: ids.length === 3 ? 'warning.matrix-or-list' : 'warning.matrix-unnamed', args: {} });
   if (absent[0]! > 0) notes.push({ key: 'warning.matrix-large', args: { value: absent[0]! } });
-  if (absent[0] !== 0 && outside.some((cell) => numberOf(cell) === 0))
+  if (absent[0] !== 0 && outside.some((cell) => numberOf(cell) === 0)) {
     notes.push({ key: 'warning.matrix-zero', args: {} });
+  }
   const stated = { ...(graph.links.length > 0 && { cost: 'weight' }), directed: graph.oneWay > 0 };
   return { ...graph, stated, notes: [...notes, ...graph.notes] };
 }

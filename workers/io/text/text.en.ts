@@ -174,6 +174,7 @@ const plain = {
     'One-way links ({count}) are used in both directions by {names}; only Dijkstra follows their arrows.',
   'warning.trace-columns':
     'Columns of the trace that are not used: {names}. Only time, key and work are; rename a column to use it.',
+  'warning.drawio-stray': 'Numbers that belong to no line are not used ({count}).',
   'edge-list.end': 'Line {line}: the edge {found} lacks one of its two ends.',
   'trace.access': 'Line {line} of this access log has no time of a request: {found}.',
   'warning.history-lines':
