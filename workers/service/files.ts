@@ -7,6 +7,7 @@ import type { Catalog } from '../protocols/catalog.ts';
 export { simulated } from '../io/simulate/simulate.ts';
 export { FileLoader } from './file-loader.ts';
 export { decodeText } from '../io/text/decode.ts';
+export { unpacked } from '../io/text/gzip.ts';
 
 export async function saved(document: Json, catalog: Catalog): Promise<Uint8Array<ArrayBuffer>> {
   return savedFile(document, await registryFor(document, catalog), await secondRegistryFor(document, catalog));

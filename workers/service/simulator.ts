@@ -185,8 +185,8 @@ class Service implements Simulator {
   }
 
   async readText(bytes: Uint8Array): Promise<Answer<string>> {
-    const { decodeText } = await loadFiles();
-    return answered(() => decodeText(bytes));
+    const { decodeText, unpacked } = await loadFiles();
+    return answered(() => decodeText(unpacked(bytes)));
   }
 
   async #loadFiles(): Promise<FileLoader> {

@@ -48,7 +48,7 @@ export function TraceField({ id, note, value, change, read }: Props): ReactNode 
       <FileInput
         ref={input}
         label={text('trace.file')}
-        accept=".txt,.csv,.log,.json,.jsonl,.trace,text/plain,text/csv"
+        accept=".txt,.csv,.log,.json,.jsonl,.trace,.gz,text/plain,text/csv"
         take={(chosen) => void take(chosen)}
       />
     </div>

@@ -23,7 +23,9 @@ test.each<[string, string[], string]>([
   ['0,5,8\n5,0,1\n8,1,0', [], '1=5 2=6; matrix-or-list'],
   [',P,Q,R,S\nP,0,5,8,0\nQ,5,0,1,0\nR,8,1,0,2\nS,0,0,2,0', [], 'Q=5 R=6 S=8;'],
   ['  u v w\nu 0 5 ∞\nv 5 0 1\nw ∞ 1 0', [], 'v=5 w=6;'],
-  [',1,2,3\n1,,5,\n2,5,,1\n3,,1,', [], '2=5 3=6;'],
+  [',1,2,3\n1,,5,\n2,5,,1\n3,,1,', [], '2=5 3=6; matrix-numbered'],
+  [',5,8\n5,,1\n8,1,', [], '1=5 2=6; matrix-or-list'],
+  ['[[null, 5, 8], [5, null, 1], [8, 1, null]]', [], '1=5 2=6; matrix-or-list'],
   ['A;B;C\n0;1,5;-1\n1,5;0;1\n-1;1;0', [], 'B=1.5 C=2.5;'],
   ['| | A | B | C |\n|---|---|---|---|\n| A | - | 5 | - |\n| B | 5 | - | 1 |\n| C | - | 1 | - |', [], 'B=5 C=6;'],
   [',A,B,C\nA,0\nB,5,0\nC,8,1,0', [], 'B=5 C=6; both-ways'],
@@ -67,6 +69,7 @@ test.each<[string, string[], string]>([
 test.each<[string, string[], string]>([
   ['0 5 -2\n5 0 1\n-2 1 0', [], 'negative costs need Bellman–Ford'],
   ['0 1 2 3 4\n1 0 2 3 4\n1 2 0 3\n1 2 3 0 4\n1 2 3 4 0', [], 'Line 3: this row of the matrix has 4 entries'],
+  ['0,5,8,0\nabc,0,1,0\n8,1,0,2\n0,0,2,0', [], 'neither a square matrix nor a list of edges'],
   ['digraph { P -> Q }', ['--directed', '--protocol', 'link-state'], 'link-state needs links that carry both ways'],
 ])('%j with %j is refused', async (text, options, cause) => {
   expect(await read(temporaryFile('graph.txt', text), ...options)).toContain(cause);

@@ -51,30 +51,29 @@ export function hasEndColumns(start: string): boolean {
   return start.split(/\r\n?|\n/, 10).some((line) => endColumns(line.replaceAll('"', '').split(/[,;|\t]/)));
 }
 
-const VALUE = /^(-?[\d.]+(e[+-]?\d+)?|inf|∞|-|\{.*)$/i;
+const VALUE = /^(-?[\d.]+\w{0,4}|[\d.]+e[+-]\d+|inf|∞|-|\{.*|)$/i;
+
+/** A line as fields, by its separators or else by spaces, and without the arrow between two ends. */
+function looseFields(line: string): readonly string[][] {
+  const plain = line.replace(/-+>|→|\s-+(?=\s+[a-z])|(?<=^[a-z]\w?)-(?=[a-z])|\s:(?=\s)/gi, ' ');
+  const words = plain.match(/\{.*|"[^"]+"|[^\s,;|"]+/g) ?? [];
+  return [words, plain.split(/[,;\t]/)].map((fields) => fields.map((field) => field.replaceAll('"', '').trim()));
+}
 
 /** Whether most lines are an edge or a row of a matrix: a name, and values behind it or behind a second name. */
 export function hasRows(start: string): boolean {
-  const rows = start
+  const lines = start
     .normalize('NFKC')
     .split(/\r\n?|\n/)
-    .filter((line) => !/^\s*([#%]|\/\/|c(\s+\D+)?$)/.test(line))
-    .map(
-      (line) =>
-        line.replace(/-+>|→|\s-+(?=\s+[a-z])|(?<=^[a-z]\w?)-(?=[a-z])/gi, ' ').match(/\{.*|"[^"]+"|[^\s,;|"]+/g) ?? [],
-    )
-    .map((fields) => fields.map((field) => field.replaceAll('"', '')))
-    .filter((fields) => fields.length > 1);
-  const valued = rows.filter(
-    (fields) => fields.length > 2 && fields.every((field, at) => at === 0 || at % 2 === 1 || VALUE.test(field)),
-  );
-  const arcs = rows.filter((fields) => /^[ae] \d+ \d+/.test(fields.join(' ')));
-  if (2 * Math.max(valued.length, arcs.length) >= Math.max(rows.length, 3)) return true;
-  const ends = rows.flat();
-  return (
-    rows.length > 1 &&
-    ends.length === 2 * rows.length &&
-    new Set(ends).size < ends.length &&
-    !/[:=]\s/.test(start.replace(/^\s*[#%].*/gm, ''))
-  );
+    .filter((line) => !/^\s*([#%]|\/\/|c(\s+\D+)?$)/.test(line) && /[\s,;|-]/.test(line.trim()));
+  const isValued = (fields: readonly string[]): boolean =>
+    /^[ae] \d+ \d+/.test(fields.join(' ')) ||
+    (fields.length > 2 &&
+      /[\d{]/.test(fields.join('')) &&
+      fields.every((field, at) => at === 0 || at % 2 === 1 || VALUE.test(field)));
+  const valued = lines.filter((line) => looseFields(line).some(isValued));
+  if (2 * valued.length >= Math.max(lines.length, 3)) return true;
+  const pairs = lines.map((line) => looseFields(line)[0]!);
+  const arePairs = pairs.every((ends) => ends.length === 2 && !/[:=]$/.test(ends[0]!));
+  return pairs.length > 1 && arePairs && new Set(pairs.flat()).size < 2 * pairs.length;
 }

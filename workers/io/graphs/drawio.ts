@@ -84,6 +84,9 @@ const parentOf = ({ element }: Cell): string => element.attributes.get('parent')
 const isEdge = ({ element }: Cell): boolean => element.attributes.get('edge') === '1';
 const isText = ({ style }: Cell): boolean => style.has('text') || style.has('edgeLabel');
 
+/** A longer label is a remark. */
+const isName = ({ label }: Cell): boolean => label !== '' && label.length <= 30;
+
 /** How far a loose end may be from its shape, and a number from its connector (px). */
 const [END_REACH, LABEL_REACH] = [12, 40];
 
@@ -192,22 +195,20 @@ export function readDrawio(text: string, name: string): Graph {
   const page = new Page(cells);
   const labels = new Map(cells.filter(({ label }) => label !== '').map((cell) => [parentOf(cell), cell.label]));
   const edges = cells.filter(isEdge);
-  const connectors = edges.flatMap((cell): Connector[] => {
+  const attachedLines = edges.flatMap((cell): Connector[] => {
     const [from, to] = [page.shapeAt(cell, 'source'), page.shapeAt(cell, 'target')];
     return from && to ? [{ cell, from, to, label: cell.label || (labels.get(cell.id) ?? '') }] : [];
   });
+  const isRemark = (cell: Cell): boolean => isText(cell) && !isName(cell);
+  const connectors = attachedLines.filter(({ from, to }) => !isRemark(from) && !isRemark(to));
   const linked = new Set(connectors.flatMap(({ from, to }) => [from, to]));
   const groups = new Set(cells.map(parentOf));
   const shapes = [...page.shapes.keys()];
-  const nodes = shapes.filter(
-    (cell) => linked.has(cell) || (!isText(cell) && !groups.has(cell.id) && cell.label !== ''),
-  );
+  const nodes = shapes.filter((cell) => linked.has(cell) || (!isText(cell) && !groups.has(cell.id) && isName(cell)));
   const numbers = shapes.filter((cell) => !linked.has(cell) && isText(cell) && numberOf(cell.label) !== null);
   const attached = attachNumbers(page, numbers, connectors);
   // The ids of draw.io are random, so labels serve where they can.
-  const areNames =
-    new Set(nodes.map(({ label }) => label)).size === nodes.length &&
-    nodes.every(({ label }) => label !== '' && label.length <= 40);
+  const areNames = new Set(nodes.map(({ label }) => label)).size === nodes.length && nodes.every(isName);
   const ids = new Map(nodes.map((cell) => [cell, areNames ? cell.label : cell.id]));
   const placeIn = placesIn(text);
   const isPlain = pages[0]?.text === '' && !text.includes('<svg');

@@ -5,7 +5,7 @@ import { plainName } from './attributes.ts';
 import { isCostName } from './costs.ts';
 import { endColumns } from './detect.ts';
 import { NODES_MAX, type Graph, type Note } from './graph.ts';
-import { findMatrix, readMatrix } from './matrix.ts';
+import { findMatrix, isNoCost, readMatrix } from './matrix.ts';
 import { Mentions } from './mentions.ts';
 import { cellReader, graphRows, isNumeral, leftOutNotes, trimmed, type GraphRow } from './rows.ts';
 
@@ -18,7 +18,8 @@ type EdgeTable = {
   readonly size?: number;
 };
 
-const isFilled = ({ fields }: Row): boolean => fields.some((field) => field !== '') && !/^[#%](\s|$)/.test(fields[0]!);
+const isFilled = ({ fields }: Row): boolean =>
+  fields.some((field) => field !== '') && !/^[#%](\s|$)|^```/.test(fields[0]!);
 const isWhole = (field: string): boolean => /^\d+$/.test(field);
 const columnIn = (rows: readonly Row[], at: number): string[] => rows.map(({ fields }) => fields[at] ?? '');
 const endsIn = (rows: readonly Row[]): ReadonlySet<string> => new Set(rows.flatMap(({ fields }) => fields.slice(0, 2)));
@@ -94,7 +95,10 @@ function withUnknownNames(header: Row, rows: readonly GraphRow[]): EdgeTable {
 
 /** `P Q 5 R 8`, `1 2,5 3,8`: a node, and its neighbours with their costs. @returns its edges; null for other rows */
 function fromNeighbours(rows: readonly GraphRow[]): GraphRow[] | null {
-  const lists = rows.map(({ fields, line }) => ({ fields: fields.flatMap((field) => field.split(/[\s,]+/)), line }));
+  const lists = rows.map(({ fields, line }) => ({
+    fields: fields.flatMap((field) => field.match(/[^\s,:]+/g) ?? []),
+    line,
+  }));
   const isList = ({ fields }: Row): boolean =>
     fields.length % 2 === 1 && fields.every((field, at) => at === 0 || at % 2 === 1 || isNumeral(field));
   const widths = new Set(lists.map(({ fields }) => fields.length));
@@ -145,13 +149,17 @@ function tableByShape(written: readonly GraphRow[]): EdgeTable {
   const [first, ...rest] = rows;
   if (!first) throw headerError(all[0]!);
   const notes = leftOutNotes(others);
+  const shapeError = new InputError('matrix.shape', { line: first.line, columns: width, rows: rows.length });
+  // A matrix with a wrong entry or a column too many is no list of edges.
+  const isNearlySquare = width > 3 && Math.abs(rows.length - width) <= 2;
+  if (isNearlySquare && rest.filter(({ fields }) => fields.some(isNoCost)).length >= Math.max(3, rest.length - 1)) {
+    throw shapeError;
+  }
   if (isHeader(first, rest)) {
     const table = withUnknownNames(first, rest);
     return { ...table, notes: [...notes, ...table.notes!] };
   }
-  if (width > 5 || (width > 3 && !shareValue(rows, 0))) {
-    throw new InputError('matrix.shape', { line: first.line, columns: width, rows: rows.length });
-  }
+  if (width > 5 || (width > 3 && !shareValue(rows, 0))) throw shapeError;
   const names = ['source', 'target', 'weight', 'column4', 'column5'].slice(0, Math.max(3, width));
   if (width > 3) notes.push({ key: 'warning.edge-list-wide', args: { count: width } });
   const counts = counting.flatMap(({ fields }) => fields.map(Number));

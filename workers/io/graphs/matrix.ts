@@ -13,8 +13,8 @@ const NOTHING = /^([-–—.x×*/_]|--|nan?|n\/a|none|null|nil)?$/i;
 const LARGE = /^(9{2,}|10{3,}|32767|65535|1061109567|2147483647)$/;
 
 const isEntry = (field: string): boolean => isNumeral(field) || INFINITE.test(field) || NOTHING.test(field);
-const isNoCost = (field: string): boolean =>
-  isEntry(field) && (!isNumeral(field) || Number(field) === 0 || field === '-1' || LARGE.test(field));
+export const isNoCost = (field: string): boolean =>
+  isEntry(field) && (!isNumeral(field) || Number(field.normalize('NFKC')) === 0 || field === '-1' || LARGE.test(field));
 
 /** A title, the number of nodes and the like. */
 const ROWS_BEFORE_MAX = 6;
@@ -32,6 +32,9 @@ const entriesOf = ({ fields, line }: Row, from: number, size: number): Row => ({
   line,
 });
 
+const rise = (names: readonly string[]): boolean =>
+  names.every((name, at) => at === 0 || Number(name) > Number(names[at - 1]));
+
 /** Names above the columns, and the same beside the rows, in any order. */
 function namedTwice(rows: readonly Row[], at: number): Matrix | null {
   const { fields } = rows[at]!;
@@ -39,9 +42,10 @@ function namedTwice(rows: readonly Row[], at: number): Matrix | null {
     const body = new Map(rows.slice(at + 1, at + 1 + names.length).map((row) => [row.fields[0], row]));
     if (names.length < 2 || body.size !== names.length || new Set(names).size !== names.length) continue;
     if (!names.every((name) => name !== '' && body.has(name))) continue;
-    // Numbers are names only beside an empty corner, or above rows that are one field longer.
+    // A symmetric matrix without names begins so too. Numbers are names if they rise, and the corner is no entry.
     const isLonger = [...body.values()].every((row) => row.fields.length > fields.length);
-    if (isNumeral(fields[0]!) && !isLonger) continue;
+    const isCorner = rise(names) && (fields[0] === '' ? names.length > 2 : !isEntry(fields[0]!));
+    if (names.every(isEntry) && !isLonger && !(isCorner && names.every(isNumeral))) continue;
     // Three edges can look so: `1 2 3`, `2 3 4`, `3 1 5`.
     const isEmpty = (name: string, column: number): boolean => isNoCost(body.get(name)!.fields[column + 1] ?? '');
     if (fields[0] !== '' && names.length <= 3 && !names.every(isEmpty)) continue;
@@ -107,7 +111,9 @@ export function findMatrix(rows: readonly Row[]): Matrix | null {
     if (found) return found;
     // The last rows of a list are not a matrix of their own.
     const { fields } = filled[at]!;
-    if (fields.length === widest && isNumeral(fields.at(-1) ?? '') && (widest <= 4 || at > 0)) return null;
+    if (fields.length === widest && isNumeral(fields.at(-1) ?? '') && (widest <= 3 || at > 0 || !rise(fields))) {
+      return null;
+    }
   }
   return null;
 }
@@ -118,9 +124,10 @@ function absentNumbers(entries: readonly string[]): readonly number[] {
   const hasMinusOne = numbers.includes(-1) && numbers.every((number) => number >= 0 || number === -1);
   if (entries.some((entry) => INFINITE.test(entry))) return [];
   if (hasMinusOne) return [-1];
-  if (numbers.includes(0)) return [0];
   const [largest = 0, next = 0] = [...new Set(numbers)].toSorted((a, b) => b - a);
-  return LARGE.test(String(largest)) && largest > 2 * next && next > 0 ? [largest] : [];
+  const isLarge = LARGE.test(String(largest)) && largest > 2 * next && next > 0;
+  if (numbers.includes(0)) return isLarge && /^9{3}|^\d{5}/.test(String(largest)) ? [0, largest] : [0];
+  return isLarge ? [largest] : [];
 }
 
 /** @throws InputError that names the line of an entry that is none */
@@ -152,8 +159,9 @@ export function readMatrix({ names, rows, range }: Matrix, all: readonly Row[], 
     ({ fields }, at) => (at < range[0] || at >= range[1]) && fields.join('') !== String(ids.length),
   );
   const notes: Note[] = leftOutNotes(others);
+  if (names?.every(isNumeral) && cells[0]![0] === '') notes.push({ key: 'warning.matrix-numbered', args: {} });
   if (!names) notes.push({ key: ids.length === 3 ? 'warning.matrix-or-list' : 'warning.matrix-unnamed', args: {} });
-  if (absent[0]! > 0) notes.push({ key: 'warning.matrix-large', args: { value: absent[0]! } });
+  for (const value of absent) if (value > 0) notes.push({ key: 'warning.matrix-large', args: { value } });
   if (absent[0] !== 0 && outside.some((cell) => numberOf(cell) === 0)) {
     notes.push({ key: 'warning.matrix-zero', args: {} });
   }

@@ -16,7 +16,7 @@ const unquoted = (text: string): string => text.trim().replace(/^(["'])(.*)\1$/,
 const REMARK = /^\s*(?:[#%](?![A-Z]+[!?/]|[,;\t])|\/\/).*|\s(?:#\s|\/\/).*/;
 
 /** What a Markdown table has under its header, and what spreadsheets write for an empty row. */
-const RULE = /^[\s,;"]*$|^[\s|:+=-]*(?:---|===)[\s|:+=-]*$|^sep=.$/;
+const RULE = /^[\s,;"]*$|^[\s|:+=-]*(?:---|===)[\s|:+=-]*$|^sep=.$|^```/;
 
 function wordsIn(line: string): string[] {
   return (line.match(/"[^"]*"|\S+/g) ?? []).map(unquoted);
@@ -88,7 +88,7 @@ export function cellReader(cells: readonly string[]): (cell: string) => string {
 }
 
 export const isNumeral = (field: string): boolean =>
-  numberOf(field) !== null || /^[-−]?\d[\d.,]*$/.test(plainCharacters(field));
+  numberOf(field) !== null || /^[-−]?\d[\d.,]*( \d{3}[\d.,]*)*$/.test(plainCharacters(field));
 
 export function leftOutNotes(rows: readonly Row[]): Note[] {
   const [first] = rows;

@@ -175,6 +175,7 @@ const plain = {
   'warning.trace-columns':
     'Columns of the trace that are not used: {names}. Only time, key and work are; rename a column to use it.',
   'warning.drawio-stray': 'Numbers that belong to no line are not used ({count}).',
+  'warning.matrix-numbered': 'The first row and the first column are read as the numbers of the nodes.',
   'edge-list.end': 'Line {line}: the edge {found} lacks one of its two ends.',
   'trace.access': 'Line {line} of this access log has no time of a request: {found}.',
   'warning.history-lines':

@@ -149,6 +149,7 @@ const plain: Plain = {
   'warning.trace-columns':
     '到达记录中没有用到的列：{names}。只读取 time、key 和 work 三列；要使用某一列，请改成这些名字。',
   'warning.drawio-stray': '有 {count} 个数字不属于任何一条线，没有使用。',
+  'warning.matrix-numbered': '第一行和第一列按节点编号读取。',
   'edge-list.end': '第 {line} 行：边 {found} 缺少一个端点。',
   'trace.access': '访问日志第 {line} 行没有请求的时间：{found}。',
   'warning.history-lines': '日志中有 {read} 行读作客户端的操作。其余 {count} 行已略过，最早的是第 {line} 行。',
