@@ -40,6 +40,7 @@ export function StepsPanel({ table }: { readonly table: StepTable }): ReactNode 
         </table>
       </section>
       <p className="stepcopy">
+        {text('inspector.steps.hint')}
         {Object.values(tableFormats).map(({ name: format, write }) => (
           <button
             key={format}
@@ -54,7 +55,7 @@ export function StepsPanel({ table }: { readonly table: StepTable }): ReactNode 
         <output className="muted">
           {copied
             ? text(copied.succeeded ? 'inspector.steps.copied' : 'inspector.steps.refused', { format: copied.format })
-            : text('inspector.steps.hint')}
+            : null}
         </output>
       </p>
     </>

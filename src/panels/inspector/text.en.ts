@@ -30,7 +30,7 @@ export const texts = {
   'inspector.role-missing': 'Nothing runs until a node has the role “{role}”.',
   'inspector.link.parameter': 'Parameter',
   'inspector.steps.step': 'step',
-  'inspector.steps.hint': 'copies the table',
+  'inspector.steps.hint': 'Copy as',
   'inspector.steps.copy': 'Copy as {format}',
   'inspector.steps.copied': 'Copied as {format}',
   'inspector.steps.refused': 'The browser did not allow copying',

@@ -28,7 +28,7 @@ export const texts = {
   'inspector.role-missing': '要有节点担任“{role}”才能运行。',
   'inspector.link.parameter': '参数',
   'inspector.steps.step': '步骤',
-  'inspector.steps.hint': '点击即可复制表格',
+  'inspector.steps.hint': '复制为',
   'inspector.steps.copy': '复制为 {format}',
   'inspector.steps.copied': '已复制为 {format}',
   'inspector.steps.refused': '浏览器不允许复制',
