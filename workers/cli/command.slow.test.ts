@@ -416,7 +416,7 @@ describe('what is wrong is one line on standard error, with exit status 2', () =
       '<graphml><graph edgedefault="undirected"><node id="a"/></graph></graphml>',
       'This is a graph, but a scenario is expected.',
     ],
-    ['routes', JSON.stringify(square), 'This is a scenario, but a graph is expected: GraphML, GML or node-link JSON.'],
+    ['routes', JSON.stringify(square), 'This is a scenario, but a graph is expected.'],
     ['replay', JSON.stringify(square), 'This is a scenario, but a recording is expected.'],
     [
       'routes',
