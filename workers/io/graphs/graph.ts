@@ -4,7 +4,8 @@ import { Attributes, plainly } from './attributes.ts';
 import type { Attribute } from './attributes.ts';
 import { costNotes, costsOf } from './costs.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
-import { InputError, shown, type ProblemKey } from '../text/input-error.ts';
+import type { texts } from '../text/scenario-warnings/text.en.ts';
+import { InputError, shown } from '../text/input-error.ts';
 import { joined } from './links.ts';
 import type { FoundLink, GraphLink } from './links.ts';
 import { namesOf } from './names.ts';
@@ -27,7 +28,7 @@ export type GraphNode = {
 };
 
 /** What a reader guessed or left out. */
-export type Note = { readonly key: Extract<ProblemKey, `warning.${string}`>; readonly args: NoteArgs };
+export type Note = { readonly key: keyof typeof texts; readonly args: NoteArgs };
 
 /** A network as a file has it, whatever the format. */
 export type Graph = {

@@ -29,12 +29,12 @@ const checks: readonly ((scenario: Scenario, registry: Registry) => readonly War
 
 const hasPrefix = (warning: ProtocolWarning): warning is Warning => warning.key.startsWith(PREFIX);
 
+/** What the readers of recorded traffic report. The worker does not load the sentences, so it knows the keys from here. */
+export const RECORDED_KEY =
+  /^warning\.(capture-(cut-off|read|data|guessed|gaps|truncated|incomplete|malformed|fragments|tunnels|duplicates|not-ip|pauses|selected|estimated|saved-whole)|har-(read|masked|no-traffic|no-delay|sizes)|log-(read|executions|lines|missing|steps)|spans-(read|left-out|orphans|skewed)|pauses)$/;
+
 const isWarning = (value: Json): value is Warning =>
-  isObject(value) &&
-  typeof value['key'] === 'string' &&
-  value['key'].startsWith(PREFIX) &&
-  Object.hasOwn(english, value['key']) &&
-  isObject(value['args']);
+  isObject(value) && typeof value['key'] === 'string' && RECORDED_KEY.test(value['key']) && isObject(value['args']);
 
 /** The report of a capture's reader. It is saved with the capture, so it may have keys of another version. */
 function captureWarnings({ processes }: Scenario): Warning[] {

@@ -143,43 +143,8 @@ const plain = {
   'adjacency.neighbours':
     'The neighbours of {node} cannot be read; names are expected, each perhaps with a number behind it.',
   'drawio.damaged': 'The compressed page of this draw.io file is damaged.',
-  'warning.drawio-pages': 'Only the first page, {page}, is read. Other pages: {count}.',
-  'warning.drawio-unconnected': 'Lines that do not join two shapes are left out ({count}).',
-  'warning.drawio-loose': 'Ends of lines that are not attached count for the shape that they touch ({count}).',
-  'warning.drawio-numbers':
-    'Numbers that stand beside a line are taken as the label of the nearest one ({count}); check them.',
-  'warning.graph-lines': 'Lines that are no part of the graph are left out: {count}, the first is line {line}.',
-  'warning.matrix-unnamed': 'Read as an adjacency matrix; its nodes are numbered from 0.',
-  'warning.matrix-or-list':
-    'Read as an adjacency matrix of the nodes 0, 1 and 2. If the rows are three edges, write source,target,weight above them.',
-  'warning.matrix-large': 'The entry {value} is taken for “no link”.',
-  'warning.matrix-zero':
-    'The matrix has another sign for “no link”, so a 0 outside the diagonal is a link that costs nothing.',
-  'warning.edge-list-ends':
-    'The first row is read as names of columns, with {source} and {target} as the ends of an edge.',
-  'warning.edge-list-wide':
-    'The {count} columns have no names: the first two are read as the ends of an edge, and the third as its weight.',
-  'warning.edge-list-counts':
-    'The numbers from line {line} on ({counts}) are read as the size of the graph; edges that follow: {edges}.',
-  'warning.cost-unused': 'Each link costs 1, and the numbers in {names} are not used; --cost {option} uses them.',
-  'warning.cost-incomplete': '{attribute} cannot be the cost: the edge {link} has no plain number there.',
-  'warning.cost-negative':
-    '{attribute} cannot be the cost: the edge {link} has {value}. Negative costs need Bellman–Ford, which the scenario algorithm-bellman-ford shows; links here cost zero or more.',
-  'warning.no-directions': 'The file says that its edges are undirected, so --directed changes nothing.',
-  'warning.read-directed':
-    'Edges without an opposite lead one way only ({count}); --undirected uses them in both directions.',
-  'warning.both-ways':
-    'Edges without an opposite are used in both directions ({count}); with --directed they lead one way only.',
-  'warning.one-way-ignored':
-    'One-way links ({count}) are used in both directions by {names}; only Dijkstra follows their arrows.',
-  'warning.trace-columns':
-    'Columns of the trace that are not used: {names}. Only time, key and work are; rename a column to use it.',
-  'warning.drawio-stray': 'Numbers that belong to no line are not used ({count}).',
-  'warning.matrix-numbered': 'The first row and the first column are read as the numbers of the nodes.',
   'edge-list.end': 'Line {line}: the edge {found} lacks one of its two ends.',
   'trace.access': 'Line {line} of this access log has no time of a request: {found}.',
-  'warning.history-lines':
-    'Lines of the log that were read as operations of clients: {read}. Other lines, which were left out: {count}, from line {line} on.',
   'config.no-servers': 'The file has no {block} with 1 to {maximum} servers that take requests.',
   'config.nginx-syntax':
     'Line {line}, column {column}: the braces of this nginx configuration do not match, or a semicolon is missing.',
@@ -202,32 +167,13 @@ const plain = {
   'har.too-many':
     'The HTTP archive has {count} requests and messages; at most {maximum} are shown. Filter the requests before you export them.',
   'har.no-traffic': 'No entry of the HTTP archive went over the network: all came from a cache or have no host.',
-  'warning.har-read':
-    'Requests read from the HTTP archive: {requests}; WebSocket messages: {messages}. All HTTP is shown as HTTP/1.1. A delay is estimated as half of the fastest connect.',
-  'warning.har-masked': 'Queries, cookies, most headers and all bodies are masked.',
-  'warning.har-no-traffic': 'Entries that came from a cache or have no host are left out ({count}).',
-  'warning.har-no-delay': 'Hosts to which no connection was opened have a delay of 0 ({count}).',
-  'warning.har-sizes': 'Responses without a transferred size count with the size of their content ({count}).',
   'shiviz.too-many': 'The log has {count} events; at most {maximum} are shown.',
-  'warning.log-read': 'Events read from the log: {events}; messages inferred from their clocks: {messages}.',
-  'warning.log-executions': 'The log has {count} executions, which are shown one after the other.',
-  'warning.log-lines': 'Lines that belong to no event are left out ({count}).',
-  'warning.log-missing': 'Clocks count events that the log lacks ({count}), so messages may be missing.',
   'spans.zipkin-1': 'These spans have the format of Zipkin’s API version 1; export them from /api/v2.',
   'spans.empty': 'This {format} file has no span with a time.',
   'spans.too-many': 'The file has {count} spans; at most {maximum} are shown. Export fewer traces.',
-  'warning.spans-read':
-    'Read from the {format} file: spans {spans}, traces {traces}, calls and messages between services {calls}. A delay is estimated from the spans of caller and callee, and is 0 without both. Sampled traces show only a part of the load.',
-  'warning.spans-left-out':
-    'Spans that repeat another, have no time or are their own ancestors are left out ({count}).',
-  'warning.spans-orphans': 'Spans whose parent is not in the file begin a trace of their own ({count}).',
-  'warning.spans-skewed': 'Spans that lay outside their caller’s were moved, as their clocks must differ ({count}).',
-  'warning.pauses': 'Pauses of more than a day are shortened to a minute ({count}).',
   'containerlab.template':
     'Line {line}: this containerlab file is a Go template; open the topology that containerlab renders from it.',
   'shiviz.clock': 'Line {line}: the clock of {host} is {found}; it has to count the events of {host} itself.',
-  'warning.log-steps':
-    'A log with vector clocks records only the causal order of events, so the times shown here are step numbers.',
   'capture.no-setting': 'The capture has no requests with responses: there is nothing to simulate.',
   'capture.damaged':
     'The capture is damaged at packet {packet}, byte {offset} of the file: no valid packet begins there.',
@@ -240,30 +186,11 @@ const plain = {
     'The capture has an unsupported link type ({link}); Ethernet, Linux cooked, loopback, raw IP, PPP, Cisco HDLC and NFLOG are supported.',
   'capture.hosts':
     'The capture has {count} hosts and {links} communicating pairs; at most {maximum} and {maximumLinks} are shown. A filter in Wireshark can save a part of it.',
-  'warning.capture-cut-off': 'The file ends in the middle of a packet, and was read up to there.',
-  'warning.capture-read': 'Messages read: {names}.',
-  'warning.capture-data':
-    'Bytes left as data: {count} ({names}); “Decode as” or --decode-as names the protocol of a port.',
-  'warning.capture-guessed': 'Connections began before the capture, so their protocols are inferred: {names}.',
-  'warning.capture-gaps': 'Bytes of TCP streams that the capture missed: {count}.',
-  'warning.capture-truncated': 'Packets that are cut short, because only their beginning was captured: {count}.',
-  'warning.capture-incomplete':
-    'Messages of which only the beginning could be read, because bytes are missing: {count}.',
-  'warning.capture-malformed':
-    'Messages that are malformed or of a form that is not supported, and were read only in part: {count} ({names}).',
-  'warning.capture-fragments': 'IP datagrams that lack a fragment, and were not read: {count}.',
-  'warning.capture-tunnels': 'Packets in tunnels ({names}) are shown between their inner addresses.',
-  'warning.capture-duplicates': 'Packets that were captured in several places count once ({count}).',
-  'warning.capture-not-ip': 'Packets that are not IP are not shown ({count}).',
-  'warning.capture-pauses': 'Pauses of more than a day are shortened to a minute ({count}).',
-  'warning.capture-selected': 'Of the {all} packets of the file, {count} were selected.',
-  'warning.capture-estimated': 'Delays and losses are estimated from the answers.',
   'capture.select':
     'There are {packets} packets ({megabytes} MB) in {seconds} s, and a run holds at most {maximum} ({maximumMegabytes} MB). Select a range of time or a filter: on the command line --from, --to or --filter.',
   'capture.not-attached': 'The capture {name} ({bytes} bytes) of this run is missing or cut off.',
   'capture.stopped': 'Reading was stopped.',
   'file.changed': 'The file has changed. Open it again.',
-  'warning.capture-saved-whole': 'Saved, this run holds the whole file, with the packets that were not selected.',
   'capture.none-selected': 'None of the {all} packets of the capture is in this range of time and matches the filter.',
   'capture.decode-as':
     '“Decode as” is {found}; PORT=PROTOCOL is expected, such as 29092=kafka, with one of {protocols}.',
@@ -300,9 +227,6 @@ const plain = {
   'json.ends-early': 'Line {line}, column {column}: the JSON ends too early.',
   'json.too-deep': 'Line {line}, column {column}: brackets are nested more than {maximum} deep.',
 
-  'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions, unless --directed is given',
-  'warning.one-way-edges':
-    '{count} edges are one-way in the file; they are used in both directions, unless --directed is given',
   'size.memory':
     '{what} on these {count} nodes needs more than the {gigabytes} GB of memory that a run can have; Dijkstra finds the shortest paths of such a network.',
   'size.grown': 'This setting makes a network of {nodes} nodes and {links} new links, which does not fit into memory.',

@@ -1,4 +1,4 @@
-/** Warnings about a scenario's settings. The worker only names them, and does not load this. */
+/** Warnings about a scenario's settings, and about how a file was read. The worker only names them, and does not load this. */
 export const texts = {
   'warning.parts-idle': '{part} gets no requests: the system has no clients.',
   'warning.parts-unused': '{part} gets no requests: no part calls it or publishes to it.',
@@ -280,4 +280,81 @@ export const texts = {
     'The sockets of {nodes} ({sockets}) belong to no common pattern. Such a pair is not simulated correctly, and libzmq refuses most.',
   'warning.zeromq-backlog':
     '{node} falls some {count} messages behind, and the simulated TCP buffers 32 MiB of them. Linux gives a slow reader far less, so a real sender drops or blocks sooner. Set "receiveBuffer" of "tcp", for example to 131072.',
+
+  'warning.drawio-pages': 'Only the first page, {page}, is read. Other pages: {count}.',
+  'warning.drawio-unconnected': 'Lines that do not join two shapes are left out ({count}).',
+  'warning.drawio-loose': 'Ends of lines that are not attached count for the shape that they touch ({count}).',
+  'warning.drawio-numbers':
+    'Numbers that stand beside a line are taken as the label of the nearest one ({count}); check them.',
+  'warning.graph-lines': 'Lines that are no part of the graph are left out: {count}, the first is line {line}.',
+  'warning.matrix-unnamed': 'Read as an adjacency matrix; its nodes are numbered from 0.',
+  'warning.matrix-or-list':
+    'Read as an adjacency matrix of the nodes 0, 1 and 2. If the rows are three edges, write source,target,weight above them.',
+  'warning.matrix-large': 'The entry {value} is taken for “no link”.',
+  'warning.matrix-zero':
+    'The matrix has another sign for “no link”, so a 0 outside the diagonal is a link that costs nothing.',
+  'warning.edge-list-ends':
+    'The first row is read as names of columns, with {source} and {target} as the ends of an edge.',
+  'warning.edge-list-wide':
+    'The {count} columns have no names: the first two are read as the ends of an edge, and the third as its weight.',
+  'warning.edge-list-counts':
+    'The numbers from line {line} on ({counts}) are read as the size of the graph; edges that follow: {edges}.',
+  'warning.cost-unused': 'Each link costs 1, and the numbers in {names} are not used; --cost {option} uses them.',
+  'warning.cost-incomplete': '{attribute} cannot be the cost: the edge {link} has no plain number there.',
+  'warning.cost-negative':
+    '{attribute} cannot be the cost: the edge {link} has {value}. Negative costs need Bellman–Ford, which the scenario algorithm-bellman-ford shows; links here cost zero or more.',
+  'warning.no-directions': 'The file says that its edges are undirected, so --directed changes nothing.',
+  'warning.read-directed':
+    'Edges without an opposite lead one way only ({count}); --undirected uses them in both directions.',
+  'warning.both-ways':
+    'Edges without an opposite are used in both directions ({count}); with --directed they lead one way only.',
+  'warning.one-way-ignored':
+    'One-way links ({count}) are used in both directions by {names}; only Dijkstra follows their arrows.',
+  'warning.trace-columns':
+    'Columns of the trace that are not used: {names}. Only time, key and work are; rename a column to use it.',
+  'warning.drawio-stray': 'Numbers that belong to no line are not used ({count}).',
+  'warning.matrix-numbered': 'The first row and the first column are read as the numbers of the nodes.',
+  'warning.history-lines':
+    'Lines of the log that were read as operations of clients: {read}. Other lines, which were left out: {count}, from line {line} on.',
+  'warning.har-read':
+    'Requests read from the HTTP archive: {requests}; WebSocket messages: {messages}. All HTTP is shown as HTTP/1.1. A delay is estimated as half of the fastest connect.',
+  'warning.har-masked': 'Queries, cookies, most headers and all bodies are masked.',
+  'warning.har-no-traffic': 'Entries that came from a cache or have no host are left out ({count}).',
+  'warning.har-no-delay': 'Hosts to which no connection was opened have a delay of 0 ({count}).',
+  'warning.har-sizes': 'Responses without a transferred size count with the size of their content ({count}).',
+  'warning.log-read': 'Events read from the log: {events}; messages inferred from their clocks: {messages}.',
+  'warning.log-executions': 'The log has {count} executions, which are shown one after the other.',
+  'warning.log-lines': 'Lines that belong to no event are left out ({count}).',
+  'warning.log-missing': 'Clocks count events that the log lacks ({count}), so messages may be missing.',
+  'warning.spans-read':
+    'Read from the {format} file: spans {spans}, traces {traces}, calls and messages between services {calls}. A delay is estimated from the spans of caller and callee, and is 0 without both. Sampled traces show only a part of the load.',
+  'warning.spans-left-out':
+    'Spans that repeat another, have no time or are their own ancestors are left out ({count}).',
+  'warning.spans-orphans': 'Spans whose parent is not in the file begin a trace of their own ({count}).',
+  'warning.spans-skewed': 'Spans that lay outside their caller’s were moved, as their clocks must differ ({count}).',
+  'warning.pauses': 'Pauses of more than a day are shortened to a minute ({count}).',
+  'warning.log-steps':
+    'A log with vector clocks records only the causal order of events, so the times shown here are step numbers.',
+  'warning.capture-cut-off': 'The file ends in the middle of a packet, and was read up to there.',
+  'warning.capture-read': 'Messages read: {names}.',
+  'warning.capture-data':
+    'Bytes left as data: {count} ({names}); “Decode as” or --decode-as names the protocol of a port.',
+  'warning.capture-guessed': 'Connections began before the capture, so their protocols are inferred: {names}.',
+  'warning.capture-gaps': 'Bytes of TCP streams that the capture missed: {count}.',
+  'warning.capture-truncated': 'Packets that are cut short, because only their beginning was captured: {count}.',
+  'warning.capture-incomplete':
+    'Messages of which only the beginning could be read, because bytes are missing: {count}.',
+  'warning.capture-malformed':
+    'Messages that are malformed or of a form that is not supported, and were read only in part: {count} ({names}).',
+  'warning.capture-fragments': 'IP datagrams that lack a fragment, and were not read: {count}.',
+  'warning.capture-tunnels': 'Packets in tunnels ({names}) are shown between their inner addresses.',
+  'warning.capture-duplicates': 'Packets that were captured in several places count once ({count}).',
+  'warning.capture-not-ip': 'Packets that are not IP are not shown ({count}).',
+  'warning.capture-pauses': 'Pauses of more than a day are shortened to a minute ({count}).',
+  'warning.capture-selected': 'Of the {all} packets of the file, {count} were selected.',
+  'warning.capture-estimated': 'Delays and losses are estimated from the answers.',
+  'warning.capture-saved-whole': 'Saved, this run holds the whole file, with the packets that were not selected.',
+  'warning.one-way-edge': '1 edge is one-way in the file; it is used in both directions, unless --directed is given',
+  'warning.one-way-edges':
+    '{count} edges are one-way in the file; they are used in both directions, unless --directed is given',
 } as const;
