@@ -15,6 +15,7 @@ import { BYTES_MAX, decodeText, SAVED_BYTES_MAX } from './text/decode.ts';
 import { baseName, composed, parseText, type Parsed } from './formats.ts';
 import type { Graph } from './graphs/graph.ts';
 import { unpacked } from './text/gzip.ts';
+import { fileError } from './text/file-error.ts';
 import { InputError } from './text/input-error.ts';
 import { readRecording } from './recordings/recording.ts';
 import { readScenario } from './scenarios/scenario.ts';
@@ -37,7 +38,7 @@ const headOf = (file: FileBytes): string => new TextDecoder().decode(file.subarr
 /** Any file but one of packets. */
 function parseFile(fileName: string, file: FileBytes, isMasked = true): Parsed {
   const head = headOf(file);
-  if (head.startsWith('{"netsplitRuns"')) throw new InputError('file.runs');
+  if (head.startsWith('{"netsplitRuns"')) throw fileError('file.runs');
   const maximum = SAVED_START.test(head) ? SAVED_BYTES_MAX : BYTES_MAX;
   if (file.length > maximum) throw new InputError('file.too-large', { bytes: file.length, maximum });
   const bytes = file.subarray(0, file.length);
@@ -47,7 +48,7 @@ function parseFile(fileName: string, file: FileBytes, isMasked = true): Parsed {
 
 function validatedFile(parsed: Parsed, registry: Registry, second?: Registry): Opened {
   if (parsed.kind === 'graph' || parsed.kind === 'capture') return parsed;
-  if (!('document' in parsed)) throw new InputError('file.unknown-format');
+  if (!('document' in parsed)) throw fileError('file.unknown-format');
   if (parsed.kind === 'scenario') return { kind: 'scenario', scenario: readScenario(parsed.document, registry) };
   return { kind: 'recording', recording: readRecording(parsed.document, registry, true, second) };
 }
@@ -141,7 +142,7 @@ function compactJson(document: Json): string {
   try {
     return JSON.stringify(document);
   } catch (error) {
-    throw error instanceof RangeError ? new InputError('file.too-large-to-write', { maximum: SAVED_BYTES_MAX }) : error;
+    throw error instanceof RangeError ? fileError('file.too-large-to-write', { maximum: SAVED_BYTES_MAX }) : error;
   }
 }
 
@@ -165,17 +166,17 @@ export function openGraph(fileName: string, bytes: Uint8Array, registry: Registr
 /** @throws InputError when the file holds something else */
 export function asGraph(opened: Opened): Graph {
   if (opened.kind === 'graph') return opened.graph;
-  throw new InputError('file.no-graph', { kind: opened.kind });
+  throw fileError('file.no-graph', { kind: opened.kind });
 }
 
 /** @throws InputError when the file holds something else */
 export function asScenario(opened: Opened): Scenario {
   if (opened.kind === 'scenario' || opened.kind === 'capture') return opened.scenario;
-  throw new InputError('file.no-scenario', { kind: opened.kind });
+  throw fileError('file.no-scenario', { kind: opened.kind });
 }
 
 /** @throws InputError when the file holds something else */
 export function asRecording(opened: Opened): Recording {
   if (opened.kind === 'recording') return opened.recording;
-  throw new InputError('file.no-recording', { kind: opened.kind });
+  throw fileError('file.no-recording', { kind: opened.kind });
 }

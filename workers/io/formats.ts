@@ -25,7 +25,7 @@ import { isNodeLink, readNodeLink } from './graphs/node-link.ts';
 import { isAccessLog } from './scenarios/access-log.ts';
 import { isCodeFile, isShortDocument, isShortText } from './scenarios/short/detect.ts';
 import { placesIn } from './text/decode.ts';
-import { InputError } from './text/input-error.ts';
+import { fileError } from './text/file-error.ts';
 import { parseJson } from './text/json-text.ts';
 import { parseXml } from './text/xml.ts';
 import { traceFormatOf, type TraceFormat } from './traces/detect.ts';
@@ -345,9 +345,9 @@ export function parseText(name: string, text: string, isMasked: boolean): Parsed
     syntax === 'text' && syntax in recognises && endings.some((ending) => file.name.toLowerCase().endsWith(ending));
   const format = formats.find(({ recognises }) => recognises[syntax]?.(file)) ?? formats.find(hasEnding);
   if (format?.read) return format.read(file);
-  if (syntax === 'json') throw new InputError(otherUse(text) ?? 'file.unknown-document');
+  if (syntax === 'json') throw fileError(otherUse(text) ?? 'file.unknown-document');
   // What stands before the JSON is named with its place.
   if (/\.json$/i.test(file.name)) parseJson(text);
   const lists = { graphs: namesOf('graph'), traffic: namesOf('traffic'), configurations: namesOf('configuration') };
-  throw new InputError(otherUse(text) ?? 'file.unknown-format', lists);
+  throw fileError(otherUse(text) ?? 'file.unknown-format', lists);
 }

@@ -1,5 +1,5 @@
 /** What a browser or a proxy saves of its requests (HTTP Archive 1.2). */
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
@@ -92,7 +92,7 @@ function responseSizeOf(response: Json | undefined): number {
 function exchangeOf(entry: Json, number: number): Exchange {
   const started = Date.parse(textAt(entry, 'startedDateTime'));
   const url = textAt(at(entry, 'request'), 'url');
-  if (Number.isNaN(started) || !URL.canParse(url)) throw new InputError('har.entry', { number });
+  if (Number.isNaN(started) || !URL.canParse(url)) throw fileError('har.entry', { number });
   const phases = phasesOf(entry);
   const [blocked = 0, dns = 0, tcp = 0, tls = 0, waiting = 0] = phases;
   const ready = started + blocked + dns + tcp + tls;
@@ -238,10 +238,10 @@ export function readHar(document: JsonObject, title: string, isMasked = true): S
   const entries = listAt(at(log, 'entries')).map((entry, index) => exchangeOf(entry, index + 1));
   // Browsers also list what needed no network: data: and blob: have no host.
   const exchanges = entries.filter((exchange) => exchange.host !== '' && !isCached(exchange));
-  if (exchanges.length === 0) throw new InputError(entries.length === 0 ? 'har.empty' : 'har.no-traffic');
+  if (exchanges.length === 0) throw fileError(entries.length === 0 ? 'har.empty' : 'har.no-traffic');
   const messages = exchanges.flatMap(messagesOf).length;
   const count = exchanges.length + messages;
-  if (count > REQUESTS_MAX) throw new InputError('har.too-many', { count, maximum: REQUESTS_MAX });
+  if (count > REQUESTS_MAX) throw fileError('har.too-many', { count, maximum: REQUESTS_MAX });
   const first = exchanges.reduce((least, { started }) => Math.min(least, started), Infinity);
   const hosts = [...new Set(exchanges.map(({ host }) => host))];
   const clients = [...new Set(exchanges.map((exchange) => exchange.client))].filter((name) => name !== CLIENT);

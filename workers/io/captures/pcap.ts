@@ -1,5 +1,5 @@
 /** The classic format of captures (IETF draft-ietf-opsawg-pcap). */
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import type { FileBytes } from '../file-bytes.ts';
 import { u32At, u32In } from './bytes.ts';
 import { PACKET_BYTES_MAX, type Packets } from './file.ts';
@@ -37,7 +37,7 @@ export function* readPcap(file: FileBytes): Packets {
     const record = file.subarray(at, offset);
     const [fraction, captured] = [u32In(record, 4, little), u32In(record, 8, little)];
     if (captured > PACKET_BYTES_MAX || fraction * unit >= 1e9) {
-      throw new InputError('capture.damaged', { packet: number, offset: at });
+      throw fileError('capture.damaged', { packet: number, offset: at });
     }
     if (offset + captured > file.length) break;
     yield {

@@ -1,5 +1,6 @@
 /** The newer format of captures, in blocks (IETF draft-ietf-opsawg-pcapng). */
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import type { InputError } from '../text/input-error.ts';
 import { textOf } from '../../wire/kinds/utf8.ts';
 import type { FileBytes } from '../file-bytes.ts';
 import { u32At, u32In } from './bytes.ts';
@@ -54,7 +55,7 @@ class Reader {
   }
 
   #damaged(): InputError {
-    return new InputError('capture.damaged', { packet: this.#count + 1, offset: this.#offset });
+    return fileError('capture.damaged', { packet: this.#count + 1, offset: this.#offset });
   }
 
   *read(): Packets {

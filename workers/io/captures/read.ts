@@ -1,5 +1,6 @@
 /** Files of captured packets: what they hold becomes a run. */
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import type { InputError } from '../text/input-error.ts';
 import type { FileBytes } from '../file-bytes.ts';
 import type { Warning } from '../scenarios/warnings.ts';
 import type { CaptureOptions } from '../../core/contract/types.ts';
@@ -107,9 +108,9 @@ function pairsOf(flows: readonly Flow[]): readonly (readonly [string, string])[]
 function withoutPackets(packets: PacketIndex): InputError {
   for (let index = 0; index < packets.count; index++) {
     const { link } = packets.at(index);
-    if (!isKnownLink(link)) return new InputError('capture.link', { link });
+    if (!isKnownLink(link)) return fileError('capture.link', { link });
   }
-  return new InputError('capture.no-packets');
+  return fileError('capture.no-packets');
 }
 
 /** A function of its own, so that the closure keeps nothing else of the reading alive. */

@@ -2,6 +2,7 @@
 import type { CaptureOptions, PacketsSummary } from '../../core/contract/types.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import type { FileBytes } from '../file-bytes.ts';
+import { fileError } from '../text/file-error.ts';
 import { InputError } from '../text/input-error.ts';
 import { gunzip, isGzip } from '../text/gzip.ts';
 import {
@@ -103,13 +104,13 @@ export function* scanOf(bytes: FileBytes, options: CaptureOptions): Reading<Scan
   });
   if (!wanted.fits) {
     const sizes = { megabytes: Math.ceil(wanted.bytes / 1e6), maximumMegabytes: CAPTURE_BYTES_MAX / 1e6 };
-    throw new InputError('capture.select', {
+    throw fileError('capture.select', {
       packets: wanted.packets,
       seconds: wanted.seconds,
       maximum: PACKETS_MAX,
       ...sizes,
     });
   }
-  if (all > 0 && wanted.packets === 0) throw new InputError('capture.none-selected', { all });
+  if (all > 0 && wanted.packets === 0) throw fileError('capture.none-selected', { all });
   return { ...facts, packets, all, fitsInline: wanted.fitsInline };
 }

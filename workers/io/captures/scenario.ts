@@ -2,7 +2,7 @@
 import { LINKS_MAX, NODES_MAX } from '../graphs/graph.ts';
 import { slug } from '../scenarios/graph-scenario.ts';
 import type { Warning } from '../scenarios/warnings.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { SCENARIO_VERSION, type Scenario, type ScenarioText } from '../../core/model/scenario.ts';
@@ -85,7 +85,7 @@ export const DAYS_MAX = 100;
 export function scenarioOf(story: CapturedRun): Scenario {
   const { title, nodes, links, packets, requests, attachment, warnings } = story;
   if (nodes.length > NODES_MAX || links.length > LINKS_MAX) {
-    throw new InputError('capture.hosts', {
+    throw fileError('capture.hosts', {
       count: nodes.length,
       links: links.length,
       maximum: NODES_MAX,
@@ -110,7 +110,7 @@ export function scenarioOf(story: CapturedRun): Scenario {
   const horizon =
     packets.reduce((last, { time, from, to }) => Math.max(last, time + latencyOf(from, to)), received) + MILLISECOND;
   if (horizon > DAYS_MAX * DAY) {
-    throw new InputError('capture.too-long', { days: Math.ceil(horizon / DAY), maximum: DAYS_MAX });
+    throw fileError('capture.too-long', { days: Math.ceil(horizon / DAY), maximum: DAYS_MAX });
   }
   return {
     version: SCENARIO_VERSION,

@@ -3,7 +3,8 @@ import type { CaptureOptions } from '../../core/contract/types.ts';
 import { FilterError, parseFilter, type Filter } from '../../core/model/filter.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { Json } from '../../core/util/json.ts';
-import { InputError, shown } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import { shown } from '../text/input-error.ts';
 import type { CapturedPacket } from './file.ts';
 import { headerOf, TCP, UDP, type Header } from './headers.ts';
 import type { DecodeAs } from './sightings.ts';
@@ -37,7 +38,7 @@ export function decodeAsOf({ decodeAs = [] }: CaptureOptions): DecodeAs {
       const [, port, name = ''] = /^(\d+)=(.+)$/.exec(text.toLowerCase()) ?? [];
       const format = protocols.get(name) ?? [...protocols.values()].find((codec) => codec === name);
       if (format !== undefined && Number(port) >= 1 && Number(port) <= PORT_MAX) return [Number(port), format];
-      throw new InputError('capture.decode-as', { found: shown(text), protocols: [...protocols.keys()] });
+      throw fileError('capture.decode-as', { found: shown(text), protocols: [...protocols.keys()] });
     }),
   );
 }
@@ -79,10 +80,10 @@ function filterOf(text: string): Filter {
   try {
     const filter = parseFilter(text);
     const name = filter.names.find((one) => !fields.has(one));
-    if (name !== undefined) throw new InputError('capture.filter-field', { name, names: [...fields.keys()] });
+    if (name !== undefined) throw fileError('capture.filter-field', { name, names: [...fields.keys()] });
     return filter;
   } catch (error) {
-    throw error instanceof FilterError ? new InputError(error.key, error.args) : error;
+    throw error instanceof FilterError ? fileError(error.key, error.args) : error;
   }
 }
 

@@ -1,5 +1,6 @@
 /** The events of a log with vector clocks. ShiViz is given a regular expression for them; here their form is inferred. */
-import { InputError, shown } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import { shown } from '../text/input-error.ts';
 
 export type Logged = {
   readonly host: string;
@@ -65,7 +66,7 @@ function stampsOf(lines: readonly string[]): readonly (Stamp | null)[] {
     if (!stamp || stamp.host !== null) return stamp;
     const host = stamp.before.trim();
     if (!/^\S+$/.test(host) || ![...stamp.clock.keys()].every((other) => hosts.has(other))) return null;
-    throw new InputError('shiviz.clock', { line: at + 1, host, found: shown(Object.fromEntries(stamp.clock)) });
+    throw fileError('shiviz.clock', { line: at + 1, host, found: shown(Object.fromEntries(stamp.clock)) });
   });
 }
 

@@ -1,5 +1,5 @@
 /** Logs with vector clocks, as ShiViz reads them: who told whom follows from the clocks. */
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import type { Sighting } from '../../protocols/messaging/capture/state.ts';
@@ -73,7 +73,7 @@ export function readShiViz(text: string, title: string): Scenario {
   const { executions, others } = eventsIn(text);
   const events = executions.flat();
   if (events.length > EVENTS_MAX) {
-    throw new InputError('shiviz.too-many', { count: events.length, maximum: EVENTS_MAX });
+    throw fileError('shiviz.too-many', { count: events.length, maximum: EVENTS_MAX });
   }
   const messages = new Messages();
   for (const execution of executions) messages.add(execution);

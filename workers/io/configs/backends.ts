@@ -5,7 +5,7 @@ import { isSame } from '../../core/util/canonical.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { partKinds } from '../../protocols/systems/parts/kinds.ts';
 import { writtenValue } from '../scenarios/short/values.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { freeName, type Imported } from './imported.ts';
 
 /** A setting of the balancer part, with the name that the file has for it. Null: the value could not be read. */
@@ -99,7 +99,7 @@ export function importBackends(all: readonly Backend[], block: string, others: r
   const fits = ({ servers }: Backend): boolean =>
     servers.some(({ role }) => role !== 'draining') && servers.length <= SERVERS_MAX;
   const backends = all.filter(fits).slice(0, BACKENDS_MAX);
-  if (backends.length === 0) throw new InputError('config.no-servers', { block, maximum: SERVERS_MAX });
+  if (backends.length === 0) throw fileError('config.no-servers', { block, maximum: SERVERS_MAX });
   const leftOut = all.filter((backend) => !backends.includes(backend)).map(({ name }) => `${block} ${name}`);
   const taken = new Set<string>();
   const parts = backends.flatMap((backend) => {

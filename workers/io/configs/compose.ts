@@ -1,7 +1,7 @@
 /** A Compose file (compose-spec.io): its services become parts, and `depends_on` says who calls whom. */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { partKinds, type KindName } from '../../protocols/systems/parts/kinds.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { freeName, wholeNumberOf, type Imported } from './imported.ts';
 
 type Service = {
@@ -206,7 +206,7 @@ export function importCompose(file: JsonObject): Imported {
   const leftOut: string[] = [];
   const taken = new Set<string>();
   const services = servicesOf(listed, taken, leftOut);
-  if (services.size === 0) throw new InputError('config.no-services');
+  if (services.size === 0) throw fileError('config.no-services');
   connect(listed, services, leftOut);
   const keys = [...services.keys()].flatMap((name) => {
     const { deploy, ...fields } = fieldsOf(listed[name]);

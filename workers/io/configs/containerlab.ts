@@ -2,7 +2,8 @@
 import { isObject, type Json } from '../../core/util/json.ts';
 import { objectOf } from '../scenarios/short/reader.ts';
 import { parseYaml } from '../scenarios/short/yaml.ts';
-import { InputError, shown } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import { shown } from '../text/input-error.ts';
 import { placedError } from '../text/placed-error.ts';
 import { graphOf, type FoundNode, type Graph } from '../graphs/graph.ts';
 import type { FoundLink } from '../graphs/links.ts';
@@ -30,7 +31,7 @@ function linksOf(written: Json, path: string): FoundLink[] {
 /** @throws InputError with the path of what is wrong */
 export function readContainerlab(text: string, fallbackName: string): Graph {
   const template = text.split('\n').findIndex((line) => line.trimStart().startsWith('{{'));
-  if (template >= 0) throw new InputError('containerlab.template', { line: template + 1 });
+  if (template >= 0) throw fileError('containerlab.template', { line: template + 1 });
   const { name, topology } = objectOf(parseYaml(text).value);
   const { nodes: listed, links: written } = objectOf(topology);
   const links = (isList(written) ? written : []).flatMap((link, at) => linksOf(link, `topology.links[${at}]`));

@@ -4,7 +4,7 @@ import { misfitOfSetting, type Setting } from '../../core/model/setting.ts';
 import type { Json } from '../../core/util/json.ts';
 import { kafkaSettings } from '../../protocols/brokers/public.ts';
 import { partKinds } from '../../protocols/systems/parts/kinds.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { wholeNumberOf, type Imported } from './imported.ts';
 
 type Properties = Map<string, string>;
@@ -101,7 +101,7 @@ export function importKafka(text: string): Imported {
   const has = (...keys: readonly string[]): boolean => keys.some((key) => properties.has(key));
   const isBroker = has('log.dirs', 'log.dir', 'process.roles', 'broker.id', 'node.id', 'listeners', 'num.partitions');
   const isKafka = settings.size > 0 || isBroker || has('bootstrap.servers', 'group.id');
-  if (!isKafka) throw new InputError('config.no-kafka');
+  if (!isKafka) throw fileError('config.no-kafka');
   const brokers = brokersOf(properties, settings, isBroker);
   addKafkaDefaults(settings, isBroker, has('group.id'));
   // A consumer that begins at the end of the log would miss what is published before its group has formed.

@@ -1,6 +1,6 @@
 /** The `upstream` blocks of an nginx configuration (nginx.org/en/docs/http/ngx_http_upstream_module.html). */
 import { placesIn } from '../text/decode.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { failures } from '../../protocols/balancing/public.ts';
 import {
   common,
@@ -23,7 +23,7 @@ const DEPTH_MAX = 50;
 function parse(text: string): readonly Directive[] {
   const open: Directive[][] = [[]];
   let words: string[] = [];
-  const wrong = (offset: number) => new InputError('config.nginx-syntax', placesIn(text)(offset));
+  const wrong = (offset: number) => fileError('config.nginx-syntax', placesIn(text)(offset));
   for (const { 0: token, index } of text.matchAll(TOKEN)) {
     if (token === ';' || token === '{') {
       const directive = { name: words[0] ?? '', args: words.slice(1), block: [] };
@@ -118,7 +118,7 @@ function serverFrom(parameters: ReadonlyMap<string, string>): Server {
 
 function backendOf({ args: [name = ''], block }: Directive, all: readonly Placed[], leftOut: string[]): Backend {
   const servers = block.filter((directive) => directive.name === 'server').map(parametersOf);
-  if (servers.some((server) => server.has('server'))) throw new InputError('config.nginx-semicolon', { name });
+  if (servers.some((server) => server.has('server'))) throw fileError('config.nginx-semicolon', { name });
   const unread = [
     ...servers.flatMap((server) => [...server.keys()].filter((key) => !SERVER_PARAMETERS.includes(key))),
     ...block.filter((directive) => directive.name !== 'server' && !policyOf(directive)).map((each) => each.name),

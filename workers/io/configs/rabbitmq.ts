@@ -2,7 +2,7 @@
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { fieldsOf, listOf, nameOf, textOf, vhostOf } from '../../protocols/brokers/rabbitmq/definitions/file.ts';
 import { isOperatorPolicy } from '../../protocols/brokers/rabbitmq/definitions/policies.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import type { Imported } from './imported.ts';
 
 /** The fields that bear on messages. Users, permissions, shovels and federation hold passwords. */
@@ -124,7 +124,7 @@ export function importRabbitmq(file: JsonObject): Imported {
   const leftOut: string[] = [];
   const definitions = keptOf(file, leftOut);
   const vhost = commonest(definitions.queues.map(vhostOf));
-  if (vhost === undefined) throw new InputError('config.no-queues');
+  if (vhost === undefined) throw fileError('config.no-queues');
   const own = inVhost(definitions, vhost);
   const routes = routesOf(own);
   const exchange = commonest(routes.map((route) => route.exchange)) ?? '';

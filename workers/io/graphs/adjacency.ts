@@ -1,6 +1,7 @@
 /** The neighbours of each node, as a dictionary of Python or JSON: `{'A': {'B': 5}}`, `{'A': [('B', 5)]}`, `{'A': ['B']}`. */
 import { parse } from 'yaml';
-import { InputError, shown } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import { shown } from '../text/input-error.ts';
 import { numberOf } from './attributes.ts';
 import type { Graph } from './graph.ts';
 import { Mentions } from './mentions.ts';
@@ -15,7 +16,7 @@ function dictionaryIn(text: string): Map<unknown, unknown> {
   try {
     return parse(literal, { mapAsMap: true, schema: 'failsafe', logLevel: 'error' }) as Map<unknown, unknown>;
   } catch (error) {
-    throw new InputError('adjacency.syntax', {
+    throw fileError('adjacency.syntax', {
       detail: shown(error instanceof Error ? error.message.split('\n')[0] : ''),
     });
   }
@@ -27,7 +28,7 @@ export function readAdjacency(text: string, name: string): Graph {
   const dictionary = dictionaryIn(text);
   for (const id of dictionary.keys()) mentions.node(String(id), place);
   for (const [id, neighbours] of dictionary) {
-    const wrong = new InputError('adjacency.neighbours', { node: shown(id) });
+    const wrong = fileError('adjacency.neighbours', { node: shown(id) });
     if (!(neighbours instanceof Map || Array.isArray(neighbours))) throw wrong;
     for (const entry of neighbours as Iterable<unknown>) {
       const [target, given, ...more] = (Array.isArray(entry) ? entry : [entry]) as readonly unknown[];

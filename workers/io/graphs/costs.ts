@@ -1,6 +1,7 @@
 import { numberOf, plainName } from './attributes.ts';
 import type { Attribute } from './attributes.ts';
-import { InputError, shown } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import { shown } from '../text/input-error.ts';
 import type { Note } from './graph.ts';
 import { isIdentity } from './links.ts';
 import type { GraphLink, GraphWay } from './links.ts';
@@ -86,9 +87,9 @@ export function assertAttribute(links: readonly GraphLink[], costs: readonly str
   for (const name of links[0]?.attributes.defaults.keys() ?? []) names.add(name);
   if (names.has(attribute)) return;
   const meant = nearest(attribute, names);
-  if (meant !== null) throw new InputError('graph.no-cost-nearest', { attribute: shown(attribute), nearest: meant });
-  if (costs.length === 0) throw new InputError('graph.no-cost', { attribute: shown(attribute) });
-  throw new InputError('graph.no-cost-known', { attribute: shown(attribute), known: costs });
+  if (meant !== null) throw fileError('graph.no-cost-nearest', { attribute: shown(attribute), nearest: meant });
+  if (costs.length === 0) throw fileError('graph.no-cost', { attribute: shown(attribute) });
+  throw fileError('graph.no-cost-known', { attribute: shown(attribute), known: costs });
 }
 
 /**

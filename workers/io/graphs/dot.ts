@@ -1,7 +1,7 @@
 /** Graphviz' language DOT (graphviz.org/doc/info/lang.html). */
 import { parse, type ClusterStatementASTNode, type DotASTNode, type EdgeTargetASTNode } from '@ts-graphviz/ast';
 import { placesIn } from '../text/decode.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import type { FilePosition } from '../text/placed-error.ts';
 import type { Graph } from './graph.ts';
 import { Mentions } from './mentions.ts';
@@ -82,14 +82,14 @@ function parsed(text: string): DotASTNode {
   } catch (error) {
     const { cause } = error as { readonly cause?: { readonly location?: { readonly start: { offset: number } } } };
     const offset = cause?.location?.start.offset;
-    throw offset === undefined ? new InputError('dot.unread') : new InputError('dot.syntax', placesIn(text)(offset));
+    throw offset === undefined ? fileError('dot.unread') : fileError('dot.syntax', placesIn(text)(offset));
   }
 }
 
 /** @throws InputError with line and column */
 export function readDot(text: string, fallbackName: string): Graph {
   const graph = parsed(text).children.find((child) => child.type === 'Graph');
-  if (!graph) throw new InputError('graph.empty');
+  if (!graph) throw fileError('graph.empty');
   const statements = new Statements(graph);
   statements.read(graph.children, { Node: [], Edge: [], Graph: [] });
   return statements.mentions.graph(graph.id?.value || fallbackName);

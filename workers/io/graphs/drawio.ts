@@ -4,6 +4,7 @@ import { Inflate } from 'fflate';
 import type { DrawingPosition } from '../../core/model/topology.ts';
 import { joined } from '../../wire/joined.ts';
 import { BYTES_MAX, placesIn } from '../text/decode.ts';
+import { fileError } from '../text/file-error.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { parseXml, type XmlElement } from '../text/xml.ts';
 import { numberOf, type Attribute } from './attributes.ts';
@@ -42,7 +43,7 @@ function inflated(text: string): string {
     }
     return decodeURIComponent(new TextDecoder().decode(joined(pieces))).normalize('NFC');
   } catch (error) {
-    throw error instanceof InputError ? error : new InputError('drawio.damaged');
+    throw error instanceof InputError ? error : fileError('drawio.damaged');
   }
 }
 
@@ -191,7 +192,7 @@ function pagesOf(text: string): readonly XmlElement[] {
 export function readDrawio(text: string, name: string): Graph {
   const pages = pagesOf(text);
   const cells = pages[0] ? cellsOf(pages[0]) : [];
-  if (cells.length > 2 * (NODES_MAX + LINKS_MAX)) throw new InputError('graph.many-edges', { maximum: LINKS_MAX });
+  if (cells.length > 2 * (NODES_MAX + LINKS_MAX)) throw fileError('graph.many-edges', { maximum: LINKS_MAX });
   const page = new Page(cells);
   const labels = new Map(cells.filter(({ label }) => label !== '').map((cell) => [parentOf(cell), cell.label]));
   const edges = cells.filter(isEdge);

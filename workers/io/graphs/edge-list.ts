@@ -1,4 +1,5 @@
 /** A table with an edge in each row: its two ends, and attributes. */
+import { fileError } from '../text/file-error.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { tableIn, type Row } from '../text/table.ts';
 import { plainName } from './attributes.ts';
@@ -25,7 +26,7 @@ const columnIn = (rows: readonly Row[], at: number): string[] => rows.map(({ fie
 const endsIn = (rows: readonly Row[]): ReadonlySet<string> => new Set(rows.flatMap(({ fields }) => fields.slice(0, 2)));
 
 function headerError({ fields, line }: Row): InputError {
-  return new InputError('edge-list.header', { line, found: shown(fields.join(',')) });
+  return fileError('edge-list.header', { line, found: shown(fields.join(',')) });
 }
 
 /** `a 1 2 7` of DIMACS, and `A -> B: 7`, as rows of two ends and a weight. */
@@ -144,12 +145,12 @@ function isHeader({ fields, attributes = [] }: GraphRow, others: readonly Row[])
 function tableByShape(written: readonly GraphRow[]): EdgeTable {
   const all = fromNeighbours(written.map(trimmed)) ?? withoutMarks(written.map(trimmed));
   const width = usualWidth(all);
-  if (width === 0) throw all[0] ? headerError(all[0]) : new InputError('graph.empty');
+  if (width === 0) throw all[0] ? headerError(all[0]) : fileError('graph.empty');
   const { counting, rows, others } = partsOf(all, width);
   const [first, ...rest] = rows;
   if (!first) throw headerError(all[0]!);
   const notes = leftOutNotes(others);
-  const shapeError = new InputError('matrix.shape', { line: first.line, columns: width, rows: rows.length });
+  const shapeError = fileError('matrix.shape', { line: first.line, columns: width, rows: rows.length });
   // A matrix with a wrong entry or a column too many is no list of edges.
   const isNearlySquare = width > 3 && Math.abs(rows.length - width) <= 2;
   if (isNearlySquare && rest.filter(({ fields }) => fields.some(isNoCost)).length >= Math.max(3, rest.length - 1)) {
@@ -177,7 +178,7 @@ function numberedNodes({ rows, size = 0 }: EdgeTable): readonly string[] {
   const first = ends.includes('0') ? 0 : 1;
   if (size === rows.length && size > ends.length) return [];
   if (!ends.every((end) => String(Number(end)) === end && isWhole(end) && Number(end) < first + size)) return [];
-  if (size > NODES_MAX) throw new InputError('graph.too-many-nodes', { count: size, maximum: NODES_MAX });
+  if (size > NODES_MAX) throw fileError('graph.too-many-nodes', { count: size, maximum: NODES_MAX });
   return Array.from({ length: size }, (_, at) => String(first + at));
 }
 
@@ -190,7 +191,7 @@ function readEdges(table: EdgeTable, name: string): Graph {
   for (const id of numberedNodes(table)) mentions.node(id, { line: 1, column: 1 });
   for (const { fields, line, attributes: more = [] } of rows) {
     const [source = '', target = ''] = ends.map((at) => fields[at] ?? '');
-    if (source === '' || target === '') throw new InputError('edge-list.end', { line, found: shown(fields.join(',')) });
+    if (source === '' || target === '') throw fileError('edge-list.end', { line, found: shown(fields.join(',')) });
     if (fields.slice(names.length).some((field) => field !== '')) {
       throw new InputError('trace.fields', { line, found: fields.length, expected: names.length });
     }

@@ -2,7 +2,7 @@ import type { Json, JsonObject } from '../../core/util/json.ts';
 import type { TextPlace } from '../text/decode.ts';
 import { graphOf } from './graph.ts';
 import type { Graph } from './graph.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { elementsOf } from './objects.ts';
 import type { Element } from './objects.ts';
 import type { XmlElement } from '../text/xml.ts';
@@ -61,7 +61,7 @@ function titlesOf(graph: XmlElement, kind: 'node' | 'edge'): ReadonlyMap<string,
  */
 export function readGexf(root: XmlElement, place: (element: XmlElement) => TextPlace, fallbackName: string): Graph {
   const graph = root.children.find((child) => child.tag === 'graph');
-  if (!graph) throw new InputError('gexf.no-graph');
+  if (!graph) throw fileError('gexf.no-graph');
   const holders = new Set(holdersIn(graph));
   const elements = (list: string, tag: 'node' | 'edge'): Element[] => {
     const titles = titlesOf(graph, tag);

@@ -1,8 +1,8 @@
 import { COMMON_HTML, EntityDecoder, LATIN_ACCENTS } from '@nodable/entities';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { placeAt } from '../text/decode.ts';
-import { InputError, shown } from '../text/input-error.ts';
-import type { ProblemKey } from '../text/input-error.ts';
+import { fileError, type FileProblemKey } from '../text/file-error.ts';
+import { type InputError, shown } from '../text/input-error.ts';
 
 type Token = { readonly kind: '[' | ']' | 'word' | 'text'; readonly text: string; readonly offset: number };
 
@@ -11,11 +11,11 @@ const token = /\s+|#[^\n]*|([[\]])|(")|([^\s[\]"]+)/y;
 
 const entities = new EntityDecoder({ namedEntities: { ...LATIN_ACCENTS, ...COMMON_HTML } });
 
-function problemAt(key: ProblemKey, text: string, offset: number): InputError {
+function problemAt(key: FileProblemKey, text: string, offset: number): InputError {
   const found = /^\S+/.exec(text.slice(offset, offset + 20))?.[0];
   return found === undefined
-    ? new InputError('gml.ends-early', placeAt(text, offset))
-    : new InputError(key, { ...placeAt(text, offset), found: shown(found) });
+    ? fileError('gml.ends-early', placeAt(text, offset))
+    : fileError(key, { ...placeAt(text, offset), found: shown(found) });
 }
 
 /** Graphviz leaves quotes inside a text as they are: the closing one has a space or a bracket behind it, or nothing. */

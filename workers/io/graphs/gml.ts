@@ -4,7 +4,7 @@ import { placesIn } from '../text/decode.ts';
 import { parseGml } from './gml-text.ts';
 import { graphOf } from './graph.ts';
 import type { Graph } from './graph.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { attributesOf, elementsOf, isList } from './objects.ts';
 import type { Element } from './objects.ts';
 import { placedError } from '../text/placed-error.ts';
@@ -25,7 +25,7 @@ export function readGml(text: string, fallbackName: string): Graph {
   const { root, offsetOf } = parseGml(text);
   const placeOf = placesIn(text);
   const [graph, second] = valuesOf(root, 'graph').filter(isObject);
-  if (!graph) throw new InputError('gml.no-graph');
+  if (!graph) throw fileError('gml.no-graph');
   if (second) throw placedError('gml.two-graphs', placeOf(offsetOf(second)), {});
   const elements = (name: string): Element[] =>
     valuesOf(graph, name).map((value) => ({

@@ -5,7 +5,8 @@ import type { Attribute } from './attributes.ts';
 import { costNotes, costsOf } from './costs.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
 import type { texts } from '../text/scenario-warnings/text.en.ts';
-import { InputError, shown } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import { shown } from '../text/input-error.ts';
 import { joined } from './links.ts';
 import type { FoundLink, GraphLink } from './links.ts';
 import { namesOf } from './names.ts';
@@ -85,7 +86,7 @@ function assertIds(nodes: readonly FoundNode[]): ReadonlySet<string> {
 }
 
 function assertSize(key: 'graph.too-many-nodes' | 'graph.too-many-links', count: number, maximum: number): void {
-  if (count > maximum) throw new InputError(key, { count, maximum });
+  if (count > maximum) throw fileError(key, { count, maximum });
 }
 
 function nodesOf(
@@ -110,7 +111,7 @@ function nodesOf(
 export function graphOf({ name, nodes, links, defaults, downwards }: Found): Graph {
   const ends = new Set(nodes.some((node) => node.frame) ? links.flatMap(({ source, target }) => [source, target]) : []);
   const standing = nodes.filter((node) => !node.frame || ends.has(node.id));
-  if (standing.length === 0) throw new InputError('graph.empty');
+  if (standing.length === 0) throw fileError('graph.empty');
   assertSize('graph.too-many-nodes', standing.length, NODES_MAX);
   // At best every directed edge has one that leads back, and makes one link with it.
   assertSize(

@@ -1,5 +1,6 @@
 /** An adjacency matrix: the cost from the node of a row to the node of a column. */
-import { InputError, shown } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import { type InputError, shown } from '../text/input-error.ts';
 import type { Row } from '../text/table.ts';
 import { numberOf } from './attributes.ts';
 import type { Graph, Note } from './graph.ts';
@@ -59,7 +60,7 @@ function namedTwice(rows: readonly Row[], at: number): Matrix | null {
 }
 
 function rowError({ line }: Row, found: number, expected: number): InputError {
-  return new InputError('matrix.row', { line, found, expected });
+  return fileError('matrix.row', { line, found, expected });
 }
 
 /** The entries of as many rows as there are columns. @param from 1 where the rows begin with names */
@@ -147,7 +148,7 @@ export function readMatrix({ names, rows, range }: Matrix, all: readonly Row[], 
     for (const [column, cell] of cells[row]!.entries()) {
       const weight = numberOf(cell);
       if (weight === null && (isNumeral(cell) || !isEntry(cell))) {
-        throw new InputError('matrix.entry', { line, found: shown(cell) });
+        throw fileError('matrix.entry', { line, found: shown(cell) });
       }
       if (weight === null || row === column || absent.includes(weight)) continue;
       const edge = { source: ids[row]!, target: ids[column]!, directed: true, unstated: isHalf };

@@ -1,4 +1,4 @@
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import type { FilePosition } from '../text/placed-error.ts';
 import type { Attribute } from './attributes.ts';
 import { graphOf, LINKS_MAX, type FoundNode, type Graph } from './graph.ts';
@@ -21,7 +21,7 @@ export class Mentions {
   /** @throws InputError as soon as there are too many: one line can link a thousand nodes with a thousand others */
   link(link: FoundLink): void {
     for (const id of [link.source, link.target]) if (!this.#nodes.has(id)) this.node(id, link.place);
-    if (this.#links.push(link) > 2 * LINKS_MAX) throw new InputError('graph.many-edges', { maximum: LINKS_MAX });
+    if (this.#links.push(link) > 2 * LINKS_MAX) throw fileError('graph.many-edges', { maximum: LINKS_MAX });
   }
 
   /** @param frames ids that are nodes only where an edge ends at them */

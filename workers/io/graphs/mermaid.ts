@@ -1,5 +1,6 @@
 /** Flowcharts of Mermaid (mermaid.js.org/syntax/flowchart.html). Mermaid's own parser needs a browser's document. */
-import { InputError, shown } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import { shown } from '../text/input-error.ts';
 import { MERMAID_START } from './detect.ts';
 import type { Graph } from './graph.ts';
 import { Mentions } from './mentions.ts';
@@ -64,7 +65,7 @@ class Flowchart {
       const [, id, shape, data = ''] = this.#take(NODE) ?? [];
       if (id === undefined) {
         const [rest] = this.#text.slice(this.#at).split('\n', 1);
-        throw new InputError('mermaid.syntax', { line: this.#line, found: shown(rest) });
+        throw fileError('mermaid.syntax', { line: this.#line, found: shown(rest) });
       }
       const label = shape ?? /label:\s*("[^"]*"|[^,]*)/.exec(data)?.[1];
       this.mentions.node(id, { line: this.#line, column: 1 }, label ? [['label', plainText(label)]] : []);
@@ -99,10 +100,10 @@ class Flowchart {
 export function readMermaid(written: string, name: string): Graph {
   const text = written.replace(/\r\n?/g, '\n');
   const fences = [...text.matchAll(/^```mermaid/gm)];
-  if (fences.length > 1) throw new InputError('mermaid.several', { count: fences.length });
+  if (fences.length > 1) throw fileError('mermaid.several', { count: fences.length });
   const from = fences[0]?.index ?? 0;
   const start = MERMAID_START.exec(text.slice(from));
-  if (!start?.[1]) throw new InputError('mermaid.type', { type: start?.[2] ?? '?' });
+  if (!start?.[1]) throw fileError('mermaid.type', { type: start?.[2] ?? '?' });
   const at = from + start.index + start[0].length;
   const end = text.indexOf('\n```', at);
   const chart = new Flowchart(end < 0 ? text : text.slice(0, end), at);

@@ -2,7 +2,7 @@ import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { isTrue } from './attributes.ts';
 import { graphOf } from './graph.ts';
 import type { Graph } from './graph.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { attributesOf, elementsOf, isEdge, isList } from './objects.ts';
 import type { Element } from './objects.ts';
 
@@ -30,7 +30,7 @@ function entriesOf(value: Json | undefined, path: string): Element[] {
   if (isObject(value)) {
     return Object.entries(value).map(([key, item]) => ({ value: item, key, place: { path: `${path}.${key}` } }));
   }
-  throw new InputError(value === undefined ? 'node-link.missing-list' : 'node-link.no-list', { path });
+  throw fileError(value === undefined ? 'node-link.missing-list' : 'node-link.no-list', { path });
 }
 
 type Lists = { readonly nodes: readonly Element[]; readonly links: readonly Element[] };

@@ -16,7 +16,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { LinkId, NodeId } from '../../core/model/topology.ts';
 import { headerOf, MESSAGE_LINK } from '../captures/headers.ts';
-import { NODES_MAX } from '../graphs/graph.ts';
+import { NODES_MAX } from '../graphs/limits.ts';
 import type { Source } from '../captures/transport/conversation.ts';
 import { payloadOf, Streams, type Heard } from '../captures/streams.ts';
 import { joined } from '../../wire/joined.ts';

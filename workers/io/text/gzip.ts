@@ -1,6 +1,7 @@
 /** Files in gzip (RFC 1952). */
 import { Gunzip } from 'fflate';
 import { joined } from '../../wire/joined.ts';
+import { fileError } from './file-error.ts';
 import { InputError } from './input-error.ts';
 
 /** A gzipped file is unpacked in memory. */
@@ -23,7 +24,7 @@ export function gunzip(file: Bytes): { readonly bytes: Uint8Array; readonly isWh
   const stream = new Gunzip((piece) => {
     pieces.push(piece);
     size += piece.length;
-    if (size > UNPACKED_BYTES_MAX) throw new InputError('capture.unpacked', { maximum: UNPACKED_BYTES_MAX });
+    if (size > UNPACKED_BYTES_MAX) throw fileError('capture.unpacked', { maximum: UNPACKED_BYTES_MAX });
   });
   try {
     for (let at = 0; at < file.length; at += PIECE_BYTES) stream.push(file.subarray(at, at + PIECE_BYTES));
@@ -42,6 +43,6 @@ export function gunzip(file: Bytes): { readonly bytes: Uint8Array; readonly isWh
 export function unpacked<File extends Bytes>(file: File): File | Uint8Array {
   if (!isGzip(file)) return file;
   const { bytes, isWhole } = gunzip(file);
-  if (!isWhole) throw new InputError('file.gzip-damaged');
+  if (!isWhole) throw fileError('file.gzip-damaged');
   return bytes;
 }

@@ -23,8 +23,8 @@ export class InputError extends Error {
   readonly key: ProblemKey;
   readonly args: NoteArgs;
 
-  constructor(key: ProblemKey, args: NoteArgs = {}) {
-    super(filled(english[key], args));
+  constructor(key: ProblemKey, args: NoteArgs = {}, sentence: string = english[key]) {
+    super(filled(sentence, args));
     this.name = 'InputError';
     this.key = key;
     this.args = args;

@@ -1,6 +1,7 @@
 import type { TextPlace } from './decode.ts';
-import { InputError } from './input-error.ts';
-import type { PlacedKey } from './text.en.ts';
+import { fileError } from './file-error.ts';
+import type { InputError } from './input-error.ts';
+import type { PlacedKey } from './file-errors/text.en.ts';
 
 /** Where in a file something was found: line and column of a text, or the path in a JSON document. */
 export type FilePosition = TextPlace | { readonly path: string };
@@ -11,5 +12,5 @@ export function placedError(
   place: FilePosition,
   args: { readonly [slot: string]: string | number },
 ): InputError {
-  return new InputError('path' in place ? `${key}.path` : `${key}.line`, { ...args, ...place });
+  return fileError('path' in place ? `${key}.path` : `${key}.line`, { ...args, ...place });
 }

@@ -1,36 +1,9 @@
-import { atPlaces } from './placed.ts';
-
 /**
  * What is wrong with what somebody gave us, in English. `{name}` is a slot. The Chinese sentences are in `text.zh.ts`.
  */
 
-/** These happen at a place in a file: each is made into two sentences, one with line and column and one with a path. */
-const placed = {
-  'graph.duplicate-node': 'the id {id} belongs to two nodes; every node needs its own',
-  'graph.long-id': 'the id {id} is longer than {maximum} characters',
-  'graph.unknown-end': 'the edge from {source} to {target} names the node {id}, which the file does not have',
-  'graph.unknown-end-nearest':
-    'the edge from {source} to {target} names the node {id}, which the file does not have (did you mean {nearest}?)',
-  'graph.cost-missing': 'the edge {link} has no {attribute}; to be the cost, every edge must have it',
-  'graph.cost-bad': 'the edge {link} has {attribute} = {value}; a cost is a number, zero or more',
-  'graph.cost-negative':
-    'the edge {link} has {attribute} = {value}; negative costs need Bellman–Ford, which the scenario algorithm-bellman-ford shows; links here cost zero or more',
-  'graph.cost-whole':
-    'the edge {link} has {attribute} = {value}; this protocol carries whole numbers from 1 to 65535, --cost-divide N divides and rounds',
-  'graph.cost-large':
-    'the edge {link} has {attribute} = {value}; this protocol carries costs up to 65535, --cost-divide N makes them smaller',
-  'graphml.root': 'the outermost element is {tag}; <graphml> was expected',
-  'graphml.no-graph': 'there is no <graph> inside <graphml>',
-  'graphml.two-graphs': 'a second <graph> begins; a file can hold only one',
-  'graphml.hyperedge': 'a <hyperedge> joins more than two nodes; <edge> is expected',
-  'graphml.attribute-missing': '<{tag}> has no {attribute}; it needs one',
-  'node-link.id': 'found {found}; an id is expected, a text or a number',
-  'gml.two-graphs': 'a second graph begins; a file can hold only one',
-} as const;
-
-const plain = {
+export const texts = {
   'file.too-large': 'The file has {bytes} bytes; at most {maximum} are read.',
-  'file.too-large-to-write': 'The file would have more than {maximum} bytes.',
   'parts.name': 'The name {part} has one of / # + *, which topics and arrows use; choose another.',
   'parts.unknown': '{part} names {name}, which is no part; the parts are {known}.',
   'parts.arrow': '{part} cannot have “{arrow}: {name}”, because {name} is of the kind {kind}; possible kinds: {kinds}.',
@@ -117,102 +90,21 @@ const plain = {
   'file.encoding-broken':
     'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
   'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
-  'file.unknown-format':
-    'This file format is not supported. Graphs: {graphs}. Traffic: {traffic}. Configurations: {configurations}. Scenarios are YAML or JSON, and recordings JSON.',
-  'file.access-log':
-    'This is an access log. It serves as the setting "trace" of a load-balancing scenario: netsplit run balance --set trace=@FILE, or "From a file…" in the settings.',
-  'file.history': 'This is a history of operations; netsplit check FILE judges it.',
-  'graph.many-edges': 'The graph has more than {maximum} links, which is the limit.',
-  'dot.syntax':
-    'Line {line}, column {column}: this Graphviz file cannot be read from here on. If Graphviz accepts it, gv2gml FILE writes it as GML.',
-  'dot.unread': 'This Graphviz file is too large or nested too deeply; gv2gml FILE writes it as GML.',
-  'mermaid.syntax': 'Line {line} of this Mermaid flowchart: found {found}; a node or a link is expected.',
-  'mermaid.type': 'This Mermaid diagram is of the type {type}; only flowcharts are read as networks.',
-  'mermaid.several': 'The file has {count} Mermaid diagrams; save the one to open as a file of its own.',
-  'edge-list.header':
-    'Line {line}: the columns are {found}; a table is read as a square matrix, or as a list of edges with the columns source and target.',
-  'file.gzip-damaged': 'This gzip file is cut off or damaged.',
   'graph.needs-both-ways':
     '{protocol} needs links that carry both ways, and this graph is read as directed. Use Dijkstra, or read it as undirected (--undirected).',
-  'matrix.row': 'Line {line}: this row of the matrix has {found} entries, and {expected} are expected.',
-  'matrix.entry':
-    'Line {line}: the matrix has the entry {found}; a number is expected, or 0, -1, inf or nothing for no link.',
-  'matrix.shape':
-    'Line {line}: {rows} rows of {columns} fields are neither a square matrix nor a list of edges with named columns.',
-  'adjacency.syntax': 'This dictionary of neighbours cannot be read: {detail}.',
-  'adjacency.neighbours':
-    'The neighbours of {node} cannot be read; names are expected, each perhaps with a number behind it.',
-  'drawio.damaged': 'The compressed page of this draw.io file is damaged.',
-  'edge-list.end': 'Line {line}: the edge {found} lacks one of its two ends.',
   'trace.access': 'Line {line} of this access log has no time of a request: {found}.',
-  'config.no-servers': 'The file has no {block} with 1 to {maximum} servers that take requests.',
-  'config.nginx-syntax':
-    'Line {line}, column {column}: the braces of this nginx configuration do not match, or a semicolon is missing.',
-  'config.nginx-semicolon': 'A server of the upstream {name} lacks its semicolon.',
-  'config.no-kafka': 'These properties hold no setting of a Kafka broker, producer or consumer.',
-  'config.no-queues': 'These RabbitMQ definitions have no queue, so no message could go anywhere.',
-  'config.no-services': 'This Compose file has no service that serves requests or messages.',
   'compared.flow': 'Traffic, before any change',
   'compared.rate': 'Rate: recorded | simulated',
   'compared.latency': 'Latency: recorded | simulated',
-  'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
-  'file.no-graph': 'This is a {kind}, but a graph is expected.',
-  'file.no-scenario': 'This is a {kind}, but a scenario is expected.',
-  'file.no-recording': 'This is a {kind}, but a recording is expected.',
-  'file.unknown-document':
-    'This JSON is neither a graph ("nodes" and "links" or "edges") nor a scenario ("version", "topology" …) nor a recording ("netsplit").',
 
-  'har.entry': 'Entry {number} of the HTTP archive has no "startedDateTime" or no request with a "url".',
-  'har.empty': 'The HTTP archive has no entries: there is nothing to show.',
-  'har.too-many':
-    'The HTTP archive has {count} requests and messages; at most {maximum} are shown. Filter the requests before you export them.',
-  'har.no-traffic': 'No entry of the HTTP archive went over the network: all came from a cache or have no host.',
-  'shiviz.too-many': 'The log has {count} events; at most {maximum} are shown.',
-  'spans.zipkin-1': 'These spans have the format of Zipkin’s API version 1; export them from /api/v2.',
-  'spans.empty': 'This {format} file has no span with a time.',
-  'spans.too-many': 'The file has {count} spans; at most {maximum} are shown. Export fewer traces.',
-  'containerlab.template':
-    'Line {line}: this containerlab file is a Go template; open the topology that containerlab renders from it.',
-  'shiviz.clock': 'Line {line}: the clock of {host} is {found}; it has to count the events of {host} itself.',
   'capture.no-setting': 'The capture has no requests with responses: there is nothing to simulate.',
-  'capture.damaged':
-    'The capture is damaged at packet {packet}, byte {offset} of the file: no valid packet begins there.',
-  'capture.unpacked': 'Unpacked, the file exceeds the limit of {maximum} bytes; editcap -r saves a part of a capture.',
   'capture.too-many': 'The capture has more than {maximum} packets; Wireshark or editcap -r can save a part of it.',
-  'capture.too-long':
-    'The first and the last packet of the capture are {days} days apart, and at most {maximum} are shown; Wireshark or editcap -A can leave out packets with a wrong time.',
-  'capture.no-packets': 'The capture has no IP packets: there is nothing to show.',
-  'capture.link':
-    'The capture has an unsupported link type ({link}); Ethernet, Linux cooked, loopback, raw IP, PPP, Cisco HDLC and NFLOG are supported.',
-  'capture.hosts':
-    'The capture has {count} hosts and {links} communicating pairs; at most {maximum} and {maximumLinks} are shown. A filter in Wireshark can save a part of it.',
-  'capture.select':
-    'There are {packets} packets ({megabytes} MB) in {seconds} s, and a run holds at most {maximum} ({maximumMegabytes} MB). Select a range of time or a filter: on the command line --from, --to or --filter.',
   'capture.not-attached': 'The capture {name} ({bytes} bytes) of this run is missing or cut off.',
   'capture.stopped': 'Reading was stopped.',
   'file.changed': 'The file has changed. Open it again.',
-  'capture.none-selected': 'None of the {all} packets of the capture is in this range of time and matches the filter.',
-  'capture.decode-as':
-    '“Decode as” is {found}; PORT=PROTOCOL is expected, such as 29092=kafka, with one of {protocols}.',
-  'capture.filter-field':
-    'Packets are selected before their messages are read, so the filter cannot use {name}; it can use {names}.',
   'capture.options':
     '--decode-as, --from, --to and --filter are for files of packets (pcap, pcapng), and this is none.',
   'capture.fixed': 'This was recorded: what happened then cannot be changed.',
-
-  'xml.broken': 'Line {line}, column {column}: the XML is broken. {detail}',
-  'xml.ends-early': 'The XML ends before </{tag}>; the file is incomplete.',
-  'xml.refused': 'The XML is not read: {detail}.',
-  'xml.no-element': 'The XML holds no element; <graphml> is expected.',
-  'xml.two-roots': 'Line {line}, column {column}: a second outermost element <{tag}> begins; an XML file has one.',
-
-  'gexf.no-graph': 'There is no <graph> inside <gexf>.',
-  'gml.key': 'Line {line}, column {column}: found {found}; a name or a closing bracket is expected.',
-  'gml.value':
-    'Line {line}, column {column}: found {found}; a number, a text in quotes or an opening bracket is expected.',
-  'gml.text': 'Line {line}, column {column}: the text that begins here has no closing quote.',
-  'gml.ends-early': 'Line {line}, column {column}: the GML ends too early.',
-  'gml.no-graph': 'The GML holds no graph; graph [ … ] is expected.',
 
   'json.expected-value': 'Line {line}, column {column}: found {found}; a value is expected.',
   'json.expected-key': 'Line {line}, column {column}: found {found}; a name in double quotes is expected.',
@@ -231,22 +123,14 @@ const plain = {
     '{what} on these {count} nodes needs more than the {gigabytes} GB of memory that a run can have; Dijkstra finds the shortest paths of such a network.',
   'size.grown': 'This setting makes a network of {nodes} nodes and {links} new links, which does not fit into memory.',
 
-  'graph.empty': 'The graph has no node; at least one is expected.',
   'graph.too-many-for':
     '{what} runs on at most {maximum} nodes, and the network has {count}; Dijkstra computes the same routes.',
-  'graph.too-many-nodes': 'The graph has {count} nodes; at most {maximum} are read.',
-  'graph.too-many-links': 'The graph has {count} links; at most {maximum} are read.',
-  'graph.no-cost': 'No edge has the attribute {attribute}, and none has a number that could be the cost.',
-  'graph.no-cost-known': 'No edge has the attribute {attribute}; these can be the cost: {known}.',
-  'graph.no-cost-nearest': 'No edge has the attribute {attribute} (did you mean {nearest}?).',
   'graph.no-node': 'There is no node {name}.',
   'graph.no-node-nearest': 'There is no node {name} (did you mean {nearest}?).',
   'graph.label-twice': 'Several nodes are labelled {name}: {ids}. Name the one you mean by its id.',
   'graph.divide': 'The divisor is {value}; a number above zero is expected.',
   'node-link.no-document':
     'The JSON is not an object; node-link JSON is an object with "nodes" and "links" or "edges".',
-  'node-link.missing-list': '"{path}" is missing; node-link JSON has "nodes" and "links" or "edges".',
-  'node-link.no-list': '"{path}" is not a list; a list of objects is expected.',
 
   'value.unknown-key': '{path} is not known here; known are: {known}.',
   'value.unknown-key-nearest': '{path} is not known here (did you mean "{nearest}"?).',
@@ -455,11 +339,3 @@ const plain = {
   'filter.unknown-nearest': 'No packet has a field {name} (did you mean {nearest}?).',
   'settings.bug-nearest': 'No protocol of this scenario has a bug switch {name} (did you mean {nearest}?).',
 } as const;
-
-export type PlacedKey = keyof typeof placed;
-
-export const texts = { ...atPlaces(placed, 'Line {line}, column {column}: ', '{path}: ', '.'), ...plain };
-
-/** What a translation has to hold. */
-export type Plain = { readonly [key in keyof typeof plain]: string };
-export type Placed = { readonly [key in PlacedKey]: string };

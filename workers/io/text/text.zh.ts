@@ -1,33 +1,9 @@
-import { atPlaces } from './placed.ts';
-import type { Placed, Plain } from './text.en.ts';
+import type { texts as english } from './text.en.ts';
 
 /** 给进来的东西哪里不对。`{name}` 是空位；英文句子在 `text.en.ts`。 */
 
-const placed: Placed = {
-  'graph.duplicate-node': '有两个节点的 id 都是 {id}，每个节点要有自己的 id',
-  'graph.long-id': 'id {id} 超过了 {maximum} 个字符',
-  'graph.unknown-end': '从 {source} 到 {target} 的边指向节点 {id}，文件里没有这个节点',
-  'graph.unknown-end-nearest':
-    '从 {source} 到 {target} 的边指向节点 {id}，文件里没有这个节点（你是想写 {nearest} 吗？）',
-  'graph.cost-missing': '边 {link} 没有 {attribute}；用作代价的属性，每条边都必须有',
-  'graph.cost-bad': '边 {link} 的 {attribute} 是 {value}；代价必须是不小于 0 的数',
-  'graph.cost-negative':
-    '边 {link} 的 {attribute} 是 {value}；负代价要用 Bellman–Ford 算法，见场景 algorithm-bellman-ford；这里链路的代价不能小于 0',
-  'graph.cost-whole':
-    '边 {link} 的 {attribute} 是 {value}；这个协议的代价是 1 到 65535 的整数，可用 --cost-divide N 相除并取整',
-  'graph.cost-large': '边 {link} 的 {attribute} 是 {value}；这个协议的代价最大为 65535，可用 --cost-divide N 把它变小',
-  'graphml.root': '最外层的元素是 {tag}，应当是 <graphml>',
-  'graphml.no-graph': '<graphml> 里没有 <graph>',
-  'graphml.two-graphs': '这里出现了第二个 <graph>；一个文件只读一个图',
-  'graphml.hyperedge': '<hyperedge> 连接了两个以上的节点；请改用 <edge>',
-  'graphml.attribute-missing': '<{tag}> 缺少 {attribute}',
-  'node-link.id': '这里是 {found}，应当是一个 id：文本或数字',
-  'gml.two-graphs': '这里出现了第二个图；一个文件只读一个图',
-};
-
-const plain: Plain = {
+export const texts: { readonly [key in keyof typeof english]: string } = {
   'file.too-large': '文件有 {bytes} 字节，最多可以读取 {maximum} 字节。',
-  'file.too-large-to-write': '文件会超过 {maximum} 字节。',
   'parts.name': '名称 {part} 含有 / # + * 之一，这些字符用于主题和箭头；请换一个名称。',
   'parts.unknown': '{part} 指向 {name}，但没有这个组件；现有组件：{known}。',
   'parts.arrow': '{part} 不能写“{arrow}: {name}”，因为 {name} 的类型是 {kind}；可用的类型：{kinds}。',
@@ -104,89 +80,20 @@ const plain: Plain = {
   'file.encoding-broken':
     '第 {line} 行第 {column} 列：这些字节不符合 {encoding} 编码，文件使用的是其他编码；请另存为 UTF-8。',
   'file.packed': '这个文件是压缩文件（{format}）；请先解压，或者另存为文本，表格请存为 CSV。',
-  'file.unknown-format':
-    '不支持这种文件格式。图：{graphs}。流量：{traffic}。配置：{configurations}。场景是 YAML 或 JSON，录制是 JSON。',
-  'file.access-log':
-    '这是访问日志，可用作负载均衡场景的 "trace" 设置：运行 netsplit run balance --set trace=@FILE，或在设置里从文件载入。',
-  'file.history': '这是操作历史，请用 netsplit check FILE 检查。',
-  'graph.many-edges': '图中的链路超过了 {maximum} 条的上限。',
-  'dot.syntax':
-    '第 {line} 行第 {column} 列：这个 Graphviz 文件从这里起无法读取。如果 Graphviz 能读它，可用 gv2gml FILE 转成 GML。',
-  'dot.unread': '这个 Graphviz 文件太大或嵌套太深，可用 gv2gml FILE 转成 GML。',
-  'mermaid.syntax': 'Mermaid 流程图第 {line} 行：这里是 {found}，应为节点或连线。',
-  'mermaid.type': '这个 Mermaid 图的类型是 {type}；只有流程图才能读作网络。',
-  'mermaid.several': '文件里有 {count} 个 Mermaid 图；请把要打开的那个单独存成文件。',
-  'edge-list.header': '第 {line} 行：各列是 {found}；表格应当是方阵，或者带 source 和 target 两列的边列表。',
-  'file.gzip-damaged': '这个 gzip 文件不完整或已损坏。',
   'graph.needs-both-ways':
     '{protocol} 需要双向链路，而这个图是按有向图读取的。请改用 Dijkstra 算法，或按无向图读取（--undirected）。',
-  'matrix.row': '第 {line} 行：矩阵的这一行有 {found} 个元素，应当是 {expected} 个。',
-  'matrix.entry': '第 {line} 行：矩阵中有元素 {found}；应当是数字，没有链路时写 0、-1、inf 或留空。',
-  'matrix.shape': '第 {line} 行：{rows} 行、每行 {columns} 个字段，既不是方阵，也不是带列名的边列表。',
-  'adjacency.syntax': '无法读取这个邻接表：{detail}。',
-  'adjacency.neighbours': '无法读取 {node} 的邻居；应当是节点名，每个名字后面可以跟一个数字。',
-  'drawio.damaged': '这个 draw.io 文件中压缩的页面已损坏。',
-  'edge-list.end': '第 {line} 行：边 {found} 缺少一个端点。',
   'trace.access': '访问日志第 {line} 行没有请求的时间：{found}。',
-  'config.no-servers': '文件里没有一个 {block} 带有 1 到 {maximum} 台接收请求的服务器。',
-  'config.nginx-syntax': '第 {line} 行第 {column} 列：这份 nginx 配置的花括号不配对，或者缺少分号。',
-  'config.nginx-semicolon': 'upstream {name} 里有一条 server 缺少分号。',
-  'config.no-kafka': '这份 properties 里没有 Kafka broker、生产者或消费者的设置。',
-  'config.no-queues': '这份 RabbitMQ 定义里没有队列，消息无处可去。',
-  'config.no-services': '这份 Compose 文件里没有处理请求或消息的服务。',
   'compared.flow': '流量（未修改时）',
   'compared.rate': '速率：记录 | 模拟',
   'compared.latency': '延迟：记录 | 模拟',
-  'file.runs': '这个文件包含从场景总览导出的全部运行；请在页面里打开它，再单独保存需要的那一次。',
-  'file.no-graph': '这个文件的类型是 {kind}，这里需要的是图文件。',
-  'file.no-scenario': '这个文件的类型是 {kind}，这里需要的是场景。',
-  'file.no-recording': '这个文件的类型是 {kind}，这里需要的是录像。',
-  'file.unknown-document':
-    '这份 JSON 既不是图（"nodes" 加 "links" 或 "edges"），也不是场景（"version"、"topology" 等），也不是录像（"netsplit"）。',
 
-  'har.entry': 'HTTP 归档的第 {number} 条记录缺少 "startedDateTime"，或者请求缺少 "url"。',
-  'har.empty': 'HTTP 归档里没有记录，没有可以显示的内容。',
-  'har.too-many': 'HTTP 归档里有 {count} 个请求和消息，最多只能显示 {maximum} 个。请先筛选请求再导出。',
-  'har.no-traffic': 'HTTP 归档里没有经过网络的条目：它们都来自缓存，或者没有主机。',
-  'shiviz.too-many': '日志里有 {count} 个事件，最多只能显示 {maximum} 个。',
-  'spans.zipkin-1': '这些 span 是 Zipkin 第 1 版 API 的格式；请从 /api/v2 导出。',
-  'spans.empty': '这个 {format} 文件里没有带时间的 span。',
-  'spans.too-many': '文件里有 {count} 个 span，最多只能显示 {maximum} 个。请少导出一些 trace。',
-  'containerlab.template': '第 {line} 行：这个 containerlab 文件是 Go 模板；请打开 containerlab 渲染出的拓扑。',
-  'shiviz.clock': '第 {line} 行：{host} 的时钟是 {found}；其中应当有 {host} 自己的事件计数。',
   'capture.no-setting': '抓包文件里没有成对的请求和响应，没有可以模拟的内容。',
-  'capture.damaged': '抓包文件在第 {packet} 个包处损坏（文件的第 {offset} 字节）：该位置不是有效数据包的开头。',
-  'capture.unpacked': '文件解压后超过了 {maximum} 字节的上限；可以用 editcap -r 保存抓包的一部分。',
   'capture.too-many': '抓包文件里的数据包超过 {maximum} 个；可以用 Wireshark 或 editcap -r 只保存其中一部分。',
-  'capture.too-long':
-    '抓包文件的首尾两个包相隔 {days} 天，最多只能显示 {maximum} 天；可以用 Wireshark 或 editcap -A 去掉时间有误的包。',
-  'capture.no-packets': '抓包文件里没有 IP 数据包，没有可以显示的内容。',
-  'capture.link': '不支持这种链路类型（{link}）；支持以太网、Linux cooked、环回、原始 IP、PPP、Cisco HDLC 和 NFLOG。',
-  'capture.hosts':
-    '抓包文件里有 {count} 台主机、{links} 对通信双方；最多显示 {maximum} 台和 {maximumLinks} 对。可以在 Wireshark 中过滤后只保存一部分。',
-  'capture.select':
-    '{seconds} s 内共有 {packets} 个数据包（{megabytes} MB），而一次运行最多容纳 {maximum} 个（{maximumMegabytes} MB）。请选择时间范围或填写过滤条件；命令行中用 --from、--to 或 --filter。',
   'capture.not-attached': '这次运行的抓包文件 {name}（{bytes} 字节）缺失或不完整。',
   'capture.stopped': '已停止读取抓包文件。',
   'file.changed': '文件已经变了，请重新打开。',
-  'capture.none-selected': '抓包文件的 {all} 个数据包里，没有一个既在这个时间范围内又符合过滤条件。',
-  'capture.decode-as': '“解码为”填的是 {found}；应写成“端口=协议”，如 29092=kafka，协议可以是 {protocols}。',
-  'capture.filter-field': '选取数据包时还没有解析消息，所以过滤条件不能用 {name}；可以用 {names}。',
   'capture.options': '--decode-as、--from、--to 和 --filter 只适用于抓包文件（pcap、pcapng）。',
   'capture.fixed': '这是抓包记录，已经发生的事件无法修改。',
-
-  'xml.broken': '第 {line} 行第 {column} 列：XML 格式错误。解析器报告：{detail}',
-  'xml.ends-early': 'XML 在 </{tag}> 之前就结束了，文件不完整。',
-  'xml.refused': '无法读取这份 XML：{detail}。',
-  'xml.no-element': 'XML 里没有任何元素，应当有 <graphml>。',
-  'xml.two-roots': '第 {line} 行第 {column} 列：出现了第二个最外层元素 <{tag}>；一份 XML 只能有一个。',
-
-  'gexf.no-graph': '<gexf> 里没有 <graph>。',
-  'gml.key': '第 {line} 行第 {column} 列：这里是 {found}，应当是一个名字或右方括号。',
-  'gml.value': '第 {line} 行第 {column} 列：这里是 {found}，应当是数字、带引号的文本或左方括号。',
-  'gml.text': '第 {line} 行第 {column} 列：从这里开始的文本没有右引号。',
-  'gml.ends-early': '第 {line} 行第 {column} 列：GML 提前结束了。',
-  'gml.no-graph': '这个 GML 里没有图；应当有 graph [ … ]。',
 
   'json.expected-value': '第 {line} 行第 {column} 列：这里是 {found}，应当是一个值。',
   'json.expected-key': '第 {line} 行第 {column} 列：这里是 {found}，应当是双引号里的名字。',
@@ -202,20 +109,12 @@ const plain: Plain = {
     '{what} 在这 {count} 个节点上所需的内存超过了一次运行可用的 {gigabytes} GB；这样的网络可以用 Dijkstra 求最短路径。',
   'size.grown': '这个设置会生成 {nodes} 个节点、{links} 条新链路，内存放不下。',
 
-  'graph.empty': '图里没有节点，至少要有一个。',
   'graph.too-many-for': '{what} 最多在 {maximum} 个节点上运行，这个网络有 {count} 个；Dijkstra 可以算出同样的路由。',
-  'graph.too-many-nodes': '图有 {count} 个节点，最多可以读取 {maximum} 个。',
-  'graph.too-many-links': '图有 {count} 条链路，最多可以读取 {maximum} 条。',
-  'graph.no-cost': '没有任何边带有属性 {attribute}，也没有可以用作代价的数值属性。',
-  'graph.no-cost-known': '没有任何边带有属性 {attribute}；可以用作代价的有：{known}。',
-  'graph.no-cost-nearest': '没有任何边带有属性 {attribute}（你是想写 {nearest} 吗？）。',
   'graph.no-node': '没有节点 {name}。',
   'graph.no-node-nearest': '没有节点 {name}（你是想写 {nearest} 吗？）。',
   'graph.label-twice': '有多个节点的标签都是 {name}：{ids}。请用 id 指明是哪一个。',
   'graph.divide': '除数是 {value}，应当是大于 0 的数。',
   'node-link.no-document': '这份 JSON 不是对象；node-link JSON 是带有 "nodes" 和 "links"（或 "edges"）的对象。',
-  'node-link.missing-list': '缺少 "{path}"；node-link JSON 要有 "nodes" 和 "links"（或 "edges"）。',
-  'node-link.no-list': '"{path}" 不是列表，应当是由对象组成的列表。',
 
   'value.unknown-key': '{path} 不是已知的字段；可用的有：{known}。',
   'value.unknown-key-nearest': '{path} 不是已知的字段（你是想写 "{nearest}" 吗？）。',
@@ -405,5 +304,3 @@ const plain: Plain = {
   'filter.unknown-nearest': '所有数据包里都没有字段 {name}（你是想写 {nearest} 吗？）。',
   'settings.bug-nearest': '这个场景的协议没有错误开关 {name}（你是想写 {nearest} 吗？）。',
 };
-
-export const texts = { ...atPlaces(placed, '第 {line} 行第 {column} 列：', '{path}：', '。'), ...plain };

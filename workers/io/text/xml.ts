@@ -1,7 +1,8 @@
 import { EntityDecoder } from '@nodable/entities';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { placeAt } from './decode.ts';
-import { InputError } from './input-error.ts';
+import { fileError } from './file-error.ts';
+import type { InputError } from './input-error.ts';
 
 /** An element of an XML file. Names are without their namespace prefix. */
 export type XmlElement = {
@@ -93,8 +94,8 @@ function brokenXml({
   const open = /(?:"([^"]+)"\]' found|Unclosed tag '([^']+)')\.$/.exec(msg.slice(-300));
   const tag = open?.[1] ?? open?.[2];
   return tag === undefined
-    ? new InputError('xml.broken', { line, column: col ?? 1, detail: detailOf(msg) })
-    : new InputError('xml.ends-early', { tag });
+    ? fileError('xml.broken', { line, column: col ?? 1, detail: detailOf(msg) })
+    : fileError('xml.ends-early', { tag });
 }
 
 /**
@@ -109,14 +110,14 @@ export function parseXml(text: string): XmlElement {
     parsed = parser.parse(text);
   } catch (error) {
     // What the validator lets pass and the parser refuses: nesting beyond the limit, names that JavaScript reserves.
-    throw new InputError('xml.refused', { detail: detailOf(error instanceof Error ? error.message : String(error)) });
+    throw fileError('xml.refused', { detail: detailOf(error instanceof Error ? error.message : String(error)) });
   }
   const roots = (Array.isArray(parsed) ? (parsed as readonly unknown[]) : [])
     .filter(isParsed)
     .map(elementOf)
     .filter((root) => root !== null);
   const [root, second] = roots;
-  if (!root) throw new InputError('xml.no-element');
-  if (second) throw new InputError('xml.two-roots', { ...placeAt(text, second.offset), tag: second.tag });
+  if (!root) throw fileError('xml.no-element');
+  if (second) throw fileError('xml.two-roots', { ...placeAt(text, second.offset), tag: second.tag });
   return root;
 }

@@ -7,7 +7,7 @@ import { idOf, linkOf, nodesOf } from '../captures/hosts.ts';
 import { withoutLongPauses } from '../captures/pauses.ts';
 import { scenarioOf } from '../captures/scenario.ts';
 import type { Warning } from '../scenarios/warnings.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { callsOf, findCauses, nameEndpoint, statusOf, type SpanCall } from './calls.ts';
 import type { TraceFormat } from './detect.ts';
 import { spansIn } from './spans.ts';
@@ -100,9 +100,9 @@ function reportOf(
 /** @throws InputError */
 export function readTraces(document: Json, format: TraceFormat, title: string): Scenario {
   const all = spansIn(document, format);
-  if (all.length > SPANS_MAX) throw new InputError('spans.too-many', { count: all.length, maximum: SPANS_MAX });
+  if (all.length > SPANS_MAX) throw fileError('spans.too-many', { count: all.length, maximum: SPANS_MAX });
   const forest = forestOf(all.filter(({ start }) => Number.isFinite(start)));
-  if (forest.spans.length === 0) throw new InputError('spans.empty', { format });
+  if (forest.spans.length === 0) throw fileError('spans.empty', { format });
   const calls = callsOf(forest.spans);
   const latencyOf = latenciesOf(calls);
   const services = [...calls.flatMap(({ from, to }) => [from, to]), ...forest.spans.map(({ span }) => span.service)];

@@ -1,7 +1,7 @@
 /** The spans of OTLP's JSON, of Jaeger's and of Zipkin's (version 2), in one form. */
 import { MICROSECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { contentsOf, type TraceFormat } from './detect.ts';
 import { maskStatement, maskUrls } from '../text/secrets.ts';
 
@@ -100,7 +100,7 @@ function jaegerSpans({ spans, processes }: JsonObject): readonly Span[] {
 }
 
 function zipkinSpans(span: JsonObject): readonly Span[] {
-  if ('binaryAnnotations' in span) throw new InputError('spans.zipkin-1');
+  if ('binaryAnnotations' in span) throw fileError('spans.zipkin-1');
   const tags = new Map(Object.entries(objectOf(span['tags'])).map(([key, value]) => [key, textOf(value)]));
   const { serviceName, ipv4, ipv6 } = objectOf(span['remoteEndpoint']);
   if (serviceName) tags.set('peer.service', textOf(serviceName));

@@ -4,7 +4,7 @@ import type { Settings } from '../../../core/model/setting.ts';
 import { DEFAULT_DETECTION, defaultDirection, type LinkSpec, type NodeId } from '../../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { joinNames } from '../../../core/util/names.ts';
-import { LINKS_MAX } from '../../graphs/graph.ts';
+import { LINKS_MAX } from '../../graphs/limits.ts';
 import { shown } from '../../text/input-error.ts';
 import type { Names } from './nodes.ts';
 import { isList, itemsOf, omitted, type Path, type Reader } from './reader.ts';

@@ -2,7 +2,7 @@
 import type { NodeId, NodeSpec } from '../../../core/model/topology.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { numbered } from '../../../protocols/shared/scenarios/topology.ts';
-import { NODES_MAX } from '../../graphs/graph.ts';
+import { NODES_MAX } from '../../graphs/limits.ts';
 import { shown } from '../../text/input-error.ts';
 import { validated } from '../../text/validate.ts';
 import { nodeSpec } from '../scenario-schema.ts';

@@ -8,7 +8,7 @@ import { listCallsInSteps } from '../../../protocols/systems/parts/calls.ts';
 import { compose, type Composition, type Transport } from '../../../protocols/systems/parts/compose.ts';
 import { kindNames, partKinds, type KindName } from '../../../protocols/systems/parts/kinds.ts';
 import { endOf, type Part } from '../../../protocols/systems/parts/part.ts';
-import { NODES_MAX } from '../../graphs/graph.ts';
+import { NODES_MAX } from '../../graphs/limits.ts';
 import { readEndpoints, readMix, type ReadEnd } from './endpoints.ts';
 import { placeInRegion, type Names } from './nodes.ts';
 import { readAutoscaling, readCurve, readRequests, readWork } from './part-values.ts';
