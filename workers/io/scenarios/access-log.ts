@@ -1,6 +1,7 @@
 /** The access log of a web server: the common and the combined format, or an object of JSON a line. */
 import { isObject, type Json } from '../../core/util/json.ts';
-import { InputError, shown } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import { shown } from '../text/input-error.ts';
 import { spelledTime } from '../text/spelled-time.ts';
 
 /** When a request came (ns since 1970), and from whom. */
@@ -78,7 +79,7 @@ export function readAccessLog(text: string): readonly Access[] {
     if (/^\s*(#|$)/.test(written)) return [];
     const { time = '', client = '' } = fieldsOf(written);
     const at = instantIn(time);
-    if (at === null) throw new InputError('trace.access', { line: index + 1, found: shown(written) });
+    if (at === null) throw fileError('trace.access', { line: index + 1, found: shown(written) });
     return [{ at, client, line: index + 1 }];
   });
   return spread(accesses);

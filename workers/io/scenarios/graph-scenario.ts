@@ -8,7 +8,8 @@ import type { GeographicPosition, LinkDirection, LinkSpec, Topology } from '../.
 import { assertAttribute, costOf } from '../graphs/costs.ts';
 import type { CostChoice } from '../graphs/costs.ts';
 import type { Graph } from '../graphs/graph.ts';
-import { InputError, shown } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
+import { shown } from '../text/input-error.ts';
 import { shortened } from '../graphs/names.ts';
 import { nearest } from '../text/nearest.ts';
 import { graphProtocolsOf, place } from './placement.ts';
@@ -49,7 +50,7 @@ export function slug(name: string): string {
 function networkOf(graph: Graph, choice: CostChoice, directed: boolean): Topology {
   const { cost: attribute, costDivide } = choice;
   if (costDivide !== undefined && !(Number.isFinite(costDivide) && costDivide > 0)) {
-    throw new InputError('graph.divide', { value: shown(costDivide) });
+    throw fileError('graph.divide', { value: shown(costDivide) });
   }
   if (attribute !== undefined) assertAttribute(graph.links, graph.costs, attribute);
   const positions = new Map(graph.nodes.map((node) => [node.id, node.position]));
@@ -87,7 +88,7 @@ export function scenarioOf(
   } = protocols.find(({ name, most = Infinity, directed: can = false }) =>
     protocol === undefined ? graph.nodes.length <= most && (can || !isDirected) : name === protocol,
   ) ?? protocols[0]!;
-  if (isDirected && !follows) throw new InputError('graph.needs-both-ways', { protocol: what });
+  if (isDirected && !follows) throw fileError('graph.needs-both-ways', { protocol: what });
   const network = networkOf(graph, { ...costs, wholeCosts }, isDirected);
   const title = shortened(graph.name);
   const sheet = sheetOf(`routing-${slug(graph.name)}`, { en: title, zh: title }, network, {
@@ -111,7 +112,7 @@ export function findNode(graph: Graph, typed: string): string {
   if (graph.nodes.some((node) => node.id === name)) return name;
   const labelled = graph.nodes.filter((node) => node.label === name || node.name === name);
   if (labelled.length > 1) {
-    throw new InputError('graph.label-twice', { name: shown(name), ids: labelled.map((node) => node.id) });
+    throw fileError('graph.label-twice', { name: shown(name), ids: labelled.map((node) => node.id) });
   }
   const [node] = labelled;
   if (node) return node.id;
@@ -119,6 +120,6 @@ export function findNode(graph: Graph, typed: string): string {
     name,
     graph.nodes.flatMap(({ id, label }) => [id, label]),
   );
-  if (meant === null) throw new InputError('graph.no-node', { name: shown(name) });
-  throw new InputError('graph.no-node-nearest', { name: shown(name), nearest: shown(meant) });
+  if (meant === null) throw fileError('graph.no-node', { name: shown(name) });
+  throw fileError('graph.no-node-nearest', { name: shown(name), nearest: shown(meant) });
 }

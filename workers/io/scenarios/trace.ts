@@ -4,6 +4,7 @@
  */
 import { SECOND, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
 import { timeOf, type Traced } from '../../core/model/trace.ts';
+import { fileError } from '../text/file-error.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
 import { hasDecimalComma, isAmbiguous, plainCharacters, withPoint } from '../text/numeral.ts';
@@ -40,7 +41,7 @@ function columnsOf({ fields, line }: Row): ReadonlyMap<string, Named> {
   const columns = new Map<string, Named>();
   for (const { column, at, unit } of named) {
     if (!COLUMNS.some((known) => known === column)) continue;
-    if (columns.has(column)) throw new InputError('trace.header', { line, found: shown(fields.join(',')) });
+    if (columns.has(column)) throw fileError('trace.header', { line, found: shown(fields.join(',')) });
     columns.set(column, { at, unit });
   }
   for (const { column, at } of named) {
@@ -51,7 +52,7 @@ function columnsOf({ fields, line }: Row): ReadonlyMap<string, Named> {
           COLUMNS.filter((known) => !columns.has(known)),
         );
     if (meant !== null) {
-      throw new InputError('trace.column-nearest', { line, found: shown(fields[at]), known: COLUMNS, nearest: meant });
+      throw fileError('trace.column-nearest', { line, found: shown(fields[at]), known: COLUMNS, nearest: meant });
     }
   }
   return columns;
@@ -67,7 +68,7 @@ function numbersIn(rows: readonly Row[], columns: readonly Named[]): (text: stri
   );
   return (text, line) => {
     const cell = plainCharacters(text);
-    if (!decimalComma && isAmbiguous(cell)) throw new InputError('trace.comma', { line, found: shown(text) });
+    if (!decimalComma && isAmbiguous(cell)) throw fileError('trace.comma', { line, found: shown(text) });
     return withPoint(cell, decimalComma);
   };
 }
@@ -83,16 +84,16 @@ class Clock {
 
   /** @throws InputError for what is no time, or is one of another kind than the first */
   time(spelled: Spelled | null, text: string, line: number): Nanoseconds {
-    if (spelled === null) throw new InputError('trace.time', { line, found: shown(text) });
+    if (spelled === null) throw fileError('trace.time', { line, found: shown(text) });
     this.#first ??= { ...spelled, text };
     const isDate = this.#first.from === '1970';
     if ((spelled.from === '1970') !== isDate) {
-      throw new InputError('trace.mixed', { line, found: shown(text), first: shown(this.#first.text) });
+      throw fileError('trace.mixed', { line, found: shown(text), first: shown(this.#first.text) });
     }
     if (spelled.from !== 'midnight') this.#isOfDay = false;
     const time = Number(isDate ? spelled.at - this.#first.at : spelled.at);
     if (Math.abs(time) > TIME_MAX) {
-      throw new InputError('trace.late', { line, found: shown(text), first: shown(this.#first.text) });
+      throw fileError('trace.late', { line, found: shown(text), first: shown(this.#first.text) });
     }
     this.#earliest = Math.min(this.#earliest, time);
     return time;
@@ -126,7 +127,7 @@ function tabled(header: Row, rows: readonly Row[], clock: Clock): Traced[] {
     }
     const worked = work ? (fields[work.at] ?? '') : '';
     const duration = worked === '' ? null : spelledDuration(numberIn(worked, line), work?.unit ?? null);
-    if (worked !== '' && duration === null) throw new InputError('trace.work', { line, found: shown(worked) });
+    if (worked !== '' && duration === null) throw fileError('trace.work', { line, found: shown(worked) });
     requests.push(
       request(clock.time(spelled, text, line), key ? (fields[key.at] ?? '').normalize('NFC') : '', duration),
     );
@@ -156,7 +157,7 @@ function listed(text: string, clock: Clock): Traced[] {
     lines += 1;
     if (fields.length > 1 && !fields.every((field) => /[a-z]$/i.test(field))) several ??= { fields, line };
     if (several && lines > 1) {
-      throw new InputError('trace.no-header', { line: several.line, found: shown(several.fields.join(',')) });
+      throw fileError('trace.no-header', { line: several.line, found: shown(several.fields.join(',')) });
     }
     for (const field of fields) requests.push(clock.time(spelledTime(field, null), field, line));
   }
@@ -167,9 +168,9 @@ function listed(text: string, clock: Clock): Traced[] {
 function headerError({ fields, line }: Row): InputError {
   const wrong = fields.map((field) => columnOf(field).column).find((name) => nearest(name, ['time']) !== null);
   if (wrong !== undefined) {
-    return new InputError('trace.column-nearest', { line, found: shown(wrong), known: COLUMNS, nearest: 'time' });
+    return fileError('trace.column-nearest', { line, found: shown(wrong), known: COLUMNS, nearest: 'time' });
   }
-  return new InputError('trace.header', { line, found: shown(fields.join(',')) });
+  return fileError('trace.header', { line, found: shown(fields.join(',')) });
 }
 
 /** Gives each key that may be a secret another name. Different keys stay different, which is all that a run needs of them. */

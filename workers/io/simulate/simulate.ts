@@ -5,7 +5,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { expandShort } from '../scenarios/short/expand.ts';
-import { InputError } from '../text/input-error.ts';
+import { fileError } from '../text/file-error.ts';
 import { brokerSetting } from './broker.ts';
 import { compared } from './compare.ts';
 import { grouped } from './messages.ts';
@@ -75,7 +75,7 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
   const hosts = capture.topology.nodes;
   const traffic = trafficIn(capture);
   const setting = brokerSetting(traffic, hosts, registry) ?? systemSetting(traffic, partNames(hosts));
-  if (!setting) throw new InputError('capture.no-setting');
+  if (!setting) throw fileError('capture.no-setting');
   const document = { ...textsOf(capture, traffic), ...setting.document };
   const leftOut = leftOutOf(hosts, traffic, setting);
   const { scenario } = expandShort(document, registry);

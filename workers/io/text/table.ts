@@ -1,6 +1,6 @@
 /** Tables as text: CSV (RFC 4180), with whatever separates their fields. */
 import Papa from 'papaparse';
-import { InputError } from './input-error.ts';
+import { fileError } from './file-error.ts';
 
 /** Fields without spaces around them, and the line of the text in which they begin, from 1. */
 export type Row = { readonly fields: readonly string[]; readonly line: number };
@@ -21,7 +21,7 @@ function rowsOf(text: string, separator: string, rowsMax: number): readonly Row[
     return row;
   });
   const broken = rowsMax === 0 ? errors.find(({ type }) => type === 'Quotes') : undefined;
-  if (broken) throw new InputError('table.quote', { line: rows[broken.row ?? 0]?.line ?? 1 });
+  if (broken) throw fileError('table.quote', { line: rows[broken.row ?? 0]?.line ?? 1 });
   return rows;
 }
 

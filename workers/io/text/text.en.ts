@@ -90,14 +90,10 @@ export const texts = {
   'file.encoding-broken':
     'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
   'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
-  'graph.needs-both-ways':
-    '{protocol} needs links that carry both ways, and this graph is read as directed. Use Dijkstra, or read it as undirected (--undirected).',
-  'trace.access': 'Line {line} of this access log has no time of a request: {found}.',
   'compared.flow': 'Traffic, before any change',
   'compared.rate': 'Rate: recorded | simulated',
   'compared.latency': 'Latency: recorded | simulated',
 
-  'capture.no-setting': 'The capture has no requests with responses: there is nothing to simulate.',
   'capture.too-many': 'The capture has more than {maximum} packets; Wireshark or editcap -r can save a part of it.',
   'capture.not-attached': 'The capture {name} ({bytes} bytes) of this run is missing or cut off.',
   'capture.stopped': 'Reading was stopped.',
@@ -125,10 +121,6 @@ export const texts = {
 
   'graph.too-many-for':
     '{what} runs on at most {maximum} nodes, and the network has {count}; Dijkstra computes the same routes.',
-  'graph.no-node': 'There is no node {name}.',
-  'graph.no-node-nearest': 'There is no node {name} (did you mean {nearest}?).',
-  'graph.label-twice': 'Several nodes are labelled {name}: {ids}. Name the one you mean by its id.',
-  'graph.divide': 'The divisor is {value}; a number above zero is expected.',
   'node-link.no-document':
     'The JSON is not an object; node-link JSON is an object with "nodes" and "links" or "edges".',
 
@@ -262,20 +254,6 @@ export const texts = {
     '{path} is {found}; a branch leaves one that was made before it: a whole number up to {maximum} is expected.',
   'recording.branch': '{path} is {found}; the recording has branches 0 to {maximum}.',
 
-  'table.quote':
-    'Line {line}: a quotation mark is in the middle of a field, or is not closed; inside a quoted field, write it as "".',
-  'trace.time':
-    'Line {line}: the time is {found}; seconds such as 0.25, a duration such as 250ms, 0:00:01.5, or a date such as 2024-01-31T12:00:00.5Z are expected.',
-  'trace.mixed':
-    'Line {line}: the time is {found}, the first one {first}; either all are dates, or all count from the start of the run.',
-  'trace.late': 'Line {line}: the time is {found}, the first one {first}; no run is longer than 104 days.',
-  'trace.comma': 'Line {line}: {found} is ambiguous; use a decimal point and no thousands separator.',
-  'trace.work': 'Line {line}: the work is {found}; seconds such as 0.02, or a duration such as 20ms, are expected.',
-  'trace.column-nearest':
-    'Line {line}: no column is called {found} (did you mean {nearest}?); the columns of a trace are {known}.',
-  'trace.header': 'Line {line}: the columns are {found}; a column time is expected, and none twice.',
-  'trace.no-header':
-    'Line {line}: {found} may be several times, or a time and something else; a first line that names the columns is expected, such as time,work.',
   'trace.fields': 'Line {line}: {found} fields; as many as there are columns are expected, {expected}.',
 
   'branch.no-intervention': 'This branch has no intervention {id}.',

@@ -80,14 +80,10 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'file.encoding-broken':
     '第 {line} 行第 {column} 列：这些字节不符合 {encoding} 编码，文件使用的是其他编码；请另存为 UTF-8。',
   'file.packed': '这个文件是压缩文件（{format}）；请先解压，或者另存为文本，表格请存为 CSV。',
-  'graph.needs-both-ways':
-    '{protocol} 需要双向链路，而这个图是按有向图读取的。请改用 Dijkstra 算法，或按无向图读取（--undirected）。',
-  'trace.access': '访问日志第 {line} 行没有请求的时间：{found}。',
   'compared.flow': '流量（未修改时）',
   'compared.rate': '速率：记录 | 模拟',
   'compared.latency': '延迟：记录 | 模拟',
 
-  'capture.no-setting': '抓包文件里没有成对的请求和响应，没有可以模拟的内容。',
   'capture.too-many': '抓包文件里的数据包超过 {maximum} 个；可以用 Wireshark 或 editcap -r 只保存其中一部分。',
   'capture.not-attached': '这次运行的抓包文件 {name}（{bytes} 字节）缺失或不完整。',
   'capture.stopped': '已停止读取抓包文件。',
@@ -110,10 +106,6 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'size.grown': '这个设置会生成 {nodes} 个节点、{links} 条新链路，内存放不下。',
 
   'graph.too-many-for': '{what} 最多在 {maximum} 个节点上运行，这个网络有 {count} 个；Dijkstra 可以算出同样的路由。',
-  'graph.no-node': '没有节点 {name}。',
-  'graph.no-node-nearest': '没有节点 {name}（你是想写 {nearest} 吗？）。',
-  'graph.label-twice': '有多个节点的标签都是 {name}：{ids}。请用 id 指明是哪一个。',
-  'graph.divide': '除数是 {value}，应当是大于 0 的数。',
   'node-link.no-document': '这份 JSON 不是对象；node-link JSON 是带有 "nodes" 和 "links"（或 "edges"）的对象。',
 
   'value.unknown-key': '{path} 不是已知的字段；可用的有：{known}。',
@@ -235,17 +227,6 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'recording.parent': '{path} 是 {found}；分叉的来源必须是更早创建的分叉，应当是不大于 {maximum} 的整数。',
   'recording.branch': '{path} 是 {found}，这份录像的分叉编号是 0 到 {maximum}。',
 
-  'table.quote': '第 {line} 行：字段中间出现了引号，或者引号没有闭合；在带引号的字段中，引号要写成 ""。',
-  'trace.time':
-    '第 {line} 行：时刻是 {found}，应当是秒数（例如 0.25）、时长（例如 250ms）、0:00:01.5，或者日期，例如 2024-01-31T12:00:00.5Z。',
-  'trace.mixed': '第 {line} 行：时刻是 {found}，而第一个是 {first}；要么全是日期，要么全从运行开始算起。',
-  'trace.late': '第 {line} 行：时刻 {found} 距第一个时刻 {first} 太远；一次运行最长 104 天。',
-  'trace.comma': '第 {line} 行：{found} 中的逗号可能是小数点，也可能是千位分隔符；请用“.”作小数点，并去掉千位分隔符。',
-  'trace.work': '第 {line} 行：工作量是 {found}，应当是秒数，例如 0.02，或者时长，例如 20ms。',
-  'trace.column-nearest': '第 {line} 行：没有叫 {found} 的列（你是想写 {nearest} 吗？）；到达记录的列有：{known}。',
-  'trace.header': '第 {line} 行：各列为 {found}；必须有 time 列，且列名不能重复。',
-  'trace.no-header':
-    '第 {line} 行：{found} 可能是几个时刻，也可能是一个时刻加别的内容；第一行应当写明各列的名字，例如 time,work。',
   'trace.fields': '第 {line} 行：有 {found} 个字段，应当和列数相同，即 {expected} 个。',
 
   'branch.no-intervention': '这个分叉里没有干预 {id}。',

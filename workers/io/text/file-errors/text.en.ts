@@ -114,6 +114,28 @@ const plain = {
   'graph.no-cost-nearest': 'No edge has the attribute {attribute} (did you mean {nearest}?).',
   'node-link.missing-list': '"{path}" is missing; node-link JSON has "nodes" and "links" or "edges".',
   'node-link.no-list': '"{path}" is not a list; a list of objects is expected.',
+  'graph.needs-both-ways':
+    '{protocol} needs links that carry both ways, and this graph is read as directed. Use Dijkstra, or read it as undirected (--undirected).',
+  'trace.access': 'Line {line} of this access log has no time of a request: {found}.',
+  'capture.no-setting': 'The capture has no requests with responses: there is nothing to simulate.',
+  'graph.no-node': 'There is no node {name}.',
+  'graph.no-node-nearest': 'There is no node {name} (did you mean {nearest}?).',
+  'graph.label-twice': 'Several nodes are labelled {name}: {ids}. Name the one you mean by its id.',
+  'graph.divide': 'The divisor is {value}; a number above zero is expected.',
+  'table.quote':
+    'Line {line}: a quotation mark is in the middle of a field, or is not closed; inside a quoted field, write it as "".',
+  'trace.time':
+    'Line {line}: the time is {found}; seconds such as 0.25, a duration such as 250ms, 0:00:01.5, or a date such as 2024-01-31T12:00:00.5Z are expected.',
+  'trace.mixed':
+    'Line {line}: the time is {found}, the first one {first}; either all are dates, or all count from the start of the run.',
+  'trace.late': 'Line {line}: the time is {found}, the first one {first}; no run is longer than 104 days.',
+  'trace.comma': 'Line {line}: {found} is ambiguous; use a decimal point and no thousands separator.',
+  'trace.work': 'Line {line}: the work is {found}; seconds such as 0.02, or a duration such as 20ms, are expected.',
+  'trace.column-nearest':
+    'Line {line}: no column is called {found} (did you mean {nearest}?); the columns of a trace are {known}.',
+  'trace.header': 'Line {line}: the columns are {found}; a column time is expected, and none twice.',
+  'trace.no-header':
+    'Line {line}: {found} may be several times, or a time and something else; a first line that names the columns is expected, such as time,work.',
 } as const;
 
 export type PlacedKey = keyof typeof placed;

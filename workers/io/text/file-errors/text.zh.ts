@@ -100,6 +100,25 @@ const plain: Plain = {
   'graph.no-cost-nearest': '没有任何边带有属性 {attribute}（你是想写 {nearest} 吗？）。',
   'node-link.missing-list': '缺少 "{path}"；node-link JSON 要有 "nodes" 和 "links"（或 "edges"）。',
   'node-link.no-list': '"{path}" 不是列表，应当是由对象组成的列表。',
+  'graph.needs-both-ways':
+    '{protocol} 需要双向链路，而这个图是按有向图读取的。请改用 Dijkstra 算法，或按无向图读取（--undirected）。',
+  'trace.access': '访问日志第 {line} 行没有请求的时间：{found}。',
+  'capture.no-setting': '抓包文件里没有成对的请求和响应，没有可以模拟的内容。',
+  'graph.no-node': '没有节点 {name}。',
+  'graph.no-node-nearest': '没有节点 {name}（你是想写 {nearest} 吗？）。',
+  'graph.label-twice': '有多个节点的标签都是 {name}：{ids}。请用 id 指明是哪一个。',
+  'graph.divide': '除数是 {value}，应当是大于 0 的数。',
+  'table.quote': '第 {line} 行：字段中间出现了引号，或者引号没有闭合；在带引号的字段中，引号要写成 ""。',
+  'trace.time':
+    '第 {line} 行：时刻是 {found}，应当是秒数（例如 0.25）、时长（例如 250ms）、0:00:01.5，或者日期，例如 2024-01-31T12:00:00.5Z。',
+  'trace.mixed': '第 {line} 行：时刻是 {found}，而第一个是 {first}；要么全是日期，要么全从运行开始算起。',
+  'trace.late': '第 {line} 行：时刻 {found} 距第一个时刻 {first} 太远；一次运行最长 104 天。',
+  'trace.comma': '第 {line} 行：{found} 中的逗号可能是小数点，也可能是千位分隔符；请用“.”作小数点，并去掉千位分隔符。',
+  'trace.work': '第 {line} 行：工作量是 {found}，应当是秒数，例如 0.02，或者时长，例如 20ms。',
+  'trace.column-nearest': '第 {line} 行：没有叫 {found} 的列（你是想写 {nearest} 吗？）；到达记录的列有：{known}。',
+  'trace.header': '第 {line} 行：各列为 {found}；必须有 time 列，且列名不能重复。',
+  'trace.no-header':
+    '第 {line} 行：{found} 可能是几个时刻，也可能是一个时刻加别的内容；第一行应当写明各列的名字，例如 time,work。',
 };
 
 export const texts = { ...atPlaces(placed, '第 {line} 行第 {column} 列：', '{path}：', '。'), ...plain };
