@@ -135,6 +135,8 @@ describe('run', () => {
       'digest',
       'violations',
       'losses',
+      'unknown',
+      'sometimes',
       'headline',
       'outages',
       'groups',
