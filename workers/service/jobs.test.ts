@@ -20,6 +20,15 @@ function* endless(state: { stop: boolean; steps: number }): Generator<void, stri
 }
 
 describe('jobs', () => {
+  test('that were stopped can end while newer work goes on', async () => {
+    const [jobs, older, newer] = [new Jobs(), { stop: true, steps: 0 }, { stop: false, steps: 0 }];
+    const { done } = jobs.run(Urgency.picture, endless(older));
+    jobs.run(Urgency.picture, endless(newer));
+    jobs.advanceAll();
+    expect(await done).toBe('stopped');
+    newer.stop = true;
+  });
+
   test('give the result of the work', async () => {
     expect(await new Jobs().run(Urgency.answer, steps('a', 3, [])).done).toBe('a');
   });

@@ -82,6 +82,11 @@ export class Jobs {
     }
   }
 
+  /** Gives every job a step. Work that was stopped can end then, although newer work would keep it waiting for hours. */
+  advanceAll(): void {
+    for (const job of this.#jobs) if (job.step()) this.#jobs = this.#jobs.filter((candidate) => candidate !== job);
+  }
+
   #remove(job: Job): void {
     this.#jobs = this.#jobs.filter((candidate) => candidate !== job);
     job.cancel();

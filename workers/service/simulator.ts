@@ -280,6 +280,7 @@ class Service implements Simulator {
 
   async stop(task: Task): Promise<void> {
     this.#tasks.stop(task);
+    this.#jobs.advanceAll();
   }
 
   async branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Answer<BranchInfo>> {
