@@ -34,7 +34,10 @@ describe.each(['messages', 'tcp'] as const)('over %s', (transport) => {
   });
 
   test('HAProxy serves all from the last server once its checks have failed', () => {
-    const events = [[3.05, crash('api-1')], [3.05, crash('api-2')]] as const;
+    const events = [
+      [3.05, crash('api-1')],
+      [3.05, crash('api-2')],
+    ] as const;
     const { failed, statuses, notes } = run({ like: 'haproxy' }, { transport, events });
     expect(statuses).toEqual([503]);
     expect(failed.at(-1)!.second).toBeLessThan(notes('balance.down')[1]!.second + 3.1);
@@ -70,14 +73,22 @@ test('a paused server passes a check that only connects', () => {
 });
 
 test('a server that was cut off with requests under way is used soon after the repair', () => {
-  const events = [[1.005, { kind: 'cut', link: 'lb-api-1' }], [15, { kind: 'restore', link: 'lb-api-1' }]] as const;
+  const events = [
+    [1.005, { kind: 'cut', link: 'lb-api-1' }],
+    [15, { kind: 'restore', link: 'lb-api-1' }],
+  ] as const;
   const lb = { like: 'nginx', maxFails: [0], timeout: SECOND, connectTimeout: SECOND, policy: 'first' };
-  const late = run(lb, { events }).notes('balance.retry').filter(({ second }) => second > 16.1);
+  const late = run(lb, { events })
+    .notes('balance.retry')
+    .filter(({ second }) => second > 16.1);
   expect(late).toEqual([]);
 });
 
 describe('Envoy, by its documents', () => {
-  const events = [[2.05, crash('api-1')], [2.05, crash('api-2')]] as const;
+  const events = [
+    [2.05, crash('api-1')],
+    [2.05, crash('api-2')],
+  ] as const;
 
   test('panics with less than half of the servers healthy, and answers 503 for a refused connection', () => {
     const { failed, statuses } = run({ like: 'envoy' }, { events });
@@ -93,7 +104,10 @@ describe('Envoy, by its documents', () => {
 });
 
 test('backups get requests only when no other server is up', () => {
-  const events = [[5.05, crash('api-1')], [5.05, crash('api-2')]] as const;
+  const events = [
+    [5.05, crash('api-1')],
+    [5.05, crash('api-2')],
+  ] as const;
   const { notes, failed } = run({ like: 'nginx', backups: ['api-3'] }, { events });
   expect(failed).toEqual([]);
   expect(notes('balance.pick').find(({ target }) => target === 'api-3')!.second).toBeCloseTo(5.1, 1);

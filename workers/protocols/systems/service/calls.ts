@@ -85,15 +85,15 @@ function attempt(self: Process, instance: Instance, call: Call): Ended | null {
     return conclude(self, instance, call, 'breaker');
   }
   const node = route === 'kv' ? self.id : (call.node ?? nodeFor(self, instance, call, id));
-  const { inUse, waiting } = poolFor(instance, node);
-  const mustWait = pool > 0 && (inUse >= pool || waiting.size > 0);
+  const own = pool > 0 ? poolFor(instance, node) : undefined;
+  const mustWait = own !== undefined && (own.inUse >= pool || own.waiting.size > 0);
   const at = mustWait ? null : self.monotonic;
   const numbered = { id, job, scope, target, node, isPinned, attempt: call.attempt, at, first, twin };
   keep(instance, numbered);
   if (!mustWait) send(self, instance, numbered);
   else {
     joinPoolQueue(self, instance, node, id);
-    self.note('service.pool-wait', { node: self.id, part, trace: scope.trace, pool, waiting: waiting.size + 1 });
+    self.note('service.pool-wait', { node: self.id, part, trace: scope.trace, pool, waiting: own.waiting.size + 1 });
   }
   return null;
 }

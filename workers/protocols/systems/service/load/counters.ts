@@ -72,7 +72,7 @@ export const noCounters: Counters = {
 };
 
 const SNAPSHOTS_A_WINDOW = 4;
-const BATCH = 64;
+const BATCH = 256;
 
 type Draft<Value> = { -readonly [Key in keyof Value]: Value[Key] };
 type Change = (counts: Draft<NodeCounts>, args: NoteArgs, input: Input) => void;
