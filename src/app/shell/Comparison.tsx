@@ -33,3 +33,32 @@ export function Comparison({ flows }: { readonly flows: readonly Problem[] }): R
     </table>
   );
 }
+
+const ENDPOINT_COLUMNS = ['name', 'p50', 'p99', 'count', 'failed'];
+
+/** The same for the endpoints of a trace. Each cell has the recorded and the simulated value. */
+export function EndpointComparison({ endpoints }: { readonly endpoints: readonly Problem[] }): ReactNode {
+  const text = useText();
+  return (
+    <table>
+      <thead>
+        <tr>
+          {ENDPOINT_COLUMNS.map((column) => (
+            <th key={column} scope="col">
+              {column.startsWith('p') ? column : text(runtimeKey(`compared.${column}`))}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {endpoints.map(({ args }) => (
+          <tr key={String(args['name'])}>
+            {ENDPOINT_COLUMNS.map((column) => (
+              <td key={column}>{String(args[column])}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -4,7 +4,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import { Comparison } from './Comparison.tsx';
+import { Comparison, EndpointComparison } from './Comparison.tsx';
 
 /**
  * What a person should know of the scenario that runs. A kind of warning that was put away stays away while the network
@@ -16,14 +16,15 @@ export function Warnings({ warnings }: { readonly warnings: readonly Problem[] }
   const unread = warnings.filter((warning) => !read.includes(kindOf(warning)));
   if (unread.length === 0) return null;
   const flows = unread.filter(({ key }) => key === 'warning.compared');
-  const others = unread.filter((warning) => !flows.includes(warning));
+  const endpoints = unread.filter(({ key }) => key === 'warning.compared-endpoint');
+  const others = unread.filter(({ key }) => !key.startsWith('warning.compared'));
   const sentences = <p>{others.map(({ key, args }) => text(runtimeKey(key), args)).join(' ')}</p>;
   return (
     <div className="trouble" role="alert">
       <Icon name="warning" />
       {flows.length > 0 ? (
         <div className="flows">
-          <Comparison flows={flows} />
+          {endpoints.length > 0 ? <EndpointComparison endpoints={endpoints} /> : <Comparison flows={flows} />}
           {sentences}
         </div>
       ) : (

@@ -66,20 +66,11 @@ function comparisonOf(written: Json): ProtocolWarning {
 
 function endpointWarnings(endpoints: readonly JsonObject[]): readonly ProtocolWarning[] {
   const names = endpoints.flatMap(({ name, misses }) => (misses === true ? textOf(name) : []));
-  const describe = (written: Json | undefined): string => {
-    const { count, failed, p50, p99 } = objectOf(written);
-    return `p50 ${textOf(p50)}, p99 ${textOf(p99)}, n ${textOf(count)}, 5xx ${textOf(failed)}`;
+  const compare = ({ name, recorded, simulated }: JsonObject): ProtocolWarning => {
+    const both = (key: string): string => [recorded, simulated].map((figures) => textOf(objectOf(figures)[key])).join(' | ');
+    return { key: 'warning.compared-endpoint', args: { name: textOf(name), p50: both('p50'), p99: both('p99'), count: both('count'), failed: both('failed') } };
   };
-  return [
-    ...(names.length > 0 ? [{ key: 'warning.model-misses', args: { names } } as const] : []),
-    ...endpoints.map(
-      ({ name, recorded, simulated }) =>
-        ({
-          key: 'warning.compared-endpoint',
-          args: { name: textOf(name), recorded: describe(recorded), simulated: describe(simulated) },
-        }) as const,
-    ),
-  ];
+  return [...(names.length > 0 ? [{ key: 'warning.model-misses', args: { names } } as const] : []), ...endpoints.map(compare)];
 }
 
 function workerWarnings(all: readonly JsonObject[]): readonly ProtocolWarning[] {

@@ -20,7 +20,7 @@ export const texts = {
     'The {from} file says nothing about traffic: the clients, their rate, the time of work and the links are assumed.',
   'warning.model-misses':
     'This model misses its own recording by more than 20% at {names}. Do not rely on its predictions there.',
-  'warning.compared-endpoint': '{name}: recorded {recorded}; simulated {simulated}.',
+  'warning.compared-endpoint': '{name}, recorded | simulated: p50 {p50}, p99 {p99}, requests {count}, failed {failed}.',
   'warning.assumed-workers':
     'The trace shows no limit for these, so they are assumed: {assumed}. They decide how much load the system takes: set the real numbers, and “blocking” where a worker waits for its calls.',
   'warning.inferred-workers':

@@ -17,7 +17,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.parts-setting': '没有“{needs}”，{part}.{name} 不起作用。',
   'warning.imported': '{from} 文件不包含流量信息：客户端、速率、处理时间和链路都是假定的。',
   'warning.model-misses': '这个模型在 {names} 上与它自己的记录相差超过 20%，请不要依赖它对这些接口的预测。',
-  'warning.compared-endpoint': '{name}：记录值 {recorded}；模拟值 {simulated}。',
+  'warning.compared-endpoint': '{name}（记录 | 模拟）：p50 {p50}，p99 {p99}，请求数 {count}，失败数 {failed}。',
   'warning.assumed-workers':
     '链路数据看不出下列上限，只能假设：{assumed}。它们决定系统能承受多大负载：请填入真实数值；若线程在调用期间被占用，还要设置“blocking”。',
   'warning.inferred-workers': '根据请求之间的排队情况推断：{inferred}。排队时间不计入处理时间。',
