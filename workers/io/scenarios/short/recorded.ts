@@ -67,10 +67,16 @@ function comparisonOf(written: Json): ProtocolWarning {
 function endpointWarnings(endpoints: readonly JsonObject[]): readonly ProtocolWarning[] {
   const names = endpoints.flatMap(({ name, misses }) => (misses === true ? textOf(name) : []));
   const compare = ({ name, recorded, simulated }: JsonObject): ProtocolWarning => {
-    const both = (key: string): string => [recorded, simulated].map((figures) => textOf(objectOf(figures)[key])).join(' | ');
-    return { key: 'warning.compared-endpoint', args: { name: textOf(name), p50: both('p50'), p99: both('p99'), count: both('count'), failed: both('failed') } };
+    const both = (key: string): string => [recorded, simulated].map((side) => textOf(objectOf(side)[key])).join(' | ');
+    return {
+      key: 'warning.compared-endpoint',
+      args: { name: textOf(name), p50: both('p50'), p99: both('p99'), count: both('count'), failed: both('failed') },
+    };
   };
-  return [...(names.length > 0 ? [{ key: 'warning.model-misses', args: { names } } as const] : []), ...endpoints.map(compare)];
+  return [
+    ...(names.length > 0 ? [{ key: 'warning.model-misses', args: { names } } as const] : []),
+    ...endpoints.map(compare),
+  ];
 }
 
 function workerWarnings(all: readonly JsonObject[]): readonly ProtocolWarning[] {
