@@ -44,7 +44,8 @@ test('a family imports from another only in its scenarios, and only public.ts', 
 
 test('no public.ts brings handlers with it', () => {
   const publicFiles = sources.filter(({ path }) => isPublic(path));
-  const isDeclaration = (path: string): boolean => /\/(settings|workload|policy|keys|field-table)\.ts$/.test(path);
+  const isDeclaration = (path: string): boolean =>
+    /\/(settings|workload|policy|keys|field-table|balance\/programs)\.ts$/.test(path);
   const others = publicFiles
     .flatMap(dependenciesOf)
     .filter((path) => !(isPublic(path) || isScenario(path) || isDeclaration(path) || folderOf(path) === 'shared'));

@@ -7,6 +7,7 @@ import type { IslandNote } from '../scene/split.ts';
  * begins.
  */
 export function drawIslands(parent: HTMLElement, notes: readonly IslandNote[], short: boolean): void {
+  parent.closest('.runstage')?.classList.toggle('withislands', notes.length > 0);
   select(parent)
     .selectAll<HTMLDivElement, IslandNote>('div.islandnote')
     .data(notes)

@@ -145,7 +145,8 @@ export async function explore(
   const start = performance.now();
   const found = await explored(explorer, { states: statesMax, depth }, terminal, signal);
   const seconds = Math.round(performance.now() - start) / 1000;
-  const open = explorationWarnings(found);
+  // An interrupted search has not come to its limit.
+  const open = explorationWarnings(found).filter(({ code }) => !found.interrupted || code !== 'incomplete-limit');
   for (const { text } of open) terminal.fail(`netsplit: ${text}`);
   const [first] = found.violations;
   const way = first && options.out !== undefined ? recordWay(scenario, registry, first) : null;

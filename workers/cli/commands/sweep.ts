@@ -22,7 +22,8 @@ import { parseExpectation } from '../../core/model/expectation.ts';
 import { withExpectations } from '../../io/scenarios/expectations.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { warningsOf, type WrittenWarning } from '../../io/scenarios/warnings.ts';
-import { shown } from '../../io/text/input-error.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { InputError, shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import type { LoadedScenario } from '../../service/requested-scenario.ts';
@@ -170,10 +171,20 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
   const warnings = warn(warningsOf(scenario, registry), context.terminal);
   const trials = new Map<number, readonly (Measurement & { readonly seed: number })[]>();
   const start = performance.now();
+  // The search may leave what the other settings allow, as a p50 above its p99 does.
+  const withValue = (value: number): Scenario | null => {
+    try {
+      return applySettings(scenario, { set: { [parameter.name]: value } }, registry);
+    } catch (error) {
+      if (error instanceof InputError && trials.size > 0) return null;
+      throw error;
+    }
+  };
   await searchLimit(parameter, async (value) => {
     if (context.signal?.aborted) return false;
     context.terminal.progress?.(`trying ${parameter.name}=${labelValue(parameter, value)}`);
-    const point = applySettings(scenario, { set: { [parameter.name]: value } }, registry);
+    const point = withValue(value);
+    if (!point) return null;
     checkHeap(point, registry, method.until ?? point.horizon);
     const runs: (Measurement & { readonly seed: number })[] = [];
     await inBatches(share(seeds, shardOf(undefined)), 1, context, async (workerPool, [seed]) => {

@@ -17,6 +17,7 @@ export const texts = {
   'parts.one-client':
     '{part} uses {names}, but an instance has only one client of that kind; use topics of one, or a second service.',
   'parts.one-source': '{part} consumes from {names}, and can consume from one broker; use a second service.',
+  'parts.one-pool': '{part} has pools of different sizes for {name}; its calls to one part share one pool.',
   'parts.one-queue': '{part} can consume one queue or filter; use a pattern, or a second service.',
   'parts.two-routers': '{part} is connected to the routers {routers}; a part has one router.',
   'parts.no-servers': '{part} has no servers; connect it to a service (“calls: SERVICE”).',
@@ -90,6 +91,9 @@ export const texts = {
   'file.encoding-broken':
     'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
   'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
+  'compared.name': 'Endpoint: recorded | simulated',
+  'compared.count': 'Requests',
+  'compared.failed': 'Failed',
   'compared.flow': 'Traffic, before any change',
   'compared.rate': 'Rate: recorded | simulated',
   'compared.latency': 'Latency: recorded | simulated',

@@ -15,6 +15,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'parts.one-client':
     '{part} 同时使用 {names}，但一个实例只能有一个这种客户端；请改用同一个的不同主题，或再加一个服务。',
   'parts.one-source': '{part} 要从 {names} 消费，但一个服务只能从一个消息代理消费；请再加一个服务。',
+  'parts.one-pool': '{part} 为 {name} 设置了大小不同的连接池，但对同一个部件的调用共用一个连接池。',
   'parts.one-queue': '{part} 只能消费一个队列或主题过滤器；请用通配符，或再加一个服务。',
   'parts.two-routers': '{part} 连到了路由器 {routers}；一个组件只能连一台路由器。',
   'parts.no-servers': '负载均衡器 {part} 没有后端；请写“calls: 服务名”。',
@@ -80,6 +81,9 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'file.encoding-broken':
     '第 {line} 行第 {column} 列：这些字节不符合 {encoding} 编码，文件使用的是其他编码；请另存为 UTF-8。',
   'file.packed': '这个文件是压缩文件（{format}）；请先解压，或者另存为文本，表格请存为 CSV。',
+  'compared.name': '接口：记录 | 模拟',
+  'compared.count': '请求数',
+  'compared.failed': '失败数',
   'compared.flow': '流量（未修改时）',
   'compared.rate': '速率：记录 | 模拟',
   'compared.latency': '延迟：记录 | 模拟',

@@ -12,8 +12,8 @@ const DOUBLINGS_MAX = 10;
 /** It ends when the two values lie so close. */
 const PRECISION = 0.02;
 /** Of these more is harder, and of these easier. Any other setting is searched in both directions. */
-const LOAD = /(^|\.)(scale|load|rate|users|work|p[\d.]+|latency|jitter|loss|errors)$/;
-const CAPACITY = /(^|\.)(count|min|max|servers|workers|shards|brokers|partitions|size|bandwidth)$/;
+const LOAD = /(^|\.)(scale|load|rate|users|work(\.min|\.max)?|p[\d.]+|latency|jitter|loss|errors)$/;
+const CAPACITY = /(^|\.)(count(\.min|\.max)?|servers|workers|shards|brokers|partitions|size|bandwidth)$/;
 
 /** The runs of each value that was tried, one for each seed. */
 export type Trials = ReadonlyMap<number, readonly (Measurement & { readonly seed: number })[]>;
@@ -31,8 +31,11 @@ function fitted({ type, minimum = 0, maximum = Infinity }: Parameter, value: num
   return Math.min(maximum, Math.max(minimum, type === 'duration' ? Math.round(rounded) : rounded));
 }
 
-/** Doubles or halves the present value until the verdict changes, and then bisects. @param holdsAt runs all seeds */
-export async function searchLimit(parameter: Parameter, holdsAt: (value: number) => Promise<boolean>): Promise<void> {
+/** Doubles or halves the present value until the verdict changes, and then bisects. @param holdsAt runs all seeds; null for a value that the scenario refuses */
+export async function searchLimit(
+  parameter: Parameter,
+  holdsAt: (value: number) => Promise<boolean | null>,
+): Promise<void> {
   const { name, type, default: present } = parameter;
   const first = fitted(
     parameter,
@@ -43,7 +46,8 @@ export async function searchLimit(parameter: Parameter, holdsAt: (value: number)
     for (let [same, step] = [first, 0]; step < DOUBLINGS_MAX; step++) {
       const next = fitted(parameter, same * factor);
       if (next === same) return null;
-      if ((await holdsAt(next)) !== holds) return [same, next];
+      const verdict = await holdsAt(next);
+      if (verdict !== holds) return verdict === null ? null : [same, next];
       same = next;
     }
     return null;

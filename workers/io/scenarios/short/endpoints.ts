@@ -11,6 +11,8 @@ const ENDPOINTS_MAX = 200;
 const STEPS_MAX = 200;
 const FALLBACKS_MAX = 8;
 const STEP_KINDS = ['work', 'call', 'parallel', 'publish'];
+/** These options hold for a call with all its fallbacks. */
+const OF_WHOLE_STEP = ['share', 'async', 'fanOut'];
 const share = { type: 'number', minimum: 0, maximum: 1 } as const;
 
 /** Reads the name of a part, with its endpoint or topic. */
@@ -25,7 +27,11 @@ function limited<Item>(reader: Reader, items: readonly Item[], maximum: number, 
 /** A part's name, or `{ call: NAME }` with options. */
 function readCall(reader: Reader, value: Json, path: Path, readEnd: ReadEnd, depth = 0): PartCall | undefined {
   if (depth > FALLBACKS_MAX) return reader.report(path, 'value.too-many', { count: depth, maximum: FALLBACKS_MAX });
-  const known = ['call', 'otherwise', ...Object.keys(callOptions)];
+  const known = [
+    'call',
+    'otherwise',
+    ...Object.keys(callOptions).filter((key) => depth === 0 || !OF_WHOLE_STEP.includes(key)),
+  ];
   const { call, otherwise: instead, ...given } = isObject(value) ? reader.fields(value, path, known) : { call: value };
   const to = readEnd(call, isObject(value) ? [...path, 'call'] : path);
   const options = readValue(reader, { type: 'object', fields: callOptions }, given, path, null);

@@ -293,9 +293,9 @@ export function readEvents(
   const timed = itemsOf(value, ['events']).flatMap(([item, path], index) => {
     if (!isObject(item)) return reader.report(path, 'short.object', { found: shown(item) }) ?? [];
     const time = readTime(reader, item, path);
-    if (!(ROLLING_RESTART in item)) return [{ item, path, index, time, suffix: '' }];
-    return readRollingRestart(item, path, context).map(({ after, event }, at) => ({
-      item: event,
+    if (!(ROLLING_RESTART in item)) return [{ write: () => item, path, index, time, suffix: '' }];
+    return readRollingRestart(item, path, context).map(({ after, write }, at) => ({
+      write,
       path,
       index,
       time: time + after,
@@ -305,7 +305,8 @@ export function readEvents(
   // In the order of time, because an event may rely on what earlier ones have added or set.
   const read = timed
     .toSorted((a, b) => a.time - b.time)
-    .flatMap(({ item, path, index, time, suffix }) => {
+    .flatMap(({ write, path, index, time, suffix }) => {
+      const item = write();
       const id =
         (item['id'] === undefined ? eventId(index) : (reader.name(item['id'], [...path, 'id']) ?? '')) + suffix;
       const [done = 0, first = nextOrder.get(time) ?? 0] = ['done', 'order'].map((key) =>

@@ -7,7 +7,7 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { compose } from '../../../protocols/systems/parts/compose.ts';
 import { callersOf, instancesOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { readPart, type System } from './parts.ts';
-import { objectOf, omitted, type Path, type Reader } from './reader.ts';
+import { isList, objectOf, omitted, type Path, type Reader } from './reader.ts';
 
 /** A part as it is written, with other settings. Endpoints that are not named stay. */
 function withSettings(part: Json | undefined, set: JsonObject): JsonObject {
@@ -25,6 +25,7 @@ export class PartChanges {
   readonly #written: Map<string, Json>;
   /** What has been set for single instances. */
   readonly #own = new Map<NodeId, JsonObject>();
+  readonly #draining = new Set<NodeId>();
   readonly #system: System;
   readonly #registry: Registry;
 
@@ -46,9 +47,17 @@ export class PartChanges {
     );
   }
 
-  /** The nodes that choose among a part's instances. */
-  listCallers(part: Part): readonly NodeId[] {
-    return callersOf(this.#parts, part).flatMap(instancesOf);
+  /** The interventions that tell the callers of these instances to stop choosing them, or to go on. */
+  drain(nodes: readonly NodeId[], isDraining: boolean): readonly JsonObject[] {
+    for (const node of nodes) this.#draining[isDraining ? 'add' : 'delete'](node);
+    const callers = new Set(
+      nodes.flatMap((node) => this.find(node) ?? []).flatMap((part) => callersOf(this.#parts, part)),
+    );
+    return [...callers].flatMap((caller) => {
+      const own = this.#system.processes.find(({ config }) => config['part'] === caller.name)?.config['draining'];
+      const draining = [...new Set([...(isList(own) ? own : []), ...this.#draining])];
+      return instancesOf(caller).map((node) => ({ kind: 'configure', node, process: 'service', set: { draining } }));
+    });
   }
 
   /** The `configure` interventions that give a part or an instance other settings. */
@@ -108,7 +117,8 @@ export class PartChanges {
       const settings = this.#registry.find(({ protocol }) => protocol.name === process)?.settings ?? {};
       const before = earlier[at]!.config;
       const changed = Object.entries(settings).filter(
-        ([key, { default: usual }]) => !isSame(config[key] ?? usual, before[key] ?? usual),
+        // Which instances stand by at the beginning does not matter later.
+        ([key, { default: usual }]) => key !== 'standby' && !isSame(config[key] ?? usual, before[key] ?? usual),
       );
       if (changed.some(([, { fixed }]) => fixed)) return null;
       if (changed.length === 0) continue;

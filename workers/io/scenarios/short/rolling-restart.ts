@@ -22,33 +22,31 @@ export const rollingRestartSettings = {
 
 type Context = { readonly reader: Reader; readonly names: Names; readonly parts: PartChanges | undefined };
 
-/** @returns the plain events that it stands for, each with its time from the beginning */
+/** @returns the plain events that it stands for, each with its time from the beginning. They are to be written in the order of time */
 export function readRollingRestart(
   given: JsonObject,
   path: Path,
   { reader, names, parts }: Context,
-): readonly { readonly after: Nanoseconds; readonly event: JsonObject }[] {
+): readonly { readonly after: Nanoseconds; readonly write: () => JsonObject }[] {
   const own = readSettings(reader, rollingRestartSettings, given, path, null, ['at', 'id', ROLLING_RESTART]);
   const { down, drain, wait, batch } = { ...defaultsOf(rollingRestartSettings), ...own };
   const listed = names.list(given[ROLLING_RESTART], [...path, ROLLING_RESTART]);
   // Monitors and control planes are no instances.
   const nodes = listed.some((node) => parts?.find(node)) ? listed.filter((node) => parts?.find(node)) : listed;
-  const callers = [
-    ...new Set(nodes.flatMap((node) => (parts?.find(node) ? parts.listCallers(parts.find(node)!) : []))),
-  ];
-  const draining = (out: readonly string[]): readonly JsonObject[] =>
-    drain > 0 && callers.length > 0
-      ? [{ do: callers.map((node) => ({ kind: 'configure', node, process: 'service', set: { draining: out } })) }]
-      : [];
   return Array.from({ length: Math.ceil(nodes.length / batch) }, (_round, round) => {
     const some = nodes.slice(round * batch, (round + 1) * batch);
     const stopping = round * (drain + down + wait) + drain;
-    const at = (after: Nanoseconds, events: readonly JsonObject[]) =>
-      events.map((event) => ({ after, event: { ...picked(given, ['id']), ...event } }));
+    const at = (after: Nanoseconds, write: () => JsonObject) => ({
+      after,
+      write: () => ({ ...picked(given, ['id']), ...write() }),
+    });
+    const draining = (after: Nanoseconds, isOn: boolean) =>
+      drain > 0 && parts ? [at(after, () => ({ do: parts.drain(some, isOn) }))] : [];
     return [
-      ...at(stopping - drain, draining(some)),
-      ...at(stopping, [{ [drain > 0 ? 'stop' : 'crash']: some }]),
-      ...at(stopping + down, [{ restart: some }, ...draining([])]),
+      ...draining(stopping - drain, true),
+      at(stopping, () => ({ [drain > 0 ? 'stop' : 'crash']: some })),
+      at(stopping + down, () => ({ restart: some })),
+      ...draining(stopping + down, false),
     ];
   }).flat();
 }

@@ -193,3 +193,18 @@ events: [{ at: 1s, ${event} }]
 until: 6s`);
   expect(bottleneck).toMatchObject({ name: expect.stringContaining('db'), reason });
 });
+
+test('two rolling restarts behind one caller both drain', () => {
+  const { headline } = runYaml(`
+parts: { users: { is: clients, rate: 40/s, calls: [a, b] }, a: { is: service, count: 2 }, b: { is: service, count: 2 } }
+events: [{ at: 1s, rolling-restart: a, drain: 1s }, { at: 1s, rolling-restart: b, drain: 1s }]`);
+  expect(headline.failed).toBe(0);
+});
+
+test('a higher minimum scales a part by hand', () => {
+  const { part } = runYaml(`
+parts: { users: { is: clients, calls: api }, api: { is: service, count: { min: 1, max: 4, period: 1s, startup: 1s } } }
+events: [{ at: 1s, configure: api, set: { count: { min: 3, max: 4, period: 1s, startup: 1s } } }]
+until: 6s`);
+  expect(part('api').instances).toBe(3);
+});

@@ -22,7 +22,6 @@ const PROXY: Header = ['Via', '1.1 balancer'];
 // A person can change a status to any other on its way. The phrase may be empty (RFC 9112, section 4).
 export const phrases: { readonly [status in Status]?: string } = {
   200: 'OK',
-  404: 'Not Found',
   429: 'Too Many Requests',
   500: 'Internal Server Error',
   502: 'Bad Gateway',

@@ -30,6 +30,10 @@ export const balanceAppearance: ProtocolAppearance<Message> = {
   times: [
     'attemptTimeout',
     'backOff',
+    'connectTimeout',
+    'healthTimeout',
+    'queueTimeout',
+    'retryTime',
     'healthInterval',
     'ejectTime',
     'slowStart',

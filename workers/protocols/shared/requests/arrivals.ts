@@ -55,6 +55,7 @@ export function timeAfterRequests(
   let [time, left] = [from, requests];
   for (let next = curve.findIndex(({ at }) => at > from); next >= 0 && next < curve.length; next++) {
     const [start, end] = [curve[next - 1] ?? curve[0]!, curve[next]!];
+    if (end.at <= time) continue;
     const slope = end.at === start.at ? 0 : ((end.rate - start.rate) * SECOND) / (end.at - start.at);
     const rate = end.rate - (slope * (end.at - time)) / SECOND;
     const area = (((rate + end.rate) / 2) * (end.at - time)) / SECOND;

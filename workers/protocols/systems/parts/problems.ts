@@ -1,7 +1,7 @@
 /** Why a system cannot run, and what its author should know of one that can. */
 import { isObject } from '../../../core/util/json.ts';
 import { ownKeys, statesKeys } from './keys.ts';
-import { listCallsInSteps, listEndpointNames } from './calls.ts';
+import { listCalls, listCallsInSteps, listEndpointNames } from './calls.ts';
 import { brokerOf, consumedBy, isBroker, publishedBy, slotsOf } from './brokers.ts';
 import { ineffective } from './ineffective.ts';
 import { partKinds, type Arrow } from './kinds.ts';
@@ -17,6 +17,7 @@ export type Problem = Remark<`parts.${
   | 'which-endpoint'
   | 'scaled-consumer'
   | 'one-client'
+  | 'one-pool'
   | 'one-source'
   | 'one-queue'
   | 'two-routers'
@@ -101,7 +102,8 @@ function callsItself(parts: readonly Part[], start: Part): boolean {
   const calledBy = (text: string): readonly string[] => {
     const { part: name, topic } = endOf(text);
     const { is, calls = [], endpoints } = byName.get(name)!;
-    if (is === 'balancer') return calls.map((server) => (topic === null ? server : `${server}/${topic}`));
+    const asked = topic ?? listEndpointNames(parts, byName.get(name)!)[0];
+    if (is === 'balancer') return calls.map((server) => (asked === undefined ? server : `${server}/${asked}`));
     const endpoint = endpoints?.find((each) => each.name === topic) ?? endpoints?.[0];
     return endpoint ? listCallsInSteps(endpoint.steps).map(({ to }) => to) : calls;
   };
@@ -122,8 +124,17 @@ function clientProblems(parts: readonly Part[], part: Part): readonly Problem[] 
   const alike = needClients
     .filter(({ is }) => needClients.filter((end) => end.is === is).length > 1)
     .map(({ name }) => name);
+  const pools = listCalls(part).map(({ to, options }) => {
+    const callee = used.find(({ name }) => name === endOf(to).part)!;
+    return { callee, size: options['pool'] ?? (callee.is === 'database' ? numberOf(part, 'pool') : 0) };
+  });
+  const mixed = pools.find(
+    ({ callee, size }) =>
+      size !== 0 && pools.some((other) => other.callee === callee && other.size !== 0 && other.size !== size),
+  );
   const sources = endsOf(parts, part, 'consumes').map(({ name }) => name);
   return [
+    ...remarkIf(mixed !== undefined, part, null, 'parts.one-pool', { name: mixed?.callee.name ?? '' }),
     ...remarkIf(alike.length > 0, part, null, 'parts.one-client', { names: alike }),
     ...remarkIf(alike.length === 0 && sources.length > 1, part, 'consumes', 'parts.one-source', { names: sources }),
   ];

@@ -24,8 +24,9 @@ export function startBalancerPart(self: Process): BalancerState {
   return withoutServers(self, startBalancer(self, self.config), self.config.standby);
 }
 
+/** A weight that was just raised from 0 looks like an absence. Any server but a standby is left to the next `Members`. */
 export function reconfigureBalancerPart(self: Process, state: BalancerState): BalancerState {
-  const absent = self.config.standby.length === 0 ? [] : listAbsent(self, state);
+  const absent = listAbsent(self, state).filter((node) => self.config.standby.includes(node));
   return withoutServers(self, reconfigureBalancer(self, state), absent);
 }
 

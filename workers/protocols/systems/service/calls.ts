@@ -60,13 +60,13 @@ function conclude(
     );
   }
   if (outcome === 'ok') {
-    for (const next of afterwards ?? []) {
+    for (const next of afterwards?.filter((place) => place < target) ?? []) {
       beginCall(self, instance, 0, scopeFor(self, { ...scope, deadline: null }, calls[next]!), next);
     }
     return { job, outcome };
   }
   const about = { node: self.id, part, trace: scope.trace };
-  if (otherwise !== undefined && otherwise > target) {
+  if (otherwise !== undefined && otherwise > target && otherwise < calls.length) {
     const instead = calls[otherwise]!;
     if (outcome !== 'miss') self.note('service.fallback', { ...about, instead: instead.part });
     return beginCall(self, instance, job, scopeFor(self, scope, instead), otherwise);

@@ -1,5 +1,5 @@
 /** Clients: requests arrive whatever is under way (an open loop), or a number of users make them (a closed one). */
-import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { SECOND, TIME_MAX, type Nanoseconds } from '../../../core/model/time.ts';
 import { timeOf, type Traced } from '../../../core/model/trace.ts';
 import { zipfRank } from '../../shared/variates.ts';
 import { listEndpoints } from './endpoints.ts';
@@ -50,7 +50,7 @@ function nextArrival(self: Process, instance: Instance): Nanoseconds | null {
 export function planRequest(self: Process, instance: Instance): void {
   const due = nextArrival(self, instance);
   if (due === null) self.clearTimer('next');
-  else self.setTimer('next', Math.max(0, due - self.monotonic));
+  else self.setTimer('next', Math.min(TIME_MAX, Math.max(0, due - self.monotonic)));
 }
 
 export function wakeUser(self: Process, instance: Instance): void {

@@ -4,7 +4,8 @@ import type { Instance, InstanceState, Peer, Process } from './state.ts';
 
 export const unknownPeer: Peer = { failures: 0, openUntil: null, probe: 0, primaries: [], usable: [], preferred: [] };
 
-const placeOfPeer = ({ config }: Process, target: number): number => config.calls[target]!.peer ?? target;
+const placeOfPeer = ({ config }: Process, target: number): number =>
+  Math.min(config.calls[target]!.peer ?? target, target);
 
 export function peerAt(self: Process, { peers }: InstanceState, target: number): Peer {
   return peers[placeOfPeer(self, target)]!;

@@ -54,7 +54,8 @@ function replicaFor(self: Process, replicas: readonly NodeId[], id: number): Nod
 
 /** The servers that have a call's key, and the place of their primary. */
 function findShard(self: Process, instance: Instance, { target, scope }: Call) {
-  const { nodes, shards = 1 } = self.config.calls[target]!;
+  const { nodes, shards: stated = 1 } = self.config.calls[target]!;
+  const shards = Math.min(stated, nodes.length);
   const shard = shards === 1 ? 0 : hashOf(scope.key) % shards;
   const size = Math.floor(nodes.length / shards);
   const servers = shards === 1 ? nodes : nodes.slice(shard * size, (shard + 1) * size);

@@ -68,7 +68,8 @@ const SHARE_STEPS = 1_000_000;
 
 /** @returns for each call that the job waits for, its end, or null while it is under way */
 function callPart(self: Process, instance: Instance, job: Job, target: number): readonly (Ended | null)[] {
-  const called = self.config.calls[target]!;
+  const called = self.config.calls[target];
+  if (!called) return [];
   const { share = 1, async = self.config.async } = called;
   if (share < 1 && self.draw(['call', target, job.id], SHARE_STEPS) >= share * SHARE_STEPS) return [];
   // Nobody waits for an asynchronous call, so the caller's deadline does not bind it.
