@@ -44,7 +44,7 @@ export const texts = {
   'consequence.route.severed': 'All traffic from <n>{from}</n> to <n>{to}</n> is still lost: no route works.',
   'consequence.routes.unchanged': 'No route between the running routers broke or changed.',
   'consequence.routes.unharmed': 'No route was broken.',
-  'consequence.routes.mended': '{count} of {all} routes {count:was|were} broken, the last until {span} afterwards.',
+  'consequence.routes.mended': '{count} of {all} routes {count:was|were} broken; the last was repaired {span} later.',
   'consequence.routes.severed': '{count} of {all} routes {count:has|have} no working path.',
   'consequence.routes.sample': '{count} sampled',
   'consequence.leader': '<n>{node}</n> leads now.',

@@ -140,7 +140,9 @@ function start(self: Process, config: Config, disk: Disk | undefined): State {
 /** The disk at the first start: empty, or as the scenario says. */
 function founded(initial: Initial | null): Disk {
   if (initial === null) return { currentTerm: 0, votedFor: null, log: emptyLog, snapshot: null };
-  const { currentTerm, votedFor, terms, commands } = initial;
+  const { votedFor, terms, commands } = initial;
+  // A server that stores an entry has seen the entry's term.
+  const currentTerm = terms.reduce((highest, term) => Math.max(highest, term), initial.currentTerm);
   const entries = terms.map((term, at): Entry => {
     const data = commands?.[at];
     return data === undefined ? { term, kind: 'no-op' } : { term, kind: 'command', data };
