@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { warningsIn } from '../../../dev/testing/short-run.ts';
 import { runYaml } from '../../testing/system-yaml.ts';
 
 const IDEAL = 'links: { latency: 0, bandwidth: 0 }';
@@ -106,6 +107,27 @@ ${more}`;
     const { part, headline } = runYaml(aside('events: [{ at: 5s, crash: cache }]'));
     expect(headline.failed).toBe(0);
     expect(error(part('db').done, headline.done / 2)).toBeLessThan(0.1);
+  });
+
+  const hotKey = (coalescing: boolean, more = '') => `
+parts:
+  users: { is: clients, rate: 100/s, arrivals: constant, requests: 100, keys: 1, calls: api }
+  api: { is: service, steps: [{ call: cache, otherwise: db }] }
+  cache: { is: cache, coalescing: ${coalescing} }
+  db: { is: database, connections: 100, work: 195ms, distribution: constant${more} }
+${IDEAL}
+until: 15s`;
+
+  test('with coalescing, one miss of a hot key goes to the database, and not the twenty of its 195 ms', () => {
+    const [plain, leased] = [runYaml(hotKey(false)), runYaml(hotKey(true))];
+    expect([plain.part('db').done, leased.part('db').done]).toEqual([20, 1]);
+    expect([leased.headline.done, leased.headline.state]).toEqual([100, 'healthy']);
+    expect(warningsIn(hotKey(true))).toEqual([]);
+  });
+
+  test('if that query fails, the others wait for the lease to expire and then ask the database', () => {
+    const { headline } = runYaml(hotKey(true, ', errors: 100%'));
+    expect([headline.done, headline.failed, headline.pending]).toEqual([0, 100, 0]);
   });
 
   test('a write goes to the database and removes its key, so the next read misses', () => {

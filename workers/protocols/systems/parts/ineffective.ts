@@ -61,9 +61,11 @@ function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
   const hasCalls = (part.calls ?? []).length > 0;
   const hasShape = ['log-normal', 'pareto'].some((name) => name === settingOf(part, 'distribution'));
   const hasPool = numberOf(part, 'pool') > 0 || listCalls(part).some(({ options }) => 'pool' in options);
+  const isAside = parts.flatMap(listCalls).some(({ to, otherwise }) => to === part.name && otherwise);
   const isOpenLoop = !(numberOf(part, 'users') > 0);
   return [
-    [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking', 'coalescing', 'hedge'], 'calls', hasCalls],
+    [['timeout', 'retries', 'breaker', 'parallel', 'async', 'blocking', 'hedge'], 'calls', hasCalls],
+    [['coalescing'], 'calls', hasCalls || isAside],
     [['pool'], 'calls: DATABASE', endsOf(parts, part, 'calls').some(({ is }) => is === 'database')],
     [['poolMin', 'poolTimeout'], 'pool', hasPool],
     [['distribution', 'shape'], 'work: 10ms', !('percentiles' in part.settings)],

@@ -1,12 +1,15 @@
 /** The entries of a cache: they expire after a time, and the least recently used one makes room. */
 import { emptyNumberMap, numberMapFirst, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
 import { emptyTable, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
-import type { Nanoseconds } from '../../../core/model/time.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Cache, Config } from './state.ts';
 
 /** The endpoints of a cache that stands aside. A write's `set` removes the key. */
 export const CACHE_GET = 'get';
 export const CACHE_SET = 'set';
+
+/** How long others wait for the caller that missed first (Nishtala et al., "Scaling Memcache at Facebook", 3.2.1). */
+export const LEASE_TIME = 10 * SECOND;
 
 export const emptyCache: Cache = {
   entries: emptyTable(),

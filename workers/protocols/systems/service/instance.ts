@@ -9,7 +9,7 @@ import { answer, outcomeOf, releaseWorker } from './answer.ts';
 import { probeInstances, receiveReport, startControl } from './control-plane.ts';
 import { unknownPeer, updateUsableInstances } from './peers.ts';
 import { closePools, grantConnection } from './pools.ts';
-import { callEnded, finishWork } from './steps.ts';
+import { callEnded, expireLease, finishWork } from './steps.ts';
 import { emptyTable, tableKeys, tableRemove } from '../../../core/util/table.ts';
 import { emptyCache } from './cache.ts';
 import { fillPool, hedgeCall, retry, settle } from './calls.ts';
@@ -198,6 +198,7 @@ export function expireAtInstance(self: Process, instance: Instance, timer: Timer
     return planRequest(self, instance);
   }
   if (timer.startsWith('think')) return wakeUser(self, instance);
+  if (timer.startsWith('lease')) return expireLease(self, instance, timer.slice('lease:'.length));
   const id = Number(timer.slice(timer.indexOf(':') + 1));
   if (timer.startsWith('work')) return finishWork(self, instance, id);
   if (timer.startsWith('hedge')) return hedgeCall(self, instance, id);

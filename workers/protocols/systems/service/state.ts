@@ -215,5 +215,6 @@ export type Timer =
   | 'sample'
   | 'exit'
   | 'probe'
+  | `lease:${string}`
   | `${'work' | 'think' | 'wait' | 'back-off' | 'hedge' | 'pool'}:${number}`;
 export type Process = Self<Config, Message, Timer>;

@@ -7,7 +7,7 @@ import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/
 import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { Publish, StoreOperation } from '../../shared/layers/application.ts';
 import { answer, releaseWorker } from './answer.ts';
-import { CACHE_GET, CACHE_SET, lookedUp, stored, without } from './cache.ts';
+import { CACHE_GET, CACHE_SET, LEASE_TIME, lookedUp, stored, without } from './cache.ts';
 import { beginCall, type Ended } from './calls.ts';
 import { listSteps } from './endpoints.ts';
 import { beginWork, happens, queueForWork } from './jobs.ts';
@@ -106,24 +106,34 @@ function askCache(self: Process, instance: Instance, job: Job): void {
   if (write) return takeSteps(self, instance, job, 1);
   const { cache, isHit } = lookedUp(instance.cache, key, self.monotonic);
   const isAside = job.endpoint === CACHE_GET;
-  const waiting = isAside ? undefined : tableGet(cache.fetching, key);
-  const form = isHit ? 'hit' : isAside ? 'absent' : waiting ? 'joined' : 'miss';
+  const waiting = tableGet(cache.fetching, key);
+  const form = isHit ? 'hit' : waiting ? 'joined' : isAside ? 'absent' : 'miss';
   self.note('service.cache', { node: self.id, trace, key, hits: cache.hits, misses: cache.misses, form });
-  const isShared = form === 'joined' || (form === 'miss' && self.config.coalescing);
+  const isShared = form === 'joined' || (!isHit && self.config.coalescing);
   instance.cache = isShared
     ? { ...cache, fetching: tableSet(cache.fetching, key, waiting ? [...waiting, job] : []) }
     : cache;
-  if (isHit || isAside) answer(self, instance, job, isHit ? 'ok' : 'miss');
-  else if (!waiting) takeSteps(self, instance, job, 1);
+  if (form === 'absent' && isShared) self.setTimer(`lease:${key}`, LEASE_TIME);
+  if (form === 'miss') takeSteps(self, instance, job, 1);
+  else if (form !== 'joined') answer(self, instance, job, isHit ? 'ok' : 'miss');
+}
+
+/** The caller that missed first has not filled the key, so those who waited for it miss too. */
+export function expireLease(self: Process, instance: Instance, key: string): void {
+  const { cache } = instance;
+  instance.cache = { ...cache, fetching: tableRemove(cache.fetching, key) };
+  for (const job of tableGet(cache.fetching, key) ?? []) answer(self, instance, job, 'miss');
 }
 
 /** What was read is kept, what was written is invalidated, and those who waited for the same key are answered. */
-function updateCache(self: Process, instance: Instance, { scope: { key, write } }: Job, outcome: Outcome): void {
+function updateCache(self: Process, instance: Instance, { scope, endpoint }: Job, outcome: Outcome): void {
+  const { key, write } = scope;
   const { cache } = instance;
   if (write) {
     instance.cache = without(cache, key);
     return;
   }
+  if (endpoint === CACHE_SET && tableGet(cache.fetching, key)) self.clearTimer(`lease:${key}`);
   const kept = outcome === 'ok' ? stored(cache, key, self.monotonic, self.config) : cache;
   instance.cache = { ...kept, fetching: tableRemove(cache.fetching, key) };
   for (const other of tableGet(cache.fetching, key) ?? []) answer(self, instance, other, outcome);

@@ -34,7 +34,7 @@ export const texts = {
   'service.cache.sentence_hit': 'Cache hit: <n>{node}</n> has {key}, and answers at once.',
   'service.cache.sentence_miss': 'Cache miss: <n>{node}</n> has to fetch {key}.',
   'service.cache.sentence_joined':
-    'Cache miss: <n>{node}</n> is already fetching {key}, so this request waits for that call.',
+    'Cache miss: {key} is already being fetched, so this request waits at <n>{node}</n>.',
   'service.cache.why': '<v>hits</v>= <b>{hits}</b>, <v>misses</v>= <b>{misses}</b>',
   'service.answer.sentence': '<n>{node}</n> is done with the request, and answers.',
   'service.answer.why': '<v>request</v>= {trace}, <v>took</v>= <b>{took}</b> ms',
@@ -94,6 +94,7 @@ export const texts = {
   'service.deregister.sentence': '<n>{node}</n> tells the callers to stop calling <n>{instance}</n>.',
   'service.timer.probe.next': '{node} probes its instances',
   'service.timer.hedge.next': '{node} sends a call to a second instance',
+  'service.timer.lease.next': '{node} stops waiting for a key to be filled',
   'service.timer.pool.next': 'a call of {node} stops waiting for a connection',
   'service.says.standby': 'not started',
   'service.says.starting': 'starting',
