@@ -3,7 +3,7 @@ import type { Self } from '../../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { numberMapFirst, numberMapRemove, numberMapSet } from '../../../../core/util/number-map.ts';
 import { balancerWith, knownWith } from '../copies.ts';
-import type { Backlog, BalancerConfig, BalancerState, Message, PendingRetry, Timer } from '../state.ts';
+import type { Backlog, BalancerConfig, BalancerState, Known, Message, PendingRetry, Timer } from '../state.ts';
 import { hasRoom } from './available.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
@@ -42,6 +42,11 @@ export function takeFromBacklog(state: BalancerState, server: number): { asked: 
 
 const firstPlace = (backlog: Backlog): number => numberMapFirst(backlog)?.place ?? Infinity;
 
+/** A backup that takes over looks at the common queue only when it ends a request or comes up. */
+function hasLookedAt({ isBackup, latencyAt, since }: Known, backlog: Backlog): boolean {
+  return !isBackup || Math.max(latencyAt, since) >= numberMapFirst(backlog)!.at;
+}
+
 /**
  * The backlog whose first request can move now, and its server. A server with room takes the older of its own next
  * request and the common one. With `retryAt: other`, those that wait for a server that is down go to any.
@@ -53,7 +58,8 @@ export function nextInBacklogs(config: BalancerConfig, state: BalancerState): { 
       return { from: index, to: ANY_SERVER };
     }
     if (!hasRoom(config, known)) continue;
-    const takesCommon = firstPlace(state.backlog) < firstPlace(backlog) && state.open.includes(index);
+    const isOlder = firstPlace(state.backlog) < firstPlace(backlog);
+    const takesCommon = isOlder && state.open.includes(index) && hasLookedAt(known, state.backlog);
     if (takesCommon || backlog.size > 0) return { from: takesCommon ? ANY_SERVER : index, to: index };
   }
   return null;
