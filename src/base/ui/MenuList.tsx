@@ -72,7 +72,7 @@ export function MenuList({ title, items, at, close, preview }: MenuProps): React
       popover="manual"
       className={items.some(({ about }) => about !== undefined) ? 'menu wide' : 'menu'}
       role="menu"
-      tabIndex={-1}
+      tabIndex={0}
       aria-label={title}
       onKeyDown={onKeyDown}
       onPointerLeave={() => preview?.(null)}

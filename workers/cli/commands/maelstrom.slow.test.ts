@@ -146,7 +146,9 @@ test('a scenario file with the same options gives the same run, and a hunt in it
   const file = temporaryFile('test.yaml', `run: { maelstrom: { ${options} } }\ncode: ${JSON.stringify(nodes.retry)}`);
   const { digest } = await reported(nodes.retry, '-w broadcast --node-count 3 --time-limit 2 --nemesis partition');
   expect(JSON.parse((await say(['run', file, '--json'])).out)).toMatchObject({ digest, warnings: [] });
-  const hunt = JSON.parse((await say(['hunt', file, '--seeds', '1..10', '--json'])).out) as { faults: string[] };
+  const hunt = JSON.parse((await say(['hunt', file, '--seeds', '1..10', '--effort', '1', '--json'])).out) as {
+    faults: string[];
+  };
   expect(hunt).toMatchObject({ fine: 10 });
   expect(hunt.faults).not.toContain('crash');
 });
