@@ -257,12 +257,13 @@ describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, 
   test('does, judges and shows what it does with plain names', () => {
     const original = disturbed(withoutHashing(scenario), seed);
     // JSON in a log or a message takes more bytes for these characters, and so more time.
+    const hasJson = runs(scenario, logs) || scenario.id.startsWith('algorithm-');
     // HTTP escapes what brokers and stores do not, so beside these no plain name has the size of an escaped one.
     const isMixed = runs(scenario, ['service']) && runs(scenario, ['kafka', 'rabbitmq', 'mqtt', 'kv']);
     const usable = isMixed ? nameSets.flat().filter((name) => encodeURIComponent(name) === name) : nameSets[set]!;
     const names = awkwardNames(
       scenario,
-      usable.filter((name) => !runs(scenario, logs) || !/["\\\t\n]/.test(name)),
+      usable.filter((name) => !hasJson || !/["\\\t\n]/.test(name)),
       seed,
     );
     const plain = plainNames(
