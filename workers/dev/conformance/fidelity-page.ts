@@ -87,8 +87,8 @@ killed, lose power, hang, answer 500 or are slow, and return; a quarter of the r
   that are kept alive, and more than one worker or thread. The suites run with real-time priority, and play a case again if the machine has delayed it.
 
 The recorded cases are seeds 1001 to 1100. Two more of those in \`haproxy\` (1028 and 1033) differed without a warning, and are not kept: after a check had timed out, HAProxy's
-later checks came about 50 ms late, and so on the other side of a fault. Of 60 fresh cases each (seeds 5001 to 5060), all agree in \`nginx\`, and 57 in \`haproxy\`: two of the
-others give the warning, and one does not.
+later checks came about 50 ms late, and so on the other side of a fault. In \`nginx\`, all of 60 fresh cases agree (seeds 5001 to 5060). In \`haproxy\`, 99 of 100 do (7001 to
+7100); in the other one checks also came late, and there is no warning.
 
 Envoy is not run, because neither Debian nor conda-forge has it. \`like: envoy\` follows its documentation; [Balancers](balancers.md) lists the rules and what they leave out.
 
