@@ -126,8 +126,8 @@ async function loadParsed(
   }
   if (parsed.kind === 'network') return { kind: 'graph', graph: await parsed.read() };
   if (parsed.kind === 'config') {
-    const [{ readConfig }, registry] = await Promise.all([import('./configs/read.ts'), catalog.registry()]);
-    return { kind: 'scenario', scenario: readConfig(parsed.format, parsed.text, fileName, registry) };
+    const [{ expandImported }, imported, registry] = await Promise.all([import('./configs/read.ts'), parsed.read(), catalog.registry()]);
+    return { kind: 'scenario', scenario: expandImported(parsed.system, imported, fileName, registry) };
   }
   if (!('document' in parsed)) return validatedFile(parsed, []);
   const { document } = parsed;

@@ -7,7 +7,8 @@ import { isObject, type Json, type JsonObject } from '../core/util/json.ts';
 import { isHar, readHar } from './captures/har.ts';
 import { isShiViz } from './captures/shiviz-events.ts';
 import { readShiViz } from './captures/shiviz.ts';
-import { isCompose, isDefinitions, isHaproxy, isKafka, isNginx, type ConfigFormat } from './configs/detect.ts';
+import { isCompose, isDefinitions, isHaproxy, isKafka, isNginx } from './configs/detect.ts';
+import type { Imported } from './configs/imported.ts';
 import {
   ADJACENCY_START,
   hasEndColumns,
@@ -42,7 +43,7 @@ export type Parsed =
   | { readonly kind: 'node'; readonly program: string | Uint8Array }
   | { readonly kind: 'traces'; readonly format: TraceFormat; readonly spans: Json }
   | { readonly kind: 'network'; readonly read: () => Promise<Graph> }
-  | { readonly kind: 'config'; readonly format: ConfigFormat; readonly text: string };
+  | { readonly kind: 'config'; readonly system: string; readonly read: () => Promise<Imported> };
 
 /**
  * A letter and its accent as one character, as people type them: some systems write two, and nobody sees that a name is
@@ -107,7 +108,7 @@ type Format = {
   readonly mediaType?: string;
   /** By each syntax in which it is written. A capture has none: it is known by its first bytes. */
   readonly recognises: { readonly [Syntax in TextFile['syntax']]?: (file: TextFile) => boolean };
-  readonly read?: (file: TextFile) => Parsed;
+  readonly read?: (file: TextFile, format: string) => Parsed;
 };
 
 function xmlGraph(read: typeof readGraphml): (file: TextFile) => Parsed {
@@ -122,8 +123,8 @@ function network(load: () => Promise<(text: string, name: string) => Graph>): (f
   return ({ text, name }) => ({ kind: 'network', read: async () => (await load())(composed(text), baseName(name)) });
 }
 
-function config(format: ConfigFormat): (file: TextFile) => Parsed {
-  return ({ text }) => ({ kind: 'config', format, text });
+function config(load: () => Promise<(text: string) => Imported>): (file: TextFile, format: string) => Parsed {
+  return ({ text }, system) => ({ kind: 'config', system, read: async () => (await load())(text) });
 }
 
 const hasRoot = ({ start }: TextFile, tags: string): boolean =>
@@ -192,7 +193,7 @@ export const formats: readonly Format[] = [
     holds: 'configuration',
     endings: ['.json'],
     recognises: { json: (file) => file.holds(isDefinitions) },
-    read: config('rabbitmq'),
+    read: config(async () => (await import('./configs/rabbitmq.ts')).importRabbitmq),
   },
   {
     name: 'containerlab',
@@ -222,7 +223,7 @@ export const formats: readonly Format[] = [
     holds: 'configuration',
     endings: ['.yaml', '.yml'],
     recognises: { text: ({ text }) => isCompose(text) },
-    read: config('compose'),
+    read: config(async () => (await import('./configs/compose.ts')).importCompose),
   },
   {
     name: 'Netsplit (short form)',
@@ -292,21 +293,21 @@ export const formats: readonly Format[] = [
     holds: 'configuration',
     endings: [],
     recognises: { text: ({ text }) => isNginx(text) },
-    read: config('nginx'),
+    read: config(async () => (await import('./configs/nginx.ts')).importNginx),
   },
   {
     name: 'HAProxy',
     holds: 'configuration',
     endings: [],
     recognises: { text: ({ text, start }) => isHaproxy(text) && !hasRows(start) },
-    read: config('haproxy'),
+    read: config(async () => (await import('./configs/haproxy.ts')).importHaproxy),
   },
   {
     name: 'Kafka',
     holds: 'configuration',
     endings: ['.properties'],
     recognises: { text: ({ text }) => isKafka(text) },
-    read: config('kafka'),
+    read: config(async () => (await import('./configs/kafka.ts')).importKafka),
   },
   {
     name: 'edge list / adjacency matrix',
@@ -344,7 +345,7 @@ export function parseText(name: string, text: string, isMasked: boolean): Parsed
   const hasEnding = ({ endings, recognises }: Format): boolean =>
     syntax === 'text' && syntax in recognises && endings.some((ending) => file.name.toLowerCase().endsWith(ending));
   const format = formats.find(({ recognises }) => recognises[syntax]?.(file)) ?? formats.find(hasEnding);
-  if (format?.read) return format.read(file);
+  if (format?.read) return format.read(file, format.name);
   if (syntax === 'json') throw fileError(otherUse(text) ?? 'file.unknown-document');
   // What stands before the JSON is named with its place.
   if (/\.json$/i.test(file.name)) parseJson(text);

@@ -1,6 +1,7 @@
 /** A Compose file (compose-spec.io): its services become parts, and `depends_on` says who calls whom. */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { partKinds, type KindName } from '../../protocols/systems/parts/kinds.ts';
+import { parseYaml } from '../scenarios/short/yaml.ts';
 import { fileError } from '../text/file-error.ts';
 import { freeName, wholeNumberOf, type Imported } from './imported.ts';
 
@@ -201,7 +202,12 @@ function partsOf(all: readonly Service[], taken: Set<string>): JsonObject {
 
 const READ_KEYS = ['image', 'build', 'depends_on', 'links', 'ports', 'scale', 'container_name'];
 
-export function importCompose(file: JsonObject): Imported {
+/** Compose has tags of its own for merging files. They say nothing about one file. */
+const withoutTags = (text: string): string =>
+  text.replace(/(?<=\s)!(reset|override)\b/g, (tag) => ' '.repeat(tag.length));
+
+export function importCompose(text: string): Imported {
+  const file = fieldsOf(parseYaml(withoutTags(text)).value);
   const listed = fieldsOf(file['services']);
   const leftOut: string[] = [];
   const taken = new Set<string>();

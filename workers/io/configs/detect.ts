@@ -1,7 +1,5 @@
 /** Tells the configuration files of real systems by what they hold. Their readers are loaded only when one is opened. */
 
-export type ConfigFormat = 'rabbitmq' | 'kafka' | 'nginx' | 'haproxy' | 'compose';
-
 /** What `rabbitmqctl export_definitions` and the management plugin write, of all vhosts or of one. */
 export function isDefinitions(document: object): boolean {
   const has = (...keys: readonly string[]): boolean => keys.some((key) => key in document);

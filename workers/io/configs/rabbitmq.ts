@@ -3,6 +3,7 @@ import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { fieldsOf, listOf, nameOf, textOf, vhostOf } from '../../protocols/brokers/rabbitmq/definitions/file.ts';
 import { isOperatorPolicy } from '../../protocols/brokers/rabbitmq/definitions/policies.ts';
 import { fileError } from '../text/file-error.ts';
+import { parseJson } from '../text/json-text.ts';
 import type { Imported } from './imported.ts';
 
 /** The fields that bear on messages. Users, permissions, shovels and federation hold passwords. */
@@ -120,7 +121,8 @@ const isDelayQueue = (queue: JsonObject): boolean =>
   ['x-message-ttl', 'x-dead-letter-exchange'].every((key) => key in fieldsOf(queue['arguments'])) &&
   /retry|delay|wait/i.test(nameOf(queue));
 
-export function importRabbitmq(file: JsonObject): Imported {
+export function importRabbitmq(text: string): Imported {
+  const file = fieldsOf(parseJson(text));
   const leftOut: string[] = [];
   const definitions = keptOf(file, leftOut);
   const vhost = commonest(definitions.queues.map(vhostOf));

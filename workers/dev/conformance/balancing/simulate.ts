@@ -3,7 +3,9 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Intervention } from '../../../core/model/intervention.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
-import { readConfig } from '../../../io/configs/read.ts';
+import { importHaproxy } from '../../../io/configs/haproxy.ts';
+import { importNginx } from '../../../io/configs/nginx.ts';
+import { expandImported } from '../../../io/configs/read.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
 import { registry } from '../../../protocols/registry.ts';
@@ -44,7 +46,7 @@ function interventionFor(given: ProxyCase, fault: Fault, at: number): Interventi
 
 function scenarioFor({ program, config }: ProxyCase, latency = MILLISECOND / 10) {
   return applySettings(
-    readConfig(program, config, program, registry),
+    expandImported(program, (program === 'nginx' ? importNginx : importHaproxy)(config), program, registry),
     { set: { ...load, 'links.latency': latency } },
     registry,
   );
