@@ -42,7 +42,7 @@ test.each([
   '5',
   '{"state":null,"version":1}',
   '{"state":{"theme":"pink","language":7,"singleKeys":"no","drawers":null},"version":1}',
-  '{"state":{"drawers":{"raft":"attic"}},"version":1}',
+  '{"state":{"drawers":{"raft":["logs"]}},"version":1}',
 ])('stored preferences that make no sense are left out: %s', async (text) => {
   stored(text);
   await preferences.persist.rehydrate();

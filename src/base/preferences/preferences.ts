@@ -6,26 +6,9 @@ import { embedding } from './embedding.ts';
 export type Theme = 'light' | 'dark' | 'system';
 export type Language = 'en' | 'zh';
 
-const drawerPages = [
-  'closed',
-  'search',
-  'activity',
-  'streams',
-  'charts',
-  'logs',
-  'moments',
-  'layers',
-  'spacetime',
-  'operations',
-  'events',
-  'pseudocode',
-  'branches',
-  'checks',
-  'metrics',
-  'packets',
-] as const;
-/** The page that the drawer shows. */
-export type DrawerPage = (typeof drawerPages)[number];
+/** The drawer's pages by id. `src/panels/drawer/pages.ts` adds its table by declaration merging. */
+export interface DrawerPages {}
+export type DrawerPage = 'closed' | keyof DrawerPages;
 
 /** What a person has chosen for every run: kept on this machine, never part of a run. */
 export type Preferences = {
@@ -92,7 +75,7 @@ function soundOf(stored: unknown): Partial<Preferences> {
     ...(typeof drawerHeight === 'number' && { drawerHeight }),
     ...((typeof pseudocode === 'boolean' || pseudocode === null) && { pseudocode }),
     ...(left && {
-      drawers: Object.fromEntries(Object.entries(left).filter(([, drawer]) => drawerPages.includes(drawer))),
+      drawers: Object.fromEntries(Object.entries(left).filter(([, drawer]) => typeof drawer === 'string')),
     }),
   };
 }

@@ -13,18 +13,12 @@ import { classes } from '../../stage/scene/classes.ts';
 import type { ChartFilter } from '../charts/chart-filter.ts';
 import { InspectorBody } from '../inspector/Inspector.tsx';
 import { firstPage } from '../shared/drawer-pages.ts';
-import { Legend } from '../spacetime/Legend.tsx';
-import { bodies, Charts, type Page } from './pages.ts';
+import { Charts, drawerPages, type Page } from './pages.ts';
 import { ResizeHandle } from './ResizeHandle.tsx';
 import { useDrawer } from './useDrawer.ts';
 import { Views } from './Views.tsx';
 import './drawer.css';
 
-// Charts bring scales of their own.
-const ChartLegend = lazyComponent(
-  () => import('../charts/ChartLegend.tsx'),
-  (module) => module.ChartLegend,
-);
 const RunName = lazyComponent(
   () => import('../charts/RunName.tsx'),
   (module) => module.RunName,
@@ -32,14 +26,14 @@ const RunName = lazyComponent(
 
 type Props = { readonly session: Session };
 
-/** Of which of two runs the page is, where it is of one. */
-function OfRun({ session, page }: Props & { readonly page: Page }): ReactNode {
-  const isOfOne = useRuns(session).length > 1 && page !== 'activity' && page !== 'charts' && page !== 'metrics';
+/** With two runs side by side: the name of the run that the page shows. */
+function ShownRunName({ session, page }: Props & { readonly page: Page }): ReactNode {
+  const isOfOne = useRuns(session).length > 1 && !drawerPages[page].showsBothRuns;
   return isOfOne ? <RunName session={session} /> : null;
 }
 
 function Body({ session, page, chart }: Props & { readonly page: Page; readonly chart?: ChartFilter }): ReactNode {
-  const Shown = bodies[page];
+  const Shown = drawerPages[page].Body;
   return page === 'charts' && chart ? <Charts session={session} shown={chart} /> : <Shown session={session} />;
 }
 
@@ -47,11 +41,11 @@ function Body({ session, page, chart }: Props & { readonly page: Page; readonly 
 export function DesktopDrawer({ session }: Props): ReactNode {
   const text = useText();
   const { tabs, tab, views, page, openTab, openPage } = useDrawer(session);
+  const { Legend } = drawerPages[page];
   const aside = (
     <>
-      {page === 'spacetime' ? <Legend session={session} /> : null}
-      {page === 'charts' ? <ChartLegend session={session} /> : null}
-      <OfRun session={session} page={page} />
+      {Legend ? <Legend session={session} /> : null}
+      <ShownRunName session={session} page={page} />
       <Views views={views} selected={page} select={openPage} />
       <IconButton
         icon="down"
@@ -113,7 +107,7 @@ function PhonePage({ session }: Props): ReactNode {
   return (
     <>
       <Views views={all} selected={page === 'charts' ? chart.id : page} select={select} />
-      <OfRun session={session} page={page} />
+      <ShownRunName session={session} page={page} />
       <Body session={session} page={page} chart={chart.shown} />
     </>
   );

@@ -1,14 +1,17 @@
-/** The pages of the drawer, and the five tabs that hold them. */
+/** The pages of the drawer, and the tabs that hold them. */
 import { useCallback, useSyncExternalStore, type ComponentType } from 'react';
+import type { RunInfo } from '../../../workers/service/contract.ts';
+import type { IdsUnder } from '../../base/i18n/keys.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
-import type { Session, SessionState } from '../../run/state/types.ts';
+import type { Session } from '../../run/state/types.ts';
 import { searchIn } from '../../stage/scene/node-status.ts';
 import { Moments } from '../moments/Moments.tsx';
 import { Operations } from '../operations/Operations.tsx';
 import { algorithmOf } from '../pseudocode/visibility.ts';
 import { hasStreams, isStacked } from '../shared/drawer-pages.ts';
+import { Legend } from '../spacetime/Legend.tsx';
 import { Spacetime } from '../spacetime/Spacetime.tsx';
 import { Branches } from './Branches.tsx';
 import { Checks } from './Checks.tsx';
@@ -16,67 +19,99 @@ import { Events } from './Events.tsx';
 import { Metrics } from './Metrics.tsx';
 import { useLayers } from '../shared/useLayers.ts';
 
-export type Page = Exclude<SessionState['drawer'], 'closed'>;
-
-export const tabIds = ['metrics', 'timeline', 'events', 'packets', 'checks'] as const;
-export type TabId = (typeof tabIds)[number];
-
-/** A tab opens at the first of its pages that the run has. */
-const pagesOfTabs: { readonly [Id in TabId]: readonly Page[] } = {
-  metrics: ['metrics', 'charts'],
-  timeline: ['search', 'activity', 'streams', 'spacetime', 'logs', 'layers', 'operations', 'moments', 'branches'],
-  events: ['events', 'pseudocode'],
-  packets: ['packets'],
-  checks: ['checks'],
+/** What decides whether a run has a page. */
+type Circumstances = {
+  readonly session: Session;
+  readonly info: RunInfo;
+  readonly isPhone: boolean;
+  readonly shownLayers: readonly string[];
+  /** A node is searching for shortest paths at the playhead. */
+  readonly isSearching: boolean;
 };
 
-export function tabOf(page: Page): TabId {
-  return tabIds.find((tab) => pagesOfTabs[tab].includes(page))!;
-}
+type Panel = ComponentType<{ readonly session: Session }>;
+
+type PageEntry = {
+  readonly tab: IdsUnder<'drawer.'>;
+  readonly Body: Panel;
+  /** Shown in the row of tabs. */
+  readonly Legend?: Panel;
+  /** With two runs side by side, the page shows both. */
+  readonly showsBothRuns?: true;
+  /** Default: every run has the page. */
+  readonly isOffered?: (circumstances: Circumstances) => boolean;
+};
 
 export const Charts = lazyComponent(
   () => import('../charts/Charts.tsx'),
   (module) => module.Charts,
 );
 
-export const bodies: { readonly [Id in Page]: ComponentType<{ readonly session: Session }> } = {
-  search: lazyComponent(
-    () => import('../../stage/overlays/search/SearchStrip.tsx'),
-    (module) => module.SearchStrip,
-  ),
-  activity: lazyComponent(
-    () => import('../activity/Activity.tsx'),
-    (module) => module.Activity,
-  ),
-  streams: lazyComponent(
-    () => import('../streams/Streams.tsx'),
-    (module) => module.Streams,
-  ),
-  layers: lazyComponent(
-    () => import('../why/Layers.tsx'),
-    (module) => module.Layers,
-  ),
-  logs: lazyComponent(
-    () => import('../logs/Logs.tsx'),
-    (module) => module.Logs,
-  ),
-  packets: lazyComponent(
-    () => import('../packets/Traffic.tsx'),
-    (module) => module.Traffic,
-  ),
-  pseudocode: lazyComponent(
-    () => import('../pseudocode/Pseudocode.tsx'),
-    (module) => module.PseudocodePage,
-  ),
-  charts: Charts,
-  spacetime: Spacetime,
-  moments: Moments,
-  operations: Operations,
-  events: Events,
-  branches: Branches,
-  checks: Checks,
-  metrics: Metrics,
-};
+const lazyPanel = <Name extends string>(
+  name: Name,
+  load: () => Promise<{ readonly [key in NoInfer<Name>]: Panel }>,
+): Panel => lazyComponent(load, (module): Panel => module[name]);
+
+const definePages = <Id extends string>(table: { readonly [id in Id]: PageEntry }): {
+  readonly [id in Id]: PageEntry;
+} => table;
+
+/** Tabs and pages appear in this order, and are named by the texts `drawer.ID`. A tab opens at its first offered page. */
+export const drawerPages = definePages({
+  metrics: { tab: 'metrics', Body: Metrics, showsBothRuns: true },
+  charts: {
+    tab: 'metrics',
+    Body: Charts,
+    Legend: lazyPanel('ChartLegend', () => import('../charts/ChartLegend.tsx')),
+    showsBothRuns: true,
+  },
+  search: {
+    tab: 'timeline',
+    Body: lazyPanel('SearchStrip', () => import('../../stage/overlays/search/SearchStrip.tsx')),
+    // A larger screen shows the search on the stage.
+    isOffered: ({ isPhone, isSearching }) => isPhone && isSearching,
+  },
+  activity: {
+    tab: 'timeline',
+    Body: lazyPanel('Activity', () => import('../activity/Activity.tsx')),
+    showsBothRuns: true,
+    isOffered: ({ info }) => info.activity === true,
+  },
+  streams: {
+    tab: 'timeline',
+    Body: lazyPanel('Streams', () => import('../streams/Streams.tsx')),
+    isOffered: ({ session }) => hasStreams(session),
+  },
+  spacetime: { tab: 'timeline', Body: Spacetime, Legend },
+  logs: {
+    tab: 'timeline',
+    Body: lazyPanel('Logs', () => import('../logs/Logs.tsx')),
+    isOffered: ({ info, shownLayers }) => shownLayers.some((layer) => info.logs?.includes(layer)),
+  },
+  layers: {
+    tab: 'timeline',
+    Body: lazyPanel('Layers', () => import('../why/Layers.tsx')),
+    isOffered: ({ session }) => isStacked(session),
+  },
+  operations: { tab: 'timeline', Body: Operations, isOffered: ({ session }) => hasClients(session) },
+  moments: { tab: 'timeline', Body: Moments },
+  branches: { tab: 'timeline', Body: Branches },
+  events: { tab: 'events', Body: Events },
+  pseudocode: {
+    tab: 'events',
+    Body: lazyPanel('PseudocodePage', () => import('../pseudocode/Pseudocode.tsx')),
+    isOffered: ({ session, isPhone }) => isPhone && algorithmOf(session) !== null,
+  },
+  packets: { tab: 'packets', Body: lazyPanel('Traffic', () => import('../packets/Traffic.tsx')) },
+  checks: { tab: 'checks', Body: Checks },
+});
+
+export type Page = keyof typeof drawerPages;
+export type TabId = PageEntry['tab'];
+
+declare module '../../base/preferences/preferences.ts' {
+  interface DrawerPages extends Readonly<Record<Page, true>> {}
+}
 
 /** Whether a protocol of the run has clients whose operations can be looked at. */
 function hasClients(session: Session): boolean {
@@ -84,25 +119,15 @@ function hasClients(session: Session): boolean {
   return processes.some(({ protocol }) => appearanceOf(protocol)?.notes?.['client.invoke'] !== undefined);
 }
 
-/** @returns the pages of a tab that have something to show of this run, whatever happens in it */
-export function usePages(session: Session): (tab: TabId) => readonly Page[] {
-  const { shown } = useLayers(session);
-  const phone = useMedia(PHONE);
+/** The pages that have something to show of this run. */
+export function useOfferedPages(session: Session): readonly Page[] {
+  const { shown: shownLayers } = useLayers(session);
+  const isPhone = useMedia(PHONE);
   const follow = useCallback((changed: () => void) => session.player.onFrame(changed), [session]);
-  const searches = useSyncExternalStore(follow, () => {
+  const isSearching = useSyncExternalStore(follow, () => {
     const frame = session.player.frame();
     return frame !== null && searchIn(frame) !== null;
   });
-  const { logs = [], activity = false } = session.store.getState().info;
-  const absent: { readonly [Id in Page]?: boolean } = {
-    // A larger screen shows the search on the stage.
-    search: !phone || !searches,
-    pseudocode: !phone || algorithmOf(session) === null,
-    operations: !hasClients(session),
-    activity: !activity,
-    streams: !hasStreams(session),
-    layers: !isStacked(session),
-    logs: !shown.some((layer) => logs.includes(layer)),
-  };
-  return (tab) => pagesOfTabs[tab].filter((page) => absent[page] !== true);
+  const circumstances = { session, info: session.store.getState().info, isPhone, shownLayers, isSearching };
+  return (Object.keys(drawerPages) as Page[]).filter((page) => drawerPages[page].isOffered?.(circumstances) ?? true);
 }

@@ -5,7 +5,7 @@ import type { Tab } from '../../base/ui/Tabs.tsx';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { firstPage } from '../shared/drawer-pages.ts';
-import { tabIds, tabOf, usePages, type Page, type TabId } from './pages.ts';
+import { drawerPages, useOfferedPages, type Page, type TabId } from './pages.ts';
 import { listedBranches } from '../../run/state/branches.ts';
 
 type DrawerState = {
@@ -21,16 +21,17 @@ type DrawerState = {
 
 export function useDrawer(session: Session): DrawerState {
   const text = useText();
-  const pagesOf = usePages(session);
+  const offered = useOfferedPages(session);
+  const pagesOf = (tab: TabId): readonly Page[] => offered.filter((id) => drawerPages[id].tab === tab);
+  const tabIds = [...new Set(offered.map((id) => drawerPages[id].tab))];
   const open = useStore(session.store, (state) => state.drawer);
   const broken = useStore(session.store, (state) => state.index?.violations.length ?? 0);
   const branches = useStore(session.store, (state) => listedBranches(state.branches, state.branch).length);
   const isCompared = useRuns(session).length > 1;
   const [leftAt, setLeftAt] = useState<{ readonly [Id in TabId]?: Page }>({});
-  const isPresent = (page: Page): boolean => pagesOf(tabOf(page)).includes(page);
-  // On a phone the drawer is open even if it is `closed`.
-  const page = open !== 'closed' && isPresent(open) ? open : isPresent('search') ? 'search' : firstPage(session);
-  const tab = tabOf(page);
+  // On a phone the drawer is open even if it is `closed`. A stored page may be one that this version lacks.
+  const page = offered.find((id) => id === open) ?? (offered.includes('search') ? 'search' : firstPage(session));
+  const { tab } = drawerPages[page];
   const openPage = (drawer: Page): void => session.store.setState({ drawer });
   const nameOf = (id: Page): string => {
     if (id === 'metrics') return text('drawer.overview');
