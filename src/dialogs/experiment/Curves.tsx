@@ -3,6 +3,7 @@ import { sweepChart, type ChartRequest, type Palette } from '../../../workers/an
 import { useText } from '../../base/i18n/text.ts';
 import { useMeasured } from '../../base/ui/useMeasured.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
+import { Switch } from '../../base/ui/Switch.tsx';
 
 /** The chart, whatever its size and colours; and the point that is chosen in it. */
 export type ChartProps = {
@@ -46,15 +47,7 @@ export function Curves({ chart, setLog, chosen, choose, children }: Props): Reac
         />
       ))}
       <label className="experimentlog">
-        <input
-          type="checkbox"
-          role="switch"
-          className="switch"
-          aria-checked={isLog}
-          checked={isLog}
-          disabled={!allowsLog}
-          onChange={() => setLog(!isLog)}
-        />
+        <Switch isOn={isLog} disabled={!allowsLog} change={setLog} />
         {text('experiment.log')}
       </label>
       {children}

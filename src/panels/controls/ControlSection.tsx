@@ -8,7 +8,7 @@ import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
 import { controlsOf } from '../../run/settings/catalogue.ts';
 import { ActionButton } from '../shared/InspectorHeader.tsx';
-import { EachField, FIELDS_MAX, OneField, SettingField, Switch } from './fields.tsx';
+import { NodeValueFields, FIELDS_MAX, NodeValueField, LiveSettingField } from './fields.tsx';
 import { offeredChangesAt } from '../../run/settings/offered-changes.ts';
 import { ChoiceButton } from './PolicyButton.tsx';
 import {
@@ -24,6 +24,7 @@ import {
 } from '../../run/settings/settings.ts';
 import { useSettings, type Settings } from './useSettings.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import { Switch } from '../../base/ui/Switch.tsx';
 import './controls.css';
 
 type Props = { readonly session: Session; readonly node: NodeId };
@@ -151,8 +152,8 @@ function ControlField({ control, settings, node, parameter, name, change }: Fiel
   if (members) {
     return (
       <Switch
-        name={name}
-        holds={named(settings, setting).includes(node)}
+        aria-label={name}
+        isOn={named(settings, setting).includes(node)}
         change={(holds) => change(withMember(settings, setting, node, holds))}
       />
     );
@@ -160,12 +161,12 @@ function ControlField({ control, settings, node, parameter, name, change }: Fiel
   if (groups) return <ChoiceButton control={control} settings={settings} aside={[]} choose={change} />;
   if (!parameter) return null;
   const field = { parameter, setting, step, value: settings[setting] ?? parameter.default, name, change };
-  if (each === undefined) return <SettingField {...field} />;
+  if (each === undefined) return <LiveSettingField {...field} />;
   const nodes = named(settings, each);
-  if (at === each) return <OneField {...field} nodes={nodes} node={node} />;
+  if (at === each) return <NodeValueField {...field} nodes={nodes} node={node} />;
   return isSpread(control, settings) ? (
-    <EachField {...field} nodes={nodes} />
+    <NodeValueFields {...field} nodes={nodes} />
   ) : (
-    <SettingField {...field} step={undefined} />
+    <LiveSettingField {...field} step={undefined} />
   );
 }

@@ -6,25 +6,9 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useText, translateOr } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
-import { TypedField } from '../../base/ui/TypedField.tsx';
 import { stepped, USUAL, withOne } from '../../run/settings/settings.ts';
 import { readSetting, showSetting, itemParameter } from './values.ts';
-
-type SwitchProps = { readonly name: string; readonly holds: boolean; readonly change: (holds: boolean) => void };
-
-export function Switch({ name, holds, change }: SwitchProps): ReactNode {
-  return (
-    <input
-      type="checkbox"
-      role="switch"
-      className="switch"
-      aria-label={name}
-      aria-checked={holds}
-      checked={holds}
-      onChange={() => change(!holds)}
-    />
-  );
-}
+import { SettingInput } from '../../base/ui/SettingInput.tsx';
 
 type SettingProps = {
   readonly parameter: Parameter;
@@ -36,32 +20,13 @@ type SettingProps = {
   readonly change: (value: Json) => void;
 };
 
-/**
- * One setting, by its type: a switch, a choice of a few, or a field, with buttons for less and more where that is
- * useful.
- */
-export function SettingField({ parameter, setting, step, value, name, change }: SettingProps): ReactNode {
+/** A setting that is changed while the run plays. A number with a `step` has minus and plus buttons. */
+export function LiveSettingField({ parameter, setting, step, value, name, change }: SettingProps): ReactNode {
   const text = useText();
-  if (parameter.type === 'boolean') return <Switch name={name} holds={value === true} change={change} />;
-  if (parameter.choices) {
-    return (
-      <select
-        className="field"
-        aria-label={name}
-        value={typeof value === 'string' ? value : ''}
-        onChange={(event) => change(event.target.value)}
-        onKeyDown={(event) => event.stopPropagation()}
-      >
-        {parameter.choices.map((choice) => (
-          <option key={choice} value={choice}>
-            {translateOr(`setting.${setting}.${choice}`, choice)}
-          </option>
-        ))}
-      </select>
-    );
-  }
   const field = (
-    <TypedField
+    <SettingInput
+      range={parameter}
+      choiceName={(choice) => translateOr(`setting.${setting}.${choice}`, choice)}
       name={name}
       shown={showSetting(parameter, value)}
       read={(typed) => {
@@ -91,8 +56,7 @@ type StepperProps = {
 /** A field between buttons for less and more. */
 function Stepper({ step, value, range, name, change, children }: StepperProps): ReactNode {
   const text = useText();
-  // A press goes on from the last one, whose change may still be under way: values that were asked for and did not come
-  // yet.
+  // The values that were requested and have not arrived yet. A quick second press continues from the last of them.
   const asked = useRef<readonly number[]>([]);
   useEffect(() => {
     if (!asked.current.includes(value) || asked.current.at(-1) === value) asked.current = [];
@@ -113,8 +77,8 @@ function Stepper({ step, value, range, name, change, children }: StepperProps): 
   );
 }
 
-/** The value of one node in a list of all of them. */
-export function OneField({
+/** One node's value in a list that has a value for each node. */
+export function NodeValueField({
   nodes,
   node,
   value,
@@ -125,7 +89,7 @@ export function OneField({
   const place = nodes.indexOf(node);
   const own = (Array.isArray(value) ? (value as readonly Json[])[place] : undefined) ?? USUAL;
   return (
-    <SettingField
+    <LiveSettingField
       {...rest}
       parameter={itemParameter(parameter)}
       value={own}
@@ -137,8 +101,8 @@ export function OneField({
 /** With more nodes than this, their values are typed as a list. */
 export const FIELDS_MAX = 16;
 
-/** A field a node. */
-export function EachField({
+/** One field for each node. */
+export function NodeValueFields({
   nodes,
   name,
   step: _step,
@@ -152,7 +116,7 @@ export function EachField({
       {nodes.map((node) => (
         <label key={node}>
           <span aria-hidden="true">{names.node(node)}</span>
-          <OneField
+          <NodeValueField
             {...rest}
             nodes={nodes}
             node={node}

@@ -8,6 +8,7 @@ import type { DescribedParameter } from './groups.ts';
 import { choiceName, isNamed, nameOf } from './names.ts';
 import { TraceField } from './TraceField.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import { SettingInput } from '../../base/ui/SettingInput.tsx';
 
 type Props = {
   readonly shown: DescribedParameter;
@@ -24,16 +25,13 @@ type Props = {
   readonly read: (file: File) => Promise<string | null>;
 };
 
-/**
- * A parameter: what it is, its name for `--set`, what it may be, its field; where it is not as the scenario has it, the
- * way back.
- */
+/** A parameter's row: its label, its name for `--set`, its range, its input, and after a change a button to reset it. */
 export function ParameterField({ shown, scenario, label, id, value, own, change, read }: Props): ReactNode {
   const text = useText();
   const { parameter, setting } = shown;
   const name = label ?? (isNamed(shown) ? nameOf(shown, text) : null);
   const isTrace = parameter.type === 'trace';
-  const range = isTrace ? text('trace.what') : rangeOf(parameter, text);
+  const range = isTrace ? text('trace.what') : describeRange(parameter, text);
   const identifier = <code>{parameter.name}</code>;
   // Scripts find these fields by their identifiers.
   const inNote =
@@ -78,46 +76,19 @@ type ValueProps = Pick<Props, 'shown' | 'scenario' | 'id' | 'value' | 'change'> 
 function ValueField({ shown, scenario, id, note, value, change }: ValueProps): ReactNode {
   const text = useText();
   const { parameter, control } = shown;
-  const described = { id, 'aria-describedby': note };
-  if (parameter.type === 'boolean' && !parameter.list) {
-    const holds = value === 'true';
-    return (
-      <input
-        {...described}
-        type="checkbox"
-        role="switch"
-        className="switch"
-        aria-checked={holds}
-        checked={holds}
-        onChange={() => change(String(!holds))}
-      />
-    );
-  }
-  const choices = choicesOf(parameter, scenario);
-  if (!choices) {
-    return (
-      <input
-        {...described}
-        autoComplete="off"
-        spellCheck={false}
-        value={value}
-        onChange={(event) => change(event.target.value)}
-      />
-    );
-  }
-  const option = (choice: string): ReactNode => (
-    <option key={choice} value={choice}>
-      {nodeName(scenario, parameter, choice) ?? choiceName(shown, choice, text)}
-    </option>
-  );
   return (
-    <select {...described} value={value} onChange={(event) => change(event.target.value)}>
-      {control?.groups?.map(({ id: group, choices: some }) => (
-        <optgroup key={group} label={text(runtimeKey(`setting.${control.setting}.group.${group}`))}>
-          {some.map(option)}
-        </optgroup>
-      )) ?? choices.map(option)}
-    </select>
+    <SettingInput
+      range={withNodeChoices(parameter, scenario)}
+      shown={value}
+      choiceName={(choice) => nodeName(scenario, parameter, choice) ?? choiceName(shown, choice, text)}
+      groups={control?.groups?.map(({ id: group, choices }) => ({
+        name: text(runtimeKey(`setting.${control.setting}.group.${group}`)),
+        choices,
+      }))}
+      id={id}
+      note={note}
+      edit={change}
+    />
   );
 }
 
@@ -128,19 +99,14 @@ function nodeName({ topology }: Scenario, { type }: Parameter, value: string): s
   return node.name === undefined ? node.label : `${node.label} (${node.name})`;
 }
 
-function choicesOf(
-  { type, list, choices, default: value }: Parameter,
-  { topology }: Scenario,
-): readonly string[] | null {
-  if (list) return null;
-  if (type === 'text') return choices ?? null;
-  if (type !== 'node') return null;
+function withNodeChoices(parameter: Parameter, { topology }: Scenario): Parameter {
+  if (parameter.type !== 'node') return parameter;
   const nodes = topology.nodes.map(({ id }) => id);
-  return value === '' ? ['', ...nodes] : nodes;
+  return { ...parameter, choices: parameter.default === '' ? ['', ...nodes] : nodes };
 }
 
 /** What a value may be, with its unit. */
-function rangeOf({ type, list, minimum, maximum, prime }: Parameter, text: Translate): string {
+function describeRange({ type, list, minimum, maximum, prime }: Parameter, text: Translate): string {
   const write = type === 'duration' ? formatDuration : formatNumber;
   const from = minimum ?? (type === 'duration' ? 0 : undefined);
   const range =

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { RunInfo } from '../../../workers/service/contract.ts';
 import { useText, translateOr } from '../../base/i18n/text.ts';
+import { Switch } from '../../base/ui/Switch.tsx';
 
 type Rule = NonNullable<RunInfo['bugs']>[number];
 
@@ -22,13 +23,9 @@ export function RuleSwitches({ rules, off, change }: Props): ReactNode {
         const holds = !off.includes(name);
         return (
           <label key={name} className={holds ? 'rule' : 'rule off'}>
-            <input
-              type="checkbox"
-              role="switch"
-              className="switch"
-              checked={holds}
-              aria-checked={holds}
-              onChange={() => change(holds ? [...off, name] : off.filter((other) => other !== name))}
+            <Switch
+              isOn={holds}
+              change={() => change(holds ? [...off, name] : off.filter((other) => other !== name))}
             />
             <span>
               {translateOr(`rule.${name}`, rule)}

@@ -6,10 +6,11 @@ import type { Json, JsonObject } from '../../../../workers/core/util/json.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { translate, useText } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
-import { TypedField, type ParseResult } from '../../../base/ui/TypedField.tsx';
+import type { ParseResult } from '../../../base/ui/TypedField.tsx';
 import { freeName, listOf, objectOf, withValue } from './document.ts';
 import { choiceLabel, settingName } from './names.ts';
 import { isRange, shownValue, typedValue } from './values.ts';
+import { SettingInput } from '../../../base/ui/SettingInput.tsx';
 
 /** Undefined takes a value away, so that its default holds. */
 export type Change = (value: Json | undefined) => void;
@@ -29,7 +30,7 @@ type Props = {
   readonly change: (key: string, value: Json | undefined) => void;
   /** Tells these fields from others with the same names. */
   readonly whose?: string | undefined;
-  /** So many are shown at once, and the others on request. */
+  /** The number of fields that are shown before "more". */
   readonly shown?: number;
   /** What stands in the place of a setting's plain field. */
   readonly replaced?: { readonly [key: string]: ReactNode } | undefined;
@@ -64,21 +65,6 @@ export function SettingFields({ settings, values, change, whose, shown = 5, repl
 
 function Field({ shape, id, name, value, change }: FieldProps<Range>): ReactNode {
   const shown = shownValue(shape, id, value);
-  if (shape.type === 'boolean') {
-    const toggle = (): void => change(shown !== 'true');
-    return <input type="checkbox" className="switch" aria-label={name} checked={shown === 'true'} onChange={toggle} />;
-  }
-  if (shape.choices && !shape.list) {
-    return (
-      <select className="field" aria-label={name} value={shown} onChange={({ target }) => change(target.value)}>
-        {[...new Set([...shape.choices, shown])].map((choice) => (
-          <option key={choice} value={choice}>
-            {choiceLabel(id, choice)}
-          </option>
-        ))}
-      </select>
-    );
-  }
   const read = (typed: string): ParseResult<Json | undefined> => {
     if (typed.trim() === '') return { value: undefined };
     const items = (shape.list ? typed.split(',') : [typed]).map((item) => typedValue(shape, id, item.trim(), shown));
@@ -88,7 +74,16 @@ function Field({ shape, id, name, value, change }: FieldProps<Range>): ReactNode
       ? { problem: translate(runtimeKey(misfit.key), saidWith(misfit, writeDuration)) }
       : { value: written };
   };
-  return <TypedField name={name} shown={shown} read={read} change={change} />;
+  return (
+    <SettingInput
+      range={shape}
+      shown={shown}
+      choiceName={(choice) => choiceLabel(id, choice)}
+      name={name}
+      read={read}
+      change={change}
+    />
+  );
 }
 
 /** A list of named things, such as topics, or queues with their bindings. */

@@ -10,6 +10,7 @@ import { TypedField, type ParseResult } from '../../../base/ui/TypedField.tsx';
 import { listOf, objectOf, withValue } from './document.ts';
 import { SettingFields, type Change } from './SettingFields.tsx';
 import { countRequests, shownValue } from './values.ts';
+import { Switch } from '../../../base/ui/Switch.tsx';
 
 type Props = {
   readonly shape: Declarations[string];
@@ -21,11 +22,11 @@ type Props = {
 
 type SwitchProps = { readonly name: string; readonly isOn: boolean; readonly toggle: () => void };
 
-function Switch({ name, isOn, toggle }: SwitchProps): ReactNode {
+function SwitchRow({ name, isOn, toggle }: SwitchProps): ReactNode {
   return (
     <label className="settingrow">
       <span>{name}</span>
-      <input type="checkbox" className="switch" checked={isOn} onChange={toggle} />
+      <Switch isOn={isOn} change={toggle} />
     </label>
   );
 }
@@ -128,7 +129,7 @@ export function RateFields({ shape, value, change }: Props): ReactNode {
           change={(_key, inner) => change(inner)}
         />
       )}
-      <Switch
+      <SwitchRow
         name={text('system.curve')}
         isOn={points !== null}
         toggle={() => change(points ? rate : [{ at: '0s', rate }, next])}
@@ -177,7 +178,7 @@ export function CountFields({
       {isObject(value) ? null : (
         <SettingFields settings={{ count: shape }} values={{ count }} change={(_key, inner) => change(inner)} />
       )}
-      <Switch name={text('system.autoscaling')} isOn={isObject(value)} toggle={toggle} />
+      <SwitchRow name={text('system.autoscaling')} isOn={isObject(value)} toggle={toggle} />
       {isObject(value) ? (
         <div className="item">
           <div>

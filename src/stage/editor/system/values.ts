@@ -47,6 +47,7 @@ export function summariseValue(
  */
 export function typedValue(range: Range, key: string, typed: string, shown: string): readonly [Json, Json] {
   if (range.type === 'text' || range.type === 'node') return [typed, typed];
+  if (range.type === 'boolean') return [typed === 'true', typed === 'true'];
   const quantity = quantityOf(range, key);
   const isBare = /^-?(\d+\.?\d*|\.\d+)$/.test(typed);
   const usual = quantity === 'duration' ? 'ms' : quantity === 'share' ? '%' : '';
