@@ -126,7 +126,11 @@ async function loadParsed(
   }
   if (parsed.kind === 'network') return { kind: 'graph', graph: await parsed.read() };
   if (parsed.kind === 'config') {
-    const [{ expandImported }, imported, registry] = await Promise.all([import('./configs/read.ts'), parsed.read(), catalog.registry()]);
+    const [{ expandImported }, imported, registry] = await Promise.all([
+      import('./configs/read.ts'),
+      parsed.read(),
+      catalog.registry(),
+    ]);
     return { kind: 'scenario', scenario: expandImported(parsed.system, imported, fileName, registry) };
   }
   if (!('document' in parsed)) return validatedFile(parsed, []);

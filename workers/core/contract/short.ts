@@ -11,6 +11,8 @@ export type Declarations = { readonly [name: string]: Shape & { readonly default
 /** A kind of part: its settings, the most used first, and the kinds at which each of its arrows may end. */
 export type KindOfPart = {
   readonly name: string;
+  /** An SVG path in a square of 16 units. */
+  readonly icon: string;
   readonly settings: Declarations;
   readonly arrows: { readonly [arrow: string]: readonly string[] };
   /** Its parts pass each request on as it is, as a balancer does. */

@@ -8,7 +8,12 @@ const LEFT_OUT_MAX = 100;
 const NAME_LENGTH_MAX = 100;
 
 /** @throws InputError */
-export function expandImported(system: string, { document, leftOut }: Imported, fileName: string, registry: Registry): Scenario {
+export function expandImported(
+  system: string,
+  { document, leftOut }: Imported,
+  fileName: string,
+  registry: Registry,
+): Scenario {
   const names = [...new Set(leftOut.map((name) => name.slice(0, NAME_LENGTH_MAX)))];
   const more = names.length > LEFT_OUT_MAX ? [`… +${names.length - LEFT_OUT_MAX}`] : [];
   const imported = { from: system, leftOut: [...names.slice(0, LEFT_OUT_MAX), ...more] };

@@ -59,7 +59,7 @@ export function Palette({ editing, kinds }: { readonly editing: Editing; readonl
           onDragStart={(event: DragEvent) => event.dataTransfer.setData(DRAGGED_KIND, kind)}
           onClick={() => add(editing, kind)}
         >
-          <PartIcon kind={kind} />
+          <PartIcon icon={kinds.find(({ name }) => name === kind)?.icon} />
           {kindName(kind)}
         </button>
       ))}

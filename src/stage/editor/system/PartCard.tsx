@@ -62,7 +62,7 @@ export function PartCard({ card, form, load, groups, isBottleneck, down, ...butt
       {...button}
     >
       <span className="head">
-        {isBottleneck ? <Icon name="warning" /> : <PartIcon kind={kind?.name ?? ''} />}
+        {isBottleneck ? <Icon name="warning" /> : <PartIcon icon={kind?.icon ?? ''} />}
         <b>{name}</b>
         {count ? ` ${count}` : null}
       </span>

@@ -98,7 +98,7 @@ function Header({ editing, form: { document, kinds }, names }: SelectionProps): 
     });
   return (
     <div className="sec ihead">
-      {names.length === 1 ? <PartIcon kind={kind} /> : null}
+      {names.length === 1 ? <PartIcon icon={kindOf(document, name, kinds)?.icon} /> : null}
       <div className="iname">
         {names.length === 1 ? (
           <TypedField key={name} name={text('system.setting.name')} shown={name} read={read} change={rename} />

@@ -136,7 +136,7 @@ function Drawing({ editing, form }: Props): ReactNode {
                 onDrop={dropOn(editing, region)}
               >
                 <button type="button" aria-label={text('system.region', { name: region })} {...selectable(region)}>
-                  <PartIcon kind="region" />
+                  <PartIcon />
                   <b>{region}</b>
                 </button>
               </div>

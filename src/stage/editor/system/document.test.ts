@@ -14,8 +14,8 @@ import { layoutOf } from './layout.ts';
 import { typedValue } from './values.ts';
 
 const kinds: Kinds = [
-  { name: 'service', settings: {}, arrows: { calls: ['service'], publishes: ['bus'], consumes: ['bus'] } },
-  { name: 'bus', settings: {}, arrows: {} },
+  { name: 'service', icon: '', settings: {}, arrows: { calls: ['service'], publishes: ['bus'], consumes: ['bus'] } },
+  { name: 'bus', icon: '', settings: {}, arrows: {} },
 ];
 
 const shop = {
@@ -55,9 +55,9 @@ test('an arrow from a broker is its consumer’s, and no arrow is drawn twice', 
 /** Clicks kinds in the palette; each new part is then the selected one. */
 function click(...clicked: readonly string[]): JsonObject {
   const palette: Kinds = [
-    { name: 'clients', settings: {}, arrows: { calls: ['balancer', 'service'] } },
-    { name: 'balancer', forwards: true, settings: {}, arrows: { calls: ['service'] } },
-    { name: 'service', settings: {}, arrows: { calls: ['balancer', 'service'] } },
+    { name: 'clients', icon: '', settings: {}, arrows: { calls: ['balancer', 'service'] } },
+    { name: 'balancer', forwards: true, icon: '', settings: {}, arrows: { calls: ['service'] } },
+    { name: 'service', icon: '', settings: {}, arrows: { calls: ['balancer', 'service'] } },
   ];
   return clicked.reduce<JsonObject>(
     (before, is, at) => connectAsMeant(withValue(before, ['parts', `p${at}`], { is }), `p${at}`, `p${at - 1}`, palette),

@@ -1,8 +1,8 @@
-import { texts as settingLabels } from '../../../../workers/protocols/systems/parts/text.en.ts';
+import { texts as partTexts } from '../../../../workers/protocols/systems/parts/text.en.ts';
 
 /** A system of parts: its sheet, its settings and its text. */
 export const texts = {
-  ...settingLabels,
+  ...partTexts,
   'system.parts': 'Parts',
   'system.nodes': 'Nodes',
   'system.text': 'Text',
@@ -12,30 +12,7 @@ export const texts = {
   'system.empty': 'Click Clients, then Load balancer, then Service: each new part is connected to the selected one.',
   'system.how':
     'A new part is connected to the selected one. Drag a part onto another to connect them, or into a region. Shift-click selects several.',
-  'system.kind.clients': 'Clients',
-  'system.kind.balancer': 'Load balancer',
-  'system.kind.service': 'Service',
-  'system.kind.cache': 'Cache',
-  'system.kind.database': 'Database',
-  'system.kind.kafka': 'Kafka',
-  'system.kind.rabbitmq': 'RabbitMQ',
-  'system.kind.mqtt': 'MQTT',
-  'system.kind.raft': 'Raft cluster',
-  'system.kind.router': 'Router',
   'system.kind.region': 'Region',
-  'system.summary.clients': '{rate}',
-  'system.summary.balancer': '{policy}',
-  'system.summary.service': '{workers} workers, {work}',
-  'system.summary.cache': '{size} entries',
-  'system.summary.database': 'pool of {connections}, {work}',
-  'system.summary.kafka': 'Kafka, {partitions} partitions',
-  'system.summary.rabbitmq': 'RabbitMQ',
-  'system.summary.mqtt': 'MQTT broker',
-  'system.summary.raft': 'Raft, {count} servers',
-  'system.summary.service.steps': '{workers} workers',
-  'system.summary.database.steps': 'pool of {connections}',
-  'system.summary.clients.users': '{users} users, think {think}',
-  'system.summary.clients.log': '{trace} requests of a log',
   'system.scaled': '×{count} of {most}',
   'system.autoscaling': 'Autoscaling',
   'system.work.form': 'Time given as',

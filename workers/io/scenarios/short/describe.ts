@@ -14,9 +14,10 @@ export { loadShort };
 const kinds: readonly KindOfPart[] = JSON.parse(
   JSON.stringify(
     kindNames.map((name) => {
-      const { settings, arrows, hasSteps } = partKinds[name];
+      const { icon, settings, arrows, hasSteps } = partKinds[name];
       return {
         name,
+        icon,
         settings,
         arrows,
         ...(name === 'balancer' && { forwards: true }),

@@ -1,16 +1,13 @@
 /** The kinds of parts that a system is made of: what can be set of each, and which arrows may leave it. */
-import { picked, type Fields, type Setting, type Settings } from '../../../core/model/setting.ts';
+import { picked, type Fields, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { programDefaults } from '../../balancing/public.ts';
 import { kafkaSettings, mqttSettings, rabbitmqSettings } from '../../brokers/public.ts';
 import { raftSettings } from '../../consensus/public.ts';
 import { replicationSettings } from '../../applications/public.ts';
+import { cacheSettings } from '../service/cache.ts';
 import { autoscalingFields, serviceSettings as service, targetFields } from '../service/settings.ts';
-
-/** `unit` says how a number is written: a `rate` as `200/s`, a `share` from 0 to 1 as `5%`. */
-export type PartSetting = Setting & { readonly unit?: 'rate' | 'share' };
-export type PartSettings = { readonly [name: string]: PartSetting };
 
 /**
  * An arrow names other parts. `publishes` and `consumes` may name a topic too, as `PART/TOPIC`: for RabbitMQ that is
@@ -33,8 +30,10 @@ export const kindNames = [
 export type KindName = (typeof kindNames)[number];
 
 export type PartKind = {
+  /** An SVG path in a square of 16 units. */
+  readonly icon: string;
   /** The most used first. */
-  readonly settings: PartSettings;
+  readonly settings: Settings;
   /** The part may have `endpoints`, or `steps` for its only one. */
   readonly hasSteps?: true;
   /** The kinds of parts at which each arrow may end. */
@@ -111,6 +110,7 @@ const queueFields = {
 
 export const partKinds: { readonly [kind in KindName]: PartKind } = {
   clients: {
+    icon: 'M4 5a2 2 0 1 0 4 0 2 2 0 0 0-4 0M2 13a4 4 0 0 1 8 0M10.5 3.2a2 2 0 0 1 0 3.6M12 9.6a4 4 0 0 1 2 3.4',
     settings: {
       count: count(1),
       rate: { ...service.rate, unit: 'rate' },
@@ -129,6 +129,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     arrows: { calls: called, publishes: brokers },
   },
   balancer: {
+    icon: 'M2 8h12M6 8c2.5 0 2-4.5 4.5-4.5H14M6 8c2.5 0 2 4.5 4.5 4.5H14',
     settings: {
       count: count(1, 12),
       ...picked(service, ['policy', 'weights']),
@@ -167,6 +168,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     arrows: { calls: ['service', 'balancer'] },
   },
   service: {
+    icon: 'M2.5 3h11v4h-11zM2.5 9h11v4h-11zM5 5h.01M5 11h.01',
     settings: {
       count: count(1),
       ...working,
@@ -182,13 +184,14 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     arrows: { calls: called, publishes: brokers, consumes: brokers },
   },
   cache: {
+    icon: 'M4.5 4.5h7v7h-7zM6.5 2v2.5M9.5 2v2.5M6.5 11.5V14M9.5 11.5V14M2 6.5h2.5M2 9.5h2.5M11.5 6.5H14M11.5 9.5H14',
     settings: {
       count: count(1),
-      ...picked(service, ['size', 'ttl']),
+      ...picked(cacheSettings, ['size', 'ttl']),
       keys: { type: 'integer', default: 1000, minimum: 1, maximum: 1_000_000_000 },
       /** Zipf's exponent; 0: all keys are equally likely. */
       skew: { type: 'number', default: 0, minimum: 0, maximum: 5 },
-      coalescing: service.coalescing,
+      ...cacheSettings,
       ...working,
       workers: { ...service.workers, default: 1 },
       work: { ...service.work, default: MILLISECOND / 10 },
@@ -198,6 +201,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     arrows: { calls: called },
   },
   database: {
+    icon: 'M3 4c0-2.6 10-2.6 10 0S3 6.6 3 4v8c0 2.6 10 2.6 10 0V4M3 8c0 2.6 10 2.6 10 0',
     settings: {
       /** The primary and its replicas. */
       count: count(1, 9),
@@ -216,6 +220,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     arrows: {},
   },
   kafka: {
+    icon: 'M2.5 4h2M7 4h2M11.5 4h2M2.5 8h2M7 8h2M2.5 12h2M7 12h2M11.5 12h2',
     settings: {
       brokers: count(3, 9),
       partitions: count(3, 64),
@@ -238,6 +243,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     arrows: {},
   },
   rabbitmq: {
+    icon: 'M2 5h12v6H2M6.5 7v2M9 7v2M11.5 7v2',
     settings: {
       brokers: count(1, 7),
       /** Queues with bindings of their own. Those that arrows name need not be listed. */
@@ -248,6 +254,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     arrows: {},
   },
   mqtt: {
+    icon: 'M3 13h.01M3 9a4 4 0 0 1 4 4M3 6a7 7 0 0 1 7 7M3 3a10 10 0 0 1 10 10',
     settings: {
       messageBytes: mqttSettings.messageBytes,
       ...ofBroker(mqttSettings, ['subscriptionQos', 'disconnectAfter']),
@@ -255,6 +262,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     arrows: {},
   },
   raft: {
+    icon: 'M6.3 3.4a1.7 1.7 0 1 1 3.4 0 1.7 1.7 0 0 1-3.4 0M2 12.3a1.7 1.7 0 1 1 3.4 0 1.7 1.7 0 0 1-3.4 0M10.6 12.3a1.7 1.7 0 1 1 3.4 0 1.7 1.7 0 0 1-3.4 0M7.2 5 4.5 10.8M8.8 5l2.7 5.8M5.4 12.3h5.2',
     settings: {
       count: count(3, 15),
       ...picked(raftSettings, [
@@ -272,5 +280,9 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     },
     arrows: {},
   },
-  router: { settings: {}, arrows: { connects: kindNames } },
+  router: {
+    icon: 'M3 5.5h10l-2.5-2.5M13 10.5H3l2.5 2.5',
+    settings: {},
+    arrows: { connects: kindNames },
+  },
 };

@@ -1,8 +1,19 @@
 /** The entries of a cache: they expire after a time, and the least recently used one makes room. */
 import { emptyNumberMap, numberMapFirst, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
 import { emptyTable, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
-import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { Settings } from '../../../core/model/setting.ts';
+import { DAY, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { Cache, Config } from './state.ts';
+
+/** The protocol and the part `cache` both take these settings. */
+export const cacheSettings = {
+  /** Entries of one cache instance; the least recently used one is evicted. */
+  size: { type: 'integer', default: 10_000, minimum: 1, maximum: 1_000_000 },
+  /** 0: entries do not expire. */
+  ttl: { type: 'duration', default: 0, maximum: 100 * DAY },
+  /** Misses of one key share one call. */
+  coalescing: { type: 'boolean', default: false },
+} as const satisfies Settings;
 
 /** The endpoints of a cache that stands aside. A write's `set` removes the key. */
 export const CACHE_GET = 'get';

@@ -3,6 +3,7 @@ import { picked, type Requests, type Settings } from '../../../core/model/settin
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { ALPHA_MIN, distributions } from '../../shared/variates.ts';
 import { balancerSettings, balanceSettings } from '../../balancing/balance/settings.ts';
+import { cacheSettings } from './cache.ts';
 
 const HOUR = 3600 * SECOND;
 const MANY = 1_000_000;
@@ -205,12 +206,7 @@ export const serviceSettings = {
   /** The instances that an autoscaler has not started at the beginning. */
   standby: addedNodes,
 
-  /** Entries of one cache instance; the least recently used one is evicted. */
-  size: { type: 'integer', default: 10_000, minimum: 1, maximum: MANY },
-  /** 0: entries do not expire. */
-  ttl: { type: 'duration', default: 0, maximum: 100 * DAY },
-  /** Misses of one key share one call. */
-  coalescing: { type: 'boolean', default: false },
+  ...cacheSettings,
 } as const satisfies Settings;
 
 /** What a person may ask of clients: one request now. */
