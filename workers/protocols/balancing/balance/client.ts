@@ -2,20 +2,14 @@
  * A client: requests come at times that depend on nothing but the seed (open loop), or each after the answer before it
  * (closed loop).
  */
-import {
-  emptyNumberMap,
-  numberMapFirst,
-  numberMapGet,
-  numberMapRemove,
-  numberMapSet,
-} from '../../../core/util/number-map.ts';
-import { arrivalGap, hasMadeAll } from '../../shared/requests/arrivals.ts';
+import { emptyNumberMap, numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
+import { timeOutCalls, watchTimeout } from '../../shared/requests/calls.ts';
+import { drawKey, hasMadeAll, planRequest, planThinking, tracedRequest } from '../../shared/requests/clients.ts';
 import type { Self } from '../../../core/model/protocol.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { timeOf } from '../../../core/model/trace.ts';
 import { clientWith } from './copies.ts';
-import type { BalancerConfig, ClientState, Config, Disk, Message, State, Timer } from './state.ts';
+import type { BalancerConfig, ClientState, Config, Disk, Message, PendingRequest, State, Timer } from './state.ts';
 import { variate } from '../../shared/variates.ts';
 
 type Process = Self<Config, Message, Timer>;
@@ -57,7 +51,7 @@ export function reconfigureClient(self: Process, state: ClientState): ClientStat
   // In a closed loop it waits for an answer first.
   if (self.config.loop === 'open' || state.pending.size === 0) planNext(self, state);
   if (self.config.timeout === 0) self.clearTimer('timeout');
-  watch(self, state);
+  watchTimeout(self, self.config.timeout, state.pending);
   return state;
 }
 
@@ -66,48 +60,37 @@ function write(self: Process, disk: Disk): void {
 }
 
 function planNext(self: Process, state: ClientState): void {
-  const { begun } = state;
-  const { requests, loop, arrivals, trace, rate } = self.config;
-  if (loop === 'open' && (arrivals === 'trace' ? traced(state, begun) >= trace.length : rate <= 0)) return;
-  if (!hasMadeAll(requests, state)) self.setTimer('next', Math.max(0, dueOf(self, state) - self.now));
-}
-
-/** When its next request comes. */
-function dueOf(self: Process, state: ClientState): Nanoseconds {
-  const { loop, arrivals, trace, think } = self.config;
-  if (loop === 'closed') return state.since + (state.begun === 0 ? 0 : think);
-  return arrivals === 'trace'
-    ? timeOf(trace[traced(state, state.begun)]!)
-    : state.since + arrivalGap(self, self.config, state);
-}
-
-/** Which entry of the trace is this client's next one. */
-function traced({ place, clients }: ClientState, begun: number): number {
-  return begun * clients + place;
+  const { config, now } = self;
+  const { loop, arrivals, trace, think } = config;
+  const { begun, since } = state;
+  if (loop === 'open') {
+    planRequest(self, now, config, arrivals === 'trace' ? { trace, start: 0, catchesUp: true } : null, state);
+  } else if (!hasMadeAll(config, state)) {
+    planThinking(self, now, 'next', { id: begun, since, distribution: 'constant', mean: begun === 0 ? 0 : think });
+  }
 }
 
 export function expireAtClient(self: Process, state: ClientState, timer: Timer): State {
-  if (timer === 'timeout') return overdue(self, state);
+  if (timer === 'timeout') {
+    return timeOutCalls(
+      self,
+      self.config.timeout,
+      state,
+      ({ pending }) => pending,
+      (after, call) => giveUp(self, after, call),
+    );
+  }
   const after = ask(self, clientWith(state, { since: self.now }));
   if (self.config.loop === 'open') planNext(self, after);
   return after;
 }
 
-/** What the trace says of the next request. */
-function toldOf(
-  { config: { loop, arrivals, trace } }: Process,
-  state: ClientState,
-): { readonly key?: string; readonly work?: Nanoseconds } {
-  const entry = loop === 'open' && arrivals === 'trace' ? trace[traced(state, state.begun)] : undefined;
-  return typeof entry === 'object' ? entry : {};
-}
-
 /** Sends the next request. What it is depends on the client and its number alone. */
 export function ask(self: Process, state: ClientState): ClientState {
-  const { balancers, keys, service, serviceMean, serviceShape } = self.config;
+  const { balancers, loop, arrivals, trace, service, serviceMean, serviceShape } = self.config;
   const request = state.begun + 1;
-  const told = toldOf(self, state);
-  const key = told.key ?? (keys === 0 ? self.id : `user-${self.draw(['key', request], keys) + 1}`);
+  const told = loop === 'open' && arrivals === 'trace' ? tracedRequest(trace, state) : {};
+  const key = told.key ?? drawKey(self, self.config, 'key', request);
   const demand =
     told.work ?? variate(service, serviceMean, serviceShape, (n, below) => self.draw(['demand', request, n], below));
   const to = balancers[state.place % balancers.length] ?? self.id;
@@ -129,7 +112,7 @@ export function ask(self: Process, state: ClientState): ClientState {
     begun: request,
     pending: numberMapSet(state.pending, request, { request, at: self.now }),
   });
-  watch(self, after);
+  watchTimeout(self, self.config.timeout, after.pending);
   return after;
 }
 
@@ -141,32 +124,11 @@ function bytesOf(self: Process, part: 'body' | 'answer', request: number): numbe
   );
 }
 
-/** One timer serves all pending requests, because the oldest has the earliest deadline. */
-function watch(self: Process, { pending }: ClientState): void {
-  if (self.config.timeout === 0) return;
-  const oldest = numberMapFirst(pending);
-  if (oldest) self.setTimer('timeout', Math.max(0, oldest.at + self.config.timeout - self.now));
-  else self.clearTimer('timeout');
-}
-
-function overdue(self: Process, state: ClientState): ClientState {
-  let after = state;
-  for (;;) {
-    const oldest = numberMapFirst(after.pending);
-    if (!oldest || oldest.at + self.config.timeout > self.now) break;
-    self.note('balance.fail', {
-      node: self.id,
-      client: self.id,
-      request: oldest.request,
-      status: 0,
-      reason: 'timeout',
-      form: 'unanswered',
-      took: (self.now - oldest.at) / MILLISECOND,
-    });
-    after = ended(self, after, oldest.request, false);
-  }
-  watch(self, after);
-  return after;
+function giveUp(self: Process, state: ClientState, { request, at }: PendingRequest): ClientState {
+  const took = (self.now - at) / MILLISECOND;
+  const args = { node: self.id, client: self.id, request, status: 0, reason: 'timeout', form: 'unanswered', took };
+  self.note('balance.fail', args);
+  return ended(self, state, request, false);
 }
 
 const reasons: { readonly [status: number]: string } = { 429: 'rate-limit', 503: 'overload', 504: 'timeout' };
@@ -185,7 +147,7 @@ export function receiveAtClient(self: Process, state: ClientState, message: Mess
   if (isDone) self.note('balance.done', { node: self.id, client: self.id, request, target: server, attempt, took });
   else self.note('balance.fail', { node: self.id, client: self.id, request, status, reason, form: reason, took });
   const after = ended(self, state, request, isDone);
-  watch(self, after);
+  watchTimeout(self, self.config.timeout, after.pending);
   return after;
 }
 

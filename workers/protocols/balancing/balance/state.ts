@@ -89,6 +89,8 @@ export type Message =
  */
 export type Status = 200 | 404 | 429 | 500 | 502 | 503 | 504;
 
+export type PendingRequest = { readonly request: number; readonly at: Nanoseconds };
+
 export type ClientState = {
   readonly role: 'client';
   /** Which of how many clients it is, as it found them when it started. */
@@ -98,7 +100,7 @@ export type ClientState = {
   readonly begun: number;
   /** From when the time to its next request counts: when the last one came (open loop) or ended (closed loop). */
   readonly since: Nanoseconds;
-  readonly pending: NumberMap<{ readonly request: number; readonly at: Nanoseconds }>;
+  readonly pending: NumberMap<PendingRequest>;
   readonly done: number;
   readonly failed: number;
 };

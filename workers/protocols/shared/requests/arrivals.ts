@@ -6,14 +6,14 @@ import { variate } from '../variates.ts';
 export type Drawing = { draw(of: DrawKey, below: number): number };
 
 /** `rate` is that of all sources together; `burst` counts only for bursty arrivals. */
-type Pattern = {
+export type Pattern = {
   readonly arrivals: 'constant' | 'poisson' | 'bursty' | 'trace';
   readonly rate: number;
   readonly burst: number;
 };
 
 /** Which of how many sources one is, and how many of its requests have come. */
-type Source = { readonly place: number; readonly clients: number; readonly begun: number };
+export type Source = { readonly place: number; readonly clients: number; readonly begun: number };
 
 /** The time before the arrival of this number in a Poisson process. */
 export function poissonGap(self: Drawing, mean: Nanoseconds, number: number): Nanoseconds {
@@ -67,9 +67,4 @@ export function timeAfterRequests(
   }
   const { rate } = curve.at(-1)!;
   return rate > 0 ? time + Math.round((left * SECOND) / rate) : null;
-}
-
-/** Whether a source has made its share of the requests. @param requests of all sources together; 0: without end */
-export function hasMadeAll(requests: number, { begun, place, clients }: Source): boolean {
-  return requests > 0 && begun * clients + place >= requests;
 }

@@ -7,7 +7,7 @@ import { numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/
 import type { Status } from '../../balancing/balance/state.ts';
 import type { Handled } from '../../shared/layers/application.ts';
 import type { HttpResponse, Instance, Job, Outcome, Process } from './state.ts';
-import { planThinking } from './thinking.ts';
+import { startThinking } from './thinking.ts';
 
 export function releaseWorker(instance: Instance, job: number): void {
   instance.busy = numberMapRemove(instance.busy, job);
@@ -59,7 +59,7 @@ export function answer(self: Process, instance: Instance, job: Job, outcome: Out
           : extended(about, { part: instance.part }),
       );
     }
-    return planThinking(self, instance, id);
+    return startThinking(self, instance, id);
   }
   if (source.kind === 'message') {
     const { origin, number } = source;

@@ -5,7 +5,7 @@ import { extended } from '../../../core/util/json.ts';
 import { numberMapFirst, numberMapGet, numberMapRemove, numberMapSet } from '../../../core/util/number-map.ts';
 import type { RequestContext } from '../../balancing/balance/state.ts';
 import type { StoreOperation } from '../../shared/layers/application.ts';
-import { drawBackOff, retriesAllowed } from '../../shared/requests/limits.ts';
+import { judgeRetry } from '../../shared/requests/calls.ts';
 import { breakerAdmits, breakerCounts, isBreakerClosed } from './breaker.ts';
 import { CACHE_GET } from './cache.ts';
 import { nextId } from './ids.ts';
@@ -248,12 +248,12 @@ function planRetry(self: Process, instance: Instance, call: Call, id: number): b
   const { part, route, retries = self.config.retries } = calls[call.target]!;
   if (call.attempt > retries || isLate(self, call.scope)) return false;
   const about = { node: self.id, part };
-  const allowed = retriesAllowed(instance.calls.size - instance.retrying, retryBudget);
-  if (instance.retrying >= allowed) {
+  const load = { attempt: call.attempt, retrying: instance.retrying, others: instance.calls.size - instance.retrying };
+  const { isAllowed, allowed, delay } = judgeRetry(self, { retryBudget, backOff }, load, ['back-off', id]);
+  if (!isAllowed) {
     self.note('service.budget', { ...about, retries: instance.retrying, allowed });
     return false;
   }
-  const delay = drawBackOff(self, backOff, call.attempt, ['back-off', id]);
   const waitId = nextId(self, instance);
   const isFanOut = call.isPinned && ['random', 'key'].includes(route);
   keep(instance, {

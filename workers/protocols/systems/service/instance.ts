@@ -1,4 +1,5 @@
 /** The handlers of clients, services, caches and databases. */
+import { drawKey } from '../../shared/requests/clients.ts';
 import { emptyQueue } from '../../shared/requests/queue.ts';
 import { emptyNumberMap, numberMapGet, numberMapValues } from '../../../core/util/number-map.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
@@ -13,7 +14,7 @@ import { callEnded, expireLease, finishWork } from './steps.ts';
 import { emptyTable, tableKeys, tableRemove } from '../../../core/util/table.ts';
 import { emptyCache } from './cache.ts';
 import { fillPool, hedgeCall, retry, settle } from './calls.ts';
-import { drawKey, makeRequest, planRequest, startClients, wakeUser } from './clients.ts';
+import { makeRequest, planArrival, startClients, wakeUser } from './clients.ts';
 import { nextId } from './ids.ts';
 import { admit, createJob, fillWorkers } from './jobs.ts';
 import { accrued, sample, startLoad } from './load/utilisation.ts';
@@ -195,7 +196,7 @@ export function expireAtInstance(self: Process, instance: Instance, timer: Timer
   if (timer === 'next') {
     instance.since = self.monotonic;
     makeRequest(self, instance);
-    return planRequest(self, instance);
+    return planArrival(self, instance);
   }
   if (timer.startsWith('think')) return wakeUser(self, instance);
   if (timer.startsWith('lease')) return expireLease(self, instance, timer.slice('lease:'.length));
@@ -212,7 +213,7 @@ export function expireAtInstance(self: Process, instance: Instance, timer: Timer
 export function reconfigureInstance(self: Process, instance: Instance): void {
   instance.workers = self.config.workers;
   updateUsableInstances(self, instance);
-  if (instance.role === 'clients' && !instance.isStopping) planRequest(self, instance);
+  if (instance.role === 'clients' && !instance.isStopping) planArrival(self, instance);
 }
 
 /** A graceful stop: no new requests, and the process exits when those under way are answered. */
@@ -249,7 +250,7 @@ function consume(self: Process, instance: Instance, { origin, number, key }: Con
   const scope = {
     trace,
     parent: spanOf(self.id, id),
-    key: self.config.keys > 0 ? drawKey(self, id) : key,
+    key: self.config.keys > 0 ? drawKey(self, self.config, 'user', id) : key,
     write: true,
     deadline: null,
   };

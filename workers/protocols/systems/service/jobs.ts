@@ -2,7 +2,7 @@
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { numberMapSet } from '../../../core/util/number-map.ts';
 import { drawMeasuredTime } from '../../shared/measured-times.ts';
-import { takeToken } from '../../shared/requests/limits.ts';
+import { takeToken } from '../../shared/requests/token-bucket.ts';
 import { dequeue, enqueue, slowdown } from '../../shared/requests/queue.ts';
 import { variate, type Draws } from '../../shared/variates.ts';
 import { answer } from './answer.ts';

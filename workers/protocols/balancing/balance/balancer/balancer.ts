@@ -1,8 +1,8 @@
 /** A balancer's handlers, and how an attempt ends: with a response, a timeout or the end of its connection. */
+import { timeOutCalls } from '../../../shared/requests/calls.ts';
 import { emptyQueue } from '../../../shared/requests/queue.ts';
 import {
   emptyNumberMap,
-  numberMapFirst,
   numberMapGet,
   numberMapRemove,
   numberMapSet,
@@ -187,23 +187,14 @@ function expireBacklogs(self: Process, state: BalancerState): BalancerState {
 }
 
 function overdue(self: Process, state: BalancerState): BalancerState {
-  let after = state;
-  for (;;) {
-    const oldest = numberMapFirst(after.underway);
-    if (!oldest || oldest.at + self.config.attemptTimeout > self.now) break;
-    self.note('balance.timeout', {
-      node: self.id,
-      client: oldest.client,
-      request: oldest.request,
-      attempt: oldest.attempt,
-      server: oldest.server,
-      target: self.config.servers[oldest.server]!,
-      waited: (self.now - oldest.at) / MILLISECOND,
-    });
-    after = failedWithoutResponse(self, after, oldest, 'timeout');
-  }
-  armTimeout(self, after);
-  return after;
+  const { attemptTimeout, servers } = self.config;
+  const giveUp = (before: BalancerState, asked: ForwardedRequest): BalancerState => {
+    const { client, request, attempt, server, at } = asked;
+    const waited = (self.now - at) / MILLISECOND;
+    self.note('balance.timeout', { node: self.id, client, request, attempt, server, target: servers[server]!, waited });
+    return failedWithoutResponse(self, before, asked, 'timeout');
+  };
+  return timeOutCalls(self, attemptTimeout, state, ({ underway }) => underway, giveUp);
 }
 
 /** Closes the connections to servers that have just been marked down: their requests fail. */

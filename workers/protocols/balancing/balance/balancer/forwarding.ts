@@ -1,6 +1,7 @@
 /** A request's way through a balancer: rate limit, circuit breaker, choice of a server, and the reply. */
+import { watchTimeout } from '../../../shared/requests/calls.ts';
 import { dequeue, enqueue } from '../../../shared/requests/queue.ts';
-import { numberMapFirst, numberMapSet } from '../../../../core/util/number-map.ts';
+import { numberMapSet } from '../../../../core/util/number-map.ts';
 import { tableSet } from '../../../../core/util/table.ts';
 import type { Self } from '../../../../core/model/protocol.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -14,7 +15,7 @@ import { beginConnecting, handshakeWith } from './connecting.ts';
 import { countChoice } from './fails.ts';
 import { balancerWith, knownWith } from '../copies.ts';
 import { keyAssignmentAfter } from './key-assignment.ts';
-import { takeToken } from '../../../shared/requests/limits.ts';
+import { takeToken } from '../../../shared/requests/token-bucket.ts';
 import type {
   BalancerState,
   BalancerConfig,
@@ -235,13 +236,8 @@ function withDecayedLatencies(
   return drawn.reduce((after, index) => after.with(index, lookedAt(after[index]!, now, config.decay)), servers);
 }
 
-/** One timer serves all forwarded requests, because the oldest has the earliest deadline. */
 export function armTimeout(self: Process, { underway }: BalancerState): void {
-  const { attemptTimeout } = self.config;
-  if (attemptTimeout === 0) return;
-  const oldest = numberMapFirst(underway);
-  if (oldest) self.setTimer('timeout', Math.max(0, oldest.at + attemptTimeout - self.now));
-  else self.clearTimer('timeout');
+  watchTimeout(self, self.config.attemptTimeout, underway);
 }
 
 export function reply(

@@ -1,7 +1,7 @@
 /** What follows a failed attempt: whether the request is sent again, where, and when. */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import { drawBackOff, retriesAllowed } from '../../../shared/requests/limits.ts';
+import { judgeRetry } from '../../../shared/requests/calls.ts';
 import { knownWith } from '../copies.ts';
 import { connectionFailures, type Failure } from '../programs.ts';
 import type {
@@ -54,13 +54,13 @@ export function failedAt(self: Process, before: BalancerState, asked: ForwardedR
     return reply(self, state, asked, status, target, queue);
   }
   const retries = state.retrying + state.again.length;
-  const budget = retriesAllowed(state.underway.size + state.waiting.size, config.retryBudget);
-  const allowed = config.retryBudget === 0 && config.retriesMax > 0 ? config.retriesMax : budget;
-  if (retries >= allowed && !self.bug('no-retry-budget')) {
+  const load = { attempt, retrying: retries, others: state.underway.size + state.waiting.size };
+  const { isAllowed, allowed, delay } = judgeRetry(self, config, load, ['back-off', client, request, attempt]);
+  if (!isAllowed && !self.bug('no-retry-budget')) {
     self.note('balance.budget', { node: self.id, client, request, retries, allowed });
     return reply(self, state, asked, status, target, queue);
   }
-  const again = retryFor(self, state, asked, failure);
+  const again = retryFor(self, state, asked, failure, delay);
   self.note('balance.retry', {
     node: self.id,
     client,
@@ -90,18 +90,22 @@ function primariesUp({ open, servers }: BalancerState): number {
 }
 
 /** HAProxy waits only where a refusal is likely to repeat, and then for the same time always. */
-function delayFor(self: Process, asked: ForwardedRequest, failure: Failure, mayRepeat: boolean): Nanoseconds {
-  const { like, backOff, connectTimeout } = self.config;
-  const { client, request, attempt } = asked;
-  if (like !== 'haproxy') return drawBackOff(self, backOff, attempt, ['back-off', client, request, attempt]);
+function haproxyDelay({ backOff, connectTimeout }: BalancerConfig, failure: Failure, mayRepeat: boolean): Nanoseconds {
   return failure === 'refused' && mayRepeat ? Math.min(backOff, connectTimeout || Infinity) : 0;
 }
 
-function retryFor(self: Process, state: BalancerState, asked: ForwardedRequest, failure: Failure): PendingRetry {
-  const { retryAt } = self.config;
+function retryFor(
+  self: Process,
+  state: BalancerState,
+  asked: ForwardedRequest,
+  failure: Failure,
+  backOff: Nanoseconds,
+): PendingRetry {
+  const { retryAt, like } = self.config;
   const { client, request, key, demand, bytes, answer, context, server } = asked;
   const stays = retryAt === 'same' || (retryAt === 'other' && !isRedispatched(self.config, state, asked));
-  const due = self.now + delayFor(self, asked, failure, stays || primariesUp(state) <= 1);
+  const due =
+    self.now + (like === 'haproxy' ? haproxyDelay(self.config, failure, stays || primariesUp(state) <= 1) : backOff);
   const history = { tried: [...(asked.history?.tried ?? []), server], since: asked.history?.since ?? asked.at };
   const attempt = asked.attempt + 1;
   const again = { client, request, key, demand, bytes, answer, asked: asked.asked, attempt, due, context, history };
