@@ -3,10 +3,15 @@ import { describe, expect, test } from 'vitest';
 import {
   CHUNK_MAX,
   emptyTable,
+  tableChunks,
+  tableDifferences,
+  tableFirst,
+  tableFirstValues,
   tableForEach,
   tableFrom,
   tableGet,
   tableKeys,
+  tableLast,
   tableRemove,
   tableSet,
   tableValues,
@@ -26,7 +31,7 @@ function assertSame(table: Table<number>, oracle: ReadonlyMap<string, number>): 
   expect(tableKeys(table)).toEqual(keys);
   expect(tableValues(table)).toEqual(keys.map((name) => oracle.get(name)));
   expect(table.size).toBe(oracle.size);
-  for (const chunk of table.chunks) {
+  for (const chunk of tableChunks(table)) {
     expect(chunk.keys.length).toBeGreaterThan(0);
     expect(chunk.keys.length).toBeLessThanOrEqual(CHUNK_MAX);
     expect(chunk.values.length).toBe(chunk.keys.length);
@@ -101,6 +106,32 @@ describe('a table', () => {
     expect(
       after.chunks.every((chunk, index) => chunk === table.chunks[index] || chunk.keys === table.chunks[index]!.keys),
     ).toBe(true);
+  });
+
+  test('stays a map through 100,000 entries, and a change then copies less than 200 parts', () => {
+    const keys = Array.from({ length: 100_000 }, (_, index) => String((index * 7919) % 100_000));
+    const { table, oracle } = played(keys.map((name, value) => ({ key: name, value })));
+    const partsOf = ({ chunks }: Table<number>, others: Table<number>['chunks']): number =>
+      chunks.reduce((sum, part, at) => {
+        const other = others[at]!;
+        return sum + 1 + (part !== other && 'chunks' in part && 'chunks' in other ? partsOf(part, other.chunks) : 0);
+      }, 0);
+    const changed = tableSet(table, '500', -1);
+    expect(partsOf(changed, table.chunks)).toBeLessThan(200);
+    const differences: unknown[] = [];
+    tableDifferences(table, changed, (...difference) => differences.push(difference));
+    expect(differences).toEqual([['500', oracle.get('500'), -1]]);
+    expect(keys.every((name) => tableGet(table, name) === oracle.get(name))).toBe(true);
+
+    const gone = keys.slice(1000);
+    const rest = gone.reduce((left, name) => tableRemove(left, name), table);
+    for (const name of gone) oracle.delete(name);
+    assertSame(rest, oracle);
+    expect(tableFirst(rest)).toEqual({ key: '0', value: 0 });
+    expect(tableLast(rest)?.key).toBe(tableKeys(rest).at(-1));
+    expect(tableFirstValues(rest, 50)).toEqual(tableValues(rest).slice(0, 50));
+    expect([...tableChunks(rest, true)].reverse()).toEqual([...tableChunks(rest)]);
+    expect(tableKeys(rest).reduce((left, name) => tableRemove(left, name), rest)).toEqual(emptyTable());
   });
 
   test('visits entries in order', () => {

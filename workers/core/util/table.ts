@@ -1,13 +1,18 @@
 /**
- * A sorted table that shares what did not change: copy on write in chunks, so that a change of one entry of a
- * 754-router database copies one chunk and the list of chunks, never the table.
+ * A sorted table that shares what did not change: a B-tree with copy on write, so that a change of one entry copies one
+ * chunk and a short list or two, however many entries there are.
  * Plain JSON. Keys are ordered by their UTF-16 code units (`<`), which is the same everywhere.
  */
 export type Chunk<Value> = { readonly keys: readonly string[]; readonly values: readonly Value[] };
-export type Table<Value> = { readonly size: number; readonly chunks: readonly Chunk<Value>[] };
+/** A piece of a large table. `keys` has the first key alone, by which branches and chunks are searched alike. */
+type Branch<Value> = Table<Value> & { readonly keys: readonly string[] };
+type Part<Value> = Chunk<Value> | Branch<Value>;
+/** The parts are all chunks, or all branches. */
+export type Table<Value> = { readonly size: number; readonly chunks: readonly Part<Value>[] };
 
-/** The maximum number of entries in a chunk; a fuller chunk is split in half. */
+/** The maximum number of entries in a chunk, and of parts in a list; a fuller one is split in half. */
 export const CHUNK_MAX = 32;
+const PARTS_MAX = 64;
 
 const empty: Table<never> = { size: 0, chunks: [] };
 
@@ -43,17 +48,47 @@ function lowerBound(keys: readonly string[], key: string): number {
 }
 
 export function tableGet<Value>(table: Table<Value>, key: string): Value | undefined {
-  const chunk = table.chunks[chunkIndex(table, key)];
-  if (!chunk) return undefined;
-  const at = lowerBound(chunk.keys, key);
-  return chunk.keys[at] === key ? chunk.values[at] : undefined;
+  let part = table.chunks[chunkIndex(table, key)];
+  if (!part) return undefined;
+  while ('chunks' in part) part = part.chunks[chunkIndex(part, key)]!;
+  const at = lowerBound(part.keys, key);
+  return part.keys[at] === key ? part.values[at] : undefined;
+}
+
+function asBranch<Value>({ size, chunks }: Table<Value>): Branch<Value> {
+  return { size, chunks, keys: [chunks[0]!.keys[0]!] };
+}
+
+function halves<Value>({ chunks }: Table<Value>): Branch<Value>[] {
+  return [chunks.slice(0, chunks.length >> 1), chunks.slice(chunks.length >> 1)].map((half) => {
+    const size = half.reduce((sum, part) => sum + ('chunks' in part ? part.size : part.keys.length), 0);
+    return asBranch({ size, chunks: half });
+  });
+}
+
+/** The table after its branch at `index` has changed from `before` to `after`. */
+function withBranch<Value>(
+  table: Table<Value>,
+  index: number,
+  before: Table<Value>,
+  after: Table<Value>,
+): Table<Value> {
+  if (after === before) return table;
+  const branches = after.size === 0 ? [] : after.chunks.length > PARTS_MAX ? halves(after) : [asBranch(after)];
+  return { size: table.size - before.size + after.size, chunks: table.chunks.toSpliced(index, 1, ...branches) };
 }
 
 /** @returns the table with the entry set; the same table when the value is already there. */
 export function tableSet<Value>(table: Table<Value>, key: string, value: Value): Table<Value> {
   if (table.chunks.length === 0) return { size: 1, chunks: [{ keys: [key], values: [value] }] };
+  const after = withEntry(table, key, value);
+  return after.chunks.length > PARTS_MAX && after !== table ? { size: after.size, chunks: halves(after) } : after;
+}
+
+function withEntry<Value>(table: Table<Value>, key: string, value: Value): Table<Value> {
   const index = chunkIndex(table, key);
   const chunk = table.chunks[index]!;
+  if ('chunks' in chunk) return withBranch(table, index, chunk, withEntry(chunk, key, value));
   const at = lowerBound(chunk.keys, key);
   if (chunk.keys[at] === key) {
     if (chunk.values[at] === value) return table;
@@ -65,7 +100,7 @@ export function tableSet<Value>(table: Table<Value>, key: string, value: Value):
   const keys = chunk.keys.toSpliced(at, 0, key);
   const values = chunk.values.toSpliced(at, 0, value);
   const size = table.size + 1;
-  if (keys.length <= CHUNK_MAX) return { size, chunks: table.chunks.toSpliced(index, 1, { keys, values }) };
+  if (keys.length <= CHUNK_MAX) return { size, chunks: table.chunks.with(index, { keys, values }) };
   const half = keys.length >> 1;
   const left = { keys: keys.slice(0, half), values: values.slice(0, half) };
   const right = { keys: keys.slice(half), values: values.slice(half) };
@@ -77,21 +112,28 @@ export function tableRemove<Value>(table: Table<Value>, key: string): Table<Valu
   const index = chunkIndex(table, key);
   const chunk = table.chunks[index];
   if (!chunk) return table;
+  if ('chunks' in chunk) return withBranch(table, index, chunk, tableRemove(chunk, key));
   const at = lowerBound(chunk.keys, key);
   if (chunk.keys[at] !== key) return table;
   if (table.size === 1) return empty;
   if (chunk.keys.length === 1) return { size: table.size - 1, chunks: table.chunks.toSpliced(index, 1) };
-  return {
-    size: table.size - 1,
-    chunks: table.chunks.toSpliced(index, 1, {
-      keys: chunk.keys.toSpliced(at, 1),
-      values: chunk.values.toSpliced(at, 1),
-    }),
-  };
+  const rest = { keys: chunk.keys.toSpliced(at, 1), values: chunk.values.toSpliced(at, 1) };
+  return { size: table.size - 1, chunks: table.chunks.with(index, rest) };
+}
+
+/** The chunks in ascending order, or in the reverse order. Whoever stops early does not pay for the rest. */
+export function tableChunks<Value>({ chunks }: Table<Value>, isReversed = false): Iterable<Chunk<Value>> {
+  const parts = isReversed ? chunks.toReversed() : chunks;
+  const isFlat = parts.length === 0 || 'values' in parts[0]!;
+  return isFlat ? (parts as readonly Chunk<Value>[]) : chunksBelow(parts as readonly Branch<Value>[], isReversed);
+}
+
+function* chunksBelow<Value>(branches: readonly Branch<Value>[], isReversed: boolean): Iterable<Chunk<Value>> {
+  for (const branch of branches) yield* tableChunks(branch, isReversed);
 }
 
 export function tableForEach<Value>(table: Table<Value>, visit: (value: Value, key: string) => void): void {
-  for (const chunk of table.chunks) {
+  for (const chunk of tableChunks(table)) {
     for (let at = 0; at < chunk.keys.length; at++) visit(chunk.values[at]!, chunk.keys[at]!);
   }
 }
@@ -110,10 +152,11 @@ export function tableDifferences<Value>(
   after: Table<Value>,
   visit: (key: string, was: Value | undefined, is: Value | undefined) => void,
 ): void {
+  const [oldChunks, newChunks] = [[...tableChunks(before)], [...tableChunks(after)]];
   let [oldChunk, oldAt, newChunk, newAt] = [0, 0, 0, 0];
   for (;;) {
-    const old = before.chunks[oldChunk];
-    const now = after.chunks[newChunk];
+    const old = oldChunks[oldChunk];
+    const now = newChunks[newChunk];
     if (!old && !now) return;
     if (old === now && oldAt === 0 && newAt === 0) {
       oldChunk++;
@@ -133,22 +176,34 @@ export function tableDifferences<Value>(
 }
 
 /** The entry with the lowest key: the oldest, where keys count up. */
-export function tableFirst<Value>({
-  chunks: [first],
-}: Table<Value>): { readonly key: string; readonly value: Value } | undefined {
-  return first && { key: first.keys[0]!, value: first.values[0]! };
+export function tableFirst<Value>(table: Table<Value>): { readonly key: string; readonly value: Value } | undefined {
+  const first = table.chunks[0];
+  return first && ('chunks' in first ? tableFirst(first) : { key: first.keys[0]!, value: first.values[0]! });
+}
+
+/** The entry with the highest key. */
+export function tableLast<Value>(table: Table<Value>): { readonly key: string; readonly value: Value } | undefined {
+  const last = table.chunks.at(-1);
+  return last && ('chunks' in last ? tableLast(last) : { key: last.keys.at(-1)!, value: last.values.at(-1)! });
+}
+
+/** The values of the lowest keys, of a table that may be long. */
+export function tableFirstValues<Value>(table: Table<Value>, count: number): Value[] {
+  const values: Value[] = [];
+  for (const chunk of tableChunks(table)) if (values.push(...chunk.values) >= count) break;
+  return values.slice(0, count);
 }
 
 /** All keys in ascending order. Written as loops, because `flatMap` is slow in Node 20. */
 export function tableKeys<Value>(table: Table<Value>): string[] {
   const keys: string[] = [];
-  for (const chunk of table.chunks) for (const key of chunk.keys) keys.push(key);
+  for (const chunk of tableChunks(table)) for (const key of chunk.keys) keys.push(key);
   return keys;
 }
 
 export function tableValues<Value>(table: Table<Value>): Value[] {
   const values: Value[] = [];
-  for (const chunk of table.chunks) for (const value of chunk.values) values.push(value);
+  for (const chunk of tableChunks(table)) for (const value of chunk.values) values.push(value);
   return values;
 }
 
@@ -162,9 +217,10 @@ export function tableFrom<Value>(
   previous: Table<Value> = empty,
 ): Table<Value> {
   const half = CHUNK_MAX >> 1;
+  const known = [...tableChunks(previous)];
   const chunks: Chunk<Value>[] = [];
   for (let start = 0; start < keys.length; start += half) {
-    const before = previous.chunks[chunks.length];
+    const before = known[chunks.length];
     const end = Math.min(keys.length, start + half);
     chunks.push(
       before && sameEntries(before, keys, values, start, end)
@@ -172,8 +228,7 @@ export function tableFrom<Value>(
         : { keys: keys.slice(start, end), values: values.slice(start, end) },
     );
   }
-  const same =
-    chunks.length === previous.chunks.length && chunks.every((chunk, index) => chunk === previous.chunks[index]);
+  const same = chunks.length === known.length && chunks.every((chunk, index) => chunk === known[index]);
   return same ? previous : { size: keys.length, chunks };
 }
 

@@ -1,5 +1,5 @@
 import type { NextHop, Route, Routes } from '../../core/model/protocol.ts';
-import { CHUNK_MAX, emptyTable, type Chunk } from '../../core/util/table.ts';
+import { tableChunks, CHUNK_MAX, emptyTable, type Chunk } from '../../core/util/table.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { costOfUnits } from './shortest-path/cost-unit.ts';
 import { firstHopEdges, firstHops } from './shortest-path/equal-cost.ts';
@@ -21,6 +21,7 @@ export function routesFrom(
 ): Routes {
   const routeTo = routeFinder(graph, paths, hopOf);
   const before = cursor(previous);
+  const previousChunks = [...tableChunks(previous)];
   const chunks: Chunk<Route>[] = [];
   let [node, size, kept] = [0, 0, 0];
   for (const block of blocksOf(ids)) {
@@ -37,7 +38,7 @@ export function routesFrom(
     if (values.length === 0) continue;
     size += values.length;
     const chunk = { keys: reached.length === block.length ? block : reached.slice(), values: values.slice() };
-    const known = previous.chunks[chunks.length];
+    const known = previousChunks[chunks.length];
     chunks.push(known && isSame(known.keys, chunk.keys) && isSame(known.values, values) ? known : chunk);
   }
   if (size === previous.size && kept === size) return previous;
@@ -91,11 +92,12 @@ function isSame<Item>(a: readonly Item[], b: readonly Item[]): boolean {
 
 /** Looks up ascending keys in one walk through the table. */
 function cursor(table: Routes): (key: string) => Route | undefined {
+  const chunks = [...tableChunks(table)];
   let chunk = 0;
   let at = 0;
   return (key) => {
-    for (; chunk < table.chunks.length; chunk++, at = 0) {
-      const { keys, values } = table.chunks[chunk]!;
+    for (; chunk < chunks.length; chunk++, at = 0) {
+      const { keys, values } = chunks[chunk]!;
       while (at < keys.length && keys[at]! < key) at++;
       if (at < keys.length) return keys[at] === key ? values[at] : undefined;
     }

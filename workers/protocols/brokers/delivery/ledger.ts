@@ -4,6 +4,7 @@ import { extended } from '../../../core/util/json.ts';
 import { appended } from '../../../core/util/list.ts';
 import { escapedName } from '../../../core/util/names.ts';
 import {
+  tableChunks,
   emptyTable,
   tableFirst,
   tableForEach,
@@ -394,5 +395,8 @@ function crashed(before: Ledger, node: NodeId, at: Nanoseconds): Ledger {
 }
 
 function mapped(table: Table<Copy>, change: (copy: Copy) => Copy): Table<Copy> {
-  return { size: table.size, chunks: table.chunks.map(({ keys, values }) => ({ keys, values: values.map(change) })) };
+  return {
+    size: table.size,
+    chunks: Array.from(tableChunks(table), ({ keys, values }) => ({ keys, values: values.map(change) })),
+  };
 }

@@ -1,6 +1,6 @@
 /** A client's copies of messages: under way to it, or waiting (MQTT 4.5, 4.6, 4.9). */
 import { extended } from '../../../core/util/json.ts';
-import { tableFirst, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
+import { tableFirst, tableLast, tableRemove, tableSet, tableValues } from '../../../core/util/table.ts';
 import { numberKey } from '../../shared/streams/message-id.ts';
 import { publish, type Way } from './flow.ts';
 import type { Copy, Process, Session } from './state.ts';
@@ -62,11 +62,9 @@ export function fill(self: Process, session: Session): Session {
   if (connection === null || session.queue.size === 0) return session;
   let { queue, sending } = session;
   while (queue.size > 0 && (sending.flight.size < room || tableFirst(queue)!.value.qos === 0)) {
-    const { keys, values } = self.bug('mqtt-newest-first') ? queue.chunks.at(-1)! : queue.chunks[0]!;
-    const next = self.bug('mqtt-newest-first') ? keys.length - 1 : 0;
-    const copy = values[next]!;
+    const { key, value: copy } = (self.bug('mqtt-newest-first') ? tableLast(queue) : tableFirst(queue))!;
     sending = publish(self, wayOf(session), sending, copy);
-    queue = tableRemove(queue, keys[next]!);
+    queue = tableRemove(queue, key);
     if (copy.qos === 0 && isCounted(copy)) self.note('broker.settle', { ...aboutOf(self, copy), waiting: queue.size });
   }
   return { ...session, queue, sending };

@@ -1,5 +1,5 @@
 /** What is shown of a client, and of the broker. */
-import { tableValues, type Table } from '../../../core/util/table.ts';
+import { tableFirstValues, tableValues, type Table } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
@@ -15,19 +15,11 @@ function cellOf({ content, retain }: Copy, state: QueueCell['state'], attempt = 
   return { text: content.number > 0 && !retain ? String(content.number) : (content.text ?? '•'), state, attempt };
 }
 
-/** The first entries of a table that may be long. */
-function firstOf(table: Table<Copy>): readonly Copy[] {
-  return table.chunks
-    .slice(0, CELLS_MAX)
-    .flatMap(({ values }) => values)
-    .slice(0, CELLS_MAX);
-}
-
 /** The next message is at the right. */
 function rowOf(name: string, sending: Sending, waiting: Table<Copy>): Queue {
   const cells = [
     ...tableValues(sending.flight).map((sent) => cellOf(sent, 'held', sent.attempts)),
-    ...firstOf(waiting).map((copy) => cellOf(copy, 'waits')),
+    ...tableFirstValues(waiting, CELLS_MAX).map((copy) => cellOf(copy, 'waits')),
   ];
   return { name, cells: cells.slice(0, CELLS_MAX).toReversed(), length: sending.flight.size + waiting.size };
 }

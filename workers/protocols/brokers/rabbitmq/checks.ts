@@ -3,7 +3,7 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
-import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
+import { emptyTable, tableGet, tableKeys, tableSet, tableValues, type Table } from '../../../core/util/table.ts';
 import { configOf, stateOf, isEventOf } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { handledOnce, nothingLost } from '../delivery/delivery.ts';
@@ -91,7 +91,7 @@ const inOrder: Invariant<Returned> = {
         all = tableSet(all, key, [...(tableGet(all, key) ?? []), Number(effect.args['number'])]);
       } else if (effect.kind === 'note' && (effect.key === 'broker.lose' || effect.key === 'rabbitmq.dead-letter')) {
         const stem = joinNames([event.node, effect.args['group'], effect.args['origin'], ''].map(String));
-        for (const key of all.chunks.flatMap(({ keys }) => keys)) {
+        for (const key of tableKeys(all)) {
           if (key.startsWith(stem)) all = without(all, key, Number(effect.args['number']));
         }
       }

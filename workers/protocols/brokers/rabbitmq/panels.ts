@@ -1,5 +1,5 @@
 /** What is shown of a broker with its queues, and of the programs that use it. */
-import { tableForEach, tableValues } from '../../../core/util/table.ts';
+import { tableChunks, tableForEach, tableLast, tableValues } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue as Row, QueueCell } from '../../../core/model/presentation/view.ts';
@@ -15,7 +15,7 @@ type Placed = { readonly place: string; readonly item: Item; readonly state: 'wa
 /** The first messages of a queue, the head first; who is at work on one keeps its place there. */
 function firstOf({ ready, held }: Queue, count: number): readonly Placed[] {
   const placed: Placed[] = [];
-  for (const { keys, values } of ready.chunks) {
+  for (const { keys, values } of tableChunks(ready)) {
     if (placed.length >= count) break;
     keys.forEach((place, at) => placed.push({ place, item: values[at]!, state: 'waits' }));
   }
@@ -38,7 +38,7 @@ function rowOf(queue: Queue, { definitions, leads, memory }: BrokerState): Row {
       ? [{ name: exchange.name, says: { key: 'rabbitmq.says.exchange', args: { type: exchange.type } } }]
       : [],
   );
-  const reason = held.size === 0 ? ready.chunks.at(-1)?.values.at(-1)?.deaths?.[0]?.reason : undefined;
+  const reason = held.size === 0 ? tableLast(ready)?.value.deaths?.[0]?.reason : undefined;
   const says = reason
     ? { key: 'rabbitmq.says.dead', args: { ready: ready.size, reason } }
     : {

@@ -1,4 +1,5 @@
 /** What is shown of a socket: its queue for each peer, and what its program has not read. */
+import { tableFirstValues } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, View } from '../../../core/model/presentation/view.ts';
@@ -11,10 +12,7 @@ const ROWS_MAX = 40;
 
 /** The next message is at the right. */
 function rowOf({ peer, queue, isOpen }: Pipe): Queue {
-  const first = queue.chunks
-    .slice(0, CELLS_MAX)
-    .flatMap(({ values }) => values)
-    .slice(0, CELLS_MAX);
+  const first = tableFirstValues(queue, CELLS_MAX);
   const cells = first.map(({ number }): QueueCell => ({ text: String(number), state: 'waits' }));
   return {
     name: peer,

@@ -10,7 +10,7 @@
  * 5. `timing.ts`: the formulas for timeouts and retransmissions.
  */
 import type { Protocol } from '../../../core/model/protocol.ts';
-import { emptyTable, tableFrom, tableGet } from '../../../core/util/table.ts';
+import { emptyTable, tableChunks, tableFrom, tableGet } from '../../../core/util/table.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { UDP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { hear, hearDead, hearEvent } from './membership.ts';
@@ -128,7 +128,7 @@ function away(self: Process, state: State): State {
 /** Suspicions that nobody has cleared. */
 function condemn(self: Process, before: State): State {
   let state = before;
-  for (const { keys, values } of before.suspicions.chunks) {
+  for (const { keys, values } of tableChunks(before.suspicions)) {
     for (const [at, node] of keys.entries()) {
       const { incarnation } = tableGet(state.members, node)!;
       if (values[at]!.until <= self.monotonic) {

@@ -1,4 +1,5 @@
 // What the papers, Serf and memberlist say of members that gossip, number by number.
+import { tableChunks } from '../../../core/util/table.ts';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
@@ -8,7 +9,7 @@ import { cluster } from './testing/cluster.ts';
 import { exchangeInterval, expectedShare, retransmitLimit, shortened, suspicionTimeout } from './timing.ts';
 
 const standing = ({ kernel }: Run, node: string, member: string) =>
-  (kernel.worldView.state(node, 'gossip') as State).members.chunks.flatMap(({ keys, values }) =>
+  [...tableChunks((kernel.worldView.state(node, 'gossip') as State).members)].flatMap(({ keys, values }) =>
     keys.includes(member) ? [values[keys.indexOf(member)]!] : [],
   )[0];
 

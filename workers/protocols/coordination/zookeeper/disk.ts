@@ -1,5 +1,13 @@
 /** What a server has written: a snapshot, and the transactions since. */
-import { emptyTable, tableFrom, tableKeys, tableSet, tableValues } from '../../../core/util/table.ts';
+import {
+  emptyTable,
+  tableChunks,
+  tableFrom,
+  tableKeys,
+  tableLast,
+  tableSet,
+  tableValues,
+} from '../../../core/util/table.ts';
 import type { Database, Disk, Process, ServerState, Transaction, Zxid } from './state.ts';
 import { applied, emptyDatabase } from './tree.ts';
 import { logKey, zxidText } from './zxid.ts';
@@ -20,14 +28,17 @@ const KEPT = 500;
 
 /** The last transaction that was written. */
 export function lastOf({ log, snapshot }: Disk): Zxid {
-  return Math.max(log.chunks.at(-1)?.values.at(-1)?.zxid ?? 0, snapshot.zxid);
+  return Math.max(tableLast(log)?.value.zxid ?? 0, snapshot.zxid);
 }
 
 /** The transactions after one, up to another. */
 export function between({ log }: Disk, after: Zxid, until: Zxid): readonly Transaction[] {
-  let first = log.chunks.length;
-  while (first > 0 && log.chunks[first - 1]!.values.at(-1)!.zxid > after) first--;
-  return log.chunks.slice(first).flatMap(({ values }) => values.filter(({ zxid }) => zxid > after && zxid <= until));
+  const later: (readonly Transaction[])[] = [];
+  for (const { values } of tableChunks(log, true)) {
+    if (values.at(-1)!.zxid <= after) break;
+    later.push(values);
+  }
+  return later.reverse().flatMap((values) => values.filter(({ zxid }) => zxid > after && zxid <= until));
 }
 
 export function replayed(disk: Disk, until: Zxid): Database {

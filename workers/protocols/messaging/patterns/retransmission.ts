@@ -1,5 +1,5 @@
 /** Copies on their way, until they are answered, sent again or given up; and what waits for that. */
-import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
+import { tableFirst, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { labelOf, messageKey, messageIdOf, type MessageId } from '../../shared/streams/message-id.ts';
@@ -32,8 +32,8 @@ function withCopy(state: State, copy: Copy): State {
 }
 
 function oldestOf({ underway, turns }: State): Copy | undefined {
-  const [chunk] = turns.chunks;
-  return chunk && tableGet(underway, chunk.values[0]!);
+  const first = tableFirst(turns);
+  return first && tableGet(underway, first.value);
 }
 
 /** One timer for all copies: it runs out with the one that was sent the longest ago. */

@@ -1,5 +1,13 @@
 /** A queue as such: messages in their places. A place is a rank and a serial number, and lower places come first. */
-import { emptyTable, tableFirst, tableForEach, tableGet, tableRemove, tableSet } from '../../../../core/util/table.ts';
+import {
+  emptyTable,
+  tableChunks,
+  tableFirst,
+  tableForEach,
+  tableGet,
+  tableRemove,
+  tableSet,
+} from '../../../../core/util/table.ts';
 import { TIME_MAX, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { QueueRules } from '../definitions/definitions.ts';
 import type { Held, Item, Queue } from '../state.ts';
@@ -51,10 +59,12 @@ export function put(queue: Queue, rank: number, item: Item): Queue {
 
 function firstNormal({ ready }: Queue): Placed | null {
   const isNormal = (place: string): boolean => rankOf(place) === NORMAL;
-  const chunk = ready.chunks.find(({ keys }) => isNormal(keys.at(-1)!));
-  if (!chunk) return null;
-  const at = chunk.keys.findIndex(isNormal);
-  return { place: chunk.keys[at]!, item: chunk.values[at]! };
+  for (const { keys, values } of tableChunks(ready)) {
+    if (!isNormal(keys.at(-1)!)) continue;
+    const at = keys.findIndex(isNormal);
+    return { place: keys[at]!, item: values[at]! };
+  }
+  return null;
 }
 
 /** The message that leaves next. When normal priority has its turn, an older message of high priority still goes first. */
