@@ -10,6 +10,7 @@ import { isDirectionUsable, delayAfter, isUp, passOn, routeFrom, transmit } from
 import { countDrop, reportLoss } from './packet-interventions.ts';
 import { ProcessSelf } from './self.ts';
 import { exitProcess } from './shutdown.ts';
+import { expireTimer } from './timers.ts';
 import {
   atOnce,
   isRunning,
@@ -84,11 +85,12 @@ export class Handlers {
 
   #expire(index: number, timer: string): Handled {
     const world = this.#world;
-    const { timers, sockets, node, isExiting } = world.processes[index]!;
-    timers.delete(timer);
+    const process = world.processes[index]!;
+    const { timers, sockets, node, isExiting } = process;
     const input: Input = { kind: 'timer', timer };
     const peer = sockets === null ? -1 : peerOfTimer(world, timer);
-    if (peer < 0) return this.#call(index, input);
+    if (peer < 0) return expireTimer(process, timer, () => this.#call(index, input));
+    timers.delete(timer);
     const socket = sockets!.get(peer)!;
     const effects: Effect[] = [];
     this.#self.attend(index, effects);

@@ -83,13 +83,34 @@ function isStale({ processes }: World, entry: QueueEntry): boolean {
   return current !== entry && !(current?.work.kind === 'timer' && current.work.alarm === entry);
 }
 
+/** Stands in the place of a timer while its handler runs. It is in no queue, and counts as no timer. */
+const expiring: QueueEntry = {
+  time: Infinity,
+  sequence: 0,
+  cause: null,
+  by: null,
+  background: true,
+  work: { kind: 'resume', node: 0 },
+};
+
+/**
+ * Runs the handler of a timer that is due. The name stays in the map meanwhile, because many handlers set it again:
+ * V8 searches all deleted copies of a key, and among 10,000 other timers it keeps thousands of them.
+ */
+export function expireTimer<Result>({ timers }: ProcessRecord, timer: string, handle: () => Result): Result {
+  timers.set(timer, expiring);
+  const result = handle();
+  if (timers.get(timer) === expiring) timers.delete(timer);
+  return result;
+}
+
 /**
  * Clears a timer. The timer's entry stays in the event queue and becomes stale.
  * @returns whether the timer was set
  */
 export function forgetTimer(world: World, process: ProcessRecord, timer: string): boolean {
   const entry = process.timers.get(timer);
-  if (!entry) return false;
+  if (!entry || entry === expiring) return false;
   if (counts(entry)) world.foreground--;
   return process.timers.delete(timer);
 }
