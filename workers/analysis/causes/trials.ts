@@ -86,6 +86,7 @@ function kernelWith({ setup }: Tape, name: string, value: Json): Kernel | null {
   try {
     return new Kernel({
       ...setup,
+      folds: 'metrics',
       scenario: applySettings(setup.scenario, { set: { [name]: value } }, setup.registry),
     });
   } catch {

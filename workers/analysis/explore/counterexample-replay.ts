@@ -33,7 +33,13 @@ class CounterexampleReplay {
   readonly #standing = new Set<NodeId>();
 
   constructor(scenario: Scenario, registry: Registry) {
-    this.#kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: this.interventions });
+    this.#kernel = new Kernel({
+      scenario,
+      seed: scenario.seed,
+      registry,
+      interventions: this.interventions,
+      folds: 'metrics',
+    });
     const latencies = scenario.topology.links.flatMap(({ directions }) =>
       directions.map(({ latency, jitter }) => latency + jitter),
     );

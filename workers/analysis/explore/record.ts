@@ -28,7 +28,7 @@ export function recordWay(scenario: Scenario, registry: Registry, broken: Broken
 function recordWithSeed(scenario: Scenario, registry: Registry, { steps, invariant }: Broken): Way | null {
   const told = replayCounterexample(scenario, registry, steps);
   if (!told) return null;
-  const kernel = new Kernel({ ...told, seed: scenario.seed, registry });
+  const kernel = new Kernel({ ...told, seed: scenario.seed, registry, folds: 'metrics' });
   const { world } = kernel;
   // Checks that need the past of a run are not judged in exploring, and one of them may fail earlier on the way.
   while (world.event < told.events && kernel.step());

@@ -1,6 +1,7 @@
 /** One run of a sweep: its figures without the warm-up, and whether it had settled. */
 import type { Measurement, SweepMethod, WarmUp } from '../../core/contract/sweep.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
+import type { Setup } from '../../core/kernel/world.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
 import { compareAddresses } from '../../core/model/intervention.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -54,9 +55,23 @@ function endOfWarmUp(snapshots: readonly Snapshot[], warmUp: WarmUp): number {
   return snapshots.findIndex((snapshot) => countOf(snapshot) === left);
 }
 
+/** The metrics that a run has to compute: those that are asked for, and those that its expectations may mean. */
+function neededMetrics({ expect = [] }: Scenario, { metrics }: SweepMethod): Pick<Setup, 'metrics'> {
+  const expected = expect.map((text) => parseExpectation(text)!.name);
+  // The figure `key` stands for a metric that only the protocol knows.
+  return metrics && !expected.includes('key') ? { metrics: [...metrics, ...expected] } : {};
+}
+
 export function measure(scenario: Scenario, registry: Registry, method: SweepMethod): Measurement {
   const interventions = scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
-  const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions, folds: 'metrics' });
+  const kernel = new Kernel({
+    scenario,
+    seed: scenario.seed,
+    registry,
+    interventions,
+    folds: 'metrics',
+    ...neededMetrics(scenario, method),
+  });
   const end =
     method.until === null ? usualEnd(scenario) : { until: method.until, events: Infinity, atQuiescence: false };
   const snapshots = runWithSnapshots(kernel, end, method.warmUp);

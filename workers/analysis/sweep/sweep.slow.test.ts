@@ -117,6 +117,16 @@ describe('one server with Poisson arrivals and exponential work of 20 ms', () =>
     expect(steady).toBe(true);
   });
 
+  test('computes only the metrics that are asked for or expected, with the same values', () => {
+    const scenario = { ...balance, expect: ['utilisation < 1'] };
+    const method = { until: 2 * SECOND, warmUp: readWarmUp('10%') };
+    const all = measure(scenario, registry, method);
+    const few = measure(scenario, registry, { ...method, metrics: ['requestsDone'] });
+    expect(all).toMatchObject(few);
+    expect(Object.keys(few.metrics)).toEqual(expect.arrayContaining(['requestsDone', 'utilisation', 'delayP99Ms']));
+    expect(few.metrics).not.toHaveProperty('requestsWaiting');
+  });
+
   test('reaches no steady state when overloaded, also behind long links', () => {
     expect(queue({ load: 1.3 }, 20).steady).toBe(false);
     expect(queue({ load: 1.3, 'links.latency': 2000 * MILLISECOND }, 30).steady).toBe(false);

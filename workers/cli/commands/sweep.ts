@@ -124,7 +124,7 @@ async function swept(name: string, options: SweepOptions, catalog: Catalog, cont
   showProgress();
   await inBatches(mine, 1, context, async (workerPool, [run]) => {
     const { point, seed } = run!;
-    const measured = await workerPool.measure({ ...points[point]!.scenario, seed }, method);
+    const measured = await workerPool.measure({ ...points[point]!.scenario, seed }, { ...method, metrics });
     const kept = Object.fromEntries(metrics.map((metric) => [metric, measured.metrics[metric] ?? null]));
     runs.push({ point, seed, ...measured, metrics: kept });
     showProgress();
@@ -188,7 +188,7 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
     checkHeap(point, registry, method.until ?? point.horizon);
     const runs: (Measurement & { readonly seed: number })[] = [];
     await inBatches(share(seeds, shardOf(undefined)), 1, context, async (workerPool, [seed]) => {
-      runs.push({ ...(await workerPool.measure({ ...point, seed: seed! }, method)), seed: seed! });
+      runs.push({ ...(await workerPool.measure({ ...point, seed: seed! }, { ...method, metrics })), seed: seed! });
     });
     if (!context.signal?.aborted) {
       trials.set(

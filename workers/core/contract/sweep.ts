@@ -17,7 +17,12 @@ export type SweepAxis = {
 export type WarmUp = { readonly share: number } | { readonly time: Nanoseconds };
 
 /** How each run is measured. Without `until`, a run ends at the scenario's horizon or at quiescence. */
-export type SweepMethod = { readonly until: Nanoseconds | null; readonly warmUp: WarmUp };
+export type SweepMethod = {
+  readonly until: Nanoseconds | null;
+  readonly warmUp: WarmUp;
+  /** The metrics that are read besides the headline's figures; default: all. */
+  readonly metrics?: readonly string[];
+};
 
 /** A sweep as it is typed on the page; an empty `until` is the scenario's own end. */
 export type SweepRequest = Pick<OpenRequest, 'scenario'> & {

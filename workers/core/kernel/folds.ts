@@ -176,7 +176,7 @@ export class Folds {
   readonly #broken: readonly Broken[];
   #now: { readonly world: World; readonly event: TapeEvent; readonly worldView: WorldView } | null = null;
 
-  constructor({ scenario, registry, folds: wanted = 'all' }: Setup) {
+  constructor({ scenario, registry, folds: wanted = 'all', metrics: asked }: Setup) {
     const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry));
     const measures = wanted === 'all' || wanted === 'metrics';
     this.#accounts = measures ? createAccounts(scenario, entries, () => this.#now!) : [];
@@ -186,7 +186,8 @@ export class Folds {
       .flatMap((owner) => owner.metrics.map((metric) => ({ metric, owner })))
       .filter(
         ({ metric }, at, all) => !metric.isFallback || all.findIndex((one) => one.metric.name === metric.name) === at,
-      );
+      )
+      .filter(({ metric }) => asked?.includes(metric.name) ?? true);
     this.#metricOwners = measured.map(({ owner }) => owner);
     const system = measures ? entries.find((entry) => entry.system)?.system : undefined;
     this.#system = system;

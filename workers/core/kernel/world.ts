@@ -28,6 +28,8 @@ export type Setup = {
    * `all` the charts, which only the page reads.
    */
   readonly folds?: 'all' | 'metrics' | 'invariants' | 'none';
+  /** The names of the only metrics that are read; default: all. */
+  readonly metrics?: readonly string[];
 };
 
 /** A packet's data that stays the same over all hops. */

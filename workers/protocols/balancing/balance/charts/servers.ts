@@ -1,7 +1,7 @@
 /** Charts of the servers: who waits where, who gets how much, and who gets more than it can serve. */
 import type { Chart, ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
-import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.ts';
+import type { WorldView, Fold } from '../../../../core/model/invariant.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
@@ -13,21 +13,12 @@ import type { ServerState } from '../state.ts';
 /** By index of the server: how many waited at most at once, and requests sent there. */
 type Slice = { readonly waiting: Counts; readonly picks: Counts };
 
-/** All queues together: the number waiting, and its integral over time since the first request waited. */
-type Total = {
-  readonly waiting: number;
-  readonly area: number;
-  readonly since: Nanoseconds | null;
-  readonly at: Nanoseconds;
-};
-
 type Seen = {
   /** The name of each server, by its index; empty until a note has named the server. */
   readonly names: readonly NodeId[];
   readonly waiting: Counts;
   readonly picks: Counts;
   readonly slices: Slices<Slice>;
-  readonly total: Total;
 };
 
 /** The number of slices; fewer where slices × servers would exceed `KEPT`. */
@@ -43,7 +34,6 @@ const nothing: Seen = {
   waiting: noCounts,
   picks: noCounts,
   slices: slicesOf<Slice>({ waiting: noCounts, picks: noCounts }),
-  total: { waiting: 0, area: 0, since: null, at: 0 },
 };
 
 function slicesMax(servers: number): number {
@@ -94,11 +84,11 @@ function called(seen: Seen, index: number, name: NodeId): Seen {
   const names = seen.names.slice();
   while (names.length <= index) names.push('');
   names[index] = name;
-  return { names, waiting: seen.waiting, picks: seen.picks, slices: seen.slices, total: seen.total };
+  return { names, waiting: seen.waiting, picks: seen.picks, slices: seen.slices };
 }
 
 function picked(seen: Seen, time: Nanoseconds, index: number): Seen {
-  const { names, waiting, picks, total } = seen;
+  const { names, waiting, picks } = seen;
   const { step, past, current } = slicesNow(seen, time);
   const after: Slice = {
     waiting: current.waiting,
@@ -109,7 +99,6 @@ function picked(seen: Seen, time: Nanoseconds, index: number): Seen {
     waiting,
     picks: withCount(picks, index, countAt(picks, index) + 1),
     slices: { step, past, current: after },
-    total,
   };
 }
 
@@ -122,23 +111,12 @@ function waitingAt(seen: Seen, time: Nanoseconds, index: number, count: number):
     count > countAt(current.waiting, index)
       ? { waiting: withCount(current.waiting, index, count), picks: current.picks }
       : current;
-  const total: Total = {
-    waiting: seen.total.waiting + count - last,
-    area: areaAt(seen.total, time),
-    since: seen.total.since ?? time,
-    at: time,
-  };
   return {
     names,
     waiting: withCount(seen.waiting, index, count),
     picks,
     slices: { step, past, current: after },
-    total,
   };
-}
-
-function areaAt({ waiting, area, at }: Total, time: Nanoseconds): number {
-  return area + waiting * (time - at);
 }
 
 /** A server that goes down loses its queue. */
@@ -236,8 +214,8 @@ const record: Fold<Seen> = {
 
 /** What was seen, up to now. */
 function seenUntil(past: Seen, time: Nanoseconds): Seen {
-  const { names, waiting, picks, total } = past;
-  return { names, waiting, picks, slices: slicesNow(past, time), total };
+  const { names, waiting, picks } = past;
+  return { names, waiting, picks, slices: slicesNow(past, time) };
 }
 
 export const waitingChart: ChartFold<Seen> = {
@@ -256,15 +234,3 @@ export const sharesChart: ChartFold<Seen> = {
   ...record,
   read: (value, time, worldView) => ({ charts: [sharesOf(seenUntil(value, time), worldView)], warnings: [] }),
 };
-
-/** How many wait at all servers together: now, and on average since the first time that somebody did. */
-export const lineMetrics: readonly Metric<Seen>[] = [
-  { name: 'requestsWaiting', ...record, read: (value) => value.total.waiting },
-  {
-    name: 'requestsWaitingMean',
-    ...record,
-    read({ total }, { time }) {
-      return total.since === null || time === total.since ? null : areaAt(total, time) / (time - total.since);
-    },
-  },
-];

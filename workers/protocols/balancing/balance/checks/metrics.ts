@@ -8,7 +8,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { delayPercentileMetric, meanDelayMetric } from '../../../shared/folds/headline.ts';
 import { failedLatelyMetric } from '../charts/flow.ts';
 import { FAILED_LATELY, recentLatencyMetric } from '../charts/latency.ts';
-import { lineMetrics } from '../charts/servers.ts';
+import { waitingMetrics } from './waiting.ts';
 import { countAt, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
 
@@ -248,7 +248,7 @@ export const balanceMetrics: readonly Metric[] = [
   recentLatencyMetric('latencyLatelyP50Ms', 50),
   recentLatencyMetric('latencyLatelyP99Ms', 99),
   failedLatelyMetric(FAILED_LATELY, lostForGood),
-  ...lineMetrics,
+  ...waitingMetrics,
   ofWork('waitMeanMs', ({ waitSum, served }) => over(waitSum / MILLISECOND, served)),
   ofWork('utilisation', utilisation),
   ofWork('fairnessOfRequests', fairness),

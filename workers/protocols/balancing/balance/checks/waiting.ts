@@ -1,0 +1,61 @@
+/** How many wait at all servers together: now, and on average since the first time that somebody did. */
+import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { Fold, Metric } from '../../../../core/model/invariant.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
+
+/** `area`: the integral of `waiting` over the time from `since` to `at`. */
+type Queues = {
+  readonly byServer: Table<number>;
+  readonly waiting: number;
+  readonly area: number;
+  readonly since: Nanoseconds | null;
+  readonly at: Nanoseconds;
+};
+
+const queueNotes = ['balance.queue', 'balance.serve', 'balance.check', 'balance.checked'];
+
+function areaAt({ waiting, area, at }: Queues, time: Nanoseconds): number {
+  return area + waiting * (time - at);
+}
+
+function withQueue(queues: Queues, time: Nanoseconds, server: NodeId, length: number): Queues {
+  const more = length - (tableGet(queues.byServer, server) ?? 0);
+  if (more === 0) return queues;
+  return {
+    byServer: tableSet(queues.byServer, server, length),
+    waiting: queues.waiting + more,
+    area: areaAt(queues, time),
+    since: queues.since ?? time,
+    at: time,
+  };
+}
+
+function followQueues(before: Queues, { effects, time, node }: TapeEvent): Queues {
+  let queues = before;
+  for (const effect of effects) {
+    if (effect.kind === 'note' && queueNotes.includes(effect.key)) {
+      queues = withQueue(queues, time, node!, Number(effect.args['waiting']));
+    } else if ((effect.kind === 'node' && !effect.up) || effect.kind === 'removed-node') {
+      queues = withQueue(queues, time, effect.node, 0);
+    }
+  }
+  return queues;
+}
+
+const record: Fold<Queues> = {
+  on: [...queueNotes, 'intervention'],
+  initial: { byServer: emptyTable(), waiting: 0, area: 0, since: null, at: 0 },
+  step: followQueues,
+};
+
+export const waitingMetrics: readonly Metric<Queues>[] = [
+  { name: 'requestsWaiting', ...record, read: ({ waiting }) => waiting },
+  {
+    name: 'requestsWaitingMean',
+    ...record,
+    read: (queues, { time }) =>
+      queues.since === null || time === queues.since ? null : areaAt(queues, time) / (time - queues.since),
+  },
+];
