@@ -18,8 +18,15 @@ export function serverWith(state: ServerState, changes: Partial<ServerState>): S
   );
 }
 
+/** A copy to write to, for what every request changes: `Object.assign` looks up each key anew. */
+type Draft<State> = { -readonly [Key in keyof State]: State[Key] };
+
 export function knownWith(known: Known, changes: Partial<Known>): Known {
-  const copy: Known = {
+  return Object.assign(copyKnown(known), changes);
+}
+
+export function copyKnown(known: Known): Draft<Known> {
+  return {
     index: known.index,
     server: known.server,
     weight: known.weight,
@@ -44,11 +51,14 @@ export function knownWith(known: Known, changes: Partial<Known>): Known {
     backlog: known.backlog,
     check: known.check,
   };
-  return Object.assign(copy, changes);
 }
 
 export function balancerWith(state: BalancerState, changes: Partial<BalancerState>): BalancerState {
-  const copy: BalancerState = {
+  return Object.assign(copyBalancer(state), changes);
+}
+
+export function copyBalancer(state: BalancerState): Draft<BalancerState> {
+  return {
     role: state.role,
     policy: state.policy,
     memory: state.memory,
@@ -76,5 +86,4 @@ export function balancerWith(state: BalancerState, changes: Partial<BalancerStat
     out: state.out,
     panic: state.panic,
   };
-  return Object.assign(copy, changes);
 }

@@ -72,7 +72,8 @@ function ended(before: Traces, name: string, time: Nanoseconds, hasFailed: boole
     slowest: !hasFailed && time - root.from > (record ? record.until! - record.from : 0) ? name : slowest,
     failed: hasFailed && isStale(failed) ? name : failed,
   };
-  return [name, recent, slowest, failed].reduce(forgotten, { ...value, chosen });
+  const isSame = chosen.recent === recent && chosen.slowest === slowest && chosen.failed === failed;
+  return isSame ? forgotten(value, name) : [name, recent, slowest, failed].reduce(forgotten, { ...value, chosen });
 }
 
 function worked(value: Traces, args: NoteArgs, time: Nanoseconds): Traces {
@@ -137,7 +138,7 @@ function noted(value: Traces, key: string, args: NoteArgs, event: TapeEvent): Tr
       const [id, parent, to] = [
         String(args['span']),
         String(args['parent']),
-        [args['to'], args['endpoint'] ?? []].flat().join(' '),
+        args['endpoint'] === undefined ? String(args['to']) : `${String(args['to'])} ${String(args['endpoint'])}`,
       ];
       return withSpans(value, name, { id, parent, name: to, kind: 'call', from: time, until: null, failed: false });
     }

@@ -22,7 +22,7 @@ import { countAttempt, reviewFails } from './fails.ts';
 import { failedAt, sendAgain } from './retries.ts';
 import { failures, ownStatuses, type ConnectionFailure } from '../programs.ts';
 import { policyIn } from './choosing.ts';
-import { balancerWith, knownWith } from '../copies.ts';
+import { copyBalancer, copyKnown, knownWith } from '../copies.ts';
 import { admitted, admitWaiting, armTimeout, reply, sendRequest } from './forwarding.ts';
 import { checkAll, checkAnswered, checkFailed, checkOne, knowsNothing, planChecks } from './health.ts';
 import { judged, planSweep, sweep } from './outliers.ts';
@@ -250,15 +250,17 @@ function settled(
   known = state.servers[server]!,
 ): BalancerState {
   const { latency, latencyAt } = observed(known, now - at, now, config.decay);
-  const lessBusy = knownWith(known, { active: known.active - 1, latency, latencyAt, changed: state.changes + 1 });
-  const changes = {
-    changes: state.changes + 1,
-    connecting: state.connecting.size === 0 ? state.connecting : numberMapRemove(state.connecting, stream),
-    servers: state.servers.with(server, lessBusy),
-    underway: numberMapRemove(state.underway, stream),
-    retrying: state.retrying - (attempt > 1 ? 1 : 0),
-  };
-  return balancerWith(state, changes);
+  const after = copyBalancer(state);
+  const lessBusy = copyKnown(known);
+  lessBusy.active--;
+  lessBusy.latency = latency;
+  lessBusy.latencyAt = latencyAt;
+  lessBusy.changed = ++after.changes;
+  after.servers = state.servers.with(server, lessBusy);
+  if (state.connecting.size > 0) after.connecting = numberMapRemove(state.connecting, stream);
+  after.underway = numberMapRemove(state.underway, stream);
+  if (attempt > 1) after.retrying--;
+  return after;
 }
 
 function answered(

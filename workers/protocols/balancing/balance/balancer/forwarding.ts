@@ -13,7 +13,7 @@ import { addToBacklog, ANY_SERVER, nextInBacklogs, planBacklogTimeout, takeFromB
 import { chosenFrom, offerFor, type Chosen } from './choosing.ts';
 import { beginConnecting, handshakeWith } from './connecting.ts';
 import { countChoice } from './fails.ts';
-import { balancerWith, knownWith } from '../copies.ts';
+import { balancerWith, copyBalancer, copyKnown, knownWith } from '../copies.ts';
 import { keyAssignmentAfter } from './key-assignment.ts';
 import { takeToken } from '../../../shared/requests/token-bucket.ts';
 import type {
@@ -135,9 +135,10 @@ function forward(
   const stream = state.streams + 1;
   const handshake = handshakeWith(self, server);
   const servers = state.policy === 'peak-ewma' ? withDecayedLatencies(self, state.servers, drawn) : state.servers;
-  const known = servers[server]!;
-  const changed = choice.how === 'same' ? known.changed : state.changes + 1;
-  const busier = knownWith(known, { active: known.active + 1, picked: known.picked + 1, changed });
+  const busier = copyKnown(servers[server]!);
+  busier.active++;
+  busier.picked++;
+  if (choice.how !== 'same') busier.changed = state.changes + 1;
   const underway: ForwardedRequest = {
     client,
     request,
@@ -157,20 +158,19 @@ function forward(
   const isOpen = handshake !== 'unanswered';
   if (isOpen) sendRequest(self, underway);
   else beginConnecting(self, underway);
-  const changes = {
-    memory: choice.state,
-    streams: stream,
-    changes: state.changes + 1,
-    servers: servers.with(server, busier),
-    underway: isOpen ? numberMapSet(state.underway, stream, underway) : state.underway,
-    connecting: isOpen ? state.connecting : numberMapSet(state.connecting, stream, underway),
-    retrying: state.retrying + (attempt > 1 ? 1 : 0),
-    held: config.sticky ? tableSet(state.held, key, server) : state.held,
-    placing: candidates.length > 0 ? keyAssignmentAfter(state.placing, state.policy, candidates) : state.placing,
-    isEased: config.slowStart > 0 && candidates.some(({ index, weight }) => weight !== state.servers[index]!.weight),
-    chosen: { to: target, among: runnersUp(config, drawn, server) },
-  };
-  const after = balancerWith(state, changes);
+  const after = copyBalancer(state);
+  after.memory = choice.state;
+  after.streams = stream;
+  after.changes++;
+  after.servers = servers.with(server, busier);
+  if (isOpen) after.underway = numberMapSet(state.underway, stream, underway);
+  else after.connecting = numberMapSet(state.connecting, stream, underway);
+  if (attempt > 1) after.retrying++;
+  if (config.sticky) after.held = tableSet(state.held, key, server);
+  if (candidates.length > 0) after.placing = keyAssignmentAfter(state.placing, state.policy, candidates);
+  after.isEased =
+    config.slowStart > 0 && candidates.some(({ index, weight }) => weight !== state.servers[index]!.weight);
+  after.chosen = { to: target, among: runnersUp(config, drawn, server) };
   armTimeout(self, after);
   return after;
 }

@@ -1,8 +1,9 @@
 /** What follows a failed attempt: whether the request is sent again, where, and when. */
 import type { Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { partitionPoint } from '../../../../core/util/binary-search.ts';
 import { judgeRetry } from '../../../shared/requests/calls.ts';
-import { knownWith } from '../copies.ts';
+import { balancerWith, knownWith } from '../copies.ts';
 import { connectionFailures, type Failure } from '../programs.ts';
 import type {
   BalancerConfig,
@@ -115,7 +116,8 @@ function retryFor(
 function withRetry(self: Process, state: BalancerState, retry: PendingRetry): BalancerState {
   const known = retry.staysAt === undefined ? undefined : state.servers[retry.staysAt];
   const servers = known ? state.servers.with(known.index, knownWith(known, { bound: known.bound + 1 })) : state.servers;
-  const after = { ...state, servers, again: [...state.again, retry].sort((a, b) => a.due - b.due) };
+  const place = partitionPoint(state.again, ({ due }) => due <= retry.due);
+  const after = balancerWith(state, { servers, again: state.again.toSpliced(place, 0, retry) });
   planRetry(self, after);
   return after;
 }
@@ -125,8 +127,11 @@ function planRetry(self: Process, { again }: BalancerState): void {
 }
 
 export function sendAgain(self: Process, state: BalancerState): BalancerState {
-  const due = state.again.filter((again) => again.due <= self.now);
-  const waiting: BalancerState = { ...state, again: state.again.filter((again) => again.due > self.now) };
+  const due = state.again.slice(
+    0,
+    partitionPoint(state.again, (again) => again.due <= self.now),
+  );
+  const waiting = balancerWith(state, { again: state.again.slice(due.length) });
   planRetry(self, waiting);
   return due.reduce((current, again) => dispatch(self, current, again), waiting);
 }
