@@ -34,6 +34,7 @@ const { bench, benchParts } = await import(await bundled('bench'));
 const pageParts = new Map([
   ['loading', ['loading']],
   ['playing', ['playing']],
+  ['system', ['system']],
   ['page', ['page', 'large', 'spacetime']],
   ['monkey', ['monkey']],
 ]);
