@@ -73,6 +73,8 @@ export class Arrangement {
   private lanesModule: typeof LanesModule | null = null;
   /** What each node of the network is, as far as is known. */
   private known: Kinds = new Map();
+  /** The queues that each frame has room for. */
+  private rows: ReadonlyMap<string, number> = new Map();
   /** The nodes as they were when their marks were given their kinds. */
   private outlined: Frame['nodes'] = [];
   private stops: { layout: () => void; land: () => void; join: () => void } = {
@@ -91,11 +93,17 @@ export class Arrangement {
     this.followSearch(frame);
     this.followProtocols();
     if (!this.isSame(frame)) this.rebuild(frame);
-    else if (frame.nodes.length > 0 && this.updateKinds()) {
+    else if (frame.nodes.length > 0 && (this.updateKinds() || this.isOutgrown(frame))) {
       // Other outlines need other room around them.
       if (this.parts.camera().fitted) this.fit();
       this.place();
     }
+  }
+
+  private isOutgrown(frame: Frame): boolean {
+    if (!this.scene.lanes || !this.lanesModule?.outgrows(frame, this.rows)) return false;
+    this.rows = this.lanesModule.rowsIn(frame, null, this.rows);
+    return true;
   }
 
   /**
@@ -109,6 +117,7 @@ export class Arrangement {
     this.processes = processes;
     if (!isOther) return;
     this.known = new Map();
+    this.rows = new Map();
     this.set = '';
     this.chunk = null;
   }
@@ -215,14 +224,8 @@ export class Arrangement {
   /** Puts those who stand in lanes where the stage has room for them. @returns false where there are none. */
   private layLanes(links: readonly LinkSpec[]): boolean {
     const { sheet } = this.parts;
-    const plan =
-      this.lanesModule?.layOutLanes(
-        this.parts.scenario(),
-        this.known,
-        links,
-        this.size,
-        this.lanesModule.rowsIn(this.parts.frame(), this.parts.chunk()),
-      ) ?? null;
+    this.rows = this.lanesModule?.rowsIn(this.parts.frame(), this.parts.chunk(), this.rows) ?? this.rows;
+    const plan = this.lanesModule?.layOutLanes(this.parts.scenario(), this.known, links, this.size, this.rows) ?? null;
     sheet.lanes = plan;
     this.tellWords();
     for (const [id, point] of plan?.positions ?? []) sheet.positions.set(id, point);

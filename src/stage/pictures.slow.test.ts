@@ -155,6 +155,11 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
     expect(unnamed).toEqual([]);
   });
 
+  test('a node that has the room of a frame is drawn as one', () => {
+    const diamonds = pictures.flatMap(({ scene }) => scene.nodes.filter(({ outline }) => outline === 'diamond'));
+    expect(diamonds.filter(({ round }) => !round).map(({ spec }) => spec.id)).toEqual([]);
+  });
+
   test('each region is an area of its own', () => {
     const areas = pictures.flatMap(({ scene }) =>
       findAreas(scene.nodes.map(({ spec: { id, region }, box }) => ({ id, region, box }))),

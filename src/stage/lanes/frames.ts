@@ -91,14 +91,21 @@ export function placeFrames(
   };
 }
 
-/** How many queues each node has, or will have when it has started. */
-export function rowsIn(frame: Frame | null, chunk: EventChunk | null): ReadonlyMap<NodeId, number> {
-  const rows = new Map<NodeId, number>();
-  for (const { node, view } of chunk?.events ?? []) {
-    if (node !== null && view?.queues && !rows.has(node)) rows.set(node, view.queues.length);
-  }
-  for (const { spec, processes } of frame?.nodes ?? []) {
-    for (const { view } of processes) if (view.queues) rows.set(spec.id, view.queues.length);
+type Rows = ReadonlyMap<NodeId, number>;
+
+/** The most queues that each node has had, has, or will have in what is loaded. */
+export function rowsIn(frame: Frame | null, chunk: EventChunk | null, before: Rows): Rows {
+  const rows = new Map(before);
+  const shown = frame?.nodes.flatMap(({ spec, processes }) => processes.map(({ view }) => ({ node: spec.id, view })));
+  for (const { node, view } of [...(chunk?.events ?? []), ...(shown ?? [])]) {
+    if (node !== null && view?.queues) rows.set(node, Math.max(rows.get(node) ?? 0, view.queues.length));
   }
   return rows;
+}
+
+/** Whether a node has got more queues than its frame was sized for, as a broker does when clients subscribe. */
+export function outgrows({ nodes }: Frame, rows: Rows): boolean {
+  return nodes.some(({ spec, processes }) =>
+    processes.some(({ view }) => (view.queues?.length ?? 0) > (rows.get(spec.id) ?? 0)),
+  );
 }

@@ -23,7 +23,7 @@ import { planTiers } from './tiers.ts';
 import { slotsOf, type Slots } from './slots.ts';
 import type { LaneLayout, LaneView } from '../scene/lane-view.ts';
 
-export { rowsIn } from './frames.ts';
+export { outgrows, rowsIn } from './frames.ts';
 
 /**
  * In rows where tickets are drawn and there is room, otherwise in columns.

@@ -83,7 +83,7 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
       appearance.attention.showsLatency && !appearance.search ? latencyText(state.directions) : '',
       loss > 0 ? `${Math.round(loss * 100)}%` : '',
     ];
-    const text = parts.filter((part) => part !== '').join(', ');
+    const text = parts.filter((part) => part !== '').join(' · ');
     return text ? [{ link, text, strong: appearance.isOnWay(link.spec.id) }] : [];
   });
 }

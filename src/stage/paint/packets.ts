@@ -10,7 +10,7 @@ import { burstSpreader, type Shift } from './bursts.ts';
 import type { Colours } from './colours.ts';
 import type { Density } from './density.ts';
 import { GLYPHS_MAX } from '../layout/detail.ts';
-import { angleAt, distance, nearestOn, pointAt, straightCurve, type Point } from '../layout/geometry.ts';
+import { angleAt, distance, lengthOf, nearestOn, pointAt, straightCurve, type Point } from '../layout/geometry.ts';
 import { carriedOf, outline } from './glyphs.ts';
 import { isRedundant } from '../scene/version-spread.ts';
 import type { LinkMark, Scene } from '../scene/scene.ts';
@@ -260,7 +260,10 @@ function shifter(scene: Scene): Shifter {
     const line = `${link} ${from}`;
     const before = waitingAt.get(line) ?? 0;
     waitingAt.set(line, before + 1);
-    return { back: 0, aside: asideInLine(before, scene.glyphRadius, scene, from) };
+    if (scene.lanes || spread) return { back: 0, aside: asideInLine(before, scene.glyphRadius, scene, from) };
+    // In a mesh the labels stand between the links, so the line keeps close to its own.
+    const step = Math.min(scene.glyphRadius + 2, lengthOf(scene.link(link)!.curve) / (3 * IN_LINE));
+    return { back: -step * Math.min(before, IN_LINE - 1), aside: scene.glyphRadius + 2 };
   };
 }
 

@@ -9,31 +9,36 @@ import type { Scene } from './scene.ts';
 
 export type Kinds = ReadonlyMap<NodeId, NodeKind>;
 
+function highestOn(node: NodeId, { processes }: Scenario): string | undefined {
+  return processes.findLast(({ nodes }) => nodes === 'all' || nodes.includes(node))?.protocol;
+}
+
 /** The layers of a machine start one after the other, and the lowest alone would make it look like a router. */
 function hasStarted({ spec, processes }: NodeAt, scenario: Scenario): boolean {
   if (processes.length !== 1) return processes.length > 0;
-  const highest = scenario.processes.findLast(({ nodes }) => nodes === 'all' || nodes.includes(spec.id))?.protocol;
+  const highest = highestOn(spec.id, scenario);
   return highest === undefined || highest === processes[0]!.process;
 }
 
 /**
- * What each node is, by what runs on it, or is to run on it, or starts in what is loaded: that may be its lowest layer
- * alone.
+ * What each node is, by what runs on it, or starts in what is loaded, or is to run on it. A lower layer that starts
+ * alone says least.
  */
 export function kindsOf(nodes: readonly NodeAt[], known: Kinds, chunk: EventChunk | null, scenario: Scenario): Kinds {
   const starting = new Map(
-    (chunk?.events ?? []).flatMap(({ process, view, node }): [NodeId, NodeKind][] => {
+    (chunk?.events ?? []).flatMap(({ process, view, node }) => {
       const kind = view && process !== null && kindOf({ process, view });
-      return kind && node !== null ? [[node, kind]] : [];
+      return kind && node !== null ? [[node, { kind, process }] as const] : [];
     }),
   );
   const planned = kindsIn(scenario);
   return new Map(
     nodes.flatMap((at): [NodeId, NodeKind][] => {
-      const kind = hasStarted(at, scenario)
-        ? kindOfNode(at.processes)
-        : (known.get(at.spec.id) ?? planned.get(at.spec.id) ?? starting.get(at.spec.id));
-      return kind ? [[at.spec.id, kind]] : [];
+      const { id } = at.spec;
+      const start = starting.get(id);
+      const coming = start?.process === highestOn(id, scenario) ? start?.kind : (planned.get(id) ?? start?.kind);
+      const kind = hasStarted(at, scenario) ? kindOfNode(at.processes) : (known.get(id) ?? coming);
+      return kind ? [[id, kind]] : [];
     }),
   );
 }

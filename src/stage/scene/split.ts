@@ -267,7 +267,7 @@ export function islandNotes(
   if (!crack || cracks.length > 1 || islands.list.length > 2 || !one || !other) {
     const below = islands.list.map((island) => {
       const foot = footOf(island, scene);
-      return note(island, foot.x, foot.y + 40, 'middle');
+      return note(island, foot.x, foot.y + 22, 'middle');
     });
     return sideBySide(below, roomOf, width);
   }
@@ -334,6 +334,7 @@ function middleOf({ voters }: Island, scene: Scene, upright: boolean): number {
 /** Below the lowest node of an island, in its middle. */
 function footOf({ voters }: Island, scene: Scene): Point {
   const boxes = voters.flatMap((id) => scene.node(id)?.box ?? []);
-  const lowest = Math.max(0, ...boxes.map((box) => box.y + box.halfHeight));
-  return { x: boxes.reduce((sum, box) => sum + box.x, 0) / (boxes.length || 1), y: lowest };
+  // The middle of a scattered island may lie beside a node of another.
+  const feet = boxes.map(({ x, y, halfHeight }) => ({ x, y: y + halfHeight }));
+  return feet.reduce((lowest, foot) => (foot.y > lowest.y ? foot : lowest), { x: 0, y: 0 });
 }

@@ -13,7 +13,7 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
     service: { name: 'service.node.service', outline: 'frame', column: 2, end: true },
     cache: { name: 'service.node.cache', outline: 'frame', column: 3, end: true, setting: 'caches' },
     database: { name: 'service.node.database', outline: 'frame', column: 4, end: true, setting: 'databases' },
-    control: { name: 'service.node.control', outline: 'diamond', column: 2, end: true },
+    control: { name: 'service.node.control', outline: 'frame', column: 2, end: true },
   },
   glyphs: {
     ...balanceAppearance.glyphs,
