@@ -230,6 +230,17 @@ test.each([
   expect(outages[0]!.to! - outages[0]!.from).toBeGreaterThan(8e9);
 });
 
+test.each([
+  ['coordination-lock-delay', 'Consul’s lock waits for gossip and the lock-delay', 8, 18],
+  ['coordination-old-leader', 'one client cannot connect while the other is served', 6, 13],
+  ['application-sensor-fleet', 'one gateway is cut off', 10, 20],
+  ['broker-restart', 'the crash destroys messages that are older than it', 1.75, 5.6],
+])('%s has an outage while %s', (id, _reason, from, to) => {
+  const outage = reportAt(id, to + 3).outages.at(-1)!;
+  expect(outage.from / 1e9).toBeCloseTo(from, 0);
+  expect(outage.to! / 1e9).toBeCloseTo(to, 0);
+});
+
 test('a lock that is passed on in turn has no outage', () => {
   expect(reportAt('coordination-herd', 40).outages).toEqual([]);
 });

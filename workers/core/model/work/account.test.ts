@@ -241,5 +241,8 @@ test('an outage lasts while its late requests drain, although new ones are in ti
   // The hundred requests from 2 s to 3 s are answered one by one from 3 s to 7 s.
   const requests = steady((at) => (isIn(at, 2, 3) ? { end: 3 * SECOND + 4 * (at - 2 * SECOND) } : null));
   expect(read(requests, 5 * SECOND)).toMatchObject({ state: 'falling-behind', outages: [{ to: null }] });
-  expect(read(requests, 8 * SECOND)).toMatchObject({ state: 'healthy', outages: [{ late: 100 }] });
+  expect(read(requests, 8 * SECOND)).toMatchObject({
+    state: 'healthy',
+    outages: [{ late: 100, to: 6960 * MILLISECOND }],
+  });
 });

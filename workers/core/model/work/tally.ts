@@ -399,7 +399,8 @@ export class TallyDraft {
   /** A trouble without failures is over when its last unit is done and no other is open. */
   #serveLate(trouble: TroubleDraft): void {
     trouble.badUntil = this.#moment.now;
-    if (!this.#isOver(trouble)) trouble.lateDoneAt = this.#moment.now;
+    const wasDraining = this.#moment.now - (trouble.lateDoneAt ?? -Infinity) <= this.limit;
+    if (wasDraining || !this.#isOver(trouble)) trouble.lateDoneAt = this.#moment.now;
     if (trouble.waiting > 0 || trouble.failed > 0 || this.tally.pending.size > 0) return;
     trouble.recovery ??= { since: this.#moment.now, at: this.#moment.now };
     trouble.provedSince ??= this.#moment.now;
@@ -413,9 +414,11 @@ export class TallyDraft {
 
   #beginTrouble(since: Nanoseconds): TroubleDraft {
     const { backlog, served, outages, allowance, usual } = this.tally;
-    const { faults, window } = this.#moment;
+    const { now, faults, window } = this.#moment;
     const began = this.#isGrowing ? Math.min(since, backlog.calm.time) : since;
-    const cause = causeOfTrouble(faults, began, began + slowestUsual(allowance, usual));
+    // Units that a fault destroys may have waited for long, and were not in trouble meanwhile.
+    const destroying = faults.findLast(({ time, isRepair }) => time === now && !isRepair);
+    const cause = destroying ?? causeOfTrouble(faults, began, began + slowestUsual(allowance, usual));
     const isExplained = cause !== null && !cause.isRepair && since - cause.time <= Math.max(this.limit, window);
     const from = Math.max(began, cause?.time ?? 0, outages.at(-1)?.outage.to ?? 0);
     this.tally.troubles++;

@@ -118,6 +118,7 @@ export function isUnanswered({ unanswered, good, bad, waiting }: Trouble): boole
 }
 
 export function outageOfTrouble(trouble: Trouble, isOver: boolean): Outage {
-  const { from, failed, late, cause, recovery, badUntil } = trouble;
-  return { from, to: isOver ? Math.max(from, recovery?.at ?? badUntil) : null, failed, late, cause };
+  const { from, failed, late, cause, recovery, badUntil, lateDoneAt } = trouble;
+  const to = isOver ? Math.max(from, recovery?.at ?? badUntil, lateDoneAt ?? 0) : null;
+  return { from, to, failed, late, cause };
 }

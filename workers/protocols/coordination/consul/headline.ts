@@ -1,13 +1,29 @@
-import { isEventOf } from '../../shared/folds/access.ts';
-import { keyOf, processInputs, timedByNotes } from '../../shared/folds/headline.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { AccountDraft } from '../../../core/model/work/account.ts';
+import { isEventOf, stateOf } from '../../shared/folds/access.ts';
+import { HANDOVER_MAX, keyOf, processInputs, timedByNotes } from '../../shared/folds/headline.ts';
 import { consul } from './protocol.ts';
+
+const LOCK_NOTES = new Set(['consul.lock', 'consul.session-lost']);
+
+/** A lock stays with an instance that has died until gossip knows it and the lock-delay is over. The others have an outage. */
+function followLock(work: AccountDraft, worldView: WorldView): void {
+  const holds = worldView.nodes.flatMap((node) => {
+    const state = stateOf(consul, worldView, node);
+    return state?.role === 'instance' && state.phase !== 'left' && !worldView.isPaused(node) ? [state.holds] : [];
+  });
+  if (holds.includes(true) || (work.agreement && holds.length === 0)) work.agree('lock', 'passed on');
+  else if (work.agreement) work.agree('lock', null, HANDOVER_MAX);
+}
 
 /** Reads, writes and renewals, from the client to its answer. A blocking query waits on purpose, and is left out. */
 export const consulHeadline = timedByNotes({
   unit: 'requests',
   notes: { 'consul.timeout': (work, { node }) => work.openKeys(String(node)).forEach((key) => work.timeOut(key)) },
   on: processInputs,
-  observe(work, { event }) {
+  observe(work, { event, worldView }) {
+    const changesLock = event.effects.some((effect) => effect.kind === 'note' && LOCK_NOTES.has(effect.key));
+    if (changesLock || event.process === null) followLock(work, worldView);
     if (!isEventOf(consul, event)) return;
     const { node, input, effects } = event;
     if (input.kind === 'receive' && input.message.kind === 'Answer' && input.message.client === node) {

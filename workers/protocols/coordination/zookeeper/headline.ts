@@ -1,13 +1,10 @@
 import type { WorldView } from '../../../core/model/invariant.ts';
-import { SECOND } from '../../../core/model/time.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { isEventOf, stateOf } from '../../shared/folds/access.ts';
-import { keyOf, processInputs, timedByNotes } from '../../shared/folds/headline.ts';
+import { HANDOVER_MAX, keyOf, processInputs, timedByNotes } from '../../shared/folds/headline.ts';
 import { zookeeper } from './protocol.ts';
 
 const LOCK_NOTES = new Set(['lock', 'wait', 'pause', 'resume', 'close'].map((note) => `zookeeper.${note}`));
-/** The next client in the queue takes a free lock in less time. */
-const HANDOVER_MAX = SECOND;
 
 /** A lock stays with a client that has crashed or paused until its session expires. Those who wait have an outage. */
 function followLock(work: AccountDraft, worldView: WorldView): void {
@@ -22,7 +19,8 @@ function followLock(work: AccountDraft, worldView: WorldView): void {
 
 /**
  * The clients' requests without their pings. Those that are pending when a connection ends have failed. A client
- * without a connection asks nothing, so connecting again counts as a request.
+ * without a connection asks nothing, so connecting again counts as a request. Each client is a group, since one
+ * that waits asks nothing more, and the others' answers would hide it.
  */
 export const zookeeperHeadline = timedByNotes({
   unit: 'requests',
@@ -30,7 +28,7 @@ export const zookeeperHeadline = timedByNotes({
     'zookeeper.disconnected'(work, { node }) {
       const reconnect = keyOf(node, 'connect');
       for (const key of work.openKeys(String(node))) if (key !== reconnect) work.fail(key);
-      work.request(reconnect);
+      work.request(reconnect, String(node));
     },
     'zookeeper.connected': (work, { node }) => work.deliver(keyOf(node, 'connect')),
     'zookeeper.session-over': (work, { node }) => work.fail(keyOf(node, 'connect')),
@@ -45,7 +43,7 @@ export const zookeeperHeadline = timedByNotes({
     if (input.kind === 'receive' && input.message.kind === 'Response') work.deliver(keyOf(node, input.message.xid));
     for (const effect of effects) {
       if (effect.kind !== 'send' || effect.message.kind !== 'Request') continue;
-      if (effect.message.operation.type !== 'ping') work.request(keyOf(node, effect.message.xid));
+      if (effect.message.operation.type !== 'ping') work.request(keyOf(node, effect.message.xid), node);
     }
   },
 });

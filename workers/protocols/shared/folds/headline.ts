@@ -5,7 +5,7 @@ import { percentile } from '../../../core/model/histogram.ts';
 import type { Metric } from '../../../core/model/invariant.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Settings } from '../../../core/model/setting.ts';
-import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import type { DelaySamples } from '../../../core/model/work/delays.ts';
 import { allDelays, sumOutcomes, type AccountReading, type Outcomes } from '../../../core/model/work/reading.ts';
@@ -18,6 +18,9 @@ type Timed = Omit<Headline, 'on' | 'initial' | 'observe'> & {
   readonly on?: readonly string[];
   readonly observe?: (work: AccountDraft, observed: Observed) => void;
 };
+
+/** The next client in line takes a free lock in less time. */
+export const HANDOVER_MAX = SECOND;
 
 export const processInputs = ['start', 'receive', 'timer', 'request', 'told', 'stop'];
 
