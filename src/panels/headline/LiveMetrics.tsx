@@ -6,7 +6,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { Curves } from './Curves.tsx';
-import { stateDetail, stateIcons, stateTitle } from './state.ts';
+import { stateIcons, verdictOf } from './state.ts';
 import { useHeadlines, type RunHeadline } from './useHeadlines.ts';
 import { Values } from './Values.tsx';
 import './headline.css';
@@ -64,13 +64,12 @@ function State({ run, subject }: { readonly run: RunHeadline; readonly subject: 
   const text = useText();
   const { report, letter, session } = run;
   if (!report) return null;
-  const state = subject.unit === 'packets' ? 'idle' : report.headline.state;
-  const detail = stateDetail(report, subject, text);
+  const { look, title, detail } = verdictOf(report, run, subject, text);
   return (
     <>
-      <span className="figurevalues" data-run={letter} data-state={state} title={detail}>
+      <span className="figurevalues" data-run={letter} data-state={look} title={`${title}: ${detail}`}>
         <RunLabel session={session} />
-        <Icon name={stateIcons[state]} /> <b>{stateTitle(report, subject, text)}</b>{' '}
+        <Icon name={stateIcons[look]} /> <b>{title}</b>{' '}
       </span>
       {letter ? null : (
         <small className="sofar" title={detail}>

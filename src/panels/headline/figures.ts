@@ -45,7 +45,7 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
     shown(reading) {
       const { delayP50Ms, delayP99Ms } = reading.recent;
       if (isSilent(reading) && reading.offered > 0) {
-        const silence = formatAmount(reading.time - (reading.lastDoneAt ?? reading.since ?? 0), 'time');
+        const silence = formatAmount(reading.time - Math.max(reading.lastDoneAt ?? 0, reading.since ?? 0), 'time');
         return [
           { number: text(unit === 'requests' ? 'headline.no-answer' : 'headline.no-delivery', { silence }), unit: '' },
         ];

@@ -1,18 +1,45 @@
 import { expect, test } from 'vitest';
+import { SECOND } from '../../../workers/core/model/time.ts';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
-import { run } from '../../../workers/protocols/routing/testing/run.ts';
+import { continueRun, run } from '../../../workers/protocols/routing/testing/run.ts';
 import { translate } from '../../base/i18n/text.ts';
-import { stateTitle } from './state.ts';
+import { verdictOf } from './state.ts';
 
-function titleAt(id: string, time: number): string {
+/** The strip's state at a time, while the run is computed until a later one. */
+function verdictAt(id: string, seconds: number, computed = seconds): string {
   const { kernel } = run(
     builtinScenarios.find((scenario) => scenario.id === id)!,
-    time,
+    seconds * SECOND,
   );
-  return stateTitle(kernel.folds.report(kernel.world)!, kernel.folds.subject, translate);
+  const { folds, world } = kernel;
+  const report = folds.report(world, seconds * SECOND)!;
+  const hasErrors = world.violations.length + world.losses.length > 0;
+  continueRun(kernel, computed * SECOND);
+  const { outages } = folds.report(world, computed * SECOND)!;
+  const { title, detail } = verdictOf(report, { outages, hasErrors }, folds.subject, translate);
+  return `${title}: ${detail}`.replaceAll(/\s/gu, ' ');
 }
 
 test('routers without probes are neither healthy nor idle, and those with probes have a state', () => {
-  expect(titleAt('routing-count-to-infinity', 1e9)).toBe('No user traffic');
-  expect(titleAt('routing-abilene', 20e9)).toBe('Healthy');
+  expect(verdictAt('routing-count-to-infinity', 1)).toMatch(/^Not rated/);
+  expect(verdictAt('routing-abilene', 20)).toBe('Healthy: no outage so far');
+});
+
+test('a moment within an outage is not healthy, although nothing is overdue yet', () => {
+  expect(verdictAt('broker-consumer-protocol', 19.3, 24)).toMatch(/^In trouble since 1.67 s/);
+});
+
+test('a run that loses confirmed writes is not healthy', () => {
+  expect(verdictAt('application-two-primaries', 6)).toMatch(/^Up, with errors/);
+});
+
+test.each([
+  ['broker-poison', 6, /^Idle: 1 failed, no outage$/],
+  ['broker-topic-exchange', 7, /^Idle: 36 waiting, no outage$/],
+  ['balance-slow-start', 2.5, /^Healthy: \d+ still unanswered · outage from 1 s/],
+  ['routing-flapping-link', 30, /^Healthy: 4 outages, the last from 25 s/],
+  ['commit-three-phase', 2, /1 failed · decided at .*abort/],
+  ['raft-lease', 8, /1 failed · nothing offered since$/],
+])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
+  expect(verdictAt(id, seconds)).toMatch(verdict);
 });

@@ -20,12 +20,13 @@ export function shortInstant(time: Nanoseconds): string {
 }
 
 /** A protocol's own packets say nothing about its health: routers that count to infinity deliver them all. */
-export function stateTitle(
-  { headline: { state, since } }: WorkReport,
+function stateTitle(
+  { headline: { state, since, pending, done } }: WorkReport,
   { unit }: HeadlineSubject,
   text: Translate,
 ): string {
   if (unit === 'packets') return text('headline.no-users');
+  if (isWell(state) && state !== 'healthy' && pending > 0 && done === 0) return text('headline.state.begins');
   if (isWell(state) || since === null) return text(`headline.state.${state}`);
   return text('headline.state.since', { state: text(`headline.state.${state}`), time: shortInstant(since) });
 }
@@ -58,16 +59,70 @@ function troubleLine({ headline, groups, outages }: WorkReport, text: Translate)
   return isPartial ? text('headline.in-groups', { groups: suffering.map(({ name }) => name), counts }) : counts;
 }
 
+/** The failures so far, and what is left of them: the window's figures show both, also beside "Healthy". */
+function pastLines(
+  { headline: { failed, overdue, recent, time }, outages }: WorkReport,
+  window: Nanoseconds,
+  text: Translate,
+) {
+  const last = outages.at(-1);
+  const counted = (key: 'strays' | 'left' | 'failed-since', count: number): string | false =>
+    count > 0 && text(`headline.${key}`, { count: formatCount(count) });
+  if (!last) return [counted('strays', failed), counted('left', overdue)];
+  const span = { from: shortInstant(last.from), to: shortInstant(last.to ?? 0), count: outages.length };
+  return [
+    counted('left', overdue) || (time - window > (last.to ?? 0) && counted('failed-since', recent.failed)),
+    text(outages.length > 1 ? 'headline.recovered.often' : 'headline.recovered', span),
+  ];
+}
+
+function uneventfulLine({ headline: { state, pending, done } }: WorkReport, text: Translate): string {
+  if (state === 'healthy') return text('headline.no-outage');
+  if (pending === 0) return text(done > 0 ? 'headline.finished' : 'headline.no-work');
+  return done > 0 ? text('headline.unread', { count: formatCount(pending) }) : text('headline.waiting');
+}
+
 /** The line below the state. */
-export function stateDetail(report: WorkReport, { unit }: HeadlineSubject, text: Translate): string {
-  if (unit === 'packets') return text('headline.own-packets');
-  const { state, agreement, pending, done } = report.headline;
-  const last = report.outages.at(-1);
+function stateDetail(report: WorkReport, { unit, window }: HeadlineSubject, text: Translate): string {
+  if (unit === 'packets') return text(report.headline.offered > 0 ? 'headline.own-packets' : 'headline.no-packets');
+  const { state, agreement } = report.headline;
   const agreed = agreementLine(report, text);
   if (agreed && agreement?.value === null) return agreed;
-  if (!isWell(state)) return troubleLine(report, text);
-  const past = last && text('headline.recovered', { from: shortInstant(last.from), to: shortInstant(last.to ?? 0) });
-  if (agreed || past) return [past, agreed].filter(Boolean).join(' · ');
-  if (state === 'healthy') return text('headline.no-outage');
-  return text(pending > 0 ? 'headline.waiting' : done > 0 ? 'headline.finished' : 'headline.no-work');
+  const hasRunOut = [report.headline, ...report.groups].every(
+    ({ pending, overdue, recent }) => pending + overdue + recent.offered + recent.done + recent.failed === 0,
+  );
+  const lines = isWell(state)
+    ? [...pastLines(report, window, text), agreed]
+    : [troubleLine(report, text), agreement?.on === 'decision' ? agreed : hasRunOut && text('headline.run-out')];
+  return lines.filter(Boolean).join(' · ') || uneventfulLine(report, text);
+}
+
+/** What is known of a run besides its report: all outages that are computed, and whether a check has failed by now. */
+export type Hindsight = { readonly outages: readonly RunOutage[]; readonly hasErrors: boolean };
+
+/** `look`: the state whose icon and colour it has. */
+type Verdict = { readonly look: WorkState; readonly title: string; readonly detail: string };
+
+/**
+ * A report knows of an outage only once work has failed or is overdue, and wrong answers come in time too. Neither is
+ * called healthy, since the rail and the stage already show it.
+ */
+export function verdictOf(
+  report: WorkReport,
+  { outages, hasErrors }: Hindsight,
+  subject: HeadlineSubject,
+  text: Translate,
+): Verdict {
+  const { state, time } = report.headline;
+  const [title, detail] = [stateTitle(report, subject, text), stateDetail(report, subject, text)];
+  if (subject.unit === 'packets') return { look: 'idle', title, detail };
+  if (!isWell(state)) return { look: state, title, detail };
+  const begun = outages.find(({ from, to }) => from < time && time < (to ?? Infinity));
+  if (begun) {
+    const since = text('headline.state.since', { state: text('headline.state.begun'), time: shortInstant(begun.from) });
+    return { look: 'falling-behind', title: since, detail: text('headline.begun') };
+  }
+  return hasErrors
+    ? { look: 'falling-behind', title: text('headline.state.errors'), detail }
+    : { look: state, title, detail };
 }

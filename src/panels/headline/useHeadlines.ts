@@ -26,6 +26,8 @@ export type RunHeadline = RunOnPage & {
   readonly expectations: readonly JudgedExpectation[];
   readonly history: readonly HeadlineReading[];
   readonly outages: readonly RunOutage[];
+  /** A check has failed by then, or has counted a loss. */
+  readonly hasErrors: boolean;
 };
 
 export type Headlines = {
@@ -52,9 +54,10 @@ export function useHeadlines(session: Session): Headlines {
   const latest = Math.max(horizon, ...measures.map((each) => each?.work?.headline.time ?? 0));
   const runs = onPage.map((run, at): RunHeadline => {
     const { event = -1, work: report = null, windows = [], expectations = [] } = measures[at] ?? {};
-    const { headlines = [], outages = [] } = indexes[at] ?? {};
+    const { headlines = [], outages = [], violations = [], losses = [] } = indexes[at] ?? {};
+    const hasErrors = [...violations, ...losses].some((each) => each.event <= event);
     const history = headlines.filter(({ time }) => time <= latest);
-    return { ...run, event, report, now: report?.headline ?? null, windows, expectations, history, outages };
+    return { ...run, event, report, now: report?.headline ?? null, windows, expectations, history, outages, hasErrors };
   });
   const hasWork = runs.some(({ now }) => now && now.offered > 0);
   const end = Math.max(1, ...runs.flatMap(({ now, history }) => [now?.time ?? 0, history.at(-1)?.time ?? 0]));
