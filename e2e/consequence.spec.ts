@@ -34,9 +34,13 @@ test('after a cut under Dijkstra one button measures the loss, and Recent shows 
   await drawRing(page);
   await cut(page, 'a–b');
   await button(page, 'Measure the loss with Link-State').click();
-  await expect(caption(page)).toContainText(/Traffic from \w to \w was lost for [\d.]+\sms\. The route is now/, WORK);
+  await expect(caption(page)).toContainText(
+    /The route from \w to \w was broken for [\d.]+\sms\. The route is now/,
+    WORK,
+  );
   await expect(link(page, 'a–b')).toHaveAccessibleName(/cut/);
-  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('No user traffic');
+  await expect(page.locator('.track .lane')).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Not rated');
   await page.getByRole('link', { name: 'Scenarios', exact: true }).click();
   await expect(page.locator('.recent .thumb .net').first()).toBeVisible(WORK);
 });
@@ -59,7 +63,9 @@ test('a cut before the first event waits for the routes, and ends with the loss 
   await button(page, 'Play').click();
   await expect(button(page, 'Step through it')).toBeVisible(WORK);
   await expect(button(page, 'Play')).toBeVisible();
-  await expect(caption(page)).toContainText(/Traffic from \w to \w was lost for [\d.]+\sms\. The route is now \w → /);
+  await expect(caption(page)).toContainText(
+    /The route from \w to \w was broken for [\d.]+\sms\. The route is now \w → /,
+  );
   await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'old');
 
   await button(page, 'Step through it').click();

@@ -63,6 +63,6 @@ test(
     await dialog.getByRole('button', { name: 'Open this run' }).click();
     await expect(page).toHaveURL(/#\/paxos-count\?r=/, WORK);
     await settle(page);
-    await expect(page.locator('.caption')).toContainText('Broken: Nobody learns of two chosen values');
+    await expect(page.locator('.caption')).toContainText('Broken rule: “Nobody learns of two chosen values');
   },
 );

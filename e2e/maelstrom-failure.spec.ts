@@ -20,7 +20,7 @@ test(
     await button(page, 'Run the code').click();
     await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
     await untilOpened(page);
-    await expect(caption(page)).toContainText(/Broken: .* is lost/);
+    await expect(caption(page)).toContainText(/Broken rule: .* is lost/);
     await button(page, 'Why?').click();
     await settle(page);
     const answer = page.locator('.inspectorbody.why');

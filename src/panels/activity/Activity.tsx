@@ -109,7 +109,7 @@ const WIDE = 600;
 /** Above two columns the key takes a line of this height (px). */
 const KEY_HEIGHT = 18;
 /** Room for what is said beside a row, and in a column that is not wide (px). */
-const [SAYS, SAYS_SHORT] = [176, 132];
+const [SAYS, SAYS_SHORT] = [196, 132];
 /** Between two runs side by side (px). */
 const GAP = 24;
 

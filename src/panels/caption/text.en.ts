@@ -7,7 +7,7 @@ export const texts = {
   'caption.next': 'Next',
   'caption.next.later': 'a later step',
   'caption.next.nothing': 'Nothing more will happen',
-  'caption.broken': '<b>Broken: {name}.</b>',
+  'caption.broken': '<b>Broken rule: “{name}”.</b>',
   'caption.play-on': 'Play on anyway',
   'caption.first-wrong-step': 'Go to the first wrong step',
   'caption.stopped': 'The run stopped at step {step}.',

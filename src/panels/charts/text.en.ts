@@ -1,6 +1,6 @@
 /** Words of the charts. */
 export const texts = {
-  'charts.p99.long': '99th percentile, last {seconds} s',
+  'charts.p99.long': 'p99 of answers, last {seconds} s',
   'charts.p99': 'p99',
   'charts.median': 'median',
   'charts.failed': 'failed',

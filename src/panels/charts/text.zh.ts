@@ -1,6 +1,6 @@
 /** 图表的文字。 */
 export const texts = {
-  'charts.p99.long': '最近 {seconds} s 的第 99 百分位数',
+  'charts.p99.long': '最近 {seconds} s 内响应的 p99',
   'charts.p99': 'p99',
   'charts.median': '中位数',
   'charts.failed': '失败',

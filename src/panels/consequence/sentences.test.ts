@@ -47,13 +47,13 @@ const cut = (link: string): Intervention => ({ kind: 'cut', link });
 describe('a network without traffic', () => {
   test('tells for how long a route was broken, and where it goes now', () => {
     const { said, detail } = follow(drawn(), [60, cut('a-b')]);
-    expect(said).toMatch(/^Traffic from \w to \w was lost for 6\d(\.\d)? ms\. The route is now (\w → )+\w\.$/);
+    expect(said).toMatch(/^The route from \w to \w was broken for 6\d(\.\d)? ms\. The route is now (\w → )+\w\.$/);
     expect(detail).toMatch(/^8 of 20 routes were broken/);
   });
 
   test('says that a part stays cut off', () => {
     const { said, detail } = follow(drawn(), [60, cut('d-e')]);
-    expect(said).toBe('All traffic from d to e is still lost: no route works.');
+    expect(said).toBe('No route from d to e works.');
     expect(detail).toBe('8 of 20 routes have no working path.');
   });
 
@@ -64,7 +64,7 @@ describe('a network without traffic', () => {
 
   test('tells what a repair brings back', () => {
     const restore = (link: string): Step => [90, { kind: 'restore', link }];
-    expect(follow(drawn(), [60, cut('d-e')], restore('d-e')).said).toMatch(/had no route, and was lost for .+ more\./);
+    expect(follow(drawn(), [60, cut('d-e')], restore('d-e')).said).toMatch(/^There was no route .+ for another .+\./);
     expect(follow(drawn(), [60, cut('a-b')], restore('a-b')).said).toBe('No route was broken. The route is now a → b.');
   });
 
@@ -80,7 +80,7 @@ describe('a network without traffic', () => {
   test('is not soothing where the cut comes before the first routes', () => {
     const { rerouting, fault, said } = follow(drawn(), [0.01, cut('a-b')]);
     expect(routingBadge(rerouting!, cut('a-b'), fault.event)).not.toBeNull();
-    expect(said).toMatch(/had no route, and was lost for .+ more\. The route is now /);
+    expect(said).toMatch(/^There was no route .+ for another .+\. The route is now /);
   });
 
   test('has a mark where its routes change', () => {
@@ -95,7 +95,7 @@ test('probes tell their outage and their new route', () => {
   const abilene = builtinScenarios.find(({ id }) => id === 'routing-abilene')!;
   const { said, detail } = follow(abilene, [12, cut('DNVR-KSCY')]);
   expect(said).toMatch(/^The outage lasted .+ \(probes: \d+ failed\)\. The route is now STTL → SNVA → .* → NYCM\.$/);
-  expect(detail).toMatch(/^The median delay is /);
+  expect(detail).toMatch(/^The route was broken for .+ until the next probe has arrived\. The median delay is /);
 });
 
 test('a link that no probe takes breaks routes, and loses no traffic', () => {

@@ -33,6 +33,7 @@ function tellOutage(outage: RunOutage, units: string, { followedUntil, leader }:
   const kind = failed + late + overdue > 0 ? 'outage' : leader ? 'leaderless' : 'locked';
   const args = { units, counts: outageCounts(outage, translate) };
   if (to !== null) return { key: `consequence.${kind}`, args: { ...args, span: formatSpan(to - from) } };
+  if (followedUntil === null && failed > 0 && overdue === 0) return { key: 'consequence.outage.last', args };
   const lasting = { ...args, since: shortInstant(from), until: shortInstant(followedUntil ?? from) };
   return { key: `consequence.${kind}.${followedUntil === null ? 'stays' : 'lasts'}`, args: lasting };
 }
@@ -48,13 +49,11 @@ function tellWork(consequence: Consequence, unit: HeadlineUnit): Sentence | null
   return { key: isWell(state) ? 'consequence.unharmed' : 'consequence.backlog', args };
 }
 
-/** @param isUnused whether the traffic that is measured goes elsewhere */
-function tellRouteLoss({ example, mended, severed }: Rerouting, isUnused: boolean): Sentence | null {
+function tellRouteLoss({ example, mended, severed }: Rerouting): Sentence | null {
   if (!example) return { key: 'consequence.routes.unchanged', args: {} };
   const { from, to, before, paths, lostFor } = example;
   if (!before || !paths.at(-1)?.path) return null;
-  const key = isUnused ? 'consequence.route.unused' : 'consequence.route.lost';
-  if (lostFor > 0) return { key, args: { from, to, span: formatSpan(lostFor) } };
+  if (lostFor > 0) return { key: 'consequence.route.broken', args: { from, to, span: formatSpan(lostFor) } };
   return mended + severed === 0 ? { key: 'consequence.routes.unharmed', args: {} } : null;
 }
 
@@ -75,6 +74,13 @@ function countRoutes({ routes, mended, severed, isSample, mendedAt }: Rerouting,
     ...(mended > 0 ? [{ key: 'consequence.routes.mended', args: { count: mended, all, span } } as const] : []),
     ...(severed > 0 ? [{ key: 'consequence.routes.severed', args: { count: severed, all } } as const] : []),
   ];
+}
+
+/** The probes' outage is longer than the break in their route. */
+function explainOutage({ rerouting, outage }: Consequence): Sentence | null {
+  const lostFor = rerouting?.carriesTraffic ? (rerouting.example?.lostFor ?? 0) : 0;
+  if (lostFor === 0 || !outage?.to || outage.to - outage.from <= lostFor) return null;
+  return { key: 'consequence.route.outage', args: { span: formatSpan(lostFor) } };
 }
 
 function tellLeader({ leader }: Consequence): Sentence | null {
@@ -112,12 +118,13 @@ export function summarise(
 ): Summary {
   const { rerouting, fault } = consequence;
   const [work, leader] = [tellWork(consequence, unit), tellLeader(consequence)];
-  const loss = rerouting && tellRouteLoss(rerouting, work !== null && !rerouting.carriesTraffic);
+  const loss = rerouting && tellRouteLoss(rerouting);
   const route = rerouting && tellRoute(rerouting, names);
   const withoutWork = rerouting ? [loss, route] : [leader ? null : tellPackets(consequence, unit)];
   const main = [...(work ? [work, rerouting?.carriesTraffic ? route : null] : withoutWork), leader];
   const more = [
     ...(work && rerouting?.example && !rerouting.carriesTraffic ? [loss, route] : []),
+    explainOutage(consequence),
     tellDelay(consequence, unit),
     ...(rerouting ? countRoutes(rerouting, fault.time) : []),
     ...tellEvent(consequence, leader || rerouting?.carriesTraffic ? null : keyLine),

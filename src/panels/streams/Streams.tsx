@@ -73,7 +73,7 @@ function Strips({
   ] as const;
   const said = {
     above: [
-      [reach.from, text('streams.acknowledged'), sender.acknowledged - 1],
+      [reach.from, text('streams.acknowledged'), Math.min(sender.acknowledged, sender.written) - 1],
       [sender.acknowledged, text('streams.flying'), sender.next - sender.acknowledged],
       [sender.next, text('streams.allowed'), Math.max(0, Math.min(sender.allowed, sender.written) - sender.next)],
       [
@@ -83,7 +83,7 @@ function Strips({
       ],
     ],
     below: [
-      [reach.from, text('streams.received'), receiver.received - 1],
+      [reach.from, text('streams.received'), Math.min(receiver.received, sender.written) - 1],
       [receiver.received, text('streams.missing'), missing],
       [receiver.received + missing, text('streams.beyond'), kept],
     ],

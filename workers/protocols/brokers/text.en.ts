@@ -18,7 +18,7 @@ export const texts = {
   'broker.confirm.why': '<v>confirmed after</v> <b>{took}</b> ms',
   'broker.store.sentence':
     '<n>{node}</n> puts message <b>{number}</b> from <n>{origin}</n> into the queue for <b>{group}</b>.',
-  'broker.store.why': '<v>waiting there</v>= <b>{waiting}</b>',
+  'broker.store.why': '<v>not sent yet</v>= <b>{waiting}</b>, this one included',
   'broker.store.sentence_log': '<n>{node}</n> appends message <b>{number}</b> from <n>{origin}</n> to its log.',
   'broker.store.why_log': '<v>offset</v>= <b>{offset}</b>',
   'broker.deliver.sentence': 'Message <b>{number}</b> from <n>{origin}</n> has reached <n>{node}</n>.',
@@ -45,7 +45,7 @@ export const texts = {
   'broker.forget.why': 'it can be acknowledged only over that connection; the broker delivers it again',
   'broker.settle.sentence':
     '<n>{node}</n> deletes message <b>{number}</b> (sent by <n>{origin}</n>) from the queue for <b>{group}</b>.',
-  'broker.settle.why': '<v>waiting there</v>= <b>{waiting}</b>',
+  'broker.settle.why': '<v>not sent yet</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log':
     '<b>{group}</b> has committed its offset past message <b>{number}</b> from <n>{origin}</n>.',
   'broker.settle.why_log': '<v>offset</v>= <b>{offset}</b>; the broker keeps the message all the same',

@@ -13,7 +13,7 @@ export const texts = {
   'broker.confirm.sentence': '<n>{node}</n> 收到 broker 对消息 <b>{number}</b> 的确认。',
   'broker.confirm.why': '<v>确认用时</v> <b>{took}</b> ms',
   'broker.store.sentence': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 放入 <b>{group}</b> 的队列。',
-  'broker.store.why': '<v>那里等待的消息</v>= <b>{waiting}</b>',
+  'broker.store.why': '<v>尚未发出的消息</v>= <b>{waiting}</b>，含这一条',
   'broker.store.sentence_log': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 写入日志。',
   'broker.store.why_log': '<v>偏移量</v>= <b>{offset}</b>',
   'broker.deliver.sentence': '<n>{origin}</n> 的消息 <b>{number}</b> 到达 <n>{node}</n>。',
@@ -36,7 +36,7 @@ export const texts = {
   'broker.forget.sentence': '连接断开，<n>{node}</n> 丢弃来自 <n>{origin}</n>、尚未处理的消息 <b>{number}</b>。',
   'broker.forget.why': '只有经由原来的连接才能确认它；broker 会重新投递',
   'broker.settle.sentence': '<n>{node}</n> 把 <n>{origin}</n> 的消息 <b>{number}</b> 从 <b>{group}</b> 的队列中删除。',
-  'broker.settle.why': '<v>那里等待的消息</v>= <b>{waiting}</b>',
+  'broker.settle.why': '<v>尚未发出的消息</v>= <b>{waiting}</b>',
   'broker.settle.sentence_log': '<b>{group}</b> 提交的偏移量已越过 <n>{origin}</n> 的消息 <b>{number}</b>。',
   'broker.settle.why_log': '<v>偏移量</v>= <b>{offset}</b>；broker 照样保留这条消息',
   'broker.return.sentence':

@@ -139,6 +139,8 @@ export const texts = {
   'setting.replication.readFrom.primary': 'the primary',
   'setting.replication.readFrom.replica': 'a replica',
   'setting.replication.ownWrites': 'a replica waits for the client’s own writes',
+  'setting.fallback.0.short': 'waits for ever',
+  'setting.fallback.short': 'waits {value}',
   'setting.ownWrites.true.short': 'replica waits',
   'setting.ownWrites.false.short': 'no waiting',
 } as const;

@@ -124,6 +124,8 @@ export const texts = {
   'setting.replication.readFrom.primary': '主库',
   'setting.replication.readFrom.replica': '副本',
   'setting.replication.ownWrites': '副本等客户端自己的写入',
+  'setting.fallback.0.short': '一直等',
+  'setting.fallback.short': '最多等 {value}',
   'setting.ownWrites.true.short': '副本等待',
   'setting.ownWrites.false.short': '不等待',
 } as const;

@@ -265,7 +265,8 @@ export const consumerLag: Metric = {
 
 function lagOf(brokers: readonly BrokerState[], group: string, partition: string): number {
   const leading = brokers.findLast(({ metadata, id }) => tableGet(metadata.partitions, partition)?.leader === id);
-  const replica = leading && tableGet(leading.replicas, partition);
   const committed = committedOffset(brokers, group, partition) ?? 0;
-  return replica ? Math.max(0, replica.highWatermark - Math.max(committed, replica.log.start)) : 0;
+  // While the leader is down, the lag stays what its followers know.
+  const replicas = (leading ? [leading] : brokers).flatMap((broker) => tableGet(broker.replicas, partition) ?? []);
+  return Math.max(0, ...replicas.map(({ highWatermark, log }) => highWatermark - Math.max(committed, log.start)));
 }

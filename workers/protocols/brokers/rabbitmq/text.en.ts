@@ -2,6 +2,8 @@
 export const texts = {
   'rabbitmq.gone.sentence':
     'The channel of <n>{from}</n> is closed. Its unacknowledged messages go back to the queue: <b>{numbers}</b>',
+  'rabbitmq.gone.sentence_elsewhere':
+    'The channel of <n>{from}</n> is closed, with <b>{messages}</b> {messages:message|messages} unacknowledged.',
   'rabbitmq.gone.why': '<v>unacknowledged</v>= <b>{messages}</b>; they are marked as redelivered',
   'rabbitmq.silent.sentence':
     '<n>{node}</n> has heard nothing from <n>{from}</n> for two heartbeat intervals, and closes the connection.',

@@ -47,7 +47,7 @@ export const rabbitmqAppearance: ProtocolAppearance<Message> = {
   times: ['message-ttl', 'handling'],
   notes: {
     ...deliveryNotes,
-    'rabbitmq.gone': { weight: 90, slots: ['node', 'from', 'messages', 'numbers'] },
+    'rabbitmq.gone': { weight: 90, slots: ['node', 'from', 'messages', 'numbers'], forms: { elsewhere: [] } },
     'rabbitmq.silent': { weight: 88, slots: ['node', 'from', 'heartbeat'] },
     'rabbitmq.overdue': { weight: 91, slots: ['node', 'from', 'timeout'] },
     'rabbitmq.close': { weight: 88, slots: ['node', 'from', 'code', 'text'] },

@@ -109,6 +109,8 @@ export const commitInvariants: readonly Invariant[] = [
 const DECISIONS: ReadonlySet<string> = new Set([
   'commit.commit',
   'commit.commit-learned',
+  'commit.alone-commit',
+  'commit.alone-abort',
   'commit.abort-refused',
   'commit.abort-timeout',
   'commit.abort-recovered',

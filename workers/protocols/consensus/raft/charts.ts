@@ -91,7 +91,7 @@ export const raftElection: Election = {
   stands: ['raft.pre-election', 'raft.election'],
   leads: 'raft.leader',
   term: 'term',
-  leaves: ['raft.step-down', 'raft.quorum-lost'],
+  leaves: ['raft.step-down', 'raft.quorum-lost', 'raft.removed'],
   proposes: 'raft.propose',
   applies: 'raft.apply',
   index: 'index',

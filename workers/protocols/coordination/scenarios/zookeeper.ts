@@ -166,13 +166,13 @@ const oldLeader = zookeeperScenario({
   id: 'coordination-old-leader',
   text: {
     en: {
-      title: 'ZooKeeper: a deposed leader still answers',
+      title: 'ZooKeeper: a client is refused by a deposed leader',
       watch:
         'At 3 s the leader S3 is cut off. Its clock is slow, so it stays leader long after S2 is elected. From 6 s the reader can reach only S3, which refuses it: the reader has seen a later transaction.',
       try: 'Let the clock of S3 run normally. How soon does it notice that it has no followers?',
     },
     zh: {
-      title: 'ZooKeeper：旧领导者仍在应答',
+      title: 'ZooKeeper：旧领导者拒绝客户端',
       watch:
         '3 s 时，领导者 S3 被隔离。它的时钟走得慢，S2 当选很久之后它仍未退位。6 s 起 reader 只能连到 S3，却被拒绝，因为 reader 已见过较新的事务。',
       try: '让 S3 的时钟恢复正常。它多久才发现自己没有跟随者？',

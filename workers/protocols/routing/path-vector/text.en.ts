@@ -59,7 +59,7 @@ export const texts = {
   'invariant.path-vector.settles': 'Routes do not oscillate',
   'invariant.path-vector.settles.violated': 'Routes oscillate',
   'invariant.path-vector.settles.broken':
-    '<n>{node}</n> has taken the route {path} {times} times: the routes oscillate.',
+    '<n>{node}</n> has switched {times} times to the route {path}: the routes oscillate.',
   'invariant.path-vector.no-valleys': 'Routes are valley-free: no unpaid transit',
   'invariant.path-vector.no-valleys.violated': 'A route has a valley: unpaid transit',
   'invariant.path-vector.no-valleys.broken':

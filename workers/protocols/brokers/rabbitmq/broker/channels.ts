@@ -41,8 +41,9 @@ function noteUnacknowledged(self: Process, { queues }: BrokerState, { peer, unac
     const held = tableGet(queues, queue)?.held;
     return (held && tableGet(held, place)?.item.number.toString()) ?? [];
   });
+  const form = numbers.length === 0 && { form: 'elsewhere' };
   if (numbers.length < places.length) numbers.push('…');
-  self.note('rabbitmq.gone', { node: self.id, from: peer, messages: places.length, numbers });
+  self.note('rabbitmq.gone', { node: self.id, from: peer, messages: places.length, numbers, ...form });
 }
 
 /** A publication that the broker will never look at is lost, unless its producer sends it again. */

@@ -27,7 +27,10 @@ export function sample(self: Process, instance: Instance): void {
     total: load.total,
     seconds: [...load.seconds.slice(1 - WINDOW), busy],
   };
-  self.note('service.load', { node: self.id, part, percent: Math.round(1000 * busy) / 10, waiting: waiting.size });
+  // The reports of instances on standby would water their part's mean down.
+  if (instance.phase === 'ready') {
+    self.note('service.load', { node: self.id, part, percent: Math.round(1000 * busy) / 10, waiting: waiting.size });
+  }
   self.setTimer('sample', SECOND, true);
 }
 
