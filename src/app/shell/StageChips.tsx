@@ -1,6 +1,5 @@
 import { type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { violationText } from '../../run/checks/violations.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { hasText, useText } from '../../base/i18n/text.ts';
@@ -9,7 +8,7 @@ import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
 import { useIsSheet } from '../../stage/useIsSheet.ts';
-import { powerless, withoutMajoritySince } from '../../stage/scene/islands.ts';
+import { powerless } from '../../stage/scene/islands.ts';
 import type { VersionSpread } from '../../stage/scene/version-spread.ts';
 import { routingBadge } from '../../panels/consequence/routes.ts';
 import { PseudocodeOpener } from '../../panels/pseudocode/PseudocodeOpener.tsx';
@@ -37,6 +36,12 @@ const RecordedChips = lazyComponent(
 const Breakpoints = lazyComponent(
   () => import('../../panels/packets/Breakpoints.tsx'),
   (module) => module.Breakpoints,
+);
+
+// Only where a leader is cut off.
+const Powerless = lazyComponent(
+  () => import('./Powerless.tsx'),
+  (module) => module.Powerless,
 );
 
 // Only where somebody draws.
@@ -138,34 +143,4 @@ function Undecided({ count, open }: { readonly count: number; readonly open: () 
 /** A protocol may say in its own words how many have the same news. */
 function agreeKey({ nodes: [first] }: Frame): TextKey {
   return first?.processes.map(({ process }) => `${process}.agree`).find(hasText) ?? 'stage.chip.agree';
-}
-
-/** A leader without a majority in reach: the one warning that a healthy protocol gives rise to. */
-function Powerless({
-  session,
-  frame,
-  leader,
-}: {
-  readonly session: Session;
-  readonly frame: Frame;
-  readonly leader: NodeId;
-}): ReactNode {
-  const text = useText();
-  const branch = useStore(session.store, (state) => state.branches.find((each) => each.branch === state.branch));
-  const since = withoutMajoritySince(
-    leader,
-    frame.nodes,
-    frame.links,
-    branch?.interventions ?? [],
-    frame.playhead.time,
-  );
-  return (
-    <button type="button" className="chip warn" onClick={() => session.select({ kind: 'node', id: leader })}>
-      <Icon name="warning" size={13} />
-      <span>{text('stage.chip.powerless', { node: leader }, sessionNames(session))}</span>
-      {since === null ? null : (
-        <em className="only-desk">{text('stage.chip.since', { time: (since / 1e9).toFixed(3) })}</em>
-      )}
-    </button>
-  );
 }

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { LinkAt, NodeAt } from '../../run/state/types.ts';
 import type { AddressedIntervention, Intervention } from '../../../workers/core/model/intervention.ts';
-import { islandsOf, powerless, withoutMajoritySince } from './islands.ts';
+import { islandsOf, powerless } from './islands.ts';
+import { withoutMajoritySince } from './majority-since.ts';
 import { client, link, linkAt, mesh, node, server } from '../testing/network.ts';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];

@@ -1,10 +1,8 @@
 import type { LinkAt, NodeAt } from '../../run/state/types.ts';
-import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
-import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
 import { kindOfNode, leads, termOf } from '../../base/protocols/appearance.ts';
-import { CutLinks, joins, partsOf } from '../../run/frames/connection.ts';
+import { joins, partsOf } from '../../run/frames/connection.ts';
 
 /** Voters that can reach each other. */
 export type Island = {
@@ -60,7 +58,7 @@ export function islandsOf(
 }
 
 /** Nothing passes through an end, such as a client, from one server to another. */
-function carriesIn(at: ReadonlyMap<NodeId, NodeAt>): (id: NodeId) => boolean {
+export function carriesIn(at: ReadonlyMap<NodeId, NodeAt>): (id: NodeId) => boolean {
   return (id) => {
     const node = at.get(id);
     return node === undefined || !kindOfNode(node.processes).end;
@@ -68,7 +66,7 @@ function carriesIn(at: ReadonlyMap<NodeId, NodeAt>): (id: NodeId) => boolean {
 }
 
 /** Who decides, as the node says that is furthest ahead. */
-function votersOf(nodes: readonly NodeAt[]): Voters {
+export function votersOf(nodes: readonly NodeAt[]): Voters {
   let voters: Voters = [];
   let furthest = -Infinity;
   for (const { processes } of nodes) {
@@ -92,7 +90,7 @@ function haveMajority(running: readonly NodeId[], voters: Voters): boolean {
   return voters.every((group) => group.filter((node) => running.includes(node)).length > Math.floor(group.length / 2));
 }
 
-function islandsOn({ nodes, carries, up, whole, voters }: Ground): Islands {
+export function islandsOn({ nodes, carries, up, whole, voters }: Ground): Islands {
   const deciding = new Set(voters.flat());
   const passing = nodes.filter((node) => up(node) && carries(node));
   const parts = partsOf(passing, whole);
@@ -137,45 +135,7 @@ export function powerless(nodes: readonly NodeAt[], links: readonly LinkAt[]): r
 }
 
 /** Whose majority a leader needs, as far as it knows; null where the node leads nobody. */
-function votersKnownTo({ processes }: NodeAt): Voters | null {
+export function votersKnownTo({ processes }: NodeAt): Voters | null {
   const view = processes.find(leads)?.view;
   return view?.voters ? votersIn(view) : null;
-}
-
-/**
- * Since when a node has had no majority in reach: what was done to the network up to now is gone through again.
- * @returns the time of the action that took it; null where none of them did.
- */
-export function withoutMajoritySince(
-  node: NodeId,
-  nodes: readonly NodeAt[],
-  links: readonly LinkAt[],
-  done: readonly AddressedIntervention[],
-  now: Nanoseconds,
-): Nanoseconds | null {
-  const at = new Map(nodes.map((each) => [each.spec.id, each]));
-  const leader = at.get(node);
-  const voters = (leader && votersKnownTo(leader)) ?? votersOf(nodes);
-  const cuts = new CutLinks(links.map(({ spec }) => spec));
-  const down = new Set<NodeId>();
-  let since: Nanoseconds | null = null;
-  for (const {
-    at: { time },
-    do: action,
-  } of done) {
-    if (time > now) break;
-    if (action.kind === 'crash' || action.kind === 'stop') down.add(action.node);
-    else if (action.kind === 'restart') down.delete(action.node);
-    else if (!cuts.do(action)) continue;
-    const islands = islandsOn({
-      nodes: nodes.map(({ spec }) => spec.id),
-      carries: carriesIn(at),
-      up: (id) => !down.has(id),
-      whole: links.filter(({ spec }) => cuts.joins(spec.id)).map(({ spec }) => spec),
-      voters,
-    });
-    if (islands.of.get(node)?.majority ?? false) since = null;
-    else since ??= time;
-  }
-  return since;
 }

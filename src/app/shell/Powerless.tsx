@@ -1,0 +1,38 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { sessionNames } from '../../run/state/session-names.ts';
+import type { Frame, Session } from '../../run/state/types.ts';
+import { withoutMajoritySince } from '../../stage/scene/majority-since.ts';
+
+/** A leader without a majority in reach: the one warning that a healthy protocol gives rise to. */
+export function Powerless({
+  session,
+  frame,
+  leader,
+}: {
+  readonly session: Session;
+  readonly frame: Frame;
+  readonly leader: NodeId;
+}): ReactNode {
+  const text = useText();
+  const branch = useStore(session.store, (state) => state.branches.find((each) => each.branch === state.branch));
+  const since = withoutMajoritySince(
+    leader,
+    frame.nodes,
+    frame.links,
+    branch?.interventions ?? [],
+    frame.playhead.time,
+  );
+  return (
+    <button type="button" className="chip warn" onClick={() => session.select({ kind: 'node', id: leader })}>
+      <Icon name="warning" size={13} />
+      <span>{text('stage.chip.powerless', { node: leader }, sessionNames(session))}</span>
+      {since === null ? null : (
+        <em className="only-desk">{text('stage.chip.since', { time: (since / 1e9).toFixed(3) })}</em>
+      )}
+    </button>
+  );
+}

@@ -1,0 +1,44 @@
+import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { CutLinks } from '../../run/frames/connection.ts';
+import type { LinkAt, NodeAt } from '../../run/state/types.ts';
+import { carriesIn, islandsOn, votersKnownTo, votersOf } from './islands.ts';
+
+/**
+ * Since when a node has had no majority in reach: what was done to the network up to now is gone through again.
+ * @returns the time of the action that took it; null where none of them did.
+ */
+export function withoutMajoritySince(
+  node: NodeId,
+  nodes: readonly NodeAt[],
+  links: readonly LinkAt[],
+  done: readonly AddressedIntervention[],
+  now: Nanoseconds,
+): Nanoseconds | null {
+  const at = new Map(nodes.map((each) => [each.spec.id, each]));
+  const leader = at.get(node);
+  const voters = (leader && votersKnownTo(leader)) ?? votersOf(nodes);
+  const cuts = new CutLinks(links.map(({ spec }) => spec));
+  const down = new Set<NodeId>();
+  let since: Nanoseconds | null = null;
+  for (const {
+    at: { time },
+    do: action,
+  } of done) {
+    if (time > now) break;
+    if (action.kind === 'crash' || action.kind === 'stop') down.add(action.node);
+    else if (action.kind === 'restart') down.delete(action.node);
+    else if (!cuts.do(action)) continue;
+    const islands = islandsOn({
+      nodes: nodes.map(({ spec }) => spec.id),
+      carries: carriesIn(at),
+      up: (id) => !down.has(id),
+      whole: links.filter(({ spec }) => cuts.joins(spec.id)).map(({ spec }) => spec),
+      voters,
+    });
+    if (islands.of.get(node)?.majority ?? false) since = null;
+    else since ??= time;
+  }
+  return since;
+}
