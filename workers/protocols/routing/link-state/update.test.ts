@@ -53,6 +53,14 @@ const update = (...lsas: Copy[]): Message => ({ kind: 'LinkStateUpdate', lsas })
 const kinds = (): string[] => self.takeSent().map(({ to, message }) => `${message.kind} to ${to}`);
 const held = (): number | undefined => recordOf(state.database, 'z')?.copy.lsa.sequence;
 
+test('an old Database packet begins the exchange anew, and the answer does not do the same to its sender', () => {
+  receive('x', { kind: 'Database', headers: [], heard: false });
+  expect(self.takeSent()[0]?.message).toMatchObject({ kind: 'Database', heard: true });
+  receive('x', { kind: 'DatabaseAck' });
+  receive('x', { kind: 'Database', headers: [], heard: true });
+  expect(kinds()).not.toContain('Database to x');
+});
+
 describe('a received LSA (RFC 2328, section 13)', () => {
   test('(1) one whose checksum is wrong is dropped, and not acknowledged', () => {
     const copy = instance(5);

@@ -11,10 +11,13 @@ import { eachRecord, headersAt, wholeSeconds } from '../records.ts';
 import { listedOrigins } from '../retransmission.ts';
 import type { Batch, Copy, Header, Neighbour, State } from '../state.ts';
 
-/** Both ends hear each other (2-Way): they tell each other what they have. */
-export function beginBriefExchange(self: Process, state: State, neighbour: Neighbour): State {
+/**
+ * Both ends hear each other (2-Way): they tell each other what they have.
+ * @param received whether the neighbour's list is here already
+ */
+export function beginBriefExchange(self: Process, state: State, neighbour: Neighbour, received = false): State {
   self.note('link-state.two-way', { node: self.id, neighbour: neighbour.node, entries: state.database.size });
-  const next: Neighbour = { ...neighbour, phase: 'Exchange', acknowledged: false, received: false };
+  const next: Neighbour = { ...neighbour, phase: 'Exchange', acknowledged: false, received };
   sendDatabase(self, state, next);
   return withNeighbour(state, next);
 }
@@ -52,13 +55,15 @@ export function receiveDatabase(
   if (isWaiting(neighbour)) return state;
   let before = state;
   let current = neighbour;
-  // It begins anew while we think that we are through: then so do we (SeqNumberMismatch in 10.6).
-  if (current.phase === 'Full' && !heard) {
+  // It begins anew while we think that we are through: then so do we (SeqNumberMismatch in 10.6). Our list says that it
+  // is an answer; otherwise an old copy would make the two ends restart each other for ever.
+  const beginsAnew = current.phase === 'Full' && !heard;
+  if (beginsAnew) {
     before = breakOff(self, state, current, 'Init');
     current = neighbourOn(before, neighbour.link)!;
   }
   if (current.phase === 'Down' || current.phase === 'Init') {
-    before = beginBriefExchange(self, before, { ...current, heard: current.heard ?? self.monotonic });
+    before = beginBriefExchange(self, before, { ...current, heard: current.heard ?? self.monotonic }, beginsAnew);
     current = neighbourOn(before, neighbour.link)!;
   }
   tell(self, current, { kind: 'DatabaseAck' });
