@@ -2,7 +2,14 @@
 import type * as types from './types.ts';
 
 export { defineProtocol, MILLISECOND, SECOND } from '../protocols/algorithms/own/interface.ts';
-export type { Answer, ClientRequest, ProtocolDefinition, Self, States } from '../protocols/algorithms/own/interface.ts';
+export type {
+  Answer,
+  ClientRequest,
+  ProtocolDefinition,
+  Self,
+  States,
+  Store,
+} from '../protocols/algorithms/own/interface.ts';
 export type * from './types.ts';
 
 /** One run, to rest or to `until`. A mistake in the algorithm rejects with one sentence. */

@@ -36,7 +36,7 @@ export const texts = {
   'code.no-expire': '{place}: the timer {what} is set, but there is no handler expire(self, state, timer).',
   'code.unknown-bug': '{place}: self.bug reads “{what}”, which is not declared under bugs; expected: {meant}.',
   'code.reply':
-    '{place}: write self.reply(request, { ok, value }) or self.redirect(request, node), with the request as a client has sent it.',
+    '{place}: write self.reply(request, { ok, value }), self.redirect(request, node) or self.apply(store, request), with the request as a client has sent it.',
   'code.no-request': '{name} needs an algorithm with the handler request(self, state, request).',
   'code.no-requests':
     '{name}: this protocol takes no requests; an algorithm of your own needs the handler request(self, state, request).',

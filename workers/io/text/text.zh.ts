@@ -32,7 +32,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'code.no-expire': '{place}：设置了定时器 {what}，却没有写 expire(self, state, timer) 处理函数。',
   'code.unknown-bug': '{place}：self.bug 读取的“{what}”没有在 bugs 里声明；应为：{meant}。',
   'code.reply':
-    '{place}：应写成 self.reply(request, { ok, value }) 或 self.redirect(request, node)，其中 request 是客户端发来的那个请求。',
+    '{place}：应写成 self.reply(request, { ok, value })、self.redirect(request, node) 或 self.apply(store, request)，其中 request 是客户端发来的那个请求。',
   'code.no-request': '{name} 需要算法带有处理函数 request(self, state, request)。',
   'code.no-requests': '{name}：这个协议不接受请求；自己写的算法需要处理函数 request(self, state, request)。',
   'code.chance': '{place}：{what} 每次运行的结果都不同；请用 self.random(n)，它按种子给出小于 n 的整数。',

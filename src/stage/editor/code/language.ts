@@ -18,6 +18,7 @@ import type { ProtocolDefinition, Self } from '../../../../workers/service/contr
 const ofSelf: { readonly [name in keyof Self]: string } = {
   id: 'id',
   peers: 'peers',
+  others: 'others',
   links: 'links',
   config: 'config',
   now: 'now',
@@ -28,6 +29,7 @@ const ofSelf: { readonly [name in keyof Self]: string } = {
   random: 'random(#{below})',
   bug: "bug('#{name}')",
   persist: 'persist(#{disk})',
+  apply: 'apply(#{store}, #{request})',
   reply: 'reply(#{request}, { ok: #{true}, value: #{null} })',
   redirect: 'redirect(#{request}, #{leader})',
   note: "note('#{sentence}')",

@@ -3,8 +3,7 @@
  * backup has a copy. Whoever misses the other asks n1 for a view in which it serves alone.
  */
 import { defineProtocol } from '../../../protocols/algorithms/own/interface.ts';
-import type { Answer, ClientRequest, Self } from '../../../protocols/algorithms/own/interface.ts';
-import { apply, emptyStore, type Store } from './store.ts';
+import type { Answer, ClientRequest, Self, Store } from '../../../protocols/algorithms/own/interface.ts';
 
 type View = { readonly epoch: number; readonly primary: string; readonly backup: string | null };
 /** `epoch` is that of the view in which the copy was made. */
@@ -68,13 +67,13 @@ export default defineProtocol<State, Message>({
   start(self, _config, disk) {
     if (self.id !== ARBITER) self.setTimer('tick', '100ms');
     const view = { epoch: 1, primary: 'n2', backup: 'n3' };
-    return { view, copy: { epoch: 1, version: 0, store: emptyStore }, ...disk, waiting: [], silence: 0 };
+    return { view, copy: { epoch: 1, version: 0, store: {} }, ...disk, waiting: [], silence: 0 };
   },
   request(self, state, request) {
-    const [store, answer] = apply(state.copy.store, request);
+    const { store, answer } = self.apply(state.copy.store, request);
     if (state.view.primary !== self.id) self.redirect(request, state.view.primary);
-    else if (answer && request.op === 'get' && self.bug('primary-reads-alone')) self.reply(request, answer);
-    else if (answer) {
+    else if (request.op === 'get' && self.bug('primary-reads-alone')) self.reply(request, answer);
+    else {
       const version = state.copy.version + 1;
       const waiting = [...state.waiting, { version, request, answer }];
       return replicate(self, save(self, { ...state, copy: { ...state.copy, version, store }, waiting }));

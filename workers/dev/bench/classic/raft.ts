@@ -1,7 +1,5 @@
 /** Raft as in Figure 2 of the paper (Ongaro and Ousterhout 2014), with a key-value store and classic bugs. */
-import { defineProtocol, MILLISECOND } from '../../../protocols/algorithms/own/interface.ts';
-import type { ClientRequest, Self } from '../../../protocols/algorithms/own/interface.ts';
-import { apply, emptyStore, type Store } from './store.ts';
+import { defineProtocol, MILLISECOND, type ClientRequest, type Self, type Store } from '../../../library/index.ts';
 
 type Entry = { readonly term: number; readonly request: ClientRequest };
 type State = {
@@ -24,8 +22,9 @@ type Message = { readonly term: number } & (
 );
 type Node = Self<Message>;
 
-const others = ({ id, peers }: Node) => peers.filter((peer) => peer !== id);
-const termAt = ({ log }: State, length: number): number => log[length - 1]?.term ?? 0;
+const following = { role: 'follower', leader: null, votedFor: null } as const;
+const termAt = (log: State['log'], length = log.length): number => log[length - 1]?.term ?? 0;
+const agree = (a: State, b: State) => a.commit > b.commit || termAt(a.log, a.commit) === termAt(b.log, a.commit);
 const wait = (self: Node) => self.setTimer('election', (150 + self.random(150)) * MILLISECOND);
 
 function save(self: Node, state: State): State {
@@ -33,14 +32,13 @@ function save(self: Node, state: State): State {
   return state;
 }
 
-function append(self: Node, state: State, peer: string): void {
-  const { term, log, commit } = state;
-  const after = state.next[peer]!;
-  self.send(peer, { kind: 'Append', term, after, afterTerm: termAt(state, after), entries: log.slice(after), commit });
+function append(self: Node, { term, log, commit, next }: State, peer: string): void {
+  const after = next[peer]!;
+  self.send(peer, { kind: 'Append', term, after, afterTerm: termAt(log, after), entries: log.slice(after), commit });
 }
 
 function replicate(self: Node, state: State): State {
-  for (const peer of others(self)) append(self, state, peer);
+  for (const peer of self.others) append(self, state, peer);
   self.setTimer('heartbeat', '75ms');
   return state;
 }
@@ -48,17 +46,17 @@ function replicate(self: Node, state: State): State {
 function commitTo(self: Node, state: State, commit: number): State {
   let { store } = state;
   for (const { request } of state.log.slice(state.commit, commit)) {
-    const [after, answer] = apply(store, request, !self.bug('no-sessions'));
-    store = after;
-    if (answer && state.role === 'leader') self.reply(request, answer);
+    const applied = self.apply(self.bug('no-sessions') ? { ...store, sessions: {} } : store, request);
+    if (state.role === 'leader') self.reply(request, applied.answer);
+    store = applied.store;
   }
   return commit > state.commit ? { ...state, commit, store } : state;
 }
 
 function vote(self: Node, state: State, from: string, asked: Message & { kind: 'RequestVote' }): State {
-  const newer = self.bug('longer-log-wins') ? 0 : asked.lastTerm - termAt(state, state.log.length);
-  const isUpToDate = newer > 0 || (newer === 0 && asked.length >= state.log.length);
-  if (!isUpToDate || (state.votedFor ?? from) !== from) return state;
+  const newer = self.bug('longer-log-wins') ? 0 : asked.lastTerm - termAt(state.log);
+  const isBehind = newer < 0 || (newer === 0 && asked.length < state.log.length);
+  if (isBehind || (state.votedFor ?? from) !== from) return state;
   wait(self);
   self.send(from, { kind: 'Vote', term: state.term });
   return save(self, { ...state, votedFor: from });
@@ -68,7 +66,7 @@ function count(self: Node, state: State, from: string): State {
   if (state.role !== 'candidate' || (state.votes.includes(from) && !self.bug('vote-counted-twice'))) return state;
   const votes = [...state.votes, from];
   if (2 * votes.length <= self.peers.length) return { ...state, votes };
-  const each = (value: number) => Object.fromEntries(others(self).map((peer) => [peer, value]));
+  const each = (value: number) => Object.fromEntries(self.others.map((peer) => [peer, value]));
   self.clearTimer('election');
   return replicate(self, { ...state, role: 'leader', leader: self.id, next: each(state.log.length), match: each(0) });
 }
@@ -77,7 +75,7 @@ function follow(self: Node, before: State, from: string, sent: Message & { kind:
   const state: State = { ...before, role: 'follower', leader: from };
   const { term, after, entries } = sent;
   wait(self);
-  if (after > state.log.length || termAt(state, after) !== sent.afterTerm) {
+  if (after > state.log.length || termAt(state.log, after) !== sent.afterTerm) {
     self.send(from, { kind: 'Appended', term, ok: false, length: Math.min(state.commit, state.log.length) });
     return state;
   }
@@ -95,39 +93,34 @@ function advance(self: Node, before: State, from: string, { ok, length }: Messag
   const state = { ...before, match, next: { ...before.next, [from]: ok ? match[from]! : length } };
   if (!ok) append(self, state, from);
   const stored = [state.log.length, ...Object.values(match)].sort((a, b) => b - a)[self.peers.length >> 1]!;
-  return termAt(state, stored) === state.term || self.bug('figure-8') ? commitTo(self, state, stored) : state;
+  return termAt(state.log, stored) === state.term || self.bug('figure-8') ? commitTo(self, state, stored) : state;
 }
-
-const isSame = (a?: Entry, b?: Entry): boolean => a?.term === b?.term;
 
 export default defineProtocol<State, Message>({
   name: 'classic-raft',
   scenario: { nodes: 3, clients: 2 },
   start(self, _config, disk) {
     wait(self);
-    const volatile = { role: 'follower', leader: null, votes: [], next: {}, match: {}, commit: 0, store: emptyStore };
-    return { term: 0, votedFor: null, log: [], ...disk, ...volatile };
+    return { term: 0, log: [], ...following, votes: [], next: {}, match: {}, commit: 0, store: {}, ...disk };
   },
   request(self, state, request) {
-    if (state.role !== 'leader') self.redirect(request, state.leader);
-    else if (request.op === 'get' && self.bug('local-read')) self.reply(request, apply(state.store, request)[1] ?? {});
-    else return replicate(self, save(self, { ...state, log: [...state.log, { term: state.term, request }] }));
+    const { role, term, log, store } = state;
+    if (role !== 'leader') self.redirect(request, state.leader);
+    else if (request.op === 'get' && self.bug('local-read')) self.reply(request, self.apply(store, request).answer);
+    else return replicate(self, save(self, { ...state, log: [...log, { term, request }] }));
     return state;
   },
   expire(self, state, timer) {
     if (timer === 'heartbeat') return state.role === 'leader' ? replicate(self, state) : state;
-    const [term, { length }] = [state.term + 1, state.log];
-    for (const peer of others(self)) {
-      self.send(peer, { kind: 'RequestVote', term, length, lastTerm: termAt(state, length) });
-    }
+    const [term, length, lastTerm] = [state.term + 1, state.log.length, termAt(state.log)];
+    for (const peer of self.others) self.send(peer, { kind: 'RequestVote', term, length, lastTerm });
     wait(self);
     return save(self, { ...state, term, role: 'candidate', leader: null, votedFor: self.id, votes: [self.id] });
   },
   receive(self, before, from, message) {
     const { term } = message;
     if (term > before.term && before.role === 'leader') wait(self);
-    const state =
-      term > before.term ? save(self, { ...before, term, role: 'follower', leader: null, votedFor: null }) : before;
+    const state = term > before.term ? save(self, { ...before, ...following, term }) : before;
     if (term < state.term && !(message.kind === 'Vote' && self.bug('old-vote'))) return state;
     if (message.kind === 'RequestVote') return vote(self, state, from, message);
     if (message.kind === 'Vote') return count(self, state, from);
@@ -139,10 +132,7 @@ export default defineProtocol<State, Message>({
       const terms = Object.values(states).flatMap(({ role, term }) => (role === 'leader' ? term : []));
       return new Set(terms).size === terms.length || `two nodes lead in one term: ${terms.join(', ')}`;
     },
-    'committed entries agree': (states) =>
-      Object.values(states).every((a, _at, all) =>
-        all.every((b) => a.commit === 0 || a.commit > b.commit || isSame(a.log[a.commit - 1], b.log[a.commit - 1])),
-      ),
+    'committed entries agree': (states) => Object.values(states).every((a, _at, all) => all.every((b) => agree(a, b))),
   },
   eventually: { 'somebody leads': (states) => Object.values(states).some(({ role }) => role === 'leader') },
   sometimes: { 'a third term has a leader': (states) => Object.values(states).some((s) => s.term > 2 && !!s.leader) },

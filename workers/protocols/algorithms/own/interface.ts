@@ -26,17 +26,27 @@ export type ClientRequest = ServedRequest;
 /** `value` is what the key held, for a `get` or a failed `cas`. `ok: false` says that the request had no effect. */
 export type Answer = { readonly ok?: boolean; readonly value?: string | null | undefined };
 
+/** The data of `self.apply`: each key's value, and each client's last answer. An empty store is `{}`. */
+export type Store = {
+  readonly values?: { readonly [key: string]: string | null };
+  readonly sessions?: { readonly [client: string]: { readonly sequence: number; readonly answer: Answer } };
+};
+
 /** What a handler can know and do. */
 export type Self<Message = unknown> = Pick<
   ProcessSelf<Config, Message, string>,
   'id' | 'peers' | 'links' | 'config' | 'now' | 'monotonic' | 'random' | 'bug' | 'send' | 'clearTimer'
 > & {
+  /** `peers` without this node. */
+  readonly others: readonly string[];
   /** Sets or moves the named timer. A `background` timer, such as a heartbeat, does not keep the run from coming to rest. */
   setTimer(timer: string, delay: Duration, background?: boolean): void;
   /** Replaces what `start` gets as `disk` after a crash. */
   persist(disk: unknown, synced?: boolean): void;
   /** Says what happened, as the step's caption: a key of `texts` with the values of its slots, or the sentence itself. */
   note(key: string, args?: { readonly [slot: string]: unknown }): void;
+  /** Carries a request out on a key-value store, and sends nothing. A retry gets the same answer, and has no second effect. */
+  apply(store: Store, request: ClientRequest): { readonly store: Store; readonly answer: Answer };
   /** Answers a client, now or in a later step, from any node. */
   reply(request: ClientRequest, answer?: Answer): void;
   /** Tells a client to ask another node; with null, to try the next one after its timeout. */

@@ -5,7 +5,7 @@
 import type { MistakeKind } from '../../../core/model/fault.ts';
 import type { Interface } from '../../../core/model/protocol.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
-import type { ProtocolDefinition, Self, States } from './interface.ts';
+import type { ClientRequest, ProtocolDefinition, Self, States, Store } from './interface.ts';
 
 export type HandlerName = 'start' | 'receive' | 'expire' | 'request' | 'linkChanged';
 
@@ -139,6 +139,19 @@ function isClientRequest(request: { readonly client?: unknown; readonly sequence
   return typeof request?.client === 'string' && typeof request.sequence === 'number';
 }
 
+function applyRequest(store: Store, request: ClientRequest): ReturnType<Self['apply']> {
+  if (!isClientRequest(request)) throw new MistakeError('reply', 'apply');
+  const { client, sequence, op, key, value, expected } = request;
+  const { values = {}, sessions = {} } = store ?? {};
+  const last = sessions[client];
+  // A client ignores the answer to a request that it has given up.
+  if (last && sequence <= last.sequence) return { store, answer: last.answer };
+  const was = Object.hasOwn(values, key) ? values[key]! : null;
+  const answer = { ok: op !== 'cas' || was === expected, value: was };
+  const written = op !== 'get' && answer.ok ? { ...values, [key]: value } : values;
+  return { store: { values: written, sessions: { ...sessions, [client]: { sequence, answer } } }, answer };
+}
+
 /** @param bugs the declared switches */
 function selfOf({ input, known, random }: Call, bugs: object, trace: Trace, doings: Doings): Self {
   const { actions } = doings;
@@ -159,6 +172,9 @@ function selfOf({ input, known, random }: Call, bugs: object, trace: Trace, doin
       return readClock(input.monotonic);
     },
     peers: known.peers,
+    get others() {
+      return known.peers.filter((peer) => peer !== input.id);
+    },
     links: known.links,
     config: known.config,
     bug(name) {
@@ -189,6 +205,7 @@ function selfOf({ input, known, random }: Call, bugs: object, trace: Trace, doin
       act('persist', disk, synced);
     },
     note: (key, args) => act('note', key, JSON.parse(JSON.stringify(args ?? {}))),
+    apply: applyRequest,
     reply(request, answer = {}) {
       const isAnswer = typeof answer === 'object' && answer !== null;
       const fits = isAnswer && Object.keys(answer).every((key) => key === 'ok' || key === 'value');
