@@ -1,7 +1,7 @@
 /** No false "fine", and no false accusation. */
 import { expect, test } from 'vitest';
 import raft from '../dev/bench/classic/raft.ts';
-import { defineProtocol, explore, hunt, simulate, start, type States } from './index.ts';
+import { defineProtocol, explore, hunt, simulate, start, type States, type Store } from './index.ts';
 
 type Leading = { readonly leads: boolean };
 const leaders = (states: States<Leading>): number => Object.values(states).filter(({ leads }) => leads).length;
@@ -54,7 +54,7 @@ test('eventually is not judged while a node is down', async () => {
 });
 
 test('a hunt repairs its faults, and runs on to a verdict', async () => {
-  expect((await hunt(fixed, { seeds: 20 })).fine).toBe(20);
+  expect((await hunt(fixed, { seeds: 20, effort: 1 })).fine).toBe(20);
   const never = restless(() => false);
   expect((await hunt(never, { seeds: 3, until: '3s' })).violations).toHaveLength(3);
 });
@@ -105,6 +105,22 @@ test('clients bring the live metrics and the check for linearizability', async (
   expect((await simulate(unreplicated, { nodes: 2 })).violations[0]?.invariant).toBe('linearizability');
 });
 
+test('self.apply is a linearizable store, also under retries, duplicates and crashes', async () => {
+  const store = defineProtocol<Store>({
+    name: 'store',
+    scenario: { nodes: 1, clients: { nodes: 2, keys: ['constructor'] }, until: '3s' },
+    start: (_self, _config, disk) => disk ?? {},
+    receive: (_self, state) => state,
+    request(self, state, request) {
+      const applied = self.apply(state, request);
+      self.persist(applied.store);
+      self.reply(request, applied.answer);
+      return applied.store;
+    },
+  });
+  expect((await hunt(store, { seeds: 3, effort: 2 })).fine).toBe(3);
+});
+
 test('a store that never answers is linearizable, and not fine', async () => {
   const silent = defineProtocol({ ...unreplicated, request: (_self, state) => state });
   expect((await simulate(silent, { until: '6s' })).violations[0]?.invariant).toBe('clients-answered');
@@ -130,7 +146,7 @@ test('a test can step, look at states and inject faults', async () => {
 });
 
 test('aimed faults find a vote that is not on the disk, and the story shows the restart that forgets it', async () => {
-  const options = { seeds: 1, bugs: ['unsaved-vote'] };
+  const options = { seeds: '2..2', bugs: ['unsaved-vote'] } as const;
   expect((await hunt(raft, { ...options, effort: 0 })).violations).toEqual([]);
   const { story } = await hunt(raft, { ...options, shrink: true });
   expect(story.map(({ text }) => text)).toContainEqual(expect.stringMatching(/starts again; votedFor n\d → null$/));

@@ -36,6 +36,8 @@ type Aim = {
   readonly one: Send | undefined;
   /** How long the fault lasts. */
   readonly length: Nanoseconds;
+  /** The longest of the run's timers. */
+  readonly longest: Nanoseconds;
   /** A fraction for each of the packets. */
   readonly fraction: (packet: number) => number;
 };
@@ -77,6 +79,7 @@ function until(moment: 'transmitEnd' | 'arrive', { sends, time }: Aim): Nanoseco
 }
 
 const delayed = ({ packet }: Send, by: Nanoseconds): FaultAction => ({ do: { kind: 'delay', packet, by } });
+const lost = ({ packet }: Send): FaultAction => ({ do: { kind: 'drop', packet } });
 const copied = ({ packet }: Send): FaultAction => ({ do: { kind: 'duplicate', packet } });
 
 /** The step's packets arrive when the first of their receivers has just timed out, so two nodes act at once. */
@@ -88,37 +91,62 @@ function race({ world, process, time, sends, fraction }: Aim): FaultAction[] {
   );
 }
 
-type Action = { readonly kind: FaultKind; readonly weight: number; readonly act: (aim: Aim) => readonly FaultAction[] };
+/** An old message is the last that its receiver hears of the node, so no newer one mends what the old one breaks. */
+function lastWord({ node, links, time, one, length, longest }: Aim): FaultAction[] {
+  if (!one) return [];
+  return [
+    delayed(one, length),
+    ...lasting(isolation(node, links), 4 * longest, 1 + one.flight!.arrive + length - time),
+  ];
+}
 
-/** What a rule may do, each with the kind of fault that must be on for it. */
+/** Half of the packets are lost, so a majority is a bare one, and each time another. The rest is somewhat late. */
+function halve({ sends, length, fraction }: Aim): FaultAction[] {
+  const ranked = sends.map((send, at) => ({ send, rank: fraction(at) })).sort((a, b) => a.rank - b.rank);
+  return ranked.map(({ send, rank }, at) =>
+    at < sends.length >> 1 ? lost(send) : delayed(send, Math.ceil((length * (1 - rank)) / 4)),
+  );
+}
+
+type Action = {
+  readonly kinds: readonly FaultKind[];
+  readonly weight: number;
+  readonly act: (aim: Aim) => readonly FaultAction[];
+};
+
+/** What a rule may do, each with the kinds of fault that must be on for it. */
 const actions = {
   // The node has said what it had to say, and is back before anybody misses it.
   bounce: {
-    kind: 'crash',
+    kinds: ['crash'],
     weight: 2,
     act: (aim) => lasting(crash(aim.node, 'synced'), 100 * MICROSECOND, until('transmitEnd', aim)),
   },
-  crashBeforeSending: { kind: 'crash', weight: 3, act: ({ node, length }) => lasting(crash(node, 'kept'), length) },
+  crashBeforeSending: { kinds: ['crash'], weight: 3, act: ({ node, length }) => lasting(crash(node, 'kept'), length) },
   crashAfterSending: {
-    kind: 'crash',
+    kinds: ['crash'],
     weight: 1,
     act: (aim) => lasting(crash(aim.node, 'kept'), aim.length, until('transmitEnd', aim)),
   },
   loseDisk: {
-    kind: 'disk-lost',
+    kinds: ['disk-lost'],
     weight: 2,
     act: (aim) => lasting(crash(aim.node, 'lost'), MILLISECOND, until('transmitEnd', aim)),
   },
-  pause: { kind: 'pause', weight: 2, act: ({ node, length }) => lasting(pause(node), length) },
-  isolate: { kind: 'partition', weight: 3, act: ({ node, links, length }) => lasting(isolation(node, links), length) },
+  pause: { kinds: ['pause'], weight: 2, act: ({ node, length }) => lasting(pause(node), length) },
+  isolate: {
+    kinds: ['partition'],
+    weight: 3,
+    act: ({ node, links, length }) => lasting(isolation(node, links), length),
+  },
   isolateAfterArrival: {
-    kind: 'partition',
+    kinds: ['partition'],
     weight: 1,
     act: (aim) => lasting(isolation(aim.node, aim.links), aim.length, until('arrive', aim)),
   },
   // The node loses its peers, and keeps whoever has just spoken to it, such as a client.
   cutReceivers: {
-    kind: 'partition',
+    kinds: ['partition'],
     weight: 2,
     act: ({ sends, length }) =>
       cutting(
@@ -127,29 +155,31 @@ const actions = {
       ),
   },
   cutOne: {
-    kind: 'cut',
+    kinds: ['cut'],
     weight: 3,
     act: ({ one, length }) => cutting(one ? [{ link: one.flight!.link }] : [], length),
   },
-  mute: { kind: 'one-way', weight: 1, act: (aim) => oneWay(aim, true) },
-  deafen: { kind: 'one-way', weight: 1, act: (aim) => oneWay(aim, false) },
-  lose: { kind: 'loss', weight: 2, act: ({ one }) => (one ? [{ do: { kind: 'drop', packet: one.packet } }] : []) },
+  mute: { kinds: ['one-way'], weight: 1, act: (aim) => oneWay(aim, true) },
+  deafen: { kinds: ['one-way'], weight: 1, act: (aim) => oneWay(aim, false) },
+  lose: { kinds: ['loss'], weight: 2, act: ({ one }) => (one ? [lost(one)] : []) },
+  halve: { kinds: ['loss', 'delay'], weight: 1, act: halve },
   // As a change of priority in PCT (Burckhardt and others, ASPLOS 2010): all else overtakes what this step has sent.
-  delayAll: { kind: 'delay', weight: 2, act: ({ sends, length }) => sends.map((send) => delayed(send, length)) },
+  delayAll: { kinds: ['delay'], weight: 2, act: ({ sends, length }) => sends.map((send) => delayed(send, length)) },
   scatter: {
-    kind: 'delay',
+    kinds: ['delay'],
     weight: 1,
     act: ({ sends, length, fraction }) =>
       sends.flatMap((send, at) =>
         fraction(at) < 0.5 ? [] : delayed(send, Math.ceil(length * (2 * fraction(at) - 1))),
       ),
   },
-  race: { kind: 'delay', weight: 2, act: race },
-  delayOne: { kind: 'delay', weight: 2, act: ({ one, length }) => (one ? [delayed(one, length)] : []) },
-  delayLong: { kind: 'stale', weight: 1, act: ({ one, length }) => (one ? [delayed(one, 4 * length)] : []) },
-  copy: { kind: 'duplicate', weight: 1, act: ({ one }) => (one ? [copied(one)] : []) },
+  race: { kinds: ['delay'], weight: 2, act: race },
+  delayOne: { kinds: ['delay'], weight: 2, act: ({ one, length }) => (one ? [delayed(one, length)] : []) },
+  delayLong: { kinds: ['stale'], weight: 1, act: ({ one, length }) => (one ? [delayed(one, 4 * length)] : []) },
+  lastWord: { kinds: ['stale'], weight: 2, act: lastWord },
+  copy: { kinds: ['duplicate'], weight: 1, act: ({ one }) => (one ? [copied(one)] : []) },
   copyLate: {
-    kind: 'duplicate',
+    kinds: ['duplicate'],
     weight: 3,
     act: ({ one, length }) => (one ? [copied(one), delayed(one, length)] : []),
   },
@@ -169,7 +199,7 @@ export type Rule = {
   readonly rest: number;
   /** Each fault lasts until the rule's next one, so one node is missing all the time and the others can go on. */
   readonly moves: boolean;
-  /** How often the rule acts at most. */
+  /** How often the rule acts at most on steps of one shape, so frequent steps do not use it up before a rare one comes. */
   readonly most: number;
 };
 
@@ -178,7 +208,7 @@ export type Plan = { readonly rules: readonly Rule[]; readonly from: number; rea
 
 /** The numbers of rules lie beyond those of random faults. */
 const FIRST_RULE = 1000;
-const NUMBERS_A_RUN = 8;
+const NUMBERS_A_RUN = 16;
 
 const repeated = <Item>(item: Item, times: number): Item[] => Array.from({ length: times }, () => item);
 
@@ -190,7 +220,7 @@ function weightOf({ writes, sends, isOfWorkload }: Shape): number {
 
 /**
  * Faults that hinder no other, and mostly show a bug only together with one: a forgotten write, a message that counts
- * twice, two nodes that act at once. Each is added to a share of the runs.
+ * twice, two nodes that act at once, majorities that hardly overlap. Each is added to a share of the runs.
  */
 const companions: readonly {
   readonly action: ActionName;
@@ -198,9 +228,10 @@ const companions: readonly {
   readonly triggers: readonly (keyof typeof classes)[];
 }[] = [
   { action: 'bounce', share: 0.35, triggers: ['answer', 'answer', 'promise', 'send'] },
-  { action: 'copy', share: 0.2, triggers: ['answer', 'send'] },
-  { action: 'race', share: 0.3, triggers: ['timeout'] },
-  { action: 'scatter', share: 0.2, triggers: ['promise', 'send'] },
+  { action: 'copy', share: 0.3, triggers: ['answer', 'answer', 'send'] },
+  { action: 'race', share: 0.45, triggers: ['timeout', 'timeout', 'send'] },
+  { action: 'scatter', share: 0.25, triggers: ['promise', 'send'] },
+  { action: 'halve', share: 0.3, triggers: ['send'] },
 ];
 
 function drawRule(seed: number, number: number, shapes: readonly Shape[], names: readonly ActionName[]): Rule {
@@ -232,26 +263,27 @@ export function drawPlan(
   shapes: readonly Shape[],
 ): Plan | null {
   const names = (Object.keys(actions) as ActionName[]).flatMap((name) =>
-    repeated(name, allowed.includes(actions[name].kind) ? actions[name].weight : 0),
+    repeated(name, actions[name].kinds.every((kind) => allowed.includes(kind)) ? actions[name].weight : 0),
   );
   if (names.length === 0 || shapes.length === 0) return null;
   const first = FIRST_RULE + run * NUMBERS_A_RUN;
   const whole = new Dice(seed, first);
-  const rules = Array.from({ length: whole.pick(0, [1, 1, 2, 2, 3]) }, (_rule, at) =>
-    drawRule(seed, first + 1 + at, shapes, names),
-  );
+  const count = whole.pick(0, [1, 1, 2, 2, 3]);
+  const rules = Array.from({ length: count }, (_rule, at) => drawRule(seed, first + 1 + at, shapes, names));
   for (const [at, { action, share, triggers }] of companions.entries()) {
     if (!names.includes(action) || whole.fraction(10 + at) >= share) continue;
     const rule = drawRule(seed, first + NUMBERS_A_RUN - 1 - at, shapes, [action]);
     rules.push({
       ...rule,
       trigger: whole.pick(20 + at, triggers),
-      chance: Math.max(0.5, rule.chance),
+      chance: whole.pick(30 + at, [1, 1, 0.5]),
       rest: 0,
-      most: 64,
+      most: 32,
     });
   }
-  return { rules, from: whole.fraction(1) < 0.7 ? 0 : whole.fraction(2) / 2, luck: 0 };
+  // A rule that cuts or crashes may hide what the companions would show by themselves.
+  const kept = rules.length > count && whole.fraction(3) < 0.2 ? rules.slice(count) : rules;
+  return { rules: kept, from: whole.fraction(1) < 0.7 ? 0 : whole.fraction(2) / 2, luck: 0 };
 }
 
 /** The interventions of one fault. It ends the last fault of the rule `moves`, if there is such a rule. */
@@ -263,7 +295,13 @@ const MOVING_LENGTH = 8;
 const DRAWS = 16;
 const OCCASIONS_A_LUCK = 100_000;
 
-type Progress = { readonly rule: Rule; readonly dice: Dice; occasions: number; acted: number; restsUntil: Nanoseconds };
+type Progress = {
+  readonly rule: Rule;
+  readonly dice: Dice;
+  readonly acted: Map<Shape, number>;
+  occasions: number;
+  restsUntil: Nanoseconds;
+};
 
 /** Follows a plan through one run. */
 export class Aimer {
@@ -287,7 +325,7 @@ export class Aimer {
       rule,
       dice: new Dice(seed, rule.number),
       occasions: 0,
-      acted: 0,
+      acted: new Map(),
       restsUntil: from * calm,
     }));
     this.#watchesRoles = rules.some(({ trigger }) => trigger === 'role');
@@ -304,10 +342,13 @@ export class Aimer {
     const faults: AimedFault[] = [];
     for (const progress of this.#progress) {
       const { trigger, most } = progress.rule;
-      if (progress.acted >= most || event.time < progress.restsUntil) continue;
+      const acted = progress.acted.get(shape) ?? 0;
+      if (acted >= most || event.time < progress.restsUntil) continue;
       const applies = typeof trigger === 'string' ? classes[trigger](shape, changesRole) : trigger.name === shape.name;
       const fault = applies && this.#act(progress, world, event);
-      if (fault) faults.push(fault);
+      if (!fault) continue;
+      progress.acted.set(shape, acted + 1);
+      faults.push(fault);
     }
     return faults;
   }
@@ -319,7 +360,9 @@ export class Aimer {
     const sends = effects.filter(
       (effect): effect is Send => effect.kind === 'send' && this.#exposed.has(effect.flight?.link ?? ''),
     );
-    const timer = this.#timer(dice.fraction(slot + 1));
+    // One of the run's timers, mostly a long one.
+    const timers = [...this.#timers.values()].sort((a, b) => a - b);
+    const [timer, longest] = [timers[Math.floor(Math.sqrt(dice.fraction(slot + 1)) * timers.length)]!, timers.at(-1)!];
     const length = Math.ceil(timer * rule.length * (0.5 + dice.fraction(slot + 2)));
     const one = sends.length > 0 ? dice.pick(slot + 3, sends) : undefined;
     const aim: Aim = {
@@ -331,15 +374,15 @@ export class Aimer {
       sends,
       one,
       length,
+      longest,
       fraction: (at) => dice.fraction(slot + 4 + (at % (DRAWS - 4))),
     };
     const made: readonly FaultAction[] = actions[rule.action].act(aim);
     const [first] = made;
     if (!first) return null;
-    progress.acted++;
     progress.restsUntil = time + rule.rest * timer;
     if (!rule.moves || first.mend?.after !== length) return { actions: made, moves: null };
-    return { actions: [{ ...first, mend: { ...first.mend, after: MOVING_LENGTH * this.#timer(1) } }], moves: rule };
+    return { actions: [{ ...first, mend: { ...first.mend, after: MOVING_LENGTH * longest } }], moves: rule };
   }
 
   #noteTimers({ effects, time, process }: TapeEvent): void {
@@ -357,11 +400,5 @@ export class Aimer {
     const [before, role] = [this.#roles.get(key), roleAfter(world, event)];
     this.#roles.set(key, role);
     return before !== undefined && role !== before;
-  }
-
-  /** One of the run's timers, mostly a long one. */
-  #timer(fraction: number): Nanoseconds {
-    const lengths = [...this.#timers.values()].sort((a, b) => a - b);
-    return lengths[Math.min(lengths.length - 1, Math.floor(Math.sqrt(fraction) * lengths.length))]!;
   }
 }

@@ -255,10 +255,9 @@ class Course {
   }
 }
 
-/** Puts an item before the first that comes after it. */
+/** Puts an item into a sorted list, before the first that comes after it. Its place is mostly near the end. */
 function insertBefore<Item>(list: Item[], item: Item, comesAfter: (other: Item) => boolean): void {
-  const at = list.findIndex(comesAfter);
-  list.splice(at < 0 ? list.length : at, 0, item);
+  list.splice(list.findLastIndex((other) => !comesAfter(other)) + 1, 0, item);
 }
 
 /** Runs to the horizon or to rest, or until `over`. */

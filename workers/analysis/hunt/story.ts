@@ -54,10 +54,12 @@ function inputText({ input }: TapeEvent): string {
 }
 
 /** The fields that a step has changed. Of a long list only the length is told, and of a large object nothing. */
-function changesText({ before, state }: Told): readonly string[] {
+function changesText({ before, state, becomes }: Told): readonly string[] {
   if (!isObject(before) || !isObject(state)) return [];
   const changes = Object.entries(state).flatMap(([field, now]) => {
     const was = before[field] ?? null;
+    // The new role is told already.
+    if (becomes !== null && now === becomes) return [];
     if (was === now || (typeof now === 'object' && JSON.stringify(was) === JSON.stringify(now))) return [];
     const [old, fresh] = [was, now].map((value) => JSON.stringify(value).replaceAll('"', '')) as [string, string];
     if (Math.max(old.length, fresh.length) <= VALUE_MAX) return `${field} ${old} → ${fresh}`;
@@ -123,11 +125,23 @@ function faultText(action: Intervention, named: (packet: PacketId) => string): s
   }
 }
 
+/** For each plain field that a step has changed, the last two earlier steps of its process that changed it. */
+function earlierChanges(step: Told, steps: readonly Told[]): readonly Told[] {
+  const changes = ({ before, state }: Told, field: string): boolean =>
+    isObject(before) && isObject(state) && before[field] !== state[field];
+  const own = steps.filter(
+    ({ event, node, process }) => event < step.event && node === step.node && process === step.process,
+  );
+  return Object.entries(isObject(step.state) ? step.state : {})
+    .filter(([field, value]) => (typeof value !== 'object' || value === null) && changes(step, field))
+    .flatMap(([field]) => own.filter((earlier) => changes(earlier, field)).slice(0, 2));
+}
+
 /** The numbers of the steps that may matter, the most telling first. */
 function rankSteps(events: readonly Told[], key: Json | undefined): readonly number[] {
   const steps = events.filter(({ process }) => process !== null).reverse();
   const last = steps[0];
-  const causes: TapeEvent[] = last ? [last] : [];
+  const causes: Told[] = last ? [last] : [];
   for (let at = last?.cause; typeof at === 'number' && causes.length < CAUSES_MAX; at = events[at]!.cause) {
     // Before a timer, or between the layers of one node, little is left to explain.
     if (causes.at(-1)!.input.kind === 'timer') break;
@@ -158,6 +172,7 @@ function rankSteps(events: readonly Told[], key: Json | undefined): readonly num
     operations.slice(0, 4),
     newRoles.slice(0, 4),
     ofFaults.slice(0, 6),
+    causes.flatMap((cause) => earlierChanges(cause, steps)),
     lastWrites,
     newRoles,
     ofFaults,

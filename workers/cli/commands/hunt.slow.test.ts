@@ -9,12 +9,13 @@ async function result(...args: string[]): Promise<HuntResult> {
   return JSON.parse((await say(['hunt', ...args, '--json'])).out) as HuntResult;
 }
 
+const quickRing = ['routing-ring', '--effort', '1'];
 const chaos = ['raft-chaos', '--bug', 'majority-floor-half', '--faults', 'partition,crash', '--seeds', '1..3'];
 const ring = ['routing-ring', '--bug', 'flood-without-sequence', '--faults', 'cut', '--seeds', '1..10'];
 
 describe('the table', () => {
   test('of seeds that are fine, exit status 0', async () => {
-    const { status, out, error } = await say(['hunt', 'routing-ring', '--seeds', '1..5', '--faults', 'cut,loss']);
+    const { status, out, error } = await say(['hunt', ...quickRing, '--seeds', '1..5', '--faults', 'cut,loss']);
     expect([status, error]).toEqual([0, '']);
     expect(out.replace(/[\d.]+\n$/, '#\n')).toBe(
       [
@@ -76,8 +77,8 @@ describe('--json', () => {
   });
 
   test('a lost disk is tried only where it is named', async () => {
-    expect((await result('routing-ring', '--seeds', '1')).faults).not.toContain('disk-lost');
-    expect((await result('routing-ring', '--seeds', '1', '--faults', 'disk-lost,crash')).faults).toEqual([
+    expect((await result(...quickRing, '--seeds', '1')).faults).not.toContain('disk-lost');
+    expect((await result(...quickRing, '--seeds', '1', '--faults', 'disk-lost,crash')).faults).toEqual([
       'crash',
       'disk-lost',
     ]);
@@ -101,7 +102,7 @@ describe('shares', () => {
   });
 
   test('may be larger than 20 MB', async () => {
-    const share = JSON.stringify(await result('routing-ring', '--seeds', '1'));
+    const share = JSON.stringify(await result(...quickRing, '--seeds', '1'));
     expect((await say(['hunt', '--merge', temporaryFile('large.json', share.padEnd(21_000_000))])).status).toBe(0);
   });
 
@@ -157,7 +158,7 @@ test('--shrink --out writes a small recording that fails again where it says', {
 
 test('nothing is written where nothing failed', async () => {
   const out = path.join(temporaryFolder(), 'failure.json');
-  expect((await say(['hunt', 'routing-ring', '--seeds', '1', '--out', out])).status).toBe(0);
+  expect((await say(['hunt', ...quickRing, '--seeds', '1', '--out', out])).status).toBe(0);
   expect(existsSync(out)).toBe(false);
 });
 

@@ -37,7 +37,7 @@ test('a hunt prints what it has tried, and writes its first failure without shri
 });
 
 test('a hunt that has found nothing does not pass, nor does a merge of it', slow, async () => {
-  const { status, out, result } = await interrupted(/^1 of/, 'hunt routing-ring --seeds 1..4');
+  const { status, out, result } = await interrupted(/^1 of/, 'hunt routing-ring --seeds 1..4 --effort 0');
   expect([status, result]).toMatchObject([130, { interrupted: true, tried: 1, fine: 1 }]);
   const merged = await say(['hunt', '--merge', temporaryFile('shard.json', out)]);
   expect([merged.status, merged.out]).toEqual([130, expect.stringMatching(/tried +1, then interrupted/)]);

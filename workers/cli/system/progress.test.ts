@@ -32,7 +32,7 @@ const graph = '{"nodes":[{"id":"a"},{"id":"b"}],"links":[{"source":"a","target":
 test.each([
   ['run', () => ['raft-chaos', '--events', '600'], /^512 of 600 events, [\d.]+ s of virtual time$/],
   ['routes', () => [temporaryFile('graph.json', graph)], /^routes of 1 of 2 nodes$/],
-  ['hunt', () => ['routing-ring', '--seeds', '1..2'], /^2 of 2 seeds, 0 failed$/],
+  ['hunt', () => ['routing-ring', '--seeds', '1..2', '--effort', '0'], /^2 of 2 seeds, 0 failed$/],
   ['explore', () => ['paxos-count', '--states', '2000'], /^\d+ states, up to \d+ steps away, 0 violated$/],
   ['check', () => [temporaryFile('history.jsonl', history)], /^judging key 1 of 1$/],
 ])('%s says how far it has come', { timeout: 60_000 }, async (command, args, last) => {

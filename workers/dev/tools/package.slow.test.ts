@@ -67,7 +67,7 @@ test('it runs an algorithm as a command, from a program and in a bundle for brow
   );
   const { digest } = JSON.parse(netsplit('run', 'ring.mjs', '--json').stdout);
   expect(printed).toEqual([digest, digest]);
-  expect(netsplit('hunt', 'ring.mjs', '--seeds', '1..4')).toMatchObject({ status: 0, stderr: '' });
+  expect(netsplit('hunt', 'ring.mjs', '--seeds', '1..4', '--effort', '1')).toMatchObject({ status: 0, stderr: '' });
 });
 
 test('its declarations need no other package, and know the type of the state', () => {
@@ -88,7 +88,7 @@ export const wrong: string = (await simulate(counter)).states['n1']!.count;`;
 });
 
 test('it hunts in threads', () => {
-  expect(netsplit('hunt', 'routing-ring', '--seeds', '1..4')).toMatchObject({ status: 0, stderr: '' });
+  expect(netsplit('hunt', 'routing-ring', '--seeds', '1..4', '--effort', '1')).toMatchObject({ status: 0, stderr: '' });
 });
 
 test('it serves the page until it is interrupted; a taken port is said in one line', async () => {

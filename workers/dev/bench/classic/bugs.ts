@@ -6,16 +6,19 @@ import raft from './raft.ts';
 
 export const classicAlgorithms = [raft, paxos, lock, primaryBackup];
 
-/** The hunt was tuned on these bugs. All others were written before it, and first tried when it was finished. */
+/** The hunt was tuned on these bugs. The others were only run to see that they are found. */
 export const TUNED_ON = new Set([
   'unsaved-vote',
   'figure-8',
   'vote-counted-twice',
   'local-read',
+  'old-vote',
   'unsaved-promise',
   'last-promise-wins',
+  'accept-is-no-promise',
   'old-grant',
   'answers-early',
+  'old-copy',
 ]);
 
 /** In a cluster of three, one vote of another node is a majority already. */

@@ -22,7 +22,8 @@ function shortened(command: string): string {
     .replace('{}/20', '1/1')
     .replace('/dev/null', 'shards/1.out');
   if (line.startsWith('netsplit sweep') && !isMerge) return line.replace(/( >|$)/, ' --until 500ms$1');
-  return line.startsWith('netsplit hunt') && !isMerge && !line.includes('--seeds') ? `${line} --seeds 1..3` : line;
+  if (!line.startsWith('netsplit hunt') || isMerge) return line;
+  return line.replace(/( >|$)/, `${line.includes('--seeds') ? '' : ' --seeds 1..3'} --effort 1$1`);
 }
 
 /** In the order of the documents. Left out: what never ends, takes minutes, or needs Go. */
