@@ -55,7 +55,8 @@ const held = (): number | undefined => recordOf(state.database, 'z')?.copy.lsa.s
 
 test('an old Database packet begins the exchange anew, and the answer does not do the same to its sender', () => {
   receive('x', { kind: 'Database', headers: [], heard: false });
-  expect(self.takeSent()[0]?.message).toMatchObject({ kind: 'Database', heard: true });
+  const lists = self.takeSent().filter(({ message }) => message.kind === 'Database');
+  expect(lists).toMatchObject([{ to: 'x', message: { heard: true } }]);
   receive('x', { kind: 'DatabaseAck' });
   receive('x', { kind: 'Database', headers: [], heard: true });
   expect(kinds()).not.toContain('Database to x');
