@@ -17,7 +17,7 @@ import { renamed, type Named } from './testing/renaming.ts';
 import { faultsDuring } from './testing/scenarios.ts';
 import { eventsOf, finish, setupOf } from './testing/small.ts';
 import { captureOf } from '../io/packets/capture.ts';
-import { bytesOf } from '../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../wire/kinds/utf8.ts';
 
 const EVENTS = 800;
 /** Each scenario is tried with so many of the sets of names; with 8, with all. */
@@ -268,7 +268,7 @@ describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, 
     );
     const plain = plainNames(
       names,
-      (name) => (runs(scenario, ['balance', 'service']) ? encodeURIComponent(name) : bytesOf(name)).length,
+      (name) => (runs(scenario, ['balance', 'service']) ? encodeURIComponent(name) : encodeUtf8(name)).length,
     );
     // The hash of a key decides its partition, and the names of topics decide the order of their partitions.
     const isHashed = (field = ''): boolean =>

@@ -5,7 +5,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
 import { hexOf } from '../../wire/kinds/hex.ts';
-import { bytesOf } from '../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../wire/kinds/utf8.ts';
 import type { Warning } from '../scenarios/warnings.ts';
 import { MESSAGE_LINK } from './headers.ts';
 import { idOf, linkOf, nodesOf } from './hosts.ts';
@@ -120,11 +120,11 @@ function messageOf(message: Json | undefined, start: string, body: string, mask 
     const name = textAt(header, 'name');
     return name.startsWith(':') ? [] : [`${name}: ${mask.header(name, textAt(header, 'value'))}\r\n`];
   });
-  return bytesOf(`${mask.url(start)}\r\n${headers.join('')}\r\n${mask.body(body)}`);
+  return encodeUtf8(`${mask.url(start)}\r\n${headers.join('')}\r\n${mask.body(body)}`);
 }
 
 /** The tag that names the protocol of what follows, and the last one. */
-const tags = hexOf(Uint8Array.of(0, 12, 0, 4, ...bytesOf('http'), 0, 0, 0, 0));
+const tags = hexOf(Uint8Array.of(0, 12, 0, 4, ...encodeUtf8('http'), 0, 0, 0, 0));
 
 function packetsOf(
   { host, client, sent, answered, entry }: Exchange,
@@ -191,7 +191,7 @@ function framesOf(exchange: Exchange, first: number, latency: Nanoseconds, mask:
       protocol: 'websocket',
       name: isBinary ? 'binary' : 'text',
       about: isBinary ? '' : mask.body(data).slice(0, 120),
-      length: isBinary ? Math.floor(0.75 * data.replace(/={1,2}$/, '').length) : bytesOf(data).length,
+      length: isBinary ? Math.floor(0.75 * data.replace(/={1,2}$/, '').length) : encodeUtf8(data).length,
     };
   });
 }

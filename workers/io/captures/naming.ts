@@ -1,7 +1,7 @@
 /** What a message is called, and a few words on what it is about, as its protocol's people say it. */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { isReadable } from '../../wire/kinds/octets.ts';
-import { textOf } from '../../wire/kinds/utf8.ts';
+import { decodeUtf8 } from '../../wire/kinds/utf8.ts';
 
 export type Named = {
   readonly name: string;
@@ -182,7 +182,7 @@ export function nameOf(format: string, fields: JsonObject): Named {
 
 /** Bytes that belong to no protocol that is known: their beginning, where that is text. */
 export function nameOfData(bytes: Uint8Array): Named {
-  const text = textOf(bytes.subarray(0, ABOUT_MAX));
+  const text = decodeUtf8(bytes.subarray(0, ABOUT_MAX));
   return { name: 'data', about: text !== null && isReadable(text) ? text.split(/\r?\n/)[0]! : '' };
 }
 

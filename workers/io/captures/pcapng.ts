@@ -1,7 +1,7 @@
 /** The newer format of captures, in blocks (IETF draft-ietf-opsawg-pcapng). */
 import { fileError } from '../text/file-error.ts';
 import type { InputError } from '../text/input-error.ts';
-import { textOf } from '../../wire/kinds/utf8.ts';
+import { decodeUtf8 } from '../../wire/kinds/utf8.ts';
 import type { FileBytes } from '../file-bytes.ts';
 import { u32At, u32In } from './bytes.ts';
 import { PACKET_BYTES_MAX, type CapturedPacket, type Packets } from './file.ts';
@@ -143,7 +143,7 @@ class Reader {
       if (type === 0 || at + 4 + length > end) break;
       if (type <= 2 && length > size) {
         const record = this.#bytes.subarray(at + 4, at + 4 + length);
-        const name = textOf(record.subarray(size, record.indexOf(0, size) < 0 ? length : record.indexOf(0, size)));
+        const name = decodeUtf8(record.subarray(size, record.indexOf(0, size) < 0 ? length : record.indexOf(0, size)));
         if (name) this.#names.set(ipText(record.subarray(0, size)), name);
       }
       at += 4 + padded(length);

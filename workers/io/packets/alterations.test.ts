@@ -9,7 +9,7 @@ import type { Json } from '../../core/util/json.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { finish } from '../../dev/testing/small.ts';
-import { textOf } from '../../wire/kinds/utf8.ts';
+import { decodeUtf8 } from '../../wire/kinds/utf8.ts';
 import { captureOf } from './capture.ts';
 import { TrafficReader } from './reader.ts';
 
@@ -132,7 +132,7 @@ test('a capture has the packets of the list in their order, the altered one with
 
 test('an archive has a response as its client got it', () => {
   const { saved } = altered('message-post', 'http.response.code == 201', changing('"status":201', '"status":503'));
-  expect(textOf(saved('har'))).toContain('"status": 503');
+  expect(decodeUtf8(saved('har'))).toContain('"status": 503');
 });
 
 const duplicating = ({ packet }: PacketRow): readonly Intervention[] => [
@@ -152,7 +152,7 @@ test('a copy is listed and saved once, with the bytes of its original', () => {
 
 test('a copy of a request is no second entry of an archive', () => {
   const entries = (alterations: typeof duplicating): number =>
-    JSON.parse(textOf(altered('message-post', 'http.request.method == "POST"', alterations).saved('har'))!).log.entries
-      .length;
+    JSON.parse(decodeUtf8(altered('message-post', 'http.request.method == "POST"', alterations).saved('har'))!).log
+      .entries.length;
   expect(entries(duplicating)).toBe(entries(() => []));
 });

@@ -2,7 +2,7 @@
 import type { StreamBytes, StreamPart } from '../../core/model/bytes.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { PacketId } from '../../core/model/packet.ts';
-import { bytesOf } from '../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../wire/kinds/utf8.ts';
 import { SNAP_LENGTH } from './frame.ts';
 
 /** A message that others carry, and where in the stream it begins. */
@@ -63,7 +63,7 @@ export class CarriedMessages {
   }
 
   #contentOf({ from, to, text, packet, parcel }: StreamPart, isChanged: boolean): Uint8Array | null {
-    if (text !== undefined) return bytesOf(text);
+    if (text !== undefined) return encodeUtf8(text);
     const carried = packet === undefined ? undefined : this.#carriedMessages.get(packet);
     if (!carried) return null;
     // The first segment with any of its bytes has its first one.

@@ -9,7 +9,7 @@ import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { valuesOf } from '../../wire/field.ts';
-import { bytesOf } from '../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../wire/kinds/utf8.ts';
 import type { FileWriter } from './file-writer.ts';
 import { Framer, type Frame } from './framer.ts';
 import { HostNames } from './host-names.ts';
@@ -57,7 +57,7 @@ export class Archive implements FileWriter {
       creator: { name: 'Netsplit', version: '1' },
       entries: this.#exchanges.all.map((exchange) => entryOf(exchange, this.#labels)),
     };
-    return [bytesOf(`${JSON.stringify({ log }, null, 1)}\n`)];
+    return [encodeUtf8(`${JSON.stringify({ log }, null, 1)}\n`)];
   }
 
   #look(frame: Frame, time: Nanoseconds): void {

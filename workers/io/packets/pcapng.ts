@@ -1,7 +1,7 @@
 /** Captures as files: pcapng (IETF draft-ietf-opsawg-pcapng). */
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { joined } from '../../wire/joined.ts';
-import { bytesOf } from '../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../wire/kinds/utf8.ts';
 
 /** Types of blocks and codes of options (sections 4.1 to 4.5, 3.5). */
 const [SECTION, INTERFACE, NAMES, PACKET] = [0x0a0d0d0a, 1, 4, 6] as const;
@@ -48,14 +48,14 @@ function block(
 /** The beginning of a file. The length of the section is not known yet, which −1 says. */
 export function sectionBlock(application: string): Uint8Array {
   return block(SECTION, [0x1a2b3c4d, 1, 0xffff_ffff, 0xffff_ffff], undefined, [
-    [USER_APPLICATION, bytesOf(application)],
+    [USER_APPLICATION, encodeUtf8(application)],
   ]);
 }
 
 /** A place where packets are seen; packets name it by its number in the file. */
 export function interfaceBlock(name: string, link: number): Uint8Array {
   return block(INTERFACE, [link, 0], undefined, [
-    [IF_NAME, bytesOf(name)],
+    [IF_NAME, encodeUtf8(name)],
     [IF_TSRESOL, Uint8Array.of(RESOLUTION)],
   ]);
 }
@@ -63,7 +63,7 @@ export function interfaceBlock(name: string, link: number): Uint8Array {
 /** Names of addresses. */
 export function namesBlock(names: readonly (readonly [ip: string, name: string])[]): Uint8Array {
   const records = names.map(([ip, name]) => {
-    const value = [...ip.split('.').map(Number), ...bytesOf(name), 0];
+    const value = [...ip.split('.').map(Number), ...encodeUtf8(name), 0];
     const record = new Uint8Array(4 + padded(value.length));
     record.set([IPV4_RECORD, 0, value.length & 0xff, value.length >> 8, ...value]);
     return record;
@@ -87,7 +87,7 @@ export function packetBlock(
   comment: string,
 ): Uint8Array {
   return block(PACKET, [where, Math.floor(time / 0x1_0000_0000), time % 0x1_0000_0000, bytes.length, length], bytes, [
-    [COMMENT, bytesOf(comment)],
+    [COMMENT, encodeUtf8(comment)],
     ...(isChecked ? [[EPB_FLAGS, CHECKED] as const] : []),
   ]);
 }

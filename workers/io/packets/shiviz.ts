@@ -7,7 +7,7 @@ import { isObject, type Json } from '../../core/util/json.ts';
 import type { PacketId } from '../../core/model/packet.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { bytesOf } from '../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../wire/kinds/utf8.ts';
 import type { FileWriter } from './file-writer.ts';
 import { HostNames } from './host-names.ts';
 
@@ -53,7 +53,7 @@ export class ClockLog implements FileWriter {
         : input.kind === 'receive'
           ? `receives ${nameOf(input.message, process)} from ${this.#names.of(input.from)}`
           : '';
-    return [bytesOf(`${host} ${JSON.stringify(Object.fromEntries(clock))}\n${says}\n`)];
+    return [encodeUtf8(`${host} ${JSON.stringify(Object.fromEntries(clock))}\n${says}\n`)];
   }
 
   end(): Iterable<Uint8Array> {

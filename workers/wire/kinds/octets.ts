@@ -2,7 +2,7 @@
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { bytesOfHex, hexOf, isHex } from './hex.ts';
 import type { Kind } from './kind.ts';
-import { bytesOf, textOf } from './utf8.ts';
+import { encodeUtf8, decodeUtf8 } from './utf8.ts';
 
 /** Bytes are a text where they are one, and hexadecimal digits otherwise. */
 export type Octets = string | { readonly hex: string };
@@ -14,7 +14,7 @@ export const isReadable = (text: string): boolean => !control.test(text);
 
 /** The form in which JSON holds bytes. */
 export function octetsOf(bytes: Uint8Array, readable: (text: string) => boolean = isReadable): Octets {
-  const text = textOf(bytes);
+  const text = decodeUtf8(bytes);
   return text !== null && readable(text) ? text : { hex: hexOf(bytes) };
 }
 
@@ -28,7 +28,7 @@ export function asOctets(given: Json | undefined): Octets | undefined {
 /** The bytes that a value stands for, or undefined. */
 export function bytesOfOctets(given: Json | undefined): Uint8Array | undefined {
   const value = asOctets(given);
-  return typeof value === 'string' ? bytesOf(value) : value && (bytesOfHex(value.hex) ?? undefined);
+  return typeof value === 'string' ? encodeUtf8(value) : value && (bytesOfHex(value.hex) ?? undefined);
 }
 
 /** Whether a value is a table of others, and no bytes. */
@@ -82,7 +82,7 @@ export function prefixed(length: Kind<number>, content: Kind<Octets> = text, apa
 
 /** Text up to a mark, such as a line end, which is not part of it. */
 export function upTo(mark: string): Kind<Octets> {
-  const end = bytesOf(mark);
+  const end = encodeUtf8(mark);
   const starts = (bytes: Uint8Array, at: number): boolean => end.every((byte, index) => bytes[at + index] === byte);
   return {
     expected: `"…${JSON.stringify(mark).slice(1)}`,

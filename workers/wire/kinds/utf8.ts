@@ -22,11 +22,11 @@ function codePointAt(bytes: Uint8Array, at: number, length: number): number {
   return surrogate || point > 0x10ffff || point < smallest[length]! ? -1 : point;
 }
 
-/** As many characters as a function takes at once everywhere. */
+/** Every engine takes this many arguments in one call. */
 export const AT_ONCE = 8192;
 
-/** The text that the bytes are, or null where they are none. */
-export function textOf(bytes: Uint8Array): string | null {
+/** @returns null for bytes that are not valid UTF-8 */
+export function decodeUtf8(bytes: Uint8Array): string | null {
   let at = 0;
   while (at < bytes.length && at < AT_ONCE && bytes[at]! < 0x80) at++;
   let text: string = Reflect.apply(String.fromCharCode, null, at === bytes.length ? bytes : bytes.subarray(0, at));
@@ -40,16 +40,16 @@ export function textOf(bytes: Uint8Array): string | null {
   return text;
 }
 
-/** Half of a pair of code units has no encoding; as everywhere, U+FFFD takes its place. */
-export function bytesOf(text: string): Uint8Array {
+/** A lone surrogate becomes U+FFFD, as with `TextEncoder`. */
+export function encodeUtf8(text: string): Uint8Array {
   // Most texts in messages are ASCII.
   const short = new Uint8Array(text.length);
   let length = 0;
   for (; length < text.length && text.charCodeAt(length) < 0x80; length++) short[length] = text.charCodeAt(length);
-  return length === text.length ? short : longBytesOf(text);
+  return length === text.length ? short : encodeBeyondAscii(text);
 }
 
-function longBytesOf(text: string): Uint8Array {
+function encodeBeyondAscii(text: string): Uint8Array {
   const bytes: number[] = [];
   for (const character of text) {
     const code = character.codePointAt(0)!;
@@ -70,7 +70,7 @@ function longBytesOf(text: string): Uint8Array {
 }
 
 /** How many bytes a text takes. */
-export function lengthOf(text: string): number {
+export function utf8Length(text: string): number {
   let length = 0;
   for (let at = 0; at < text.length; at++) {
     const unit = text.charCodeAt(at);

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Config } from '../../../protocols/messaging/capture/state.ts';
 import { registry } from '../../../protocols/registry.ts';
 import { bytesOfHex } from '../../../wire/kinds/hex.ts';
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import { warningsOf, writtenWarning } from '../../scenarios/warnings.ts';
 import { readCapture } from '../read.ts';
 import { asPcap } from './files.ts';
@@ -12,7 +12,7 @@ import { asPcap } from './files.ts';
 export type Bytes = readonly number[];
 
 export const hex = (digits: string): Bytes => [...bytesOfHex(digits.replaceAll(' ', ''))!];
-export const text = (words: string): Bytes => [...bytesOf(words)];
+export const text = (words: string): Bytes => [...encodeUtf8(words)];
 export const u16 = (value: number): Bytes => [(value >> 8) & 255, value & 255];
 export const u32 = (value: number): Bytes => [...u16(value >>> 16), ...u16(value)];
 

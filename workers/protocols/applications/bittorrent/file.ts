@@ -1,7 +1,7 @@
 /** The file itself: the bytes of its pieces, and their hashes. */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import type { Config } from './state.ts';
 
 /** Every byte of a piece is its number. On a damaged disk the first one has another last bit. */
@@ -17,9 +17,9 @@ export function hashOf(piece: number, length: number, isDamaged: boolean): strin
 
 /** Of which file a connection speaks: the hash of what its metainfo says (BEP 3, "info dictionary"). */
 export function infoHash({ pieces, pieceLength }: Pick<Config, 'pieces' | 'pieceLength'>): string {
-  const head = bytesOf(
+  const head = encodeUtf8(
     `d6:lengthi${pieces * pieceLength}e4:name4:file12:piece lengthi${pieceLength}e6:pieces${20 * pieces}:`,
   );
   const hashes = Array.from({ length: pieces }, (_piece, piece) => sha1(pieceOf(piece, pieceLength, false)));
-  return bytesToHex(sha1(Uint8Array.from([...head, ...hashes.flatMap((hash) => [...hash]), ...bytesOf('e')])));
+  return bytesToHex(sha1(Uint8Array.from([...head, ...hashes.flatMap((hash) => [...hash]), ...encodeUtf8('e')])));
 }

@@ -3,7 +3,7 @@
  * tables. Numbers of 64 bits are two halves, which is exact everywhere and several times faster than whole numbers of
  * any size: a ring of a thousand servers takes a hundred thousand hashes.
  */
-import { utf8ToBytes } from '@noble/hashes/utils.js';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 
 /** The upper and the lower 32 bits, unsigned. */
 type Halves = readonly [high: number, low: number];
@@ -78,7 +78,7 @@ function lanesOf(view: DataView, seed: Halves): Halves {
  * @param seed below 2^32
  */
 export function xxhash64(text: string, seed = 0): Halves {
-  const bytes = utf8ToBytes(text);
+  const bytes = encodeUtf8(text);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const { length } = bytes;
   let at = length - (length % 32);

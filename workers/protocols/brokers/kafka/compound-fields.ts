@@ -1,13 +1,13 @@
 /** The parts that several of Kafka's messages share: lists of topics, record batches, subscriptions, assignments. */
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
-import { bytesOf, lengthOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8, utf8Length } from '../../../wire/kinds/utf8.ts';
 import { valueBytesOf } from './records.ts';
 import { topicOf } from './topics.ts';
 import type { Batch, Entry } from './log.ts';
 
 /** A text, padded with spaces to a length in bytes. */
-const padded = (text: string, bytes: number): string => text + ' '.repeat(Math.max(0, bytes - lengthOf(text)));
+const padded = (text: string, bytes: number): string => text + ' '.repeat(Math.max(0, bytes - utf8Length(text)));
 
 const numberOf = (partition: string): number => Number(partition.slice(partition.lastIndexOf('-') + 1));
 
@@ -50,7 +50,7 @@ const markers = { abort: 0, commit: 1 } as const;
 /** The number of the message, with blanks up to its length. What Kafka itself writes down is its content as text. */
 function valueOf({ number, data }: Entry, length: number): Json {
   const text = number === undefined ? JSON.stringify(data ?? '') : String(number);
-  return padded(lengthOf(text) > length ? text.replace(/[^ -~]/g, '?').slice(0, length) : text, length);
+  return padded(utf8Length(text) > length ? text.replace(/[^ -~]/g, '?').slice(0, length) : text, length);
 }
 
 function recordOf(entry: Entry, { base, at, control }: Batch): JsonObject {
@@ -88,7 +88,7 @@ export const recordsOf = (batches: readonly Batch[]): JsonObject =>
   batches.length === 0 ? {} : { 'Message Set': { 'Record Batch': batches.map(batchOf) } };
 
 const hexOfText = (text: string): string =>
-  hexOf(lengthOf(text), 2) + Array.from(bytesOf(text), (byte) => hexOf(byte, 1)).join('');
+  hexOf(utf8Length(text), 2) + Array.from(encodeUtf8(text), (byte) => hexOf(byte, 1)).join('');
 
 /** A member's topics, followed by the partitions that it owns. */
 export function subscription(names: readonly string[], owned: readonly string[]): JsonObject {

@@ -2,7 +2,7 @@
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { lengthOf } from '../../../wire/kinds/utf8.ts';
+import { utf8Length } from '../../../wire/kinds/utf8.ts';
 import type { Batch, Entry } from './log.ts';
 import type { Committed, Process } from './state.ts';
 
@@ -40,13 +40,13 @@ const RECORD_OVERHEAD_MAX = 21;
 
 /** What a producer holds against `max.request.size` (`AbstractRecords.estimateSizeInBytesUpperBound`). */
 export function estimatedBytes(key: string, valueBytes: number): number {
-  const keyBytes = lengthOf(key);
+  const keyBytes = utf8Length(key);
   return BATCH_HEAD + RECORD_OVERHEAD_MAX + varintBytes(keyBytes) + keyBytes + varintBytes(valueBytes) + valueBytes + 1;
 }
 
 /** How long key and value of a record are that was made here, by its length. */
 export function valueBytesOf({ delta, key, number, bytes }: Entry): { readonly key: number; readonly value: number } {
-  const keyBytes = lengthOf(key) + (number === undefined ? OFFSET_KEY : 0);
+  const keyBytes = utf8Length(key) + (number === undefined ? OFFSET_KEY : 0);
   let value = Math.max(0, bytes - recordBytes(delta, 0, keyBytes, 0));
   while (value > 0 && recordBytes(delta, 0, keyBytes, value) > bytes) value--;
   return { key: keyBytes, value };
@@ -92,8 +92,8 @@ export function ownBatch(
   more: Partial<Batch> = {},
 ): Batch {
   const entries = items.map(({ key, data }, delta): Entry => {
-    const valueBytes = isCommitted(data) ? OFFSET_VALUE : lengthOf(JSON.stringify(data));
-    return { delta, key, data, bytes: recordBytes(delta, 0, OFFSET_KEY + lengthOf(key), valueBytes) };
+    const valueBytes = isCommitted(data) ? OFFSET_VALUE : utf8Length(JSON.stringify(data));
+    return { delta, key, data, bytes: recordBytes(delta, 0, OFFSET_KEY + utf8Length(key), valueBytes) };
   });
   return batchOf(self.now, entries, more);
 }
@@ -108,7 +108,7 @@ export function messageEntry(
   valueBytes: number | null,
 ): Entry {
   if (valueBytes === null) {
-    return { delta, key, origin, number, tombstone: true, bytes: recordBytes(delta, later, lengthOf(key), 0) };
+    return { delta, key, origin, number, tombstone: true, bytes: recordBytes(delta, later, utf8Length(key), 0) };
   }
-  return { delta, key, origin, number, bytes: recordBytes(delta, later, lengthOf(key), valueBytes) };
+  return { delta, key, origin, number, bytes: recordBytes(delta, later, utf8Length(key), valueBytes) };
 }

@@ -3,7 +3,7 @@
  * flexible: what clients such as kafkajs speak. A test holds them against what `workers/wire` makes of the same
  * messages.
  */
-import { lengthOf } from '../../../wire/kinds/utf8.ts';
+import { utf8Length } from '../../../wire/kinds/utf8.ts';
 import type { Batch } from './log.ts';
 import { topicOf } from './topics.ts';
 import type { Message } from './messages.ts';
@@ -20,7 +20,7 @@ const ASKED = 4 + 2 + 2 + 4 + text(CLIENT);
 const ANSWERED = 4 + 4;
 
 function text(value: string): number {
-  return 2 + lengthOf(value);
+  return 2 + utf8Length(value);
 }
 
 /** A list of topics, each with a list of its partitions, which take so many bytes each. */
@@ -152,7 +152,7 @@ function bodyOf(message: Message): number {
     // These two exist in flexible versions only, where a length takes one byte and a topic is its id of 16.
     case 'ConsumerGroupHeartbeat': {
       const texts = [message.group, message.member, message.instance ?? '', '', message.assignor, ...message.topics];
-      return texts.reduce((bytes, each) => bytes + 1 + lengthOf(each), 1 + 4 + 4 + 1 + 1) + topicIds(message.owned);
+      return texts.reduce((bytes, each) => bytes + 1 + utf8Length(each), 1 + 4 + 4 + 1 + 1) + topicIds(message.owned);
     }
     case 'ConsumerGroupHeartbeatResponse':
       return 1 + THROTTLE_AND_ERROR + 1 + 1 + 4 + 4 + 1 + topicIds(message.partitions) + 1 + 1;

@@ -4,7 +4,7 @@
  */
 import { emptyTable, tableForEach } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import type { SocketCall } from '../../shared/layers/socket.ts';
 import { subscriptionOf, topicFor } from './filters.ts';
 import { identifierOf, ignore, noteDropped, nothingSent, publish, repeat, say } from './flow.ts';
@@ -75,7 +75,7 @@ function willOf({ id, config }: Process): Will | null {
       topic: topicFor(willTopic, id),
       origin: id,
       number: 0,
-      bytes: bytesOf(willPayload).length,
+      bytes: encodeUtf8(willPayload).length,
       text: willPayload,
     },
     qos: willQos,

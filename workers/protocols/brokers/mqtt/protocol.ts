@@ -13,7 +13,7 @@
 import { isObject } from '../../../core/util/json.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import type { BrokerCall } from '../../shared/layers/application.ts';
 import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
@@ -45,7 +45,7 @@ function requested(self: Process, state: ClientState, request: Request): ClientS
   switch (request.kind) {
     case 'publish': {
       const { topic, text, qos = self.config.qos, retain = self.config.retain } = request;
-      return publishAt(self, state, topic, { qos, retain }, bytesOf(text).length, { text });
+      return publishAt(self, state, topic, { qos, retain }, encodeUtf8(text).length, { text });
     }
     case 'subscribe':
       return subscribe(self, state, request.filter, request.qos ?? self.config.subscriptionQos);

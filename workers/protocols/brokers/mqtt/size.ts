@@ -1,5 +1,5 @@
 /** Exact lengths of packets: what `workers/wire` makes of them, counted without it for those that are many. */
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import { encode } from '../../../wire/codec.ts';
 import { mqtt311, mqtt5 } from '../../../wire/codecs/brokers/mqtt.ts';
 import { fieldsOf } from './bytes.ts';
@@ -14,7 +14,7 @@ export function sizeOf(message: Message): number {
   switch (message.kind) {
     case 'PUBLISH': {
       const { topic, qos, version, bytes } = message;
-      const rest = 2 + bytesOf(topic).length + (qos > 0 ? 2 : 0) + (version === 5 ? 1 : 0) + bytes;
+      const rest = 2 + encodeUtf8(topic).length + (qos > 0 ? 2 : 0) + (version === 5 ? 1 : 0) + bytes;
       return 1 + lengthOfLength(rest) + rest;
     }
     case 'PUBACK':

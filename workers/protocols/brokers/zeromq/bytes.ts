@@ -1,7 +1,7 @@
 /** Frames of ZMTP 3.1 (ZeroMQ RFC 37), without encryption. */
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import type { Carried, Message } from './state.ts';
 
 /** What a frame with a length of one byte can hold. */
@@ -12,7 +12,7 @@ export const REQUEST_ID = 4;
 
 /** A message is at least as long as the key with which it begins. */
 export function bodyLength({ bytes, key }: Carried): number {
-  return Math.max(bytes, bytesOf(key).length);
+  return Math.max(bytes, encodeUtf8(key).length);
 }
 
 function command(name: string, fields: JsonObject): JsonObject {
@@ -22,7 +22,7 @@ function command(name: string, fields: JsonObject): JsonObject {
 /** Behind its key nobody reads a message, so the rest is zeros. */
 function messageFrames(message: Carried): readonly JsonObject[] {
   const length = bodyLength(message);
-  const body = message.key + '\0'.repeat(length - bytesOf(message.key).length);
+  const body = message.key + '\0'.repeat(length - encodeUtf8(message.key).length);
   const frame = { flags: { more: false, long: length > SHORT_MAX, command: false }, body };
   const requestId = String(message.number).padStart(REQUEST_ID, '0').slice(-REQUEST_ID);
   const envelope = [...(message.correlated ? [requestId] : []), ...(message.envelope ? [''] : [])];

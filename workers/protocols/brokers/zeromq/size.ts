@@ -1,5 +1,5 @@
 /** Exact lengths of ZMTP 3.1 (ZeroMQ RFC 37), as `workers/wire` writes it. */
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import { bodyLength, REQUEST_ID, SHORT_MAX } from './bytes.ts';
 import type { Message } from './state.ts';
 
@@ -17,7 +17,7 @@ export function sizeOf(message: Message): number {
       return frame(1 + 'READY'.length + 1 + 'Socket-Type'.length + 4 + message.socket.length);
     case 'SUBSCRIBE':
     case 'CANCEL':
-      return frame(1 + message.kind.length + bytesOf(message.prefix).length);
+      return frame(1 + message.kind.length + encodeUtf8(message.prefix).length);
     case 'Message':
     case 'Answer':
       return (

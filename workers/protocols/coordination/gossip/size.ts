@@ -1,5 +1,5 @@
 /** Exact lengths of messages: what `workers/wire` makes of them, counted without it, because there are many. */
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Message, Rumour } from './state.ts';
 
@@ -44,7 +44,7 @@ const lengths = new Map<string, number>();
 function textSize(text: NodeId): number {
   const known = lengths.get(text);
   if (known !== undefined) return known;
-  const { length } = bytesOf(text);
+  const { length } = encodeUtf8(text);
   const size = (length < 32 ? 1 : 3) + length;
   if (lengths.size < 10_000) lengths.set(text, size);
   return size;

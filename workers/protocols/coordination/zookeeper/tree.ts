@@ -4,7 +4,7 @@
  */
 import { emptyTable, tableForEach, tableFrom, tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import type {
   LeaderRequest,
   Change,
@@ -59,7 +59,7 @@ export function childOf(parent: string, name: string): string {
 export function statOf({ data, children, cversion, ...rest }: Znode): Stat {
   // What programs see counts deletions, too.
   const numChildren = children.length;
-  return { ...rest, cversion: 2 * cversion - numChildren, dataLength: bytesOf(data).length, numChildren };
+  return { ...rest, cversion: 2 * cversion - numChildren, dataLength: encodeUtf8(data).length, numChildren };
 }
 
 /** `PathUtils.validatePath`: a slash before each part, no empty or relative part, and no control characters. */

@@ -1,7 +1,7 @@
 /** An order that a browser posts as JSON, and what becomes of it (RFC 9110, sections 9.3.3 and 15). */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
-import { lengthOf } from '../../../wire/kinds/utf8.ts';
+import { utf8Length } from '../../../wire/kinds/utf8.ts';
 import type { Outcome, Post, Status } from './state.ts';
 
 // A person can change a status to any other on its way. The phrase may be empty (RFC 9112, section 4).
@@ -56,5 +56,5 @@ export function told({ status, location }: Outcome): NoteArgs {
 
 /** Bytes of a body, as `Content-Length` says them. */
 export function bodyLength({ body }: Post): number {
-  return lengthOf(body);
+  return utf8Length(body);
 }

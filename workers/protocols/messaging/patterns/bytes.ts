@@ -1,6 +1,6 @@
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { hexOf } from '../../../wire/kinds/hex.ts';
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import { formats, readingOf } from './encoding.ts';
 import type { Config, Message, State } from './state.ts';
 
@@ -21,6 +21,6 @@ export const patternsBytes: MessageBytes<Message, State, Config> = {
       message.kind === 'Graft'
         ? [message.kind, message.origin]
         : [message.kind, message.origin, message.number, message.topic];
-    return { data: { hex: hexOf(bytesOf(words.join(' ')).subarray(0, bytes)) } };
+    return { data: { hex: hexOf(encodeUtf8(words.join(' ')).subarray(0, bytes)) } };
   },
 };

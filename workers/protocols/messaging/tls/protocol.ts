@@ -1,7 +1,7 @@
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { bytesOf } from '../../../wire/kinds/utf8.ts';
+import { encodeUtf8 } from '../../../wire/kinds/utf8.ts';
 import { crc32 } from '../../../wire/codecs/encodings/crc32.ts';
 import type { ConnectionEnded, SocketCall } from '../../shared/layers/socket.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
@@ -9,7 +9,7 @@ import { sizeOf } from './bytes.ts';
 import type { Alert, Config, Data, Finished, Message, Process, Session, State } from './state.ts';
 
 /** Stands for the tag of AES-GCM: it changes with every bit of the content. */
-const tagOf = ({ message }: CarriedMessage): string => crc32(bytesOf(JSON.stringify(message)));
+const tagOf = ({ message }: CarriedMessage): string => crc32(encodeUtf8(JSON.stringify(message)));
 
 const isOf = (session: Session, peer: NodeId, connection: number): boolean =>
   session.peer === peer && session.connection === connection;

@@ -1,7 +1,7 @@
 import type { Json } from '../../../core/util/json.ts';
-import { lengthOf } from '../../../wire/kinds/utf8.ts';
+import { utf8Length } from '../../../wire/kinds/utf8.ts';
 
 /** Length of a value's JSON in UTF-8. */
 export function jsonSize(data: Json): number {
-  return lengthOf(JSON.stringify(data));
+  return utf8Length(JSON.stringify(data));
 }

@@ -3,7 +3,7 @@ import { isObject, type Json } from '../../../core/util/json.ts';
 import type { Input, Kind } from '../../kinds/kind.ts';
 import { u32 } from '../../kinds/numbers.ts';
 import { octets, plain, type Octets } from '../../kinds/octets.ts';
-import { bytesOf, textOf } from '../../kinds/utf8.ts';
+import { encodeUtf8, decodeUtf8 } from '../../kinds/utf8.ts';
 import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 
@@ -52,13 +52,13 @@ const scalar: Kind<Json> = {
     skipSpaces(input);
     const bytes = input.take(input.peek() === QUOTE ? textEnd(input, 0) : wordEnd(input));
     try {
-      return JSON.parse(textOf(bytes) ?? '');
+      return JSON.parse(decodeUtf8(bytes) ?? '');
     } catch {
-      return input.refuse(textOf(bytes) ?? '…', this.expected);
+      return input.refuse(decodeUtf8(bytes) ?? '…', this.expected);
     }
   },
   accept: (given) => given,
-  write: (output, value) => output.put(bytesOf(JSON.stringify(value))),
+  write: (output, value) => output.put(encodeUtf8(JSON.stringify(value))),
 };
 
 /** How many values stand between here and the end of what was just opened. */
@@ -113,7 +113,7 @@ function keys(): Kind<Octets> {
     },
     accept: (given) => octets.accept(given),
     write: (output, value) =>
-      output.put([...(comma() ? [COMMA] : []), ...bytesOf(JSON.stringify(plain(value))), COLON]),
+      output.put([...(comma() ? [COMMA] : []), ...encodeUtf8(JSON.stringify(plain(value))), COLON]),
   };
 }
 

@@ -5,7 +5,7 @@
  */
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { hexOf } from '../../kinds/hex.ts';
-import { lengthOf } from '../../kinds/utf8.ts';
+import { utf8Length } from '../../kinds/utf8.ts';
 import { encode } from '../../codec.ts';
 import { protobufOf, type Message } from '../encodings/protobuf.ts';
 import { unlimitedWindows } from '../encodings/http2-windows.ts';
@@ -66,8 +66,8 @@ function measureOf(type: Type): Measure {
   if (typeof type === 'object') {
     return (value) => (value === type.names[0] ? 0 : 1 + varintLength(type.names.indexOf(plainText(value))));
   }
-  if (type === 'string') return (value) => delimited(lengthOf(plainText(value)));
-  if (type === 'json') return (value) => delimited(lengthOf(JSON.stringify(value)));
+  if (type === 'string') return (value) => delimited(utf8Length(plainText(value)));
+  if (type === 'json') return (value) => delimited(utf8Length(JSON.stringify(value)));
   if (type === 'zeros') return (value) => delimited(Number(value));
   return (value) => 1 + varintLength(Number(value));
 }

@@ -4,7 +4,7 @@
  */
 import { boolean, i32 } from '../../kinds/numbers.ts';
 import { hex, octets } from '../../kinds/octets.ts';
-import { bytesOf } from '../../kinds/utf8.ts';
+import { encodeUtf8 } from '../../kinds/utf8.ts';
 import type { Codec } from '../../codec.ts';
 import { acl, buffer, longText, requests, vector, type KeeperWire } from './zookeeper.ts';
 import { errors, operations } from './zookeeper-names.ts';
@@ -143,7 +143,7 @@ function snapshot(wire: KeeperWire): void {
       });
     }
   });
-  wire.literal(...end, ...bytesOf('BenWasHere'));
+  wire.literal(...end, ...encodeUtf8('BenWasHere'));
 }
 
 function packet(wire: KeeperWire): void {

@@ -1,7 +1,7 @@
 /** HTTP/1.1 (RFC 9112). */
 import type { Input, Kind } from '../../kinds/kind.ts';
 import { octets, octetsOf, octetsOfSize, plain, upTo, type Octets } from '../../kinds/octets.ts';
-import { bytesOf } from '../../kinds/utf8.ts';
+import { encodeUtf8 } from '../../kinds/utf8.ts';
 import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
 
@@ -48,7 +48,7 @@ const headerName: Kind<string> = {
     return spaces === ' ' ? name : `${name}:${spaces}`;
   },
   accept: (given) => (typeof given === 'string' && token.test(bare(given)) ? given : undefined),
-  write: (output, value) => output.put(bytesOf(value.includes(':') ? value : `${value}: `)),
+  write: (output, value) => output.put(encodeUtf8(value.includes(':') ? value : `${value}: `)),
 };
 
 function headersOf(wire: Wire): Headers {

@@ -2,26 +2,14 @@
  * MurmurHash2 with the seed by which Kafka's clients choose the partition of a key (Austin Appleby; `Utils.murmur2` of
  * Kafka).
  */
+import { encodeUtf8 } from '../../../../wire/kinds/utf8.ts';
 
 const SEED = 0x9747b28c | 0;
 const MULTIPLIER = 0x5bd1e995;
 
-/** The bytes of a text in UTF-8, without the help of a browser or Node. */
-function bytesOf(text: string): readonly number[] {
-  const bytes: number[] = [];
-  for (const character of text) {
-    const point = character.codePointAt(0)!;
-    if (point < 0x80) bytes.push(point);
-    else if (point < 0x800) bytes.push(0xc0 | (point >> 6), 0x80 | (point & 63));
-    else if (point < 0x10000) bytes.push(0xe0 | (point >> 12), 0x80 | ((point >> 6) & 63), 0x80 | (point & 63));
-    else bytes.push(0xf0 | (point >> 18), 0x80 | ((point >> 12) & 63), 0x80 | ((point >> 6) & 63), 0x80 | (point & 63));
-  }
-  return bytes;
-}
-
 /** A whole number of 32 bits, with its sign. */
 export function murmur2(text: string): number {
-  const bytes = bytesOf(text);
+  const bytes = encodeUtf8(text);
   const whole = bytes.length & ~3;
   let hash = SEED ^ bytes.length;
   for (let at = 0; at < whole; at += 4) {

@@ -1,6 +1,6 @@
 /** Settings that Kafka refuses or overrides. Each check names the class of Kafka 4.0 that does so. */
 import type { ProtocolWarning } from '../../../../core/model/protocol.ts';
-import { lengthOf } from '../../../../wire/kinds/utf8.ts';
+import { utf8Length } from '../../../../wire/kinds/utf8.ts';
 import { topicsOf } from '../clients/client.ts';
 import { isIdempotent, isTransactional } from '../clients/producer.ts';
 import { BATCH_HEAD, estimatedBytes, recordBytes } from '../records.ts';
@@ -105,8 +105,8 @@ function ofProducer(program: Program): Warnings {
 /** `KafkaProducer.ensureValidRecordSize`, `UnifiedLog.append`, `LogValidator.validateKey`. */
 function ofRecords({ config, topic }: Deployment['writers'][number], broker: Config): Warnings {
   const { messageBytes, messageKeys, 'max.request.size': requestMax } = config;
-  const key = messageKeys.toSorted((a, b) => lengthOf(b) - lengthOf(a))[0] ?? '';
-  const batch = BATCH_HEAD + recordBytes(0, 0, lengthOf(key), messageBytes);
+  const key = messageKeys.toSorted((a, b) => utf8Length(b) - utf8Length(a))[0] ?? '';
+  const batch = BATCH_HEAD + recordBytes(0, 0, utf8Length(key), messageBytes);
   const estimate = estimatedBytes(key, messageBytes);
   const batchMax = topicSetting(broker, topic, 'max.message.bytes');
   const segment = topicSetting(broker, topic, 'segment.bytes');
