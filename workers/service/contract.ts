@@ -36,6 +36,7 @@ import type { LinkId, NodeId } from '../core/model/topology.ts';
 import type { ShortForm } from '../core/contract/short.ts';
 
 export type * from '../core/contract/types.ts';
+export { assembleRecording } from '../core/contract/assemble-recording.ts';
 export { recordedBranches, recordedNumbers } from '../core/contract/recorded-branches.ts';
 export type { ProtocolDefinition, Self } from '../protocols/algorithms/own/interface.ts';
 

@@ -2,10 +2,14 @@
  * Runs are kept as they are worked on: that of a tab in its own storage, for a reload or after a crash, and each as one
  * of the recent runs of this machine. A record holds all that a person has made: drawings, lessons, code and drafts.
  */
-import { recordedBranches, recordedNumbers, type Recording } from '../../../workers/service/contract.ts';
+import {
+  assembleRecording,
+  recordedBranches,
+  recordedNumbers,
+  type Recording,
+} from '../../../workers/service/contract.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import { codeOf } from '../../../workers/core/model/scenario.ts';
-import { firstViolations } from '../../../workers/core/model/invariant.ts';
 import { RECORDING_VERSION } from '../../../workers/core/model/recording.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { randomId } from '../../base/util/random-id.ts';
@@ -32,7 +36,7 @@ const TAB_MAX = 5_000_000;
 
 const writer = randomId();
 
-/** A session as a recording. It has no digest: nobody waits for one while he works. */
+/** A session as a recording. It has no digest, because autosaving must not wait for one. */
 function recordingOf(session: Session, second?: Session): Recording {
   const { info, index, branches, branch, comment: written } = session.store.getState();
   const playhead = session.player.frame() ? session.player.playhead.event : (info.recorded?.playhead ?? -1);
@@ -42,12 +46,12 @@ function recordingOf(session: Session, second?: Session): Recording {
   const { scenario } = branches[0]?.facts ?? info;
   const { undone, ...viewState } = viewStateOf(session);
   return {
-    netsplit: RECORDING_VERSION,
-    ...recordedBranches(scenario, branches, branch, undone),
-    playhead,
-    behaviours: info.behaviours,
-    events: playhead + 1,
-    violations: firstViolations(index?.violations ?? []),
+    ...assembleRecording({
+      ...recordedBranches(scenario, branches, branch, undone),
+      playhead,
+      behaviours: info.behaviours,
+      violations: index?.violations ?? [],
+    }),
     ...viewState,
     ...(comment && { comment }),
     ...(second && { beside: recordingOf(second) }),

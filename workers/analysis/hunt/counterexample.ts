@@ -4,10 +4,10 @@ import { Digest } from '../../core/tape/digest.ts';
 import { behavioursOf } from '../../core/kernel/folds.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses, type AddressedIntervention } from '../../core/model/intervention.ts';
-import { firstViolations, type ViolationPlace } from '../../core/model/invariant.ts';
-import { RECORDING_VERSION } from '../../core/model/recording.ts';
+import type { ViolationPlace } from '../../core/model/invariant.ts';
 import { huntSeed, type Hunt } from './hunt.ts';
 import { shrink } from './shrink.ts';
+import { assembleRecording } from '../../core/contract/assemble-recording.ts';
 
 /**
  * Runs a seed again and records how it fails; the tape ends at the violation.
@@ -41,18 +41,14 @@ export function recorded(
     digest.add(next);
   }
   const behaviours = behavioursOf(scenario, registry);
-  return {
-    netsplit: RECORDING_VERSION,
+  return assembleRecording({
     scenario: { ...scenario, seed },
     seed,
     interventions,
-    branches: [],
-    branch: 0,
     playhead: event,
     behaviours,
-    events: event + 1,
     digest: digest.value(),
     // A missed expectation is no event of the tape: `run` judges the recording's expectations again.
-    violations: scenario.expect?.includes(violation.invariant) ? [] : firstViolations([violation]),
-  };
+    violations: scenario.expect?.includes(violation.invariant) ? [] : [violation],
+  });
 }

@@ -12,9 +12,7 @@ import {
 } from '../../analysis/maelstrom/test.ts';
 import { behavioursOf } from '../../core/kernel/folds.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import { firstViolations } from '../../core/model/invariant.ts';
 import type { Registry } from '../../core/model/protocol.ts';
-import { RECORDING_VERSION } from '../../core/model/recording.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
@@ -37,6 +35,7 @@ import { rate } from './hunt-result.ts';
 import { saveRecording } from '../system/save-recording.ts';
 import { inBatches, seedsOf, share, withWorkerPool, type Context } from './shards.ts';
 import type { WorkerPool } from './worker-pool.ts';
+import { assembleRecording } from '../../core/contract/assemble-recording.ts';
 
 type Range = ReturnType<typeof seedsOf>;
 
@@ -133,19 +132,16 @@ async function runVirtual(
 /** The recording of a failure opens at the broken check, and any other at its start. */
 function recordingOf({ kernel: { setup, world }, digest, scenario = setup.scenario }: Finished): Recording {
   const { seed, interventions, registry } = setup;
-  return {
-    netsplit: RECORDING_VERSION,
+  return assembleRecording({
     scenario,
     seed,
     interventions,
-    branches: [],
-    branch: 0,
     playhead: world.violations[0]?.event ?? 0,
     behaviours: behavioursOf(scenario, registry),
     events: world.event,
     digest,
-    violations: firstViolations(world.violations),
-  };
+    violations: world.violations,
+  });
 }
 
 function clientWarnings(scenario: Scenario): readonly string[] {
