@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { ActivityRow, ChartLine } from '../../../workers/core/model/presentation/chart.ts';
 import type { Measures } from '../../../workers/service/contract.ts';
 import { huesOf } from '../../base/ui/hues.ts';
+import { linePath } from '../../base/ui/line-path.ts';
 
 type Size = { readonly width: number; readonly height: number };
 
@@ -72,11 +73,10 @@ function Lines({ lines, width, height }: Size & { readonly lines: readonly Chart
         <path
           key={name}
           className={`line ${hues.get(name) ?? 'k-blue'}`}
-          d={points
-            .map(([time, value], at) =>
-              at === 0 ? `M${x(time)} ${height - up(value)}` : `H${x(time)}V${height - up(value)}`,
-            )
-            .join('')}
+          d={linePath(
+            points.map(([time, value]) => [x(time), height - up(value)]),
+            'steps',
+          )}
         />
       ))}
     </svg>

@@ -1,4 +1,3 @@
-import { area, curveStepAfter, line as path } from 'd3-shape';
 import type { ReactNode } from 'react';
 import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
 import { labelWidth } from '../charts/dimensions.ts';
@@ -6,6 +5,7 @@ import type { Scale } from '../charts/scales.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Ladder } from './Ladder.tsx';
 import { heightOf, type Sizes } from './sizes.ts';
+import { linePath } from '../../base/ui/line-path.ts';
 
 /** What took no time is still to be seen (px). */
 const LEAST = 2;
@@ -104,32 +104,15 @@ function Steps({
   const text = useText();
   const most = Math.max(room, ...points.map(([, value]) => value));
   const y = (value: number): number => bottom - ((bottom - top) * value) / most;
-  const last = points.at(-1)!;
-  const steps = [...points, [end, last[1]] as const];
-  const place = ([time]: readonly [number, number]): number => x(time);
+  const held = [...points, [end, points.at(-1)![1]] as const];
+  const steps = linePath(
+    held.map(([time, value]) => [x(time), y(value)]),
+    'steps',
+  );
   return (
     <g className="waitingline">
-      <path
-        className="filled"
-        d={
-          area<readonly [number, number]>()
-            .curve(curveStepAfter)
-            .digits(1)
-            .x(place)
-            .y0(bottom)
-            .y1(([, value]) => y(value))(steps) ?? undefined
-        }
-      />
-      <path
-        className="steps"
-        d={
-          path<readonly [number, number]>()
-            .curve(curveStepAfter)
-            .digits(1)
-            .x(place)
-            .y(([, value]) => y(value))(steps) ?? undefined
-        }
-      />
+      <path className="filled" d={`${steps}V${bottom}H${x(points[0]![0]).toFixed(1)}z`} />
+      <path className="steps" d={steps} />
       <path className="room" d={`M${x.range()[0]} ${y(room)}H${x.range()[1]}`} />
       <text x={x.range()[0]! + 6} y={top + 13}>
         {text('activity.room', { room })}

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { HeadlineReading } from '../../../workers/core/model/headline.ts';
 import type { Figure } from './figures.ts';
 import type { Headlines, RunHeadline } from './useHeadlines.ts';
+import { linePath } from '../../base/ui/line-path.ts';
 
 type Series = Figure['series'][number];
 
@@ -19,24 +20,20 @@ type Props = Pick<Headlines, 'runs' | 'end'> & { readonly series: readonly Serie
 /** Figures over the whole run, from 0 up: pale after the playhead, with a dot at it, and a red line under outages. */
 export function Curves({ series, runs, end }: Props): ReactNode {
   const top = topOf(series, runs);
-  const xOf = (time: number): string => (SIZE * Math.min(1, time / end)).toFixed(1);
+  const xOf = (time: number): number => SIZE * Math.min(1, time / end);
+  const yOf = (value: number | null): number | null => (value === null ? null : SIZE - (SIZE * value) / top);
   const pathOf = (readings: readonly HeadlineReading[], { value }: Series): string =>
-    readings
-      .map((reading, at) => {
-        const y = value(reading);
-        if (y === null) return '';
-        // A window without a value is a gap, and no straight line.
-        const command = at > 0 && value(readings[at - 1]!) !== null ? 'L' : 'M';
-        return `${command}${xOf(reading.time)} ${(SIZE - (SIZE * y) / top).toFixed(1)}`;
-      })
-      .join('');
+    linePath(
+      readings.map((reading) => [xOf(reading.time), yOf(value(reading))]),
+      'straight',
+    );
   return (
     <svg className="curves" viewBox={`0 0 ${SIZE} ${SIZE}`} preserveAspectRatio="none" aria-hidden="true">
       {runs.map(({ letter, outages }) => (
         <path
           key={letter ?? ''}
           className="outage"
-          d={outages.map(({ from, to }) => `M${xOf(from)} ${SIZE}H${xOf(to ?? end)}`).join('')}
+          d={outages.map(({ from, to }) => `M${xOf(from).toFixed(1)} ${SIZE}H${xOf(to ?? end).toFixed(1)}`).join('')}
         />
       ))}
       {runs.flatMap(({ letter, history, now }) =>

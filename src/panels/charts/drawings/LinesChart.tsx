@@ -1,4 +1,3 @@
-import { curveStepAfter, line as path } from 'd3-shape';
 import type { ReactNode } from 'react';
 import type { ChartLine, ChartUnit } from '../../../../workers/core/model/presentation/chart.ts';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
@@ -11,6 +10,7 @@ import { TimeTicks } from './TimeAxis.tsx';
 import { LABEL_HEIGHT, labelWidth, type ChartSize } from '../dimensions.ts';
 import { huesOf } from '../../../base/ui/hues.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
+import { linePath } from '../../../base/ui/line-path.ts';
 
 /** The time at the end of the axis reaches so far beyond it (px). */
 const HALF_A_TICK = 24;
@@ -92,7 +92,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
         <path
           key={`${letter ?? ''} ${line.name}`}
           className={`${letter === 'A' ? 'ca' : 'cb'} ${isHeavy ? 'main' : ''} ${hueOf(line, letter)}`}
-          d={pathOf(line, x, y, now)}
+          d={pathUntil(now, line, x, y)}
         />
       ))}
       {drawn.map(({ letter, line, isHeavy }) => {
@@ -189,13 +189,11 @@ function ValueAxis({
     ));
 }
 
-function pathOf({ points }: ChartLine, x: Scale, y: Scale, now: number): string | undefined {
+function pathUntil(now: number, { points }: ChartLine, x: Scale, y: Scale): string {
   const last = points.at(-1);
-  const draw = path<readonly [number, number]>()
-    .curve(curveStepAfter)
-    .digits(1)
-    .x(([time]) => x(time))
-    .y(([, value]) => y(value));
-  // The last value holds until now.
-  return draw(last && last[0] < now ? [...points, [now, last[1]]] : points) ?? undefined;
+  const held = last && last[0] < now ? [...points, [now, last[1]] as const] : points;
+  return linePath(
+    held.map(([time, value]) => [x(time), y(value)]),
+    'steps',
+  );
 }
