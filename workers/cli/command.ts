@@ -5,7 +5,7 @@ import { BYTES_MAX } from '../io/text/decode.ts';
 import { LINKS_MAX, NODES_MAX } from '../io/graphs/graph.ts';
 import { InputError } from '../io/text/input-error.ts';
 import type { CheckOptions } from './commands/check.ts';
-import type { GradeOptions } from './grade/grade.ts';
+import type { GradeOptions } from './commands/grade.ts';
 import type { WorkerPool } from './commands/worker-pool.ts';
 import type { DecodeOptions } from './commands/decode.ts';
 import { STATES_USUAL, USUAL_PORT } from './commands/defaults.ts';
@@ -288,7 +288,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--csv <file>', 'write the table as CSV')
     .option('--json', 'print one JSON document')
     .action(async (lesson: string, recordings: readonly string[], options: GradeOptions) => {
-      const { grade } = await import('./grade/grade.ts');
+      const { grade } = await import('./commands/grade.ts');
       finished(await grade(lesson, recordings, options, terminal, catalog));
     });
   command(

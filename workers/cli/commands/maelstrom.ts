@@ -1,6 +1,6 @@
 /** `netsplit maelstrom test`. */
-import { faultsIn, resultOf } from '../../analysis/maelstrom/result.ts';
-import { cutCount } from '../../analysis/maelstrom/shrink.ts';
+import { faultsIn, resultOf } from '../maelstrom/result.ts';
+import { cutCount } from '../maelstrom/shrink.ts';
 import {
   endOfTest,
   kernelOfTest,
@@ -9,7 +9,7 @@ import {
   scenarioOfTest,
   type SeedOutcome,
   type Test,
-} from '../../analysis/maelstrom/test.ts';
+} from '../maelstrom/test.ts';
 import { behavioursOf } from '../../core/kernel/folds.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Registry } from '../../core/model/protocol.ts';

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import workerpool from 'workerpool';
 import { counterexample } from '../../analysis/hunt/counterexample.ts';
 import { huntSeed } from '../../analysis/hunt/hunt.ts';
-import type { SeedOutcome, Test } from '../../analysis/maelstrom/test.ts';
+import type { SeedOutcome, Test } from '../maelstrom/test.ts';
 import { measure } from '../../analysis/sweep/measure.ts';
 import type { HuntOutcome, Measurement, Recording, SweepMethod } from '../../service/contract.ts';
 import type { FaultKind } from '../../core/model/fault.ts';
@@ -45,12 +45,12 @@ function methodsOf(catalog: Catalog): Pick<WorkerPool, 'hunt' | 'record' | 'meas
     record: async (hunting, seed, shrink) => counterexample(await huntOf(hunting), seed, shrink)?.recording ?? null,
     measure: async (scenario, method) => measure(scenario, await registryFor(scenario, catalog), method),
     async test(test, seeds, report = workerpool.workerEmit) {
-      const { registryOfTest, trySeed } = await import('../../analysis/maelstrom/test.ts');
+      const { registryOfTest, trySeed } = await import('../maelstrom/test.ts');
       const registry = await registryOfTest(test);
       for (const seed of seeds) report(trySeed(test, seed, registry));
     },
     async shrinkTest(test, seed) {
-      const { shrinkTest } = await import('../../analysis/maelstrom/shrink.ts');
+      const { shrinkTest } = await import('../maelstrom/shrink.ts');
       return shrinkTest(test, seed);
     },
   };

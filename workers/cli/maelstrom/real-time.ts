@@ -3,7 +3,7 @@
  * What a process prints becomes a `write` request. As the scenario's workload, these repeat the run without any program.
  */
 import { setImmediate } from 'node:timers/promises';
-import { endOfTest } from '../../analysis/maelstrom/test.ts';
+import { endOfTest } from './test.ts';
 import { slices, type Visit } from '../../analysis/run-to-end.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { scheduleRequest } from '../../core/kernel/world.ts';

@@ -1,5 +1,5 @@
 /** The result of a test as text, and the logs while it runs. */
-import type { ShownFinding, ShownOperation, TestResult } from '../../analysis/maelstrom/result.ts';
+import type { ShownFinding, ShownOperation, TestResult } from './result.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
 import { SECOND } from '../../core/model/time.ts';

@@ -1,5 +1,5 @@
 /** For each protocol, a scenario in which any number of nodes run it. */
-import { scenarioOfTest } from '../../../analysis/maelstrom/test.ts';
+import { scenarioOfTest } from '../../../cli/maelstrom/test.ts';
 import { place } from '../../../io/scenarios/placement.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import type { Json } from '../../../core/util/json.ts';

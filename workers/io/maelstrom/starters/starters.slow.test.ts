@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { registryOfTest, trySeed } from '../../../analysis/maelstrom/test.ts';
+import { registryOfTest, trySeed } from '../../../cli/maelstrom/test.ts';
 import { challenges, type ChallengeName } from '../../../protocols/maelstrom/challenges.ts';
 import { catalog } from '../../../protocols/registry.ts';
 import { loadFile } from '../../file.ts';

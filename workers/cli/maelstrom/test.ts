@@ -10,7 +10,7 @@ import type { Challenge } from '../../protocols/maelstrom/challenges.ts';
 import { nodesRun } from '../../protocols/maelstrom/maelstrom/checks.ts';
 import { maelstromDefinition } from '../../protocols/maelstrom/maelstrom/definition.ts';
 import type { Validity } from '../../protocols/maelstrom/workloads/workload.ts';
-import { slices, type End } from '../run-to-end.ts';
+import { slices, type End } from '../../analysis/run-to-end.ts';
 import { resultOf } from './result.ts';
 
 export type Test = {

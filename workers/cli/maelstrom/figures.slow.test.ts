@@ -4,7 +4,7 @@ import type { JsonObject } from '../../core/util/json.ts';
 import { challenges } from '../../protocols/maelstrom/challenges.ts';
 import { maelstromDefinition } from '../../protocols/maelstrom/maelstrom/definition.ts';
 import { notesOf } from '../../protocols/shared/folds/notes.ts';
-import { slices } from '../run-to-end.ts';
+import { slices } from '../../analysis/run-to-end.ts';
 import { resultOf } from './result.ts';
 import { endOfTest, kernelOfTest, scenarioOfTest } from './test.ts';
 
