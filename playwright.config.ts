@@ -37,7 +37,7 @@ export default defineConfig({
   },
   // The page as it is published: built, with its Content-Security-Policy, by the server that everybody has.
   webServer: {
-    command: `node workers/dev/tools/netsplit.js serve --no-open --port ${port}`,
+    command: `node workers/cli/netsplit.js serve --no-open --port ${port}`,
     url: `http://127.0.0.1:${port}/`,
     reuseExistingServer: false,
     // It builds the page first where the sources have changed.

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { say, temporaryFile, temporaryFolder } from './testing/terminal.ts';
 
-const program = path.join(import.meta.dirname, '../dev/tools/netsplit.js');
+const program = path.join(import.meta.dirname, 'netsplit.js');
 const netsplit = (...args: string[]) => spawnSync(process.execPath, [program, ...args], { encoding: 'utf8' });
 
 test('prints one JSON document and nothing else, exit status 0', { timeout: 60_000 }, () => {

@@ -10,7 +10,7 @@ import { documentedCommands, writeReadersFiles } from '../docs/testing/examples.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'netsplit-package-'));
-const program = path.join(folder, 'node_modules/netsplit/workers/dev/tools/netsplit.js');
+const program = path.join(folder, 'node_modules/netsplit/workers/cli/netsplit.js');
 const netsplit = (...args: string[]) =>
   spawnSync(process.execPath, [program, ...args], { cwd: folder, encoding: 'utf8' });
 
@@ -41,6 +41,11 @@ test('it brings no other package, but the licences of those that are bundled', (
 
 test('npm starts it as the command netsplit', () => {
   expect(npm(folder, 'exec', '--offline', '--', 'netsplit', '--version')).toMatch(/\d+\.\d+\.\d+/);
+});
+
+test('the path of the command in release 0.3.0 still starts it', () => {
+  const released = path.join(folder, 'node_modules/netsplit/workers/dev/tools/netsplit.js');
+  expect(spawnSync(process.execPath, [released, '--version'], { encoding: 'utf8' }).stdout).toMatch(/\d+\.\d+\.\d+/);
 });
 
 test('it runs a scenario, and writes the tape where it was started', () => {

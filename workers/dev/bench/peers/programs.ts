@@ -10,7 +10,7 @@ export type Command = readonly [program: string, ...args: string[]];
 
 /** The benchmarks run from a bundle in `build/`, beside the command line. */
 const BUILD = import.meta.dirname;
-const ENTRY = 'workers/dev/tools/netsplit.js';
+const ENTRY = 'workers/cli/netsplit.js';
 const OUTPUT_MAX = 1_000_000_000;
 
 /** Reading extra certificates takes Node longer than starting, which would flatter every ratio to an empty Node. */
