@@ -4,7 +4,7 @@ import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';
 import { rimPoint, textWidth, type Box, type Point } from '../layout/geometry.ts';
 import type { Scene } from '../scene/scene.ts';
-import { LETTER } from './queues.ts';
+import { LETTER } from './queue-cells.ts';
 import { ticketLineIn, type Card, type TicketLine } from './tickets.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import './band.css';

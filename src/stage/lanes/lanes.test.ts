@@ -11,7 +11,8 @@ import { choicesOf, laneRole, outText } from './choices.ts';
 import { lanesOf } from './lanes.ts';
 import { isLong } from './lines.ts';
 import { laneSizes, planLanes } from './plan.ts';
-import { firstShown, shortened } from './queues.ts';
+import { firstVisibleCell } from './queue-places.ts';
+import { truncateName } from './queue-cells.ts';
 import { shadeOf, slotsOf } from './slots.ts';
 import { identity } from '../layout/transform.ts';
 
@@ -292,9 +293,9 @@ describe('the last choice', () => {
 });
 
 test('of a name that has no room as a whole, its end is written', () => {
-  expect(shortened('/locks/export', 100)).toBe('/locks/export');
-  expect(shortened('/locks/export', 60)).toBe('…/export');
-  expect(shortened('/locks/export', 10)).toBe('');
+  expect(truncateName('/locks/export', 100)).toBe('/locks/export');
+  expect(truncateName('/locks/export', 60)).toBe('…/export');
+  expect(truncateName('/locks/export', 10)).toBe('');
 });
 
 test('where messages stand in places beside the last column, it leaves them room', () => {
@@ -307,5 +308,7 @@ test('where messages stand in places beside the last column, it leaves them room
 
 test('a worker with more messages than places still shows the one that it works on', () => {
   const waiting = Array.from({ length: 8 }, () => ({ text: '', state: 'waits' as const }));
-  expect([firstShown(waiting, 5), firstShown([{ text: '', state: 'works' }, ...waiting], 5)]).toEqual([3, 0]);
+  expect([firstVisibleCell(waiting, 5), firstVisibleCell([{ text: '', state: 'works' }, ...waiting], 5)]).toEqual([
+    3, 0,
+  ]);
 });

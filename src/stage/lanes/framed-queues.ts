@@ -1,0 +1,296 @@
+/** Queues as rows inside a node's frame. */
+import type { Queue } from '../../../workers/core/model/presentation/view.ts';
+import { translate } from '../../base/i18n/text.ts';
+import { textWidth } from '../layout/geometry.ts';
+import type { NodeMark } from '../scene/scene.ts';
+import { HEAD } from './frames.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
+import { drawCells, LETTER, LINE, NAME, truncateName, SMALL, WORD, type Group } from './queue-cells.ts';
+
+/** A frame at least this wide has a column for the queues' names and one for their captions (px). */
+const ROOMY = 360;
+const PAD = 12;
+/** The least height of a row with padded letters in its cells (px). */
+const LETTERED = 32;
+/** The least height of a row with words above its cells (px). */
+const WORDED = 20;
+/** The column of captions grows in steps of this width (px). */
+const STEP = 24;
+/** The fewest letters to which a name is cut. */
+const NAME_MIN = 4;
+
+/**
+ * One of several copies on other nodes: its name, how it stands among them, and how long it is, as far as there is
+ * room.
+ */
+function drawCopy(row: Group, { name, look, says, length }: Queue, halfWidth: number, pitch: number): void {
+  const inset = Math.min(PAD, halfWidth * 0.12);
+  const [left, right] = [inset - halfWidth, halfWidth - inset];
+  const height = Math.max(4, Math.min(38, pitch - Math.min(8, pitch * 0.15)));
+  const copy = row.append('g').attr('class', `copy ${look}`);
+  copy
+    .append('rect')
+    .attr('class', `queue ${look}`)
+    .attr('x', left)
+    .attr('y', -height / 2)
+    .attr('width', Math.max(0, right - left))
+    .attr('height', height)
+    .attr('rx', Math.min(7, height / 3));
+  if (height < NAME) return;
+  const write = (className: string, x: number, text: string | number) =>
+    copy.append('text').attr('class', className).attr('x', x).attr('y', 4).text(text);
+  const begin = left + WORD + name.length * LETTER + WORD;
+  const end = right - WORD - textWidth(String(length), SMALL);
+  // In a narrow frame the length stands below the name.
+  const isStacked = end <= begin && height >= LETTERED;
+  write('qname', left + WORD, truncateName(name, right - left - WORD)).attr('y', isStacked ? -3 : 4);
+  if (isStacked) write('qsays', left + WORD, length).attr('y', LINE - 3);
+  if (end > begin) write('qsays', right - WORD, length).attr('text-anchor', 'end');
+  const words = says ? translate(runtimeKey(says.key), says.args ?? {}) : '';
+  if (begin + textWidth(words, SMALL) + WORD < end) write('qsays', begin, words);
+}
+
+/** Draws the queues, with the sources that route into them if there are any and the rows are high enough. */
+export function drawFramedQueues(group: Group, queues: readonly Queue[], mark: NodeMark, labels: number): void {
+  const pitch = (2 * mark.box.halfHeight - HEAD - 8) / queues.length;
+  if (pitch >= LETTERED && queues.some(({ sources }) => sources)) {
+    drawRouted(group, queues, mark.box.halfWidth, { top: HEAD - mark.box.halfHeight, pitch });
+  } else drawRows(group, queues, mark, labels);
+}
+
+/** Room for sources with their words, and without; the way of a line from a source to the height of its queue (px). */
+const SOURCES = 104;
+const SMALL_SOURCES = 24;
+const BEND = 40;
+
+/** Where rows begin, and how far they are apart (px). */
+type Rows = { readonly top: number; readonly pitch: number };
+
+/**
+ * Sources at the left, a line to each of their queues with what it takes, and the queues at the right. A narrow frame
+ * has no words on its lines.
+ */
+function drawRouted(group: Group, queues: readonly Queue[], halfWidth: number, { top, pitch }: Rows): void {
+  const isRoomy = 2 * halfWidth >= ROOMY;
+  const keys = isRoomy
+    ? Math.min(0.5 * halfWidth, Math.max(...queues.map(({ takes = '' }) => takes.length)) * LETTER + WORD)
+    : 0;
+  const level = PAD - halfWidth + (isRoomy ? SOURCES + BEND / 2 : SMALL_SOURCES);
+  const [left, right] = [level + keys, halfWidth - PAD];
+  const tall = Math.min(34, pitch - 18);
+  const middleOf = (at: number): number => top + (at + 0.5) * pitch + 6;
+  const sources = [
+    ...new Map(queues.flatMap((queue) => queue.sources ?? []).map((source) => [source.name, source])).values(),
+  ].slice(0, queues.length);
+  sources.forEach((source, place) => {
+    const share = queues.length / sources.length;
+    const hasWords = isRoomy && share * pitch >= 2 * LINE + LETTERED / 2;
+    const radius = hasWords ? Math.min(20, (share * pitch - 2 * LINE) / 2 - 2) : 7;
+    const x = PAD - halfWidth + (isRoomy ? SOURCES / 2 - WORD : 2);
+    const y = middleOf((place + 0.5) * share - 0.5) - (isRoomy && share < 2 ? (hasWords ? LINE : LINE / 2) : 0);
+    const turn = level - (isRoomy ? BEND : 14) / 2;
+    queues.forEach((queue, at) => {
+      if (queue.sources?.some(({ name }) => name === source.name)) {
+        group
+          .append('path')
+          .attr('class', 'binding')
+          .attr(
+            'd',
+            `M${x + radius} ${y}H${2 * turn - level}C${turn} ${y} ${turn} ${middleOf(at)} ${level} ${middleOf(at)}H${left}`,
+          );
+      }
+    });
+    group
+      .append('path')
+      .attr('class', 'source')
+      .attr('d', `M${x - radius} ${y}l${radius} ${-radius} ${radius} ${radius} ${-radius} ${radius}z`);
+    const write = (className: string, line: number, text: string) =>
+      group
+        .append('text')
+        .attr('class', className)
+        .attr('text-anchor', 'middle')
+        .attr('x', x)
+        .attr('y', y + radius + line * (LINE - 1))
+        .text(text);
+    if (isRoomy) write('qname', 1, truncateName(source.name, SOURCES - WORD));
+    if (hasWords) write('qsays', 2, translate(runtimeKey(source.says.key), source.says.args ?? {}));
+  });
+  queues.forEach((queue, at) => {
+    const middle = middleOf(at);
+    group
+      .append('rect')
+      .attr('class', 'queue')
+      .attr('x', left)
+      .attr('y', middle - tall / 2)
+      .attr('width', Math.max(0, right - left))
+      .attr('height', tall)
+      .attr('rx', 5);
+    drawCells(group, queue, {
+      left: left + 5,
+      right: right - 5,
+      middle,
+      height: Math.max(tall - 10, Math.min(tall - 2, NAME)),
+    });
+    drawWordsAbove(group, queue, captionOf(queue, right - left), { left, right, y: middle - tall / 2 - 3 });
+    if (isRoomy && queue.takes) {
+      group
+        .append('text')
+        .attr('class', 'qname takes')
+        .attr('x', level)
+        .attr('y', middle - 5)
+        .text(truncateName(queue.takes, keys));
+    }
+  });
+}
+
+/** The width of the longest label in a frame's column (px): queues beside their labels begin below each other. */
+export function widestLabelInColumn({ box }: NodeMark, nodes: readonly NodeMark[]): number {
+  return Math.max(
+    ...nodes.filter((other) => other.box.x === box.x).map(({ spec }) => textWidth(spec.label, NAME, true)),
+  );
+}
+
+/** One queue below the other. */
+function drawRows(
+  group: Group,
+  queues: readonly Queue[],
+  { box: { halfWidth, halfHeight }, spec }: NodeMark,
+  labels: number,
+): void {
+  const isRoomy = 2 * halfWidth >= ROOMY;
+  const height = 2 * halfHeight;
+  // In a low frame they stand beside its label, not below. A narrow one has no room for words then.
+  const isLow = isRoomy
+    ? height < HEAD + (queues.some(({ look }) => look) ? LINE : LETTERED) * queues.length
+    : height < HEAD + LINE;
+  const edge = height < LETTERED ? 1 : 4;
+  const head = isLow ? edge : HEAD;
+  const pad = Math.min(PAD, halfWidth * 0.12);
+  const start = pad - halfWidth + (isLow ? labels + (isRoomy ? 2 * PAD : 4) : 0);
+  const pitch = (height - head - (isLow ? edge : 8)) / queues.length;
+  // Rows this close have no room for words above them either.
+  const isWordless = !isRoomy && (isLow || (queues.length > 1 && pitch < WORDED));
+  const isClose = (isLow && pitch < LETTERED) || isWordless;
+  // A narrow, low frame with one queue has its name beside the label, and the queue below.
+  const isTight = !isRoomy && !isLow && queues.length === 1 && pitch < 36;
+  const names = isRoomy
+    ? Math.min(
+        0.3 * 2 * halfWidth,
+        Math.max(...queues.map(({ name, takes = '' }) => Math.max(name.length, takes.length))) * LETTER + PAD,
+      )
+    : 0;
+  const said = queues.map((queue) =>
+    captionOf(
+      queue,
+      isRoomy ? Infinity : 2 * (halfWidth - pad) - (isTight ? textWidth(spec.label, NAME, true) + pad : 0),
+    ),
+  );
+  // Frames below each other say about as much: their cells stand below each other, too.
+  const words = isRoomy
+    ? Math.min(
+        0.3 * 2 * halfWidth,
+        Math.ceil(Math.max(...said.map((text) => textWidth(text, SMALL))) / STEP) * STEP + PAD,
+      )
+    : 0;
+  queues.forEach((queue, at) => {
+    const row = group
+      .append('g')
+      .attr('transform', `translate(0 ${(head - halfHeight + (at + 0.5) * pitch).toFixed(1)})`);
+    if (queue.look) {
+      drawCopy(row, queue, halfWidth, pitch);
+      return;
+    }
+    const [left, right] = [start + names, halfWidth - pad - words];
+    // A long label may leave no room for the queue beside it.
+    if (right <= left) return;
+    const tall = Math.max(8, Math.min(34, pitch - (isClose ? 3 : isRoomy ? 8 : isTight ? 2 : 18)));
+    const middle = isRoomy || isTight || isLow || isWordless ? 0 : 6;
+    row
+      .append('rect')
+      .attr('class', 'queue')
+      .attr('x', left)
+      .attr('y', middle - tall / 2)
+      .attr('width', Math.max(0, right - left))
+      .attr('height', tall)
+      .attr('rx', 5);
+    drawCells(row, queue, {
+      left: left + 5,
+      right: right - 5,
+      middle,
+      height: Math.max(6, tall - (isClose ? 4 : 10), Math.min(tall - 1, NAME)),
+    });
+    if (isWordless) return;
+    if (isRoomy) {
+      drawWordsBeside(row, queue, said[at]!, {
+        left: start,
+        right: right + PAD - 2,
+        forName: names - WORD,
+        hasTwoLines: pitch >= LETTERED,
+      });
+    } else if (isTight) {
+      drawWordsAbove(row, queue, said[at]!, {
+        left: PAD - halfWidth + textWidth(spec.label, NAME, true) + pad,
+        right,
+        y: -pitch / 2 - 9,
+      });
+    } else drawWordsAbove(row, queue, said[at]!, { left: start, right, y: middle - tall / 2 - 3 });
+  });
+}
+
+/** Its name and what it takes at the left of a queue, and what is said of it at the right. */
+function drawWordsBeside(
+  row: Group,
+  { name, takes }: Queue,
+  said: string,
+  {
+    left,
+    right,
+    forName,
+    hasTwoLines,
+  }: { readonly left: number; readonly right: number; readonly forName: number; readonly hasTwoLines: boolean },
+): void {
+  const below = hasTwoLines ? takes : undefined;
+  if (below) {
+    row
+      .append('text')
+      .attr('class', 'qsays')
+      .attr('x', left)
+      .attr('y', 4 + LINE / 2)
+      .text(truncateName(below, forName));
+  }
+  row
+    .append('text')
+    .attr('class', 'qname')
+    .attr('x', left)
+    .attr('y', below ? 4 - LINE / 2 : 4)
+    .text(truncateName(name, forName));
+  row.append('text').attr('class', 'qsays').attr('x', right).attr('y', 4).text(said);
+}
+
+/** Where only one of them fits, the name says more than the length, which the cells show. */
+function drawWordsAbove(
+  row: Group,
+  { name }: Queue,
+  said: string,
+  { left, right, y }: { readonly left: number; readonly right: number; readonly y: number },
+): void {
+  const beside = right - textWidth(said, SMALL) - WORD - left;
+  const isAlone = beside < Math.min(name.length, NAME_MIN) * LETTER;
+  row
+    .append('text')
+    .attr('class', 'qname')
+    .attr('x', left)
+    .attr('y', y)
+    .text(truncateName(name, isAlone ? right - left + WORD : beside));
+  if (!isAlone) {
+    row.append('text').attr('class', 'qsays').attr('x', right).attr('y', y).attr('text-anchor', 'end').text(said);
+  }
+}
+
+/** A queue's caption, or only its length if the caption does not fit into `room` (px) beside the name. */
+function captionOf({ name, says, length }: Queue, room: number): string {
+  const words = says ? translate(runtimeKey(says.key), says.args ?? {}) : '';
+  return words !== '' && (name ? name.length * LETTER + WORD : 0) + textWidth(words, SMALL) <= room
+    ? words
+    : String(length);
+}

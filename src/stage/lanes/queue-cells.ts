@@ -1,0 +1,94 @@
+/** The cells of a queue, and the sizes that all drawings of queues share. */
+import type { select } from 'd3-selection';
+import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
+import { textWidth } from '../layout/geometry.ts';
+
+export type Group = ReturnType<typeof select<SVGGElement, unknown>>;
+
+/** Font sizes (px). */
+export const NAME = 12;
+export const SMALL = 11;
+/** The width of a letter in a name, the space between words, and the height of a line (px). */
+export const LETTER = 7.3;
+export const WORD = 8;
+export const LINE = 14;
+
+/** A name cut to `room` (px). The end stays, because it distinguishes names below the same path. */
+export function truncateName(name: string, room: number): string {
+  const letters = Math.floor(room / LETTER);
+  if (name.length <= letters) return name;
+  return letters < 2 ? '' : `…${name.slice(1 - letters)}`;
+}
+
+/** Where cells stand (px). */
+type Strip = { readonly left: number; readonly right: number; readonly middle: number; readonly height: number };
+
+export const GAP = 5;
+/** A cell without letters, and the broadest one (px). */
+export const PLAIN = 9;
+const BROADEST = 34;
+
+/** The last cell stands at the right. Where not all have room, the first ones are left out. */
+export function drawCells(
+  row: Group,
+  { cells, length, readers = [] }: Queue,
+  { left, right, middle, height }: Strip,
+): void {
+  const lettered = Math.min(BROADEST, Math.max(height, ...cells.map(({ text }) => textWidth(text, NAME, true) + 9)));
+  const fits = (width: number): number => Math.floor((right - left + GAP) / (width + GAP));
+  const width = cells.length <= fits(lettered) ? lettered : PLAIN;
+  const shown = cells.slice(-Math.max(1, fits(width) - (length > fits(width) ? 1 : 0)));
+  const xOf = (place: number): number => right - (shown.length - place) * (width + GAP) + GAP;
+  shown.forEach((cell, place) => drawCell(row, cell, { x: xOf(place), y: middle - height / 2, width, height }));
+  if (length > shown.length) {
+    row
+      .append('path')
+      .attr('class', 'more')
+      .attr('d', `M${xOf(0) - 6} ${middle}h.01m-5 0h.01m-5 0h.01`);
+  }
+  for (const { name, after } of readers) {
+    const at = after - (cells.length - shown.length);
+    if (at < 0) continue;
+    row
+      .append('path')
+      .attr('class', 'reader')
+      .attr('d', `M${xOf(at) - GAP / 2} ${middle + height / 2 + 2}l4 6h-8z`)
+      .append('title')
+      .text(name);
+  }
+}
+
+export function drawCell(
+  row: Group,
+  { text, state, attempt = 1 }: Omit<QueueCell, 'state'> & { readonly state: QueueCell['state'] | 'free' },
+  { x, y, width, height }: { readonly x: number; readonly y: number; readonly width: number; readonly height: number },
+): void {
+  const cell = row
+    .append('g')
+    .attr('class', `cell ${state}`)
+    .attr('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
+  cell
+    .append('rect')
+    .attr('width', width)
+    .attr('height', height)
+    .attr('rx', Math.min(5, width / 3));
+  if (width > PLAIN && height >= SMALL) {
+    cell
+      .append('text')
+      .attr('x', width / 2)
+      .attr('y', height / 2 + 4)
+      .text(text);
+  }
+  if (attempt < 2 || width <= PLAIN) return;
+  cell
+    .append('circle')
+    .attr('cx', width - 1)
+    .attr('cy', 0)
+    .attr('r', 7);
+  cell
+    .append('text')
+    .attr('class', 'attempt')
+    .attr('x', width - 1)
+    .attr('y', 3.5)
+    .text(attempt);
+}

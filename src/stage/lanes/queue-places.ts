@@ -1,0 +1,118 @@
+/** Queues as a few places beside a node that is too small for a frame. */
+import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
+import { translate } from '../../base/i18n/text.ts';
+import type { NodeMark } from '../scene/scene.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
+import { drawCell, GAP, LINE, PLAIN, truncateName, WORD, type Group } from './queue-cells.ts';
+
+/** Free places that are drawn at most, and how broad a place is (px). */
+const FREE_MAX = 5;
+const PLACE = 26;
+const SMALL_PLACE = 18;
+/** From a node to its small places (px). */
+const NEAR = 6;
+const DOTS = 16;
+/** From one row of places to the next (px). */
+const ROW = 44;
+
+/**
+ * From a node's middle to the nearest node above or below, and to the next one at its right or the edge of the stage
+ * (px).
+ */
+type Room = {
+  readonly high: number;
+  readonly wide: number;
+  /** Links leave it to the right. */
+  readonly isCrossed: boolean;
+};
+
+export function measureRoomBeside({ box, spec }: NodeMark, nodes: readonly NodeMark[], width: number): Room {
+  const others = nodes.flatMap((other) => (other.spec.id === spec.id ? [] : [other.box]));
+  const edges = others.map(({ x, halfWidth }) => x - halfWidth).filter((edge) => edge > box.x + box.halfWidth);
+  const high = Math.min(
+    ...others.filter(({ x }) => Math.abs(x - box.x) < box.halfWidth).map(({ y }) => Math.abs(y - box.y)),
+  );
+  return { high, wide: Math.min(width, ...edges) - box.x, isCrossed: edges.length > 0 };
+}
+
+/** The index of the first visible cell. The last cells are shown, unless that would hide the one in progress. */
+export function firstVisibleCell(cells: readonly QueueCell[], fitting: number): number {
+  const last = Math.max(0, cells.length - fitting);
+  const working = cells.findIndex(({ state }) => state === 'works');
+  return working < 0 ? last : Math.min(working, last);
+}
+
+/**
+ * The messages that a worker has, in its places; what is said of them stands below, or alone where there is no room for
+ * several rows.
+ */
+export function drawQueuesBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, room: Room): void {
+  const isRoomy = box.halfWidth > 12 && room.wide - box.halfWidth > 2.5 * PLACE;
+  const isCrowded = queues.length > 1 && queues.length * ROW > room.high && queues.every(({ says }) => says);
+  const pitch = isCrowded ? LINE : room.isCrossed ? ROW + 2 * LINE : ROW;
+  // With little room two small places with their numbers say more than two without.
+  const isShort =
+    queues.every(({ cells }) => cells.every(({ text }) => text.length <= 2)) &&
+    room.wide - box.halfWidth >= NEAR + 2 * (SMALL_PLACE + GAP);
+  const [width, height] = isRoomy ? [PLACE, 22] : isShort ? [SMALL_PLACE, 18] : [PLAIN, 14];
+  const start = box.halfWidth + (isRoomy ? 16 : isShort ? NEAR : 12);
+  // Beside the places there is room for the dots of those who have none.
+  const fitting = Math.min(
+    FREE_MAX,
+    Math.floor((room.wide - start - (width === SMALL_PLACE ? 0 : DOTS)) / (width + GAP)),
+  );
+  if (fitting < 1) return;
+  // Lines that reach those of the next node would be read as that node's.
+  if (isCrowded && queues.length * LINE + WORD > room.high) {
+    const names = truncateName(queues.map(({ name }) => name).join(' '), room.wide - start);
+    group.append('text').attr('class', 'qsays').attr('x', start).attr('y', 4).text(names);
+    return;
+  }
+  const belowLink = room.isCrossed && queues.length === 1 ? height : 0;
+  queues.forEach((queue, at) => {
+    const { says } = queue;
+    const row = group
+      .append('g')
+      .attr(
+        'transform',
+        `translate(${start} ${belowLink + (at - (queues.length - 1) / 2) * pitch - (says && !isCrowded ? 6 : 0)})`,
+      );
+    if (!isCrowded) drawPlaces(row, queue, fitting, width, height);
+    if (says && isRoomy) {
+      row
+        .append('text')
+        .attr('class', 'qsays')
+        .attr('y', isCrowded ? 4 : 26)
+        .text(translate(runtimeKey(says.key), says.args ?? {}));
+    }
+  });
+}
+
+/** Dots stand on the side where cells are left out; small places leave no room for them. */
+function drawPlaces(
+  row: Group,
+  { cells, room = 0, length }: Queue,
+  fitting: number,
+  width: number,
+  height: number,
+): void {
+  const first = firstVisibleCell(cells, fitting);
+  const shown = cells.slice(first, first + fitting);
+  const places = Math.max(shown.length, Math.min(fitting, room));
+  const hasDots = width !== SMALL_PLACE;
+  const left = first > 0 && hasDots ? DOTS : 0;
+  for (let place = 0; place < places; place += 1) {
+    drawCell(row, shown[place] ?? { text: '', state: 'free' }, {
+      x: left + place * (width + GAP),
+      y: -height / 2,
+      width,
+      height,
+    });
+  }
+  if (length > shown.length && hasDots) {
+    row
+      .append('path')
+      .attr('class', 'more')
+      .attr('d', `M${first > 0 ? 0 : places * (width + GAP)} 0h.01m5 0h.01m5 0h.01`);
+  }
+}
