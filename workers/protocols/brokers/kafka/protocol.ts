@@ -35,19 +35,10 @@ import {
   tooSlow,
 } from './clients/membership.ts';
 import { handledByApplication, proceed, workedOn } from './clients/polling.ts';
-import {
-  beginProducing,
-  confirm,
-  drain,
-  isTransactional,
-  newProducer,
-  produceNext,
-  publish,
-  publishTo,
-  repartition,
-  unanswered,
-  withProducer,
-} from './clients/producer.ts';
+import { beginProducing, produceNext, publish, publishTo } from './clients/producer.ts';
+import { handleProduceResponse, sendReadyBatches, failUnansweredBatches } from './clients/sender.ts';
+import { repartition } from './clients/accumulator.ts';
+import { isTransactional, newProducer, withProducer } from './clients/producer-state.ts';
 import { foundForTransactions, interrupted, transact, transacted } from './clients/transacting.ts';
 import { settlingOf } from './settling.ts';
 import { sizeOf } from './size.ts';
@@ -80,14 +71,14 @@ function receiveAtClient(self: Process, before: ClientState, message: Message): 
   switch (message.kind) {
     case 'MetadataResponse': {
       const known = learn(self, state, message.leaders);
-      const producing = known.produces ? drain(self, repartition(self, state, known)) : known;
+      const producing = known.produces ? sendReadyBatches(self, repartition(self, state, known)) : known;
       return producing.consumes ? fetchMore(self, producing) : producing;
     }
     case 'InitProducerIdResponse':
       if (message.error !== 'NONE') return transacted(self, state, request, message.error);
-      return drain(self, withProducer(state, { producer: message.producer, epoch: message.epoch }));
+      return sendReadyBatches(self, withProducer(state, { producer: message.producer, epoch: message.epoch }));
     case 'ProduceResponse':
-      return confirm(self, state, asked, message);
+      return handleProduceResponse(self, state, asked, message);
     case 'FetchResponse':
       return request.kind === 'Fetch' ? fetchedFrom(self, state, asked.to, request, message) : state;
     case 'ListOffsetsResponse':
@@ -128,7 +119,7 @@ function lose(self: Process, rest: ClientState, lost: readonly Pending[]): Clien
   let state = refresh(self, rest);
   if (state.produces && isTransactional(self)) state = interrupted(self, state, lost);
   if (state.produces) {
-    state = unanswered(
+    state = failUnansweredBatches(
       self,
       state,
       lost.filter(({ request }) => request.kind === 'Produce').map(({ id }) => id),
@@ -167,7 +158,7 @@ function goOn(self: Process, before: ClientState): ClientState {
 function stopClient(self: Process, before: ClientState): ClientState {
   self.clearTimer('next');
   const state = withConsumer({ ...before, stopping: true }, { closing: true });
-  return goOn(self, state.produces ? drain(self, state) : state);
+  return goOn(self, state.produces ? sendReadyBatches(self, state) : state);
 }
 
 function isClosed(state: ClientState): boolean {
@@ -182,7 +173,7 @@ function expireAtClient(self: Process, state: ClientState, timer: string): Clien
       return produceNext(self, state);
     case 'linger':
     case 'delivery':
-      return drain(self, state);
+      return sendReadyBatches(self, state);
     case 'handled':
       return workedOn(self, state);
     case 'poll':

@@ -2,7 +2,7 @@
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import { ask, memberOf } from './client.ts';
 import { withConsumer } from './consumer.ts';
-import { isTransactional } from './producer.ts';
+import { isTransactional } from './producer-state.ts';
 import type { OffsetOf } from '../messages.ts';
 import type { ClientState, ConsumerState, Process } from '../state.ts';
 

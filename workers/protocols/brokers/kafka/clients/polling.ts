@@ -8,7 +8,8 @@ import { timeFor } from '../../workload.ts';
 import { commitIfDue } from './committing.ts';
 import { causeOf, fetchMore, withConsumer } from './consumer.ts';
 import { close, findCoordinator, updateAssignment } from './membership.ts';
-import { isTransactional, publishOutput } from './producer.ts';
+import { publishOutput } from './producer.ts';
+import { isTransactional } from './producer-state.ts';
 import type { ClientState, Process, Reading, Taken } from '../state.ts';
 
 /** Lets the program go on as far as it can without waiting. */

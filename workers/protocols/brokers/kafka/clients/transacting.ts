@@ -8,7 +8,8 @@ import { anyBroker, ask, expanded, memberOf } from './client.ts';
 import { noteCommit, noteCommitted, offsetsDone } from './committing.ts';
 import { forgetWork, withConsumer } from './consumer.ts';
 import { coordinatorPartition } from '../topics.ts';
-import { drain, isTransactional, noteAbandoned, withProducer } from './producer.ts';
+import { sendReadyBatches, noteAbandoned } from './sender.ts';
+import { isTransactional, withProducer } from './producer-state.ts';
 import type { RequestBody, ErrorName } from '../messages.ts';
 import type { ClientState, Pending, Process } from '../state.ts';
 
@@ -115,7 +116,10 @@ export function transacted(self: Process, before: ClientState, request: RequestB
     case 'AddPartitionsToTxn':
       return transact(
         self,
-        drain(self, withProducer(state, { partitions: [...state.produces!.partitions, ...request.partitions] })),
+        sendReadyBatches(
+          self,
+          withProducer(state, { partitions: [...state.produces!.partitions, ...request.partitions] }),
+        ),
       );
     case 'TxnOffsetCommit':
       return transact(self, withProducer(state, { ending: 'commit' }));

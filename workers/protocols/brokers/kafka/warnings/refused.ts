@@ -2,7 +2,7 @@
 import type { ProtocolWarning } from '../../../../core/model/protocol.ts';
 import { utf8Length } from '../../../../wire/kinds/utf8.ts';
 import { topicsOf } from '../clients/client.ts';
-import { isIdempotent, isTransactional } from '../clients/producer.ts';
+import { isIdempotent, isTransactional } from '../clients/producer-state.ts';
 import { BATCH_HEAD, estimatedBytes, recordBytes } from '../records.ts';
 import { declaredTopics, OFFSETS, topicSetting, TRANSACTIONS } from '../topics.ts';
 import { warnIf, type Deployment, type Program } from './deployment.ts';

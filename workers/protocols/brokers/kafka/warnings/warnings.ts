@@ -5,7 +5,7 @@ import type { Settings } from '../../../../core/model/setting.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Json, JsonObject } from '../../../../core/util/json.ts';
 import { expanded, HOSTNAME, topicsOf } from '../clients/client.ts';
-import { isTransactional } from '../clients/producer.ts';
+import { isTransactional } from '../clients/producer-state.ts';
 import { kafkaSettings } from '../settings.ts';
 import { declaredTopics, subscriptionOf } from '../topics.ts';
 import { deploymentOf, processesOf, warnIf, type Deployment, type Program } from './deployment.ts';
