@@ -13,7 +13,8 @@ import { lastAlterations } from './alterations.ts';
 import { Archive } from './har.ts';
 import { ClockLog } from './shiviz.ts';
 import type { FileWriter } from './file-writer.ts';
-import { Framer, type Frame } from './framer.ts';
+import { Framer } from './framer.ts';
+import type { Frame } from './link-frame.ts';
 import { HostNames } from './host-names.ts';
 import { ETHERNET, interfaceBlock, namesBlock, packetBlock, sectionBlock } from './pcapng.ts';
 

@@ -17,7 +17,7 @@ import { joined } from '../../wire/joined.ts';
 import type { Sender } from '../../wire/wire.ts';
 import { WireError } from '../../wire/wire-error.ts';
 import { sumBehind, TCP, UDP } from './frame.ts';
-import type { Payload } from './framer.ts';
+import type { Payload } from './link-frame.ts';
 
 const [IPV4, IPV6] = ['0x0800', '0x86dd'] as const;
 

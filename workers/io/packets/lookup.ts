@@ -5,7 +5,7 @@ import { valuesAt, type Lookup } from '../../core/model/filter.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { valuesOf, type Field } from '../../wire/field.ts';
-import type { Frame } from './framer.ts';
+import type { Frame } from './link-frame.ts';
 import { headerLayers, payloadLayers } from './layers.ts';
 
 /** A packet on a link, the number of its TCP connection, and whether it was lost there or later. */

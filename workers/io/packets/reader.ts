@@ -14,7 +14,8 @@ import { isObject } from '../../core/util/json.ts';
 import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
 import type { PacketId } from '../../core/model/packet.ts';
 import { spellingOf } from '../../wire/spellings.ts';
-import { Framer, type Frame } from './framer.ts';
+import { Framer } from './framer.ts';
+import type { Frame } from './link-frame.ts';
 import {
   layersIn,
   lookupOf,

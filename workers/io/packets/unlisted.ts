@@ -5,7 +5,7 @@ import type { IndexedCapture } from '../../protocols/messaging/capture/contents.
 import type { Sighting } from '../../protocols/messaging/capture/state.ts';
 import { headerOf, type Header } from '../captures/headers.ts';
 import { payloadOf, Streams } from '../captures/streams.ts';
-import { payloadIn, type Frame } from './framer.ts';
+import { payloadOfStream, type Frame } from './link-frame.ts';
 
 const PAUSE_PACKETS = 256;
 
@@ -45,6 +45,6 @@ export function* unlistedPacket(capture: IndexedCapture, id: PacketId): Steps<Un
     const [header, earlier] = read(at);
     if (isNeeded(header, own)) streams.take(header, payloadOf(earlier, header), hints);
   }
-  const payload = payloadIn(streams.take(own, payloadOf(bytes, own), wanted.hints));
+  const payload = payloadOfStream(streams.take(own, payloadOf(bytes, own), wanted.hints));
   return { number: place + 1, bytes, payload, captured: wanted.link! };
 }
