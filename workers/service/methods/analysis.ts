@@ -1,0 +1,64 @@
+/** Answers questions about a run: causes, consequences, operations and packets. */
+import type { Simulator } from '../contract.ts';
+import { readFilter } from '../../io/scenarios/filter.ts';
+import { Urgency } from '../jobs.ts';
+import { answerOrProblem, type Service } from './service.ts';
+
+const loadAnalyses = () => import('../analyses.ts');
+
+type Method = 'detours' | 'consequence' | 'why' | 'trials' | 'operations' | 'packets' | 'packet';
+
+export function analysisMethods(service: Service): Pick<Simulator, Method> {
+  const { jobs, runs, operationsFollower, trafficFollower } = service;
+
+  return {
+    async detours(run, branch, event, link) {
+      const { detoursOf } = await loadAnalyses();
+      const tape = runs.tape(run, branch);
+      return tape ? jobs.newest(`${run}/detours`, Urgency.answer, detoursOf(tape, event, link)) : null;
+    },
+
+    async consequence(run, branch, event) {
+      const { findConsequence } = await loadAnalyses();
+      const tape = runs.tape(run, branch);
+      return tape ? jobs.newest(`${run}/consequence`, Urgency.ahead, findConsequence(tape, event)) : null;
+    },
+
+    async why(run, branch, event, missing) {
+      const { tape } = runs.find(run, branch).branch;
+      const { CausesReader } = await loadAnalyses();
+      return jobs.finish(Urgency.answer, new CausesReader(tape).why(event, missing));
+    },
+
+    async trials(run, branch, loss, cause) {
+      const { trialsOf } = await loadAnalyses();
+      const tape = runs.tape(run, branch);
+      return tape ? jobs.newest(`${run}/trials`, Urgency.ahead, trialsOf(tape, loss, cause)) : null;
+    },
+
+    async operations(run, branch) {
+      const { tape } = runs.find(run, branch).branch;
+      return operationsFollower.ask(tape, (reader) => jobs.finish(Urgency.answer, reader.read(tape.events)));
+    },
+
+    async packets(run, branch, text, first, fields = []) {
+      const { tape } = runs.find(run, branch).branch;
+      // The file of a large capture may have changed since it was opened.
+      const list = await answerOrProblem(() => {
+        const filter = text.trim() === '' ? null : readFilter(text);
+        return trafficFollower.ask(tape, (reader) =>
+          jobs.finish(Urgency.answer, reader.list(tape.events, filter, first, fields)),
+        );
+      });
+      return list.ok ? list.value : list;
+    },
+
+    async packet(run, branch, packet, event = Infinity) {
+      const { tape } = runs.find(run, branch).branch;
+      const detail = await answerOrProblem(() =>
+        trafficFollower.ask(tape, (reader) => jobs.run(Urgency.answer, reader.detail(tape.events, packet, event)).done),
+      );
+      return detail.ok ? detail.value : null;
+    },
+  };
+}

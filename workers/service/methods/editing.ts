@@ -1,0 +1,100 @@
+/** What the editors need of scenarios, and the branches that edits make. */
+import type { BranchEdit, Simulator } from '../contract.ts';
+import { drawn } from '../../io/scenarios/drawn.ts';
+import { InputError } from '../../io/text/input-error.ts';
+import { offersOf } from '../../io/scenarios/placement.ts';
+import { checkIntervention, namesOf } from '../../io/scenarios/scenario.ts';
+import { checkMemory } from '../../io/scenarios/size.ts';
+import { Urgency } from '../jobs.ts';
+import { isOfRealProcesses, protocolsOf } from '../../core/kernel/folds.ts';
+import type { Setup } from '../../core/kernel/world.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import { registryFor } from '../../io/scenarios/needs.ts';
+import { answerOrProblem, type Service } from './service.ts';
+
+const loadFiles = () => import('../files.ts');
+const loadRerun = () => import('../../io/scenarios/rerun.ts');
+
+/** An intervention from the page is validated like one in a file. */
+function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): void {
+  const { scenario, interventions } = setup;
+  if (protocolsOf(scenario, setup.registry).some(({ view }) => view.recorded)) throw new InputError('capture.fixed');
+  if (isOfRealProcesses(scenario, setup.registry)) throw new InputError('node.recorded');
+  if (edit.kind === 'draw') {
+    const after = drawn(scenario, edit.do, registry);
+    checkMemory(after, registry, after.horizon);
+  } else if (edit.kind !== 'remove') {
+    checkIntervention(edit.do, namesOf(scenario, interventions, registry), 'do');
+  }
+}
+
+type Method = 'offers' | 'shortForm' | 'readShort' | 'nodeChallenges' | 'expand' | 'simulate' | 'branch';
+
+export function editingMethods(service: Service): Pick<Simulator, Method> {
+  const { jobs, tasks, runs } = service;
+
+  /** Some edits of a scenario bring other protocols. */
+  async function registryAfter(edit: BranchEdit, { scenario, registry }: Setup): Promise<Registry> {
+    if (edit.kind !== 'draw') return registry;
+    if (edit.do.kind === 'settings') return registryFor(scenario, service.catalog);
+    return ['run', 'source'].includes(edit.do.kind) ? registryFor({ ...edit.do, runs: {} }, service.catalog) : registry;
+  }
+
+  return {
+    async offers() {
+      return offersOf(await service.catalog.registry());
+    },
+
+    async shortForm(run, branch) {
+      const { scenario } = runs.find(run, branch).branch.tape.setup;
+      const { shortFormOf } = await import('../../io/scenarios/short/describe.ts');
+      return shortFormOf(scenario, await registryFor({ ...scenario, runs: {} }, service.catalog));
+    },
+
+    async readShort(text) {
+      const { loadShort } = await import('../../io/scenarios/short/describe.ts');
+      return answerOrProblem(async () => (await loadShort(text, service.catalog)).scenario);
+    },
+
+    async nodeChallenges() {
+      return (await import('../../io/maelstrom/starters/starters.ts')).nodeChallenges;
+    },
+
+    async expand(document) {
+      const { expandShort } = await import('../../io/scenarios/short/describe.ts');
+      return answerOrProblem(
+        async () => expandShort(document, await registryFor({ source: { document } }, service.catalog)).scenario,
+      );
+    },
+
+    async simulate(run) {
+      const { scenario } = runs.find(run, 0).run;
+      const { simulated } = await loadFiles();
+      return answerOrProblem(async () => simulated(scenario, await service.catalog.registry()));
+    },
+
+    async branch(run, parent, edit) {
+      const found = runs.find(run, parent);
+      if (
+        'id' in edit &&
+        edit.kind !== 'add' &&
+        !found.branch.info.interventions.some((intervention) => intervention.id === edit.id)
+      ) {
+        return { ok: false, problem: { key: 'branch.no-intervention', args: { id: edit.id } } };
+      }
+      const { setup } = found.branch.tape;
+      const made = await answerOrProblem(async () => {
+        const registry = await registryAfter(edit, setup);
+        checkEdit(edit, setup, registry);
+        const repeats = edit.kind === 'draw' && edit.do.kind === 'source' && edit.do.rerun;
+        const again = repeats
+          ? (await loadRerun()).rerun(setup, drawn(setup.scenario, edit.do, registry), registry)
+          : undefined;
+        const track = tasks.stoppable('run');
+        return jobs.finish(Urgency.picture, found.run.fork(found.branch, edit, track, registry, again));
+      });
+      if (made.ok) runs.computeAhead(found.run, made.value.branch);
+      return made;
+    },
+  };
+}

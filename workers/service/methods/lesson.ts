@@ -1,0 +1,45 @@
+/** Plans and judges lessons and suggestions. */
+import type { BranchId, RunId, Simulator } from '../contract.ts';
+import { Urgency } from '../jobs.ts';
+import type { Judging } from '../../analysis/lessons/judge.ts';
+import { registryFor } from '../../io/scenarios/needs.ts';
+import { answerOrProblem, type Service } from './service.ts';
+
+const loadLessons = () => import('../lessons.ts');
+
+type Method = 'planLesson' | 'planSuggestion' | 'judgeTask' | 'markLesson';
+
+export function lessonMethods(service: Service): Pick<Simulator, Method> {
+  const { jobs, runs } = service;
+
+  async function judgingOf(run: RunId, branch: BranchId): Promise<Judging> {
+    const { scenario } = runs.find(run, branch).branch.tape.setup;
+    // A setting may exchange the scenario's protocols for others.
+    const registry = await registryFor(scenario, service.catalog);
+    return { scenario, registry, catalog: service.catalog, perform: (work) => jobs.finish(Urgency.answer, work) };
+  }
+
+  return {
+    async planLesson(run, branch, lesson) {
+      const [judging, { planLesson }] = await Promise.all([judgingOf(run, branch), loadLessons()]);
+      return answerOrProblem(() => judging.perform(planLesson(judging, lesson)));
+    },
+
+    async planSuggestion(run, branch, suggestion, now) {
+      const [judging, { planSuggestion }] = await Promise.all([judgingOf(run, branch), loadLessons()]);
+      return answerOrProblem(() => judging.perform(planSuggestion(judging, suggestion, now)));
+    },
+
+    async judgeTask(run, branch, task, start, attempt) {
+      const [judging, { judgeTask }] = await Promise.all([judgingOf(run, branch), loadLessons()]);
+      return judgeTask(judging, task, start, attempt);
+    },
+
+    async markLesson(run, branch, lesson, responses) {
+      const [judging, { markResponses, planLesson }] = await Promise.all([judgingOf(run, branch), loadLessons()]);
+      return answerOrProblem(async () =>
+        markResponses(judging, lesson, await judging.perform(planLesson(judging, lesson)), responses),
+      );
+    },
+  };
+}

@@ -1,0 +1,110 @@
+/** Reads a tape at the playhead: events, states and measurements. */
+import { judgeRun } from '../../analysis/figures.ts';
+import type { LargePart, Simulator } from '../contract.ts';
+import { Urgency } from '../jobs.ts';
+import { recordChunk } from '../../core/tape/event-chunk.ts';
+import { findNode } from '../../core/kernel/world.ts';
+import { partsOf, withoutLists } from '../chunk-parts.ts';
+import { progressOf, progressUntil } from '../tasks.ts';
+import type { Service } from './service.ts';
+
+const LARGE_PARTS: readonly LargePart[] = ['charts', 'tracks', 'activity'];
+
+type Method = 'chunk' | 'locate' | 'interrupt' | 'index' | 'computeTo' | 'inspect' | 'measure';
+
+export function playingMethods(service: Service): Pick<Simulator, Method> {
+  const { jobs, tasks, runs } = service;
+
+  return {
+    async chunk(request, slot, port) {
+      const { run, branch } = runs.find(request.run, request.branch);
+      for (const other of run.branches) if (other !== branch) other.tape.rest();
+      const { tape } = branch;
+      const isFar = slot === 'current' && request.first > tape.events;
+      const steps = recordChunk(tape, request);
+      const work = isFar ? tasks.reported('run', steps, () => progressOf(tape.events, request.first)) : steps;
+      const recorded = jobs.newest(
+        `${request.run}/chunk/${slot}`,
+        slot === 'current' ? Urgency.picture : Urgency.ahead,
+        work,
+      );
+      if (isFar) runs.computeAhead(run, request.branch);
+      const chunk = await recorded;
+      if (!chunk || !port) return chunk;
+      for (const part of partsOf(chunk)) port.postMessage(part);
+      port.postMessage(null);
+      return withoutLists(chunk);
+    },
+
+    async locate(run, branch, time) {
+      const found = runs.find(run, branch);
+      const { tape } = found.branch;
+      const isFar = tape.nextTime !== null && tape.nextTime <= time;
+      const work = isFar
+        ? tasks.reported('run', tape.locate(time), () => progressUntil(tape, time))
+        : tape.locate(time);
+      const located = jobs.newest(`${run}/locate`, Urgency.picture, work);
+      if (isFar) runs.computeAhead(found.run, branch);
+      return (await located) ?? tape.events - 1;
+    },
+
+    async interrupt(run) {
+      jobs.callOff(`${run}/locate`);
+      jobs.callOff(`${run}/chunk/current`);
+    },
+
+    async index(run, branch) {
+      const found = runs.find(run, branch).branch;
+      return found.tape.index(branch, runs.isAhead(found));
+    },
+
+    async computeTo(run, branch, time) {
+      const found = runs.find(run, branch);
+      found.branch.wanted = Math.max(found.branch.wanted, time);
+      runs.computeAhead(found.run, branch);
+    },
+
+    async inspect(run, branch, event, node, process) {
+      const { tape } = runs.find(run, branch).branch;
+      const kernel = await jobs.run(Urgency.answer, tape.kernelAt(event + 1)).done;
+      if (!kernel) return null;
+      const { world } = kernel;
+      const index = world.nodes[findNode(world, node)]?.processes.find(
+        (candidate) => world.processes[candidate]!.name === process,
+      );
+      const record = index === undefined ? undefined : world.processes[index]!;
+      tape.leave(world);
+      return record?.state === undefined
+        ? null
+        : { event, state: record.state, panels: record.entry.view.panels(record.state) };
+    },
+
+    async measure(run, branch, event, where = 'playhead', parts = LARGE_PARTS, playhead) {
+      // The page may still poll a run that is being closed.
+      const tape = runs.tape(run, branch);
+      if (!tape) return null;
+      const kernel = await jobs.newest(`${run}/measure/${where}`, Urgency.answer, tape.kernelAt(event + 1));
+      if (!kernel) return null;
+      const { world, folds, worldView } = kernel;
+      tape.leave(world);
+      const readAt = kernel.readingTime(playhead);
+      const work = folds.report(world, readAt)!;
+      const system = folds.system(world, 'recent', work);
+      const charts = folds.chartReading(world, worldView);
+      return {
+        branch,
+        event,
+        time: world.time,
+        metrics: folds.metricValues(world, readAt),
+        drops: world.drops,
+        work,
+        system,
+        expectations: judgeRun(kernel, readAt),
+        windows: folds.countsByWindow(world, readAt),
+        ...charts,
+        warnings: system?.warning ? [system.warning, ...charts.warnings] : charts.warnings,
+        ...Object.fromEntries(LARGE_PARTS.filter((part) => !parts.includes(part)).map((part) => [part, []])),
+      };
+    },
+  };
+}

@@ -1,0 +1,45 @@
+/** Hunts, explores and sweeps: many runs, none of which is open. */
+import type { Simulator } from '../contract.ts';
+import type { Searches } from '../searches.ts';
+import { answerOrProblem, type Service } from './service.ts';
+
+type Method = 'hunt' | 'counterexample' | 'explore' | 'exploredWay' | 'variables' | 'planSweep' | 'sweepRun';
+
+export function searchMethods(service: Service): Pick<Simulator, Method> {
+  let loaded: Searches | null = null;
+
+  async function loadSearches(): Promise<Searches> {
+    const searches = await import('../searches.ts');
+    return (loaded ??= new searches.Searches(service.catalog));
+  }
+
+  return {
+    async hunt(request, seeds) {
+      return answerOrProblem(async () => (await loadSearches()).hunt(request, seeds));
+    },
+
+    async counterexample(request, seed, small) {
+      return answerOrProblem(async () => (await loadSearches()).counterexample(request, seed, small));
+    },
+
+    async explore(request, states) {
+      return answerOrProblem(async () => (await loadSearches()).explore(request, states));
+    },
+
+    async exploredWay() {
+      return (await loadSearches()).exploredWay();
+    },
+
+    async variables(request) {
+      return (await import('../sweeps.ts')).variables(request, service.catalog);
+    },
+
+    async planSweep(request) {
+      return answerOrProblem(async () => (await import('../sweeps.ts')).plan(request, service.catalog));
+    },
+
+    async sweepRun(request, method) {
+      return answerOrProblem(async () => (await import('../sweeps.ts')).run(request, method, service.catalog));
+    },
+  };
+}
