@@ -236,16 +236,30 @@ describe('the repository', () => {
   });
 
   test('exports nothing that nobody uses', () => {
-    const uses = new Map<string, number>();
-    for (const { text } of program) {
-      for (const [word] of text.matchAll(/[A-Za-z_]\w*/g)) uses.set(word, (uses.get(word) ?? 0) + 1);
+    const wordsOf = new Map(program.map(({ path: file, text }) => [file, new Set(text.match(/\w+/g))]));
+    const users = new Map<string, string[]>();
+    const passedOn = new Set<string>();
+    for (const { path: file, text } of program) {
+      for (const [, how, name] of text.matchAll(/(import\(|export \* from |export type \* from |from )'(\.[^'?]+)/g)) {
+        const target = path.posix.join(path.posix.dirname(file), name!);
+        users.set(target, [...(users.get(target) ?? []), file]);
+        if (how !== 'from ') passedOn.add(target);
+      }
     }
+    // A module that is loaded lazily or exported whole may be used by a file that does not import it.
+    const usersOf = (file: string): string[] =>
+      passedOn.has(file) ? [...wordsOf.keys()].filter((other) => other !== file) : (users.get(file) ?? []);
+    const isUsed = ({ path: file, text }: SourceFile, name: string): boolean =>
+      usersOf(file).some((user) => wordsOf.get(user)!.has(name)) || text.split(new RegExp(`\\b${name}\\b`)).length > 2;
     const exported = /^export (?:declare |abstract |async )*(?:const|function\*?|class|type|interface) (\w+)/gm;
-    // What the page finds by the name of its file is used by its own name nowhere.
+    // The page, the sandbox and the package's users find these files by their names.
+    const isEntry = /\/(view|controls|pseudocode|scenarios|(eager-)?text\.\w+|guest\/main)\.ts$|^workers\/library\//;
     const dead = program
-      .filter((file) => !isTest(file.path) && !/\/(view|controls|pseudocode|scenarios|text\.\w+)\.ts$/.test(file.path))
-      .flatMap(({ path: file, text }) =>
-        [...text.matchAll(exported)].filter(([, name]) => uses.get(name!) === 1).map(([, name]) => `${file}: ${name}`),
+      .filter((file) => !isTest(file.path) && !isEntry.test(file.path))
+      .flatMap((file) =>
+        [...file.text.matchAll(exported)]
+          .filter(([, name]) => !isUsed(file, name!))
+          .map(([, name]) => `${file.path}: ${name}`),
       );
     expect(dead).toEqual([]);
   });

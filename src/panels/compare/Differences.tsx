@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { actionText, valueText } from '../../run/interventions/sentences.ts';
-import { usePolicy } from '../controls/usePolicyName.ts';
+import { usePolicy } from '../controls/usePolicy.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { labelChange } from '../settings/labels.ts';

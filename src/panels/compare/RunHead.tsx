@@ -6,7 +6,7 @@ import { kindsIn, appearanceOf } from '../../base/protocols/appearance.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { Differences } from './Differences.tsx';
-import { usePolicy } from '../controls/usePolicyName.ts';
+import { usePolicy } from '../controls/usePolicy.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
 import './compare.css';
 

@@ -8,7 +8,7 @@ import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { controlsOf } from '../../run/settings/catalogue.ts';
 import { applies, actionOf } from '../../run/settings/settings.ts';
-import { usePolicy } from './usePolicyName.ts';
+import { usePolicy } from './usePolicy.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import './controls.css';
 

@@ -3,7 +3,6 @@ import { SECOND } from '../../../core/model/time.ts';
 
 /** `generic` is no particular program: it tries every failure again anywhere, and has Envoy's limits. */
 export const programs = ['generic', 'nginx', 'haproxy', 'envoy'] as const;
-export type Program = (typeof programs)[number];
 
 /** How an attempt fails without a response. `reset`: the connection ended after the request was sent. */
 export const connectionFailures = ['refused', 'connect-timeout', 'reset', 'timeout'] as const;
