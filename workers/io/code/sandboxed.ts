@@ -1,5 +1,4 @@
 /** A runner whose algorithm lives in the sandbox. Only JSON text crosses the border, and only what has changed. */
-import type { JSValueHandle } from 'quickjs-wasi';
 import * as v from 'valibot';
 import { CodeStopped } from '../../core/model/fault.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
@@ -8,15 +7,17 @@ import type { Handled, Known, Mistake, Result, Runner } from '../../protocols/al
 // oxlint-disable-next-line import/default -- Vite gives the file's text
 import runnerSource from '../../protocols/algorithms/own/runner.ts?raw';
 import { PARAMETERS, toCommonJs, type Compiled } from './compile.ts';
-import { createSandbox } from './quickjs.ts';
+import { Engine, type Handle } from './engine.ts';
+import { compiledQuickJs } from './quickjs.ts';
 import type { Watchdog } from './watchdog.ts';
 
 /** Characters of one answer: a state with the messages of its event. */
 export const ANSWER_MAX = 2_000_000;
 
 /** Inside the sandbox: makes the runner, and keeps what each node knows. */
-const GUEST = `(exported, random) => {
+const GUEST = `(exported, draw) => {
   const { parse, stringify } = JSON;
+  const random = (below) => +draw(below);
   const trace = { line: 0, loops: 0 };
   const nodes = new Map();
   const netsplit = { defineProtocol: (definition) => definition, MILLISECOND: ${MILLISECOND}, SECOND: ${SECOND} };
@@ -69,7 +70,6 @@ function isMistake(value: unknown): boolean {
 function mistakeOf(error: unknown): Mistake {
   if (!(error instanceof Error) || error instanceof CodeStopped) throw error;
   const mistake = { what: `${error.name}: ${error.message}`, line: 0, stack: error.stack ?? '' };
-  if ('dispose' in error && typeof error.dispose === 'function') error.dispose();
   return {
     ...mistake,
     kind: /interrupted/.test(mistake.what) ? 'steps' : /out of memory/.test(mistake.what) ? 'memory' : 'error',
@@ -78,22 +78,29 @@ function mistakeOf(error: unknown): Mistake {
 
 /** @returns the runner, or the mistake that the file has made while it was loaded */
 export async function sandboxedRunner({ body, file }: Compiled, watchdog: Watchdog): Promise<Result<Runner>> {
-  const { vm, limited } = await createSandbox(watchdog);
   let random = (_below: number): number => 0;
-  const draw = vm.newFunction('random', (below) =>
-    vm.newNumber(random(Math.max(1, Math.floor(below.toNumber()) || 1))),
+  const engine = new Engine(await compiledQuickJs(), {
+    call: (_name, below) => String(random(Math.max(1, Math.floor(Number(below)) || 1))),
+    wallClock: () => 0n,
+    hasFailed: () => false,
+    watchdog,
+    guest: 'function',
+  });
+  const exported = engine.evaluate(
+    `((exports) => {${toCommonJs(runnerSource, 'runner')}\nreturn exports})({})`,
+    'runner',
   );
-  const exported = vm.evalCode(`((exports) => {${toCommonJs(runnerSource, 'runner')}\nreturn exports})({})`, 'runner');
-  const guest = vm.callFunction(vm.evalCode(GUEST, 'runner'), vm.undefined, exported, draw);
+  const guest = engine.call(engine.evaluate(GUEST, 'runner'), exported, engine.hostFunction('random'));
   /** What the guest has of each node. */
   const sent = new Map<string, { -readonly [Key in keyof Known]?: Json }>();
 
-  function call<Value>(request: readonly unknown[], load?: () => JSValueHandle): Result<Value> {
-    watchdog.beginStep(load !== undefined);
-    const text = vm.newString(JSON.stringify(request));
+  function call<Value>(request: readonly unknown[], load?: () => Handle): Result<Value> {
+    engine.resetSteps(load !== undefined);
     try {
-      const answer = limited(() => vm.callFunction(guest, vm.undefined, text, load?.() ?? vm.undefined));
-      const json = answer.consume((handle) => (handle.isString ? handle.toString() : 'null'));
+      const answer = engine.call(guest, engine.newString(JSON.stringify(request)), ...(load ? [load()] : []));
+      const isText = engine.isString(answer);
+      if (!isText) engine.free(answer);
+      const json = isText ? engine.takeString(answer) : 'null';
       if (json.length > ANSWER_MAX) throw new Error('out of memory');
       const result: Result<Value> & Json = JSON.parse(json);
       if (!isObject(result)) throw new Error(DAMAGED);
@@ -102,8 +109,6 @@ export async function sandboxedRunner({ body, file }: Compiled, watchdog: Watchd
     } catch (error) {
       sent.clear();
       return { mistake: mistakeOf(error) };
-    } finally {
-      if (!watchdog.hasStopped) text.dispose();
     }
   }
 
@@ -113,7 +118,7 @@ export async function sandboxedRunner({ body, file }: Compiled, watchdog: Watchd
     return Object.fromEntries(Object.entries(known).filter(([key, value]) => Reflect.get(had, key) !== value));
   }
 
-  const loaded = call(['describe'], () => vm.evalCode(`(function (${PARAMETERS.join()}) {${body}\n})`, file));
+  const loaded = call(['describe'], () => engine.evaluate(`(function (${PARAMETERS.join()}) {${body}\n})`, file));
   if ('mistake' in loaded) return loaded;
   return {
     value: {

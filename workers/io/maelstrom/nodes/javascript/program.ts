@@ -14,7 +14,7 @@ import { compiledQuickJs, MEMORY_MAX } from '../../../code/quickjs.ts';
 import { InputError } from '../../../text/input-error.ts';
 import { Output, randomBlock, wallClockOffset } from '../environment.ts';
 import { unbundle } from './bundle.ts';
-import { Engine, type Handle, type Snapshot } from './engine.ts';
+import { Engine, type Handle, type Snapshot } from '../../../code/engine.ts';
 import type { Definition } from './guest/loader.ts';
 import { moduleOf } from './module.ts';
 import { HOST_FUNCTIONS, runtimeText } from './runtime.ts';
@@ -81,6 +81,7 @@ class JavaScriptNode implements NodeInstance {
       wallClock: () => offset + BigInt(Math.floor(this.now)),
       hasFailed: () => this.isRunning && this.output.failure !== undefined,
       watchdog: template.watchdog,
+      guest: 'process' as const,
     };
     this.engine = new Engine(template.module, host, template.snapshot);
   }
@@ -177,7 +178,13 @@ export async function javaScriptProgram(code: string, file: string): Promise<Nod
   const files = unbundle(code, file);
   const module = await compiledQuickJs();
   const watchdog = new Watchdog(code, files[0]?.name ?? file);
-  const engine = new Engine(module, { call: () => undefined, wallClock: () => 0n, hasFailed: () => false, watchdog });
+  const engine = new Engine(module, {
+    call: () => undefined,
+    wallClock: () => 0n,
+    hasFailed: () => false,
+    watchdog,
+    guest: 'process',
+  });
   const hostFunctions = HOST_FUNCTIONS.map((name) => engine.hostFunction(name));
   const exported = engine.call(engine.evaluate(runtimeText(), 'node:internal'), ...hostFunctions);
   const entry = (name: string): Handle => engine.call(exported, engine.newString(name));

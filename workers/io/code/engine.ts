@@ -1,9 +1,9 @@
 /**
  * One QuickJS, through the exports of its WebAssembly module. The package's own class makes an engine only
- * asynchronously, and the kernel needs a new node within an event: at a restart, and on a branch.
+ * asynchronously, and the kernel needs a new Maelstrom node within an event: at a restart, and on a branch.
  */
-import { MEMORY_MAX, POLLS_MAX, STACK_MAX } from '../../../code/quickjs.ts';
-import { WATCHDOG_CLOCK, type Watchdog } from '../../../code/watchdog.ts';
+import { MEMORY_MAX, POLLS_MAX, STACK_MAX } from './quickjs.ts';
+import { WATCHDOG_CLOCK, type Watchdog } from './watchdog.ts';
 
 /** The address of a value in the guest. Whoever gets one frees it. */
 export type Handle = number;
@@ -15,8 +15,8 @@ type Exports = { readonly memory: WebAssembly.Memory } & {
       | `wasm_${'malloc' | 'free'}`
       | `qjs_${'init' | 'eval' | 'call' | 'free_value' | 'free_cstring' | 'execute_pending_job'}`
       | `qjs_new_${'string' | 'number' | 'host_function'}`
-      | `qjs_get_${'undefined' | 'string_len' | 'float64' | 'exception' | 'value_ptr'}`
-      | `qjs_is_${'exception' | 'job_pending'}`
+      | `qjs_get_${'undefined' | 'string_len' | 'float64' | 'exception' | 'value_ptr' | 'prop_string'}`
+      | `qjs_is_${'exception' | 'job_pending' | 'undefined' | 'string'}`
       | `qjs_set_${'memory_limit' | 'max_stack_size' | 'interrupt_handler' | 'promise_rejection_handler'}`
   ]: (...args: number[]) => number;
 };
@@ -28,6 +28,11 @@ export type Host = {
   readonly wallClock: () => bigint;
   readonly hasFailed: () => boolean;
   readonly watchdog: Watchdog;
+  /**
+   * A `function` is called and returns: running out of memory is an error that it can catch. A `process` has an event
+   * loop: its unhandled rejections are tracked, and running out of memory ends it.
+   */
+  readonly guest: 'function' | 'process';
 };
 
 /** An engine between two calls. Its handles hold in every copy. */
@@ -48,6 +53,7 @@ export class Engine {
   private readonly wasm: Exports;
   private readonly scratch: number;
   private readonly watchdog: Watchdog;
+  private readonly isProcess: boolean;
   private polls = 0;
   private view = new Uint8Array(0);
   private words = new Uint32Array(0);
@@ -56,6 +62,7 @@ export class Engine {
     const wasm = new WebAssembly.Instance(module, this.imports(host)).exports as Exports;
     this.wasm = wasm;
     this.watchdog = host.watchdog;
+    this.isProcess = host.guest === 'process';
     if (snapshot) {
       wasm.memory.grow((snapshot.memory.length - this.bytes.length) / PAGE);
       this.bytes.set(snapshot.memory);
@@ -64,11 +71,11 @@ export class Engine {
     }
     wasm['_initialize']();
     wasm.qjs_init();
-    // A program can catch the error of this limit. `isOutOfMemory` tells of the real one, which is lower.
-    wasm.qjs_set_memory_limit(2 * MEMORY_MAX);
+    // The guest can catch the error of this limit, so a process reaches that of `isOutOfMemory` first.
+    wasm.qjs_set_memory_limit(this.isProcess ? 2 * MEMORY_MAX : MEMORY_MAX);
     wasm.qjs_set_max_stack_size(STACK_MAX);
     wasm.qjs_set_interrupt_handler(1);
-    wasm.qjs_set_promise_rejection_handler(1);
+    if (this.isProcess) wasm.qjs_set_promise_rejection_handler(1);
     this.scratch = wasm.wasm_malloc(SCRATCH);
   }
 
@@ -77,11 +84,11 @@ export class Engine {
   }
 
   get isOutOfMemory(): boolean {
-    return this.bytes.length > MEMORY_MAX;
+    return this.isProcess && this.bytes.length > MEMORY_MAX;
   }
 
-  resetSteps(): void {
-    this.watchdog.beginStep();
+  resetSteps(isLoading = false): void {
+    this.watchdog.beginStep(isLoading);
     this.polls = 0;
   }
 
@@ -143,6 +150,10 @@ export class Engine {
     return text;
   }
 
+  isString(handle: Handle): boolean {
+    return this.wasm.qjs_is_string(handle) !== 0;
+  }
+
   free(handle: Handle): void {
     this.wasm.qjs_free_value(handle);
   }
@@ -184,7 +195,21 @@ export class Engine {
   }
 
   private exception(): Error {
-    return new Error(this.takeString(this.wasm.qjs_get_exception()));
+    const thrown = this.wasm.qjs_get_exception();
+    if (this.isProcess) return new Error(this.takeString(thrown));
+    const [message, name = 'Error', stack = ''] = ['message', 'name', 'stack'].map((key) =>
+      this.propertyOf(thrown, key),
+    );
+    const error = Object.assign(new Error(message ?? this.stringOf(thrown)), { name, stack });
+    this.free(thrown);
+    return error;
+  }
+
+  private propertyOf(object: Handle, key: string): string | undefined {
+    const value = this.withText(key, (name) => this.wasm.qjs_get_prop_string(object, name));
+    if (!this.wasm.qjs_is_undefined(value) && !this.wasm.qjs_is_exception(value)) return this.takeString(value);
+    this.free(value);
+    return undefined;
   }
 
   private checked(result: Handle): Handle {
