@@ -42,7 +42,8 @@ export async function bundled(name) {
     build: {
       ssr: entry,
       target: 'node20',
-      minify: false,
+      // Only the command line is published.
+      minify: name === 'netsplit',
       write: false,
       license: { fileName: `${name}.licenses.md` },
       rollupOptions: {

@@ -51,7 +51,7 @@ export async function builtLibrary() {
       minify: false,
       license: { fileName: 'licenses.md' },
       lib: { entry: Object.fromEntries(entries.map((name) => [name, `workers/library/${name}.ts`])), formats: ['es'] },
-      rolldownOptions: { output: { comments: false } },
+      rolldownOptions: { output: { comments: false, minify: { compress: true, mangle: { toplevel: false } } } },
     },
   });
   writeDeclarations();
