@@ -68,7 +68,7 @@ test('a person asks a client to write, and a server to stand for election', asyn
   await inspector.getByLabel('key').fill('color');
   await inspector.getByLabel('value').fill('blue');
   await isAccessible(page, '.inspector');
-  await inspector.getByRole('button', { name: 'Ask' }).click();
+  await inspector.getByRole('button', { name: 'Send', exact: true }).click();
   await settle(page);
   await expect(page.getByRole('button', { name: 'Undo: Ask C1: color ← blue' })).toBeVisible();
   await expect(
@@ -77,7 +77,7 @@ test('a person asks a client to write, and a server to stand for election', asyn
 
   await clickAt(page, await placeOfNode(node(page, 'S2')));
   await inspector.getByLabel('Request type').selectOption('Start an election now');
-  await inspector.getByRole('button', { name: 'Ask' }).click();
+  await inspector.getByRole('button', { name: 'Send', exact: true }).click();
   await settle(page);
   await expect(page.getByRole('button', { name: 'Undo: Ask S2: campaign' })).toBeVisible();
   await goTo(page, '3 s');

@@ -12,7 +12,7 @@ export const texts = {
   'charts.waterfall.recent': 'Recent',
   'charts.waterfall.slowest': 'Slowest',
   'charts.waterfall.failed': 'Failed',
-  'charts.waterfall.open': 'under way',
+  'charts.waterfall.open': 'in flight',
   'charts.waterfall.failed-after': 'failed, {took}',
   'charts.waterfall.omitted': '{count} more spans are not shown.',
   'charts.span.request': 'request of {name}',

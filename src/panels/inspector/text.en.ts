@@ -8,7 +8,7 @@ export const texts = {
   'inspector.was': 'was {value}',
   'inspector.ask': 'Request',
   'inspector.ask.what': 'Request type',
-  'inspector.ask.do': 'Ask',
+  'inspector.ask.do': 'Send',
   'inspector.clock': 'Clock',
   'inspector.links': 'Links',
   'inspector.links.count_one': '{count} link',

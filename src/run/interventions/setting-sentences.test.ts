@@ -36,7 +36,7 @@ describe('a setting', () => {
     ],
     [set({ weights: [5, 1, 0.5] }), 'You set the weights to 5, 1, 0.5. Later steps are recalculated.'],
     [set({ weights: [1, 5, 1] }, 'LB', 1), 'You set the weight of S2 to 5. Later steps are recalculated.'],
-    [set({ connectionsMax: 9 }, 'LB'), 'You set the limit of requests under way to 9. Later steps are recalculated.'],
+    [set({ connectionsMax: 9 }, 'LB'), 'You set the limit of requests in flight to 9. Later steps are recalculated.'],
     [set({ attemptTimeout: 250_000_000 }), 'You set the timeout per attempt to 250 ms. Later steps are recalculated.'],
     [set({ sticky: true }), 'You set the sticky sessions to on. Later steps are recalculated.'],
     [

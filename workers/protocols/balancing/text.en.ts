@@ -41,7 +41,7 @@ export const texts = {
   'setting.policy.power-of-two': 'Power of two choices',
   'setting.policy.power-of-two.how': 'the least loaded of a few drawn at random',
   'setting.policy.least-connections': 'Least connections',
-  'setting.policy.least-connections.how': 'the fewest requests under way for its weight',
+  'setting.policy.least-connections.how': 'the fewest requests in flight for its weight',
   'setting.policy.weighted-least-connections': 'Weighted least connections',
   'setting.policy.weighted-least-connections.how':
     'IPVS: the fewest connections for its weight; closed ones count a little',
@@ -78,7 +78,7 @@ export const texts = {
   'setting.slowStart': 'slow start',
   'setting.aggression': 'slow start’s aggression',
   'setting.requestsMax': 'limit of requests per server (0: none)',
-  'setting.connectionsMax': 'limit of requests under way (0: none)',
+  'setting.connectionsMax': 'limit of requests in flight (0: none)',
   'setting.pendingMax': 'limit of waiting requests',
   'setting.scaleTarget': 'target requests per second per server (0: no scaling)',
   'setting.scaleInterval': 'scaling interval',

@@ -130,7 +130,7 @@ export const texts = {
   'metric.messagesLost': 'Messages lost',
   'metric.messagesRefused': 'Messages refused or given up',
   'metric.messagesSuperseded': 'Superseded by compaction',
-  'metric.messagesUnderWay': 'Messages under way',
+  'metric.messagesUnderWay': 'Messages in flight',
   'metric.messagesStored': 'Messages stored',
   'metric.messagesOffline': 'Stored only on nodes that are down',
   'invariant.broker.accounted': 'Every message is accounted for: no message vanishes without a cause',

@@ -102,7 +102,7 @@ export const texts = {
   'kafka.failed.sentence':
     '<b>{group}</b> refuses <n>{node}</n> with <b>{error}</b>. The error is fatal: it reads nothing until it is restarted.',
   'kafka.timeout.sentence': '<n>{node}</n> gets no answer from <n>{broker}</n> in time, and closes the connection.',
-  'kafka.timeout.why': '<v>{request}</v> sent <b>{waited}</b> ms ago; requests under way <b>{requests}</b>',
+  'kafka.timeout.why': '<v>{request}</v> sent <b>{waited}</b> ms ago; requests in flight <b>{requests}</b>',
 
   'kafka.says.leads': 'leader',
   'kafka.says.in-sync': 'in sync',
