@@ -10,7 +10,7 @@ export type { Field };
 /** The names that `decode` and `encode` take. */
 export const formats: readonly string[] = codecNames;
 
-/** Who sends the message, and what the call for the message before it has returned as `conversation`. */
+/** The sender of the message, and the `conversation` that the call for the previous message returned. */
 export type Context = { readonly sender?: 'client' | 'server'; readonly conversation?: Json };
 
 function codecOf(format: string): Codec {

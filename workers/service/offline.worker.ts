@@ -28,7 +28,7 @@ self.addEventListener('fetch', (event) => {
   else if (build.files.includes(file)) event.respondWith(networkFirst(request, file));
 });
 
-/** One file after another: whoever looks at the page meanwhile needs the network more. */
+/** Fetches one file at a time, to leave the bandwidth to the open page. */
 async function fetchBuild(): Promise<void> {
   const cache = await caches.open(prefix + build.version);
   for (const file of build.files) {

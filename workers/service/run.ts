@@ -110,7 +110,7 @@ export class Run {
     };
   }
 
-  /** Keeps no more keyframes than its part of a budget that so many runs share. */
+  /** Limits the keyframes to this run's share of a budget that `runs` runs divide. */
   shareBudget(runs: number): void {
     this.#keyframes.limit(this.#keyframeBudget / runs);
   }

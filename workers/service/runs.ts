@@ -1,4 +1,4 @@
-/** The open runs: begun, computed ahead of whoever looks at them, and closed. */
+/** Opens and closes runs, and computes them ahead of the playhead. */
 import type { BranchId, Recording, RunId, RunInfo } from './contract.ts';
 import { checkMemory } from '../io/scenarios/size.ts';
 import { type Jobs, Urgency } from './jobs.ts';
@@ -60,7 +60,7 @@ export class Runs {
     return { run: found, branch: inside };
   }
 
-  /** For whoever may ask about a run that is just being closed. */
+  /** Undefined for a closed run, since a request may arrive while its run is being closed. */
   tape(run: RunId, branch: BranchId): Tape | undefined {
     return this.#runs.get(run)?.branch(branch)?.tape;
   }

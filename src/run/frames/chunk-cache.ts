@@ -29,7 +29,7 @@ export class ChunkCache {
   private readonly asked: { [slot in Slot]: ChunkRequest | null } = { current: null, ahead: null };
   /** For each branch, the first event that is known not to exist. */
   private readonly ends = new Map<BranchId, number>();
-  /** Whoever waits for the next answer, whatever it is. */
+  /** The promises that wait for the worker's next answer, whichever chunk it brings. */
   private waiting: { readonly resolve: () => void; readonly reject: (reason: unknown) => void }[] = [];
   private run: RunId;
   private watch: NodeId | null = null;

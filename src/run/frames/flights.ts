@@ -9,7 +9,7 @@ import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 /** How long a lost packet stays to be seen, torn in two: virtual time, so that back is forward reversed. */
 export const TORN_FOR: Nanoseconds = 40_000_000;
 
-/** The set of flights is kept at every so many events, so that any event's is found by a short walk. */
+/** Events between two stored sets of flights. Any event's set is a short walk from a stored one. */
 const CHECKPOINT_EVERY = 64;
 
 /** One packet on one hop, from the event that put it there up to the one that takes it off. */

@@ -28,7 +28,7 @@ import { TAB_KEY } from './tab-run.ts';
 import type { RecentRun, Version } from './types.ts';
 import type { KeptRun } from '../state/source.ts';
 
-/** What is dragged or typed is written when it has been at rest for so long (ms). */
+/** The debounce delay for saving while the user drags or types (ms). */
 const DRAGGING = 300;
 
 /** Characters that browsers let a tab store. */

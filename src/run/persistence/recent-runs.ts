@@ -15,7 +15,7 @@ import type { KeptRun } from '../state/source.ts';
 
 export { deletePendingFile, pendingFileAt, storePendingFile } from './pending-file.ts';
 
-/** Of the runs that were only viewed, so many are kept: the newest. */
+/** The limit on stored runs that were only viewed. The newest are kept. */
 const VIEWED_MAX = 30;
 
 const runStore = storeIn('netsplit', 'runs');

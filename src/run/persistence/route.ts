@@ -12,7 +12,7 @@ export type Route =
   | { readonly kind: 'link'; readonly id: string; readonly link: string; readonly beside?: string }
   | { readonly kind: 'file' };
 
-/** What is seen by whoever comes without an address: a real network, running. */
+/** The scenario that opens when the URL names none: a real network, running. */
 export const FIRST_SCENARIO = 'routing-abilene';
 
 /**

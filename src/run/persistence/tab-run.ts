@@ -6,13 +6,13 @@ import { normalizeHash } from './route.ts';
 
 export const TAB_KEY = 'netsplit.run';
 
-/** Whether the page was loaded again, or reached through the history; not where somebody has just opened it. */
+/** Whether the page was reloaded or reached through the history, rather than newly opened. */
 export function isReturn(): boolean {
   const [navigation] = performance.getEntriesByType('navigation');
   return navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
 }
 
-/** What this tab had open before its page was loaded again; null for a page that somebody has just opened. */
+/** The run that this tab had open before a reload; null for a newly opened page. */
 export function keptRun(): KeptRun | null {
   if (!isReturn()) return null;
   try {

@@ -115,7 +115,7 @@ export class Playback {
     this.tellIdle();
   }
 
-  /** To a later place of a run, passing what lies between in so many ms; the others go along. */
+  /** Animates a run to a later playhead in `duration` ms. The other runs follow. */
   passTo(run: Screen, { event, time }: Playhead, duration: number): void {
     this.beginStep(1);
     this.steps.stopSearching();
@@ -257,7 +257,7 @@ export class Playback {
     this.moveTo(place, time, atOnce ? 0 : stepDuration(Math.abs(time - (this.runs[0]?.playhead.time ?? time))));
   }
 
-  /** Goes to a place all of which is loaded, with a tween of so many ms. */
+  /** Moves to a position whose events are all loaded, with a tween of `duration` ms. */
   private moveTo(place: MergedPosition, time: Nanoseconds, duration: number): void {
     const from = this.runs.map((run) => run.playhead);
     const to = place.map((event) => ({ event, time }));

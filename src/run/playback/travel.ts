@@ -2,7 +2,7 @@
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Playhead } from '../state/types.ts';
 
-/** What is loaded of a branch's tape, as whoever travels on it needs to know it. */
+/** The loaded part of a branch's tape, as playback needs it. */
 export interface Road {
   /** When an event happens (the beginning is event −1, at 0); null where it is not loaded, or where there is none. */
   timeOf(event: number): Nanoseconds | null;

@@ -3,7 +3,7 @@ import type { Progress, Simulator, Task } from '../../../workers/service/contrac
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 
-/** The worker is asked for its progress so often (ms). */
+/** The interval at which the worker is polled for progress (ms). */
 const INTERVAL = 200;
 
 export type ProgressProps = {

@@ -44,9 +44,9 @@ export type SessionOptions = {
   readonly clock?: AnimationClock;
   readonly reducedMotion?: () => boolean;
   readonly drawer?: SessionState['drawer'];
-  /** It is put where it belongs by whoever opens it, instead of playing from its opening. */
+  /** The caller positions the playhead, so the run does not play from its opening. */
   readonly waits?: boolean;
-  /** It stands at its opening, and does not play. */
+  /** The run stands at its opening, and does not play. */
   readonly paused?: boolean;
   /** Brings what the protocols of a scenario say, before anything of their run is shown. */
   readonly loadProtocolsOf?: (facts: RunFacts) => Promise<void>;

@@ -5,12 +5,12 @@ import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { controlsOf, namingControl } from './catalogue.ts';
 
-/** Who is told of a setting, by the key of the configuration that names them. */
+/** The configuration key that lists the nodes to notify of a setting. */
 function toldOf({ at, to }: Control): string | null {
   return to ?? at;
 }
 
-/** The settings of a protocol that are compared. The state of a server is not, whoever is told of it. */
+/** A protocol's settings that are compared between runs. A server's state is never among them. */
 function comparedIn(scenario: Scenario, process: string): readonly string[] {
   const naming = namingControl(scenario);
   if (naming?.protocol !== process) return [];

@@ -102,7 +102,7 @@ export function applies({ when }: Control, settings: JsonObject): boolean {
   return when === undefined || settings[when.setting] === when.is;
 }
 
-/** Those who are told of a change; null: everybody. What a node alone looks up for itself is told to it alone. */
+/** The nodes to notify of a change; null for all. A setting that only one node reads goes to that node alone. */
 function toldOf({ at, to, each, members }: Control, settings: JsonObject, node: NodeId): readonly NodeId[] | null {
   if (to !== undefined) return named(settings, to);
   if (members || (each !== undefined && each === at)) return [node];

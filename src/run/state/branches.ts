@@ -67,7 +67,7 @@ export function isDrawn(action: Intervention): action is NetworkChange | Extract
   return ['add-node', 'remove-node', 'add-link', 'remove-link', 'set-link', 'redraw'].includes(action.kind);
 }
 
-/** Whether a branch differs from its parent in names alone: whoever turns to it stays where he is. */
+/** Whether a branch differs from its parent in names alone, so that switching to it keeps the playhead. */
 export function isRenaming({ edit }: BranchInfo): boolean {
   return edit?.kind === 'draw' && edit.do.kind === 'rename';
 }

@@ -1,4 +1,4 @@
-/** What a run measures at the playhead: asked for while somebody looks, and not more often than can be read. */
+/** A run's measurements at the playhead: fetched only while they are shown, and throttled to a readable rate. */
 import { useCallback, useEffect, useReducer, useSyncExternalStore } from 'react';
 import type {
   BranchId,

@@ -9,7 +9,7 @@ import type {
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Draft } from './drafts.ts';
 
-/** A run as somebody left it, and at which address. */
+/** A run as the user left it, with its URL. */
 export type KeptRun = {
   readonly id: string;
   /** Which page wrote it, from its loading to its end. */

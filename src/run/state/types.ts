@@ -125,9 +125,9 @@ export type SessionState = {
   readonly selection: Selection | null;
   /** Where nodes were put by hand. */
   readonly positions: NonNullable<ViewState['positions']>;
-  /** What whoever shared the run says of it; empty when it has been read. */
+  /** The comment of the person who shared the run; empty once it has been read. */
   readonly comment?: string;
-  /** Somebody asks why this happened, or why this was lost. */
+  /** The user's open question: why an event happened, or why something was lost. */
   readonly asked?: WhyQuestion | null;
   /** The layers that are not shown: steps, captions and causes pass over them, and their messages are not drawn. */
   readonly hidden?: readonly string[];
@@ -143,7 +143,7 @@ export type SessionState = {
   readonly lesson?: LessonState | null;
   /** A display filter, and the packets that match it; null while that is not known. */
   readonly filter?: { readonly text: string; readonly packets: ReadonlySet<PacketId> | null } | null;
-  /** Somebody wants to read again what the scenario says of itself. */
+  /** The user has reopened the scenario's description. */
   readonly reading?: boolean;
   /** A system is shown as its parts, not as its nodes. Absent: as `showsParts` decides. */
   readonly showsParts?: boolean;
@@ -156,7 +156,7 @@ export type SessionState = {
   readonly enlarged?: boolean;
   /** Nothing is being loaded for the picture under the playhead. */
   readonly idle: boolean;
-  /** Long work besides the picture that somebody waits for, such as a file. */
+  /** A long task that the user waits for, other than drawing, such as writing a file. */
   readonly awaited?: { readonly task: Task; readonly stop: () => void } | null;
   /** Computing was stopped at this event, before the place that was sought; `resume` goes on to there. */
   readonly interrupted?: { readonly event: number; readonly resume: () => void } | null;

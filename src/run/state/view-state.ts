@@ -5,7 +5,7 @@ import { findBranch } from './branches.ts';
 import { isAuthoring } from './lesson.ts';
 import type { Session, SessionState } from './types.ts';
 
-/** How a run is before somebody's eyes, as far as that is not how its scenario opens. */
+/** The view of a run, as far as it differs from the view with which its scenario opens. */
 export function viewStateOf({ store, player }: Session): ViewState {
   const { info, selection, speed, isAuto, positions, undone = [], hidden = [], lesson } = store.getState();
   const { opening } = info.scenario;

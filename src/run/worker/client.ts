@@ -117,7 +117,7 @@ class Connection {
     if (this.blockedBy) this.die(new WorkerDied('The code was stopped', this.blockedBy));
   }
 
-  /** A worker that is in the middle of somebody's code hears nothing, and is ended. */
+  /** A worker that is busy in a user's code receives no messages, so it is terminated. */
   async stop(task: Task): Promise<void> {
     const timer = setTimeout(() => {
       this.isStopOverdue = true;

@@ -492,7 +492,7 @@ export class Folds {
   }
 }
 
-/** A check of somebody's own algorithm that throws is an error at its line, and no violation. */
+/** An exception in a check of a user's algorithm is reported as an error at its line, not as a violation. */
 function haltAtMistake(world: World, error: unknown): void {
   if (!isMistake(error)) throw error;
   world.halt ??= { key: error.key, args: error.args };

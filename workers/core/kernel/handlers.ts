@@ -33,7 +33,7 @@ export type Handled = {
   readonly effects: readonly Effect[];
 };
 
-/** The error of somebody's own algorithm has its sentence already. */
+/** An error in a user's algorithm already has its message. */
 export function isMistake(error: unknown): error is Halt {
   return error instanceof Error && 'key' in error && 'args' in error && String(error.key).startsWith('code.');
 }

@@ -130,7 +130,7 @@ function isScriptedLoss(world: World, { sender, source, message }: Packet): bool
   return entry.protocol.shouldDrop?.(message, config, world.nodes[source]!.spec.id) === true;
 }
 
-/** Whether the queue before a transmitter has no room for so many bytes. An idle transmitter takes any packet. */
+/** Whether a transmitter's queue has no room for the packet. An idle transmitter takes any packet. */
 export function isQueueFull({ links, time }: World, { direction }: Exit, bytes: number): boolean {
   const link = links[direction >> 1]!;
   const side = direction & 1 ? 1 : 0;

@@ -38,5 +38,5 @@ export function attachmentOf({ processes }: Pick<Scenario, 'processes'>): Attach
 /** How a saved file with an attachment begins. */
 export const ATTACHED_START = '{"netsplitAttached":1,';
 
-/** The first line of such a file. So many bytes of JSON follow, and then the attachment. */
+/** The first line of a file with an attachment. `jsonBytes` bytes of JSON follow, and then the attachment. */
 export const attachedHeader = (jsonBytes: number): string => `${ATTACHED_START}"jsonBytes":${jsonBytes}}\n`;

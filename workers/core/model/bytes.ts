@@ -87,7 +87,7 @@ export interface StreamBytes<Message> {
 
 /** What only a whole capture, or its user, knows of a packet. */
 export type Hints = {
-  /** So many bytes before its segment are in no packet of the capture. */
+  /** The number of bytes before this segment that the capture lacks. */
   readonly missed?: number;
   /** Of a connection whose handshake is not in the capture. */
   readonly sender?: 'client' | 'server';

@@ -37,7 +37,7 @@ export type RunningCode = { readonly code: string; readonly isLoading: boolean }
 /** Whether a source may run. One that was stopped in a step is loaded and not started, and one that was loading not even that. */
 export type CodePermission = boolean | 'stopped' | 'stopped-loading';
 
-/** The watchdog's verdict. It depends on the clock, so it must become no part of a run: whoever catches it passes it on. */
+/** Thrown by the watchdog. The verdict depends on the wall clock, so a catcher rethrows it and keeps it out of the run. */
 export class CodeStopped extends Error {
   override readonly name = 'CodeStopped';
 }

@@ -121,7 +121,7 @@ export function tableRemove<Value>(table: Table<Value>, key: string): Table<Valu
   return { size: table.size - 1, chunks: table.chunks.with(index, rest) };
 }
 
-/** The chunks in ascending order, or in the reverse order. Whoever stops early does not pay for the rest. */
+/** The chunks in ascending order, or reversed. Iteration is lazy, so stopping early saves the rest. */
 export function tableChunks<Value>({ chunks }: Table<Value>, isReversed = false): Iterable<Chunk<Value>> {
   const parts = isReversed ? chunks.toReversed() : chunks;
   const isFlat = parts.length === 0 || 'values' in parts[0]!;

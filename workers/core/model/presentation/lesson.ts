@@ -115,7 +115,7 @@ export type Attempt = {
   readonly code?: string;
 };
 
-/** A learner's answer to one step. Whoever marks it judges it again. */
+/** A learner's answer to one step. Grading judges the answer again. */
 export type Response = {
   readonly step: number;
   readonly choice?: number;

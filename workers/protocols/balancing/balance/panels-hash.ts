@@ -145,7 +145,7 @@ function pointsOf(
   return places.map((place, at) => ({ at: place / RING_SIZE, node: servers[owners[at]!]! }));
 }
 
-/** A table in so many cells as can be drawn, each of them whose most of its entries are (the first of equals). */
+/** A lookup table reduced to the cells that can be drawn. A cell shows the server with most of its entries (ties: the first). */
 function cellsOf(table: readonly number[], servers: readonly NodeId[]): readonly NodeId[] {
   const entries = Math.ceil(table.length / CELLS_MAX);
   if (entries <= 1) return table.map((owner) => servers[owner]!);

@@ -9,7 +9,7 @@ type Field = Extract<Panel, { kind: 'fields' }>['fields'][number];
 
 type Told = Pick<BalancerState, 'policy' | 'memory' | 'servers' | 'open' | 'isEased'>;
 
-/** So many servers are told of in a row. */
+/** The most servers that a row lists. */
 const TOLD_MAX = 16;
 
 /** The memory of the round-robin policies (see their modules); that of the other policies is drawn, not listed. */
@@ -21,7 +21,7 @@ type Memory = {
   readonly line?: readonly ({ readonly deadline: number } | null)[];
 };
 
-/** So many choices ahead are told of. */
+/** The number of upcoming choices that the panel shows. */
 const NEXT_MAX = 8;
 
 /** The servers that a round-robin policy chooses next if nothing changes; none during a slow start. */

@@ -110,7 +110,7 @@ function requestsPanel({ begun, pending, done, failed }: ClientState): Panel {
   };
 }
 
-/** So many of those who wait, and so many workers, are drawn. */
+/** The most waiting requests, and the most workers, that are drawn. */
 const WAITING_MAX = 64;
 const SERVING_MAX = 16;
 

@@ -1,4 +1,4 @@
-/** A server: so many workers, and a line before them. */
+/** A server: a fixed number of workers with a queue in front of them. */
 import { dequeue, emptyQueue, enqueue, queuedJobs, slowdown } from '../../shared/requests/queue.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import { appended } from '../../../core/util/list.ts';
@@ -183,7 +183,7 @@ function wake(self: Process, state: ServerState): ServerState {
   return state;
 }
 
-/** Whoever is finished is answered; the next ones begin. */
+/** Answers the finished requests, and starts the next ones from the queue. */
 export function expireAtServer(self: Process, before: ServerState): ServerState {
   const state = warmed(self, before);
   const finished = state.serving.filter(({ until }) => until <= self.now);

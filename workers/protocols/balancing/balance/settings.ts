@@ -9,7 +9,7 @@ import { failures, programDefaults, programs } from './programs.ts';
 const HOUR = 3600 * SECOND;
 /** More than any sensible count of requests or servers. */
 const MANY = 1_000_000;
-/** Somebody who wants no limit writes a large one. */
+/** A value large enough to stand for "no limit". */
 const NO_LIMIT = 1_000_000_000_000;
 
 /** Told to the balancers, to the servers, to the clients: these are all that neither of the others names. */
@@ -242,7 +242,7 @@ export const balanceSettings = {
   /** How long a connection may take to open; 0: until Linux gives up. Needs `like`. */
   connectTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'retries', ...added },
 
-  /** Active health checks; 0: none. A server is down after so many failures in a row, up after so many answers. */
+  /** Active health checks; 0: none. Consecutive failures mark a server down, and consecutive answers mark it up. */
   healthInterval: { type: 'duration', default: 0, least: MILLISECOND, maximum: HOUR, group: 'health', live: balancers },
   unhealthyAfter: {
     type: 'integer',

@@ -72,7 +72,7 @@ export type Message =
       readonly leg: 3 | 4;
       readonly stream: number;
       readonly status: Status;
-      /** Who answered; empty where no server did. */
+      /** The server that answered; empty if none did. */
       readonly server: NodeId;
       /** Requests waiting and in service there, once this one has left. */
       readonly queue: number;
@@ -164,7 +164,7 @@ export type PendingRetry = KeptRequest & {
   readonly attempt: number;
   readonly asked: number;
   readonly due: Nanoseconds;
-  /** It keeps its place at the server of its last attempt. */
+  /** The request keeps its slot at the server of its last attempt. */
   readonly staysAt?: number;
 };
 
@@ -251,7 +251,7 @@ export type ServerState = {
   readonly discipline: Config['discipline'];
   /** Requests a second that it can serve on average; null where requests are no work. */
   readonly rate: number | null;
-  /** It answers every request with an error. */
+  /** The server answers every request with an error. */
   readonly failing: boolean;
   readonly arrived: number;
   readonly served: number;

@@ -1,6 +1,6 @@
 import { decimal, leastOf, tellEach, type Candidate, type Policy } from './policy.ts';
 
-/** HAProxy divides whole numbers, so loads that differ by less than one part of so many are equal. */
+/** HAProxy divides integers, so loads that differ by less than 1/PARTS count as equal. */
 const PARTS = 256;
 
 const requestsAt = ({ active, bound = 0 }: Candidate): number => active + bound;

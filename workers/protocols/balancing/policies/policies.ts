@@ -44,7 +44,7 @@ export const policies: readonly Policy[] = [
   maglev,
 ];
 
-/** Those that take turns: who is next does not depend on the request. */
+/** The policies that rotate through the servers: their choice does not depend on the request. */
 export const inTurn: readonly PolicyId[] = [
   'round-robin',
   'wrr',

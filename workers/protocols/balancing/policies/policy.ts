@@ -62,7 +62,7 @@ export type Candidate = {
 /** The servers beyond the candidates, for the policies that pass over a server in its turn. */
 export type Pool = {
   readonly all: readonly Candidate[];
-  /** Those that are up, also if they are full or have been tried. */
+  /** The servers that are up, including those that are full or have been tried. */
   readonly open: readonly Candidate[];
   /** The server with room that a retry should avoid, or −1. It is a candidate only if no other is. */
   readonly avoided: number;
@@ -94,7 +94,7 @@ export type Choice<State extends Json> = {
   readonly why: Explanation;
   /** Indices of those that were drawn to be compared, where a policy looks at a few alone. */
   readonly drawn?: readonly number[];
-  /** Those whose weight counted in this choice, which takes 1 off their `penalty`. */
+  /** The servers whose weight counted in this choice, which takes 1 off their `penalty`. */
   readonly weighed?: readonly Candidate[];
 };
 
@@ -134,7 +134,7 @@ export type PolicySettings = {
   readonly like?: string;
 };
 
-/** So many candidates are told of; with more, a caption would be a table. */
+/** The most candidates that a caption lists. */
 const TOLD_MAX = 12;
 
 /** What is told of each candidate; nothing where they are too many. */

@@ -8,7 +8,7 @@ function drawnApart(candidates: readonly Candidate[], count: number, draw: (belo
   return [drawn, ...drawnApart(candidates.toSpliced(candidates.indexOf(drawn), 1), count - 1, draw)];
 }
 
-/** `count` candidates drawn at random, with replacement: somebody may be drawn twice. */
+/** `count` candidates drawn at random, with replacement: a server may be drawn twice. */
 function drawnOf(
   candidates: readonly Candidate[],
   count: number,

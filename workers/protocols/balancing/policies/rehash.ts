@@ -3,7 +3,7 @@ import { decimal, findCandidate, type Policy } from './policy.ts';
 import { smoothWrr } from './smooth-wrr.ts';
 import { ownerOf } from './weighted-random.ts';
 
-/** After so many hashes that lead to no candidate, nginx takes turns instead. */
+/** The number of hashes without a usable server after which nginx falls back to round robin. */
 const MISSES_MAX = 20;
 
 /** The hash of Perl's Cache::Memcached: 15 bits of a CRC. */

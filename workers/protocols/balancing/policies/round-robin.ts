@@ -1,6 +1,6 @@
 import { placeAfter, type Policy } from './policy.ts';
 
-/** `i = (i + 1) mod n`, i initially −1: the textbook's. Who may not be chosen is passed over. */
+/** The textbook's `i = (i + 1) mod n`, with i initially −1. Unavailable servers are skipped. */
 export const roundRobin: Policy<{ readonly last: number }> = {
   id: 'round-robin',
   source: 'The textbook; nginx without weights, while every server is available',

@@ -5,7 +5,7 @@ import { remainderOf, xxhash64 } from './xxhash64.ts';
 /** The greatest weight of HAProxy, which knows whole ones. */
 const WEIGHT_MAX = 256;
 
-/** Whole weights without a common divisor: so many entries each server has. */
+/** The number of entries of each server: the weights as integers without a common divisor. */
 function entriesOf(candidates: readonly Candidate[]): readonly number[] {
   const most = greatestOf(candidates, ({ weight }) => weight);
   const isKnown = most <= WEIGHT_MAX && candidates.every(({ weight }) => Number.isInteger(weight));

@@ -1,7 +1,7 @@
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { decimal, leastOf, tellEach, type Candidate, type Policy } from './policy.ts';
 
-/** So long IPVS keeps a connection that is closed (ip_vs_proto_tcp.c, timeout of TIME_WAIT). */
+/** The time for which IPVS keeps a closed connection (ip_vs_proto_tcp.c, timeout of TIME_WAIT). */
 const KEPT = 120 * SECOND;
 
 /** How many connections each server had had at some time, by its place. */

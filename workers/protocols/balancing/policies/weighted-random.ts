@@ -1,9 +1,9 @@
 import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
 
-/** Draws are made of so many parts of the sum of all weights, which need not be whole. */
+/** The resolution of a random draw over the sum of the weights, which need not be integers. */
 const PARTS = 0x100000000;
 
-/** Who is at this mark, where all weights lie end to end. */
+/** The server whose interval contains `mark`, when all weights are laid end to end. */
 export function ownerOf(candidates: readonly Candidate[], mark: number): Candidate {
   let before = 0;
   for (const candidate of candidates) {

@@ -101,7 +101,7 @@ export const raftDefaults = defaultsOf(raftSettings);
  */
 export const raftRequests = {
   propose: { data: { type: 'json' }, ref: { type: 'text', optional: true } },
-  /** `unchecked`: whoever takes itself for the leader answers at once, though another one may have been elected. */
+  /** `unchecked`: a server that believes it leads answers at once, though another may have been elected. */
   read: { ref: { type: 'text' }, unchecked: { type: 'boolean', optional: true } },
   /** The election timeout elapses now. */
   campaign: {},

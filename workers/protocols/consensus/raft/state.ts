@@ -105,7 +105,7 @@ export type Message =
       /** The last chunk carries the content as such; the others only their length. */
       readonly data: Json;
       readonly done: boolean;
-      /** As in AppendEntries: whoever is receiving a snapshot hears from the leader by it alone. */
+      /** As in AppendEntries: a follower that is receiving a snapshot gets no other message from the leader. */
       readonly round: number;
     }
   | {
@@ -156,7 +156,7 @@ export type Progress = {
 /** A read waiting for its round of heartbeats and for its index to be applied (dissertation, section 6.4). */
 export type PendingRead = Reader & { readonly index: number; readonly round: number };
 
-/** Who reads: the state machine of this server, or of the follower `from`. */
+/** The origin of a read: the state machine of this server, or of the follower `from`. */
 export type Reader = { readonly ref: string; readonly from: NodeId | null };
 
 /** A request of the state machine at a server that does not lead. `index` is a read's read index, once that is known. */

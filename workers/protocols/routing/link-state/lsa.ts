@@ -51,7 +51,7 @@ function newHeader({ origin, sequence, checksum, other }: Lsa, age: number): Hea
   return other ? { origin, sequence, checksum, age, other } : { origin, sequence, checksum, age };
 }
 
-/** The copy after so many seconds. */
+/** The copy of an LSA, aged by `seconds`. */
 export function olderBy(copy: Copy, seconds: number): Copy {
   return seconds === 0 ? copy : copyOf(copy.lsa, Math.min(MAX_AGE, copy.age + seconds));
 }
@@ -75,7 +75,7 @@ export function sharedList(copies: readonly Copy[]): readonly Copy[] {
 /** LSAs whose checksum is known to be right: every router asks that of every LSA. */
 const sound = new WeakSet<Lsa>();
 
-/** Who has originated an LSA. */
+/** The router that originated an LSA. */
 export function advertiserOf({ origin, other }: Lsa): NodeId {
   return other ? other.by : origin;
 }

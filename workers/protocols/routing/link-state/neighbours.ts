@@ -35,7 +35,7 @@ export function neighbourOn(state: State, link: LinkId | null): Neighbour | unde
   return state.neighbours.find((neighbour) => neighbour.link === link);
 }
 
-/** Who has sent something over one of our links. */
+/** The sender of a packet that arrived over one of this router's links. */
 export function senderOver(state: State, link: LinkId | null, node: NodeId): Neighbour | undefined {
   return state.neighbours.find((neighbour) =>
     neighbour.shared ? neighbour.shared.over === link && neighbour.node === node : neighbour.link === link,

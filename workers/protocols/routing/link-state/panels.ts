@@ -208,9 +208,9 @@ function versionOf(lsa: Lsa): Version {
 
 const learnt = new WeakMap<readonly NodeId[], readonly Version[]>();
 
-/** A view comes with every event: of a database of more LSAs than this it tells only so many. */
+/** A view is built at every event, so it lists only part of a database with more LSAs than this. */
 const LARGE = 200;
-/** A view lists at most so many. */
+/** The most entries that a view lists. */
 const KNOWN_MAX = 64;
 const TOLD_OF_LARGE = 16;
 

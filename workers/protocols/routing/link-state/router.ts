@@ -90,7 +90,7 @@ export function receive(self: Process, state: State, from: NodeId, message: Mess
   }
 }
 
-/** Who can no longer trust its memory starts the program again (14). */
+/** A router whose database is corrupt restarts the protocol (RFC 2328, section 14). */
 function beginAfresh(self: Process, state: State): State {
   self.note('link-state.corrupted', { node: self.id, interval: CHECK_AGE });
   return { ...start(self, state.area), ...(state.isBorder && { isBorder: true }) };

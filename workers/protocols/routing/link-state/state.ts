@@ -197,7 +197,7 @@ export type State = {
   readonly summaries?: readonly LinkDescription[];
   /** Where there are several areas: the ways within this one. */
   readonly within?: Routes;
-  /** It is no router, but the switch of a shared segment. */
+  /** The node is the switch of a shared segment, not a router. */
   readonly passive?: true;
   readonly database: Database;
   /** Whose LSAs came last because we had requested them, and when: a newer one may follow at once (13 (5)(a)). */

@@ -38,7 +38,7 @@ export function reconfigureScale(self: Process, scale: Scale): Scale {
   return scale;
 }
 
-/** Every so often it is worked out how many servers the requests since the last time need. */
+/** The autoscaler's periodic step: computes how many servers the requests since its last step need. */
 export function syncScale(self: Process, state: BalancerState): BalancerState {
   const { scale } = state;
   const { scaleTarget, scaleInterval, scaleTolerance, scaleDownWindow, scaleMin, scaleMax, bootTime, servers } =

@@ -24,7 +24,7 @@ export function planSweep(self: Process, last: Nanoseconds, servers: readonly Kn
   } else self.clearTimer('sweep');
 }
 
-/** What a server answered, or that it did not: so many errors in a row, and it is an outlier. */
+/** Records a server's result for outlier detection: enough consecutive errors make the server an outlier. */
 export function judged(self: Process, state: BalancerState, index: number, isError: boolean): BalancerState {
   const known = state.servers[index]!;
   const errors = isError ? known.errors + 1 : 0;

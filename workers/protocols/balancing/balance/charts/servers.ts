@@ -130,7 +130,7 @@ function serverAt(worldView: WorldView, node: NodeId): ServerState | null {
   return state?.role === 'server' ? state : null;
 }
 
-/** The indices whose number is greatest, at most so many of them, in ascending order. */
+/** The at most `most` indices with the greatest numbers, in ascending order. */
 function topOf(indices: readonly number[], most: number, numberOf: (index: number) => number): readonly number[] {
   const ordered = indices.toSorted((a, b) => numberOf(b) - numberOf(a) || a - b);
   return ordered.slice(0, most).sort((a, b) => a - b);

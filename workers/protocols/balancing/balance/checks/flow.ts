@@ -92,9 +92,9 @@ type Window = {
 };
 
 const noWindow: Window = { since: 0, age: 0, ended: 0, took: 0, area: 0, at: 0, inSystem: 0, phase: 'open' };
-/** A window closes when the system is empty, or after so many requests. */
+/** A window closes when the system is empty, or after this number of requests. */
 const WINDOW_REQUESTS = 1000;
-/** Sums of many large numbers are exact only to so much. */
+/** The tolerance for rounding errors in sums of many large numbers. */
 const TOLERANCE = 1e-6;
 
 /**

@@ -30,7 +30,7 @@ type Placed = {
   readonly layout: number;
 };
 
-/** So many keys are followed. */
+/** The most keys that the check tracks. */
 const KEYS_MAX = 4096;
 /**
  * The check needs a table of 100 entries a server (the paper, section 5.3: M > 100 N). Maglev may then move `PART_MAX`

@@ -1,4 +1,4 @@
-/** How many wait at all servers together: now, and on average since the first time that somebody did. */
+/** The number of requests waiting at all servers together: now, and on average since the first one waited. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { Fold, Metric } from '../../../../core/model/invariant.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';

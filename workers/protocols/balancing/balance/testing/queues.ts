@@ -20,7 +20,7 @@ export type Queue = {
    * the system.
    */
   readonly theory: { readonly [figure in Figure]?: number };
-  /** So many requests at the beginning do not count. */
+  /** The number of initial requests that are not measured. */
   readonly warmUp: number;
 };
 
@@ -86,7 +86,7 @@ export function meanOfChoices(rate: number, choices: number): number {
   return sum;
 }
 
-/** So many servers that a line more or less in the limit is below one per cent. */
+/** Enough servers to come within one per cent of the limit for infinitely many. */
 const MANY = 200;
 
 export function supermarket(rate: number, choices: number): Queue {
@@ -105,7 +105,7 @@ export type Measured = { readonly [figure in Figure]: number } & { readonly litt
 
 const text = { title: '', watch: '', try: '' };
 
-/** Runs a queue with so many requests after its warm-up, and measures them. */
+/** Runs a queue for `counted` requests after its warm-up, and measures them. */
 export function measure({ servers, config, warmUp }: Queue, counted: number, seed: number): Measured {
   const requests = warmUp + counted;
   const scenario = balanceScenario({

@@ -122,7 +122,7 @@ class Script {
     return [];
   }
 
-  /** Of the messages on their way `from->to`, all, or the first so many; `*` is anybody. */
+  /** The messages in flight `from->to`: all, or the first `count`. `*` matches any node. */
   #chosen([way = '', count = '']: readonly string[]): Flying[] {
     const [from, to] = way.split('->');
     const there = this.#cluster.flying.filter(

@@ -10,7 +10,7 @@ import { raftDefinition } from '../definition.ts';
 import { raftScenario } from '../../scenarios/build.ts';
 
 const servers = serversOf(5);
-/** What is measured is when somebody leads: other tests judge how. */
+/** The trials measure only when a leader is elected; other tests check that the election is correct. */
 const registry = [{ ...raftDefinition, invariants: [], metrics: [], charts: [] }];
 const blank = { title: '', watch: '', try: '' };
 
@@ -21,7 +21,7 @@ function five(processes: readonly ProcessSpec[], latency: Nanoseconds): Scenario
   return raftScenario({ id: 'raft-trial', text: { en: blank, zh: blank }, topology, processes });
 }
 
-/** Runs until somebody leads a term above `above`. @returns when; null when nobody does before `limit` */
+/** Runs until a term above `above` has a leader. @returns the time, or null if `limit` comes first */
 function nextLeader(kernel: Kernel, above: number, limit: Nanoseconds): Nanoseconds | null {
   for (;;) {
     const event = kernel.step(limit);

@@ -1,4 +1,4 @@
-/** Who is designated on a shared segment, and who stands by (RFC 2328, section 9.4). */
+/** The election of a segment's designated router and its backup (RFC 2328, section 9.4). */
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Candidacy } from '../state.ts';
 
@@ -16,7 +16,7 @@ function best(candidates: readonly Candidate[]): NodeId | null {
   return first && first.node;
 }
 
-/** Steps 2 and 3: whoever has the part keeps it, so a router that comes later takes it from nobody. */
+/** Steps 2 and 3: a router keeps its role, so one that joins later does not preempt it. */
 function choose(candidates: readonly Candidate[]): Elected {
   const others = candidates.filter(({ node, designated }) => designated !== node);
   const standing = others.filter(({ node, backup }) => backup === node);

@@ -41,7 +41,7 @@ export function beginExchange(
   return withNeighbour(state, next);
 }
 
-/** Whoever leads sends again what is not answered; the other one repeats its answer when it is asked again. */
+/** The master retransmits an unanswered description; the slave repeats its answer when it is asked again. */
 function sendDescription(self: Process, neighbour: Neighbour): void {
   const { sent } = neighbour.exchange!;
   tell(self, neighbour, { kind: 'DatabaseDescription', ...sent });
@@ -85,7 +85,7 @@ export function receiveDescription(self: Process, state: State, neighbour: Neigh
   return fits ? accept(self, state, neighbour, exchange, description) : beginAnew(self, state, neighbour);
 }
 
-/** Who leads: the router with the higher ID (10.6, ExStart). */
+/** The router with the higher ID becomes the master (10.6, ExStart). */
 function negotiate(
   self: Process,
   state: State,

@@ -11,7 +11,7 @@ import { scheduleOrigination } from '../origination/router-lsa.ts';
 import { synchronize } from './synchronize.ts';
 import type { Group, Neighbour, Packet, Segment, State } from '../state.ts';
 
-/** What the switch of a segment does: what is meant for several goes to all others, whoever listens. */
+/** A segment's switch floods a multicast packet to all other nodes, whether or not they listen. */
 export function copyToAll(self: Process, from: NodeId, link: LinkId | null, packet: Packet, group: Group): void {
   const others = self.links.filter((face) => face.link !== link && face.up);
   self.note('link-state.copied', { node: self.id, from, count: others.length, group });
@@ -42,7 +42,7 @@ export function withSegment(state: State, segment: Segment): State {
   return { ...state, segments: state.segments!.map((old) => (old.link === segment.link ? segment : old)) };
 }
 
-/** InterfaceUp (9.3): for a dead interval it only listens, in case that somebody is designated already. */
+/** InterfaceUp (9.3): the router listens for a dead interval, in case the segment has a designated router. */
 export function raise(self: Process, state: State, segment: Segment): State {
   const isCandidate = self.config.priority > 0;
   if (isCandidate) self.setTimer(`wait:${segment.link}`, self.config.deadInterval);

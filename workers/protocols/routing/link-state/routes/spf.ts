@@ -104,7 +104,7 @@ function isSameNetwork(a: LinkDescription, b: LinkDescription): boolean {
   return a.neighbour === b.neighbour && a.designated === b.designated;
 }
 
-/** Who is on a segment, as its designated router tells; nobody where that does not know the one who asks. */
+/** The routers on a segment, as its designated router lists them; none if that list lacks the asking router. */
 function reachedOver(
   networks: ReadonlyMap<string, Lsa>,
   router: NodeId,
