@@ -13,7 +13,7 @@ import { createRoot } from 'react-dom/client';
 import { followLanguage } from '../base/i18n/text.ts';
 import { failedImports } from '../base/util/lazy-import.ts';
 import { FailedImportNotice } from '../base/ui/lazy-component.tsx';
-import { connect } from '../run/worker/client.ts';
+import { connectToWorker } from '../run/worker/client.ts';
 import { startWorker } from '../run/worker/start-worker.ts';
 import { applyPreferences, followHost, followOtherTabs } from '../base/preferences/preferences.ts';
 import { embedding } from '../base/preferences/embedding.ts';
@@ -30,7 +30,7 @@ async function start(element: HTMLElement): Promise<void> {
   applyPreferences(document.documentElement);
   followOtherTabs();
   if (embedding) await whenInView();
-  const client = connect(() => startWorker('simulator'), { tracked: true });
+  const client = connectToWorker(() => startWorker('simulator'), { tracked: true });
   // A language that cannot be had must not keep the page away.
   await Promise.race([
     followLanguage(document.documentElement),

@@ -5,7 +5,7 @@ import { tally } from '../analysis/hunt/tally.ts';
 import { protocolsOf } from '../core/kernel/folds.ts';
 import { EFFORT_USUAL, faultKinds, usualFaults, type FaultKind } from '../core/model/fault.ts';
 import { InputError, shown } from '../io/text/input-error.ts';
-import { prepared, seedsOf } from './scenario.ts';
+import { prepareScenario, seedsOf } from './scenario.ts';
 import type { HuntOptions, HuntResult, Runnable } from './types.ts';
 
 function faultOf(name: string): FaultKind {
@@ -20,7 +20,7 @@ export async function hunt<State>(
   protocol: Runnable<State>,
   { seeds = 100, faults: named, shrink = false, effort = EFFORT_USUAL, ...options }: HuntOptions,
 ): Promise<HuntResult> {
-  const { scenario, registry, warnings } = await prepared(protocol, options);
+  const { scenario, registry, warnings } = await prepareScenario(protocol, options);
   const faults = named?.map(faultOf) ?? usualFaults(protocolsOf(scenario, registry).map(({ view }) => view));
   const hunting = { scenario, registry, faults, effort };
   const found = tally(

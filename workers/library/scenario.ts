@@ -39,7 +39,10 @@ async function registryOf<State>(protocol: Runnable<State>): Promise<Registry> {
 }
 
 /** @throws InputError for a mistake in the definition or the options */
-export async function prepared<State>(protocol: Runnable<State>, { set = {}, ...keys }: Options): Promise<Prepared> {
+export async function prepareScenario<State>(
+  protocol: Runnable<State>,
+  { set = {}, ...keys }: Options,
+): Promise<Prepared> {
   const registry = await registryOf(protocol);
   const {
     protocol: { name },

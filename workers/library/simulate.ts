@@ -6,7 +6,7 @@ import { compareAddresses, type AddressedIntervention } from '../core/model/inte
 import { parseDuration, type Nanoseconds } from '../core/model/time.ts';
 import { Digest } from '../core/tape/digest.ts';
 import { InputError, shown } from '../io/text/input-error.ts';
-import { prepared, type Prepared } from './scenario.ts';
+import { prepareScenario, type Prepared } from './scenario.ts';
 import type { Options, Runnable, RunResult, Simulation } from './types.ts';
 
 class SteppedRun<State> implements Simulation<State> {
@@ -101,5 +101,5 @@ class SteppedRun<State> implements Simulation<State> {
 }
 
 export async function start<State>(protocol: Runnable<State>, options: Options): Promise<Simulation<State>> {
-  return new SteppedRun(await prepared(protocol, options));
+  return new SteppedRun(await prepareScenario(protocol, options));
 }

@@ -2,14 +2,14 @@ import { measure } from '../analysis/sweep/measure.ts';
 import { readAxes, readWarmUp } from '../analysis/sweep/plan.ts';
 import { pointsOf, summaryOfPoint } from '../analysis/sweep/report/points.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
-import { prepared, seedsOf } from './scenario.ts';
+import { prepareScenario, seedsOf } from './scenario.ts';
 import type { Runnable, SweepOptions, SweepResult } from './types.ts';
 
 export async function sweep<State>(
   protocol: Runnable<State>,
   { vary, seeds: wanted = 5, warmUp = '10%', ...options }: SweepOptions,
 ): Promise<SweepResult> {
-  const { scenario, registry, warnings } = await prepared(protocol, options);
+  const { scenario, registry, warnings } = await prepareScenario(protocol, options);
   const seeds = seedsOf(wanted);
   const varied = Object.entries(vary).map(([name, values]) => ({ name, values: String(values) }));
   const axes = readAxes(scenario, varied, seeds.length, registry);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { LinkFrame, EventChunk } from './contract.ts';
 import type { View } from '../core/model/presentation/view.ts';
-import { partsOf, withoutLists } from './chunk-parts.ts';
+import { splitChunk, withoutLists } from './chunk-parts.ts';
 
 const direction = { latency: 1, jitter: 0, bandwidth: 0, queue: 0, loss: 0, duplication: 0, cost: 1 };
 
@@ -49,7 +49,7 @@ function chunkOf(links: number, knows: number): EventChunk {
 describe('a chunk in parts', () => {
   test('has all its items, in their order, and what is left of it has none', () => {
     const chunk = chunkOf(3_000, 500);
-    const parts = partsOf(chunk);
+    const parts = splitChunk(chunk);
     expect(parts.flatMap((part) => part.links)).toEqual(chunk.opening.links);
     expect(parts.flatMap((part) => part.events)).toEqual(chunk.events);
     expect(parts.flatMap((part) => part.panels)).toEqual(chunk.panels);
@@ -58,7 +58,7 @@ describe('a chunk in parts', () => {
 
   test('is in more parts the more there is in it, however few its items', () => {
     const events = (knows: number): number =>
-      partsOf(chunkOf(0, knows)).filter((part) => part.events.length > 0).length;
+      splitChunk(chunkOf(0, knows)).filter((part) => part.events.length > 0).length;
     expect(events(1)).toBe(1);
     expect(events(500)).toBeGreaterThan(3);
   });

@@ -7,7 +7,7 @@ const PART_VALUES = 40_000;
 const empty: ChunkPart = { nodes: [], links: [], flights: [], events: [], panels: [] };
 
 /** The lists of a chunk, in order, in parts of about one size. */
-export function partsOf({ opening: { nodes, links, flights }, events, panels }: EventChunk): ChunkPart[] {
+export function splitChunk({ opening: { nodes, links, flights }, events, panels }: EventChunk): ChunkPart[] {
   return [
     ...portions(nodes).map((portion) => ({ ...empty, nodes: portion })),
     ...portions(links).map((portion) => ({ ...empty, links: portion })),

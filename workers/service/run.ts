@@ -6,7 +6,7 @@ import { InputError } from '../io/text/input-error.ts';
 import { changedProtocols, violationFindings, type Finding } from '../io/recordings/replay-report.ts';
 import { warningsOf } from '../io/scenarios/warnings.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../core/tape/keyframes.ts';
-import { edited, Tape, type Steps } from '../core/tape/tape.ts';
+import { interventionsAfterEdit, Tape, type Steps } from '../core/tape/tape.ts';
 import type { Setup } from '../core/kernel/world.ts';
 import { behavioursOf, isOfRealProcesses, protocolsOf } from '../core/kernel/folds.ts';
 import { headlineSubject } from '../core/kernel/accounts.ts';
@@ -138,7 +138,7 @@ export class Run {
   ): Steps<BranchInfo> {
     if (edit.kind === 'draw') return this.#draw(parent, edit, registry, again);
     const id = edit.kind === 'add' ? this.#idFor(parent, edit.id) : edit.id;
-    const interventions = edited(parent.info.interventions, edit, id);
+    const interventions = interventionsAfterEdit(parent.info.interventions, edit, id);
     const tape = parent.tape.fork(interventions);
     const at = edit.kind === 'add' ? edit.at : addressOf(parent.info.interventions, id);
     const searched = edit.kind === 'remove' ? parent.tape : tape;

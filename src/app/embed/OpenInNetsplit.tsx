@@ -1,7 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import { BrandMark } from '../../base/ui/icons.tsx';
-import { linkOf, pageAddress } from '../../run/saving/link.ts';
+import { shareLinkOf, pageAddress } from '../../run/saving/link.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 
@@ -16,7 +16,7 @@ export function OpenInNetsplit({ session }: { readonly session: Session }): Reac
     click.preventDefault();
     tab.opener = null;
     session.player.pause();
-    const link = await linkOf(runs, '').catch(() => null);
+    const link = await shareLinkOf(runs, '').catch(() => null);
     if (link === null) session.store.setState({ problem: { key: 'embed.too-long', args: {} } });
     tab.location.href = link ?? pageAddress(location.hash);
   };

@@ -15,7 +15,7 @@ import type {
 } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import { currentHash, parseRoute, scenarioHash } from '../../run/persistence/route.ts';
-import { connect, isCodeStopped } from '../../run/worker/client.ts';
+import { connectToWorker, isCodeStopped } from '../../run/worker/client.ts';
 import { startWorker } from '../../run/worker/start-worker.ts';
 import { evictExperiments, readExperiment, storeExperiment } from './stored-experiments.ts';
 
@@ -104,7 +104,7 @@ function runOnWorkers(
     setExperiment({ address, scenario, behaviours, asked, ...read(), isRunning, problem });
   const { plan, total } = read();
   const size = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX, total);
-  const clients = Array.from({ length: size }, () => connect(() => startWorker('sweep')));
+  const clients = Array.from({ length: size }, () => connectToWorker(() => startWorker('sweep')));
   const redraw = setInterval(() => {
     if (experiments.getState().get(address)?.runs.length !== read().runs.length) show(true);
   }, REDRAW_INTERVAL);

@@ -2,7 +2,7 @@
 import { use, useEffect, useRef, useState } from 'react';
 import type { Counterexample, Problem, Simulator } from '../../../workers/service/contract.ts';
 import { OpenRequestContext } from '../open/OpenFile.tsx';
-import { connect, isCodeStopped } from '../../run/worker/client.ts';
+import { connectToWorker, isCodeStopped } from '../../run/worker/client.ts';
 import { startWorker } from '../../run/worker/start-worker.ts';
 
 type Searching = { readonly phase: string; readonly problem: Problem | null };
@@ -22,7 +22,7 @@ export function useSearch<State extends Searching>(): SearchControl<State> {
     state,
     start(first, search) {
       end.current();
-      const client = connect(() => startWorker('search'));
+      const client = connectToWorker(() => startWorker('search'));
       let over = false;
       end.current = () => {
         if (over) return;

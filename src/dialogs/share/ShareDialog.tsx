@@ -12,7 +12,7 @@ import { isAuthoring } from '../../run/state/lesson.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { isBeyondRecording } from '../../run/state/view-state.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
-import { linkOf } from '../../run/saving/link.ts';
+import { shareLinkOf } from '../../run/saving/link.ts';
 import { copy } from '../../base/ui/clipboard.ts';
 import { EmbedCode } from './EmbedCode.tsx';
 import { LINK_LENGTH_MAX } from './limits.ts';
@@ -63,8 +63,8 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
     session.player.pause();
     let left = false;
     const make = async (): Promise<Made> => {
-      const all = await linkOf(runs, comment);
-      const address = all ?? (runs.length > 1 ? await linkOf([{ session, letter: null }], comment) : null);
+      const all = await shareLinkOf(runs, comment);
+      const address = all ?? (runs.length > 1 ? await shareLinkOf([{ session, letter: null }], comment) : null);
       if (address === null) return { kind: 'too-long' };
       return { kind: 'link', address, copied: !left && (await copy(address)), all: all !== null };
     };

@@ -10,7 +10,7 @@ import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
 import { setByHand } from '../settings/live-changes.ts';
 import { labelChange } from '../settings/labels.ts';
 import type { Session } from '../../run/state/types.ts';
-import { valuesOf } from '../../run/settings/compared.ts';
+import { parameterValues } from '../../run/settings/compared.ts';
 
 type Props = {
   readonly session: Session;
@@ -42,7 +42,7 @@ export function CompareMenu({ session, at, compare, close }: Props): ReactNode {
         (value) => compare({ [parameter.name]: value }),
         text,
       )
-    : otherValues(scenario, { ...valuesOf(scenario), ...setByHand(session) }, compare, text);
+    : otherValues(scenario, { ...parameterValues(scenario), ...setByHand(session) }, compare, text);
   return <Menu title={text('beside.compare')} items={[same, ...others]} at={at} close={close} />;
 }
 

@@ -6,7 +6,7 @@ import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
 import { parametersSet } from '../settings/live-changes.ts';
 import { rerunRequestOfPair } from './second-run.ts';
-import { differencesOf, differingParameters, appliesToOneRun, valuesOf } from '../../run/settings/compared.ts';
+import { differencesOf, differingParameters, appliesToOneRun, parameterValues } from '../../run/settings/compared.ts';
 
 const unequal = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
 const configure = (set: JsonObject) => ({ kind: 'configure', process: 'balance', set }) as const;
@@ -88,10 +88,9 @@ describe('where no policy names the runs', () => {
 
   test('two runs may differ in every setting', () => {
     const other = applySettings(prevote, { set: { preVote: false, electionTimeoutMax: 400_000_000 } }, registry);
-    expect(differingParameters(prevote, [valuesOf(prevote), valuesOf(other)]).map(({ name }) => name)).toEqual([
-      'electionTimeoutMax',
-      'preVote',
-    ]);
+    expect(
+      differingParameters(prevote, [parameterValues(prevote), parameterValues(other)]).map(({ name }) => name),
+    ).toEqual(['electionTimeoutMax', 'preVote']);
     const { scenario, set } = rerunRequestOfPair(
       [prevote, other],
       1,

@@ -7,7 +7,7 @@ import type { OpenSession } from '../../run/session/session.ts';
 import type { Source } from '../../run/state/source.ts';
 import { setByHand } from '../settings/live-changes.ts';
 import type { Session } from '../../run/state/types.ts';
-import { comparedParameters, appliesToOneRun, valuesOf } from '../../run/settings/compared.ts';
+import { comparedParameters, appliesToOneRun, parameterValues } from '../../run/settings/compared.ts';
 
 /** Opens a second run beside a session, with other values of its parameters, or with something else on its network. */
 export function openSecondRun(session: OpenSession, set: JsonObject, runs?: Runs): Promise<Answer<Pair>> {
@@ -67,7 +67,7 @@ export function rerunRequestOfPair(
     Object.fromEntries(Object.entries(values).filter(([name]) => compared.has(name) === which));
   const set = request.set ?? {};
   const common = only(set, false);
-  const own = [valuesOf(first), valuesOf(second)].map((values, at) => ({
+  const own = [parameterValues(first), parameterValues(second)].map((values, at) => ({
     ...only(values, true),
     ...only(at === asked ? set : byHand, true),
   }));
@@ -76,7 +76,9 @@ export function rerunRequestOfPair(
     Object.entries(ofSecond).filter(([name, value]) => JSON.stringify(ofFirst[name]) !== JSON.stringify(value)),
   );
   const changed = Object.fromEntries(
-    Object.entries(ofFirst).filter(([name, value]) => JSON.stringify(valuesOf(first)[name]) !== JSON.stringify(value)),
+    Object.entries(ofFirst).filter(
+      ([name, value]) => JSON.stringify(parameterValues(first)[name]) !== JSON.stringify(value),
+    ),
   );
   return {
     ...request,

@@ -16,7 +16,7 @@ import {
   controlsAt,
   actionOf,
   holderOf,
-  named,
+  nodesUnderKey,
   OPEN_MAX,
   parameterOf,
   spelledOut,
@@ -135,7 +135,7 @@ function ControlRow({ session, node, protocol, control, settingsOn }: RowProps):
 
 /** Whether there is a field for each of several nodes. */
 function isSpread({ at, each }: Control, settings: JsonObject): boolean {
-  return each !== undefined && at !== each && named(settings, each).length <= FIELDS_MAX;
+  return each !== undefined && at !== each && nodesUnderKey(settings, each).length <= FIELDS_MAX;
 }
 
 type FieldProps = {
@@ -153,7 +153,7 @@ function ControlField({ control, settings, node, parameter, name, change }: Fiel
     return (
       <Switch
         aria-label={name}
-        isOn={named(settings, setting).includes(node)}
+        isOn={nodesUnderKey(settings, setting).includes(node)}
         change={(holds) => change(withMember(settings, setting, node, holds))}
       />
     );
@@ -162,7 +162,7 @@ function ControlField({ control, settings, node, parameter, name, change }: Fiel
   if (!parameter) return null;
   const field = { parameter, setting, step, value: settings[setting] ?? parameter.default, name, change };
   if (each === undefined) return <LiveSettingField {...field} />;
-  const nodes = named(settings, each);
+  const nodes = nodesUnderKey(settings, each);
   if (at === each) return <NodeValueField {...field} nodes={nodes} node={node} />;
   return isSpread(control, settings) ? (
     <NodeValueFields {...field} nodes={nodes} />

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useText, translateOr } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
-import { stepped, USUAL, withOne } from '../../run/settings/settings.ts';
+import { stepNumber, USUAL, withOne } from '../../run/settings/settings.ts';
 import { readSetting, showSetting, itemParameter } from './values.ts';
 import { SettingInput } from '../../base/ui/SettingInput.tsx';
 
@@ -63,7 +63,7 @@ function Stepper({ step, value, range, name, change, children }: StepperProps): 
   }, [value]);
   const press = (direction: 1 | -1): void => {
     const last = asked.current.at(-1) ?? value;
-    const next = stepped(step, last, direction, range);
+    const next = stepNumber(step, last, direction, range);
     if (next === last) return;
     asked.current = [...asked.current, next];
     change(next);

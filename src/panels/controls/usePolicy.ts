@@ -4,7 +4,7 @@ import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Session } from '../../run/state/types.ts';
 import { namingControl } from '../../run/settings/catalogue.ts';
-import { named } from '../../run/settings/settings.ts';
+import { nodesUnderKey } from '../../run/settings/settings.ts';
 import { useSettings } from './useSettings.ts';
 
 /** The setting that names a run, and what is set at the playhead where it is. */
@@ -20,6 +20,6 @@ export function usePolicy(session: Session): CurrentPolicy | null {
   const scenario = useStore(session.store, ({ info }) => info.scenario);
   const settingsOn = useSettings(session);
   const naming = namingControl(scenario);
-  const holder = naming ? named(settingsOn(naming.protocol, null), naming.control.at ?? '')[0] : undefined;
+  const holder = naming ? nodesUnderKey(settingsOn(naming.protocol, null), naming.control.at ?? '')[0] : undefined;
   return naming && holder !== undefined ? { ...naming, holder, settings: settingsOn(naming.protocol, holder) } : null;
 }

@@ -4,7 +4,7 @@ import type { AddressedIntervention } from '../../../workers/core/model/interven
 import type { Attempt, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
 import { codeOf, type Scenario, type Source } from '../../../workers/core/model/scenario.ts';
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
-import { canonicalText, isSame } from '../../../workers/core/util/canonical.ts';
+import { canonicalText, isSameJson } from '../../../workers/core/util/canonical.ts';
 import { loadProtocolsOfRun } from '../../base/i18n/text.ts';
 import { findBranch, lineage } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -66,7 +66,7 @@ async function edited(session: Session, from: BranchInfo, edits: readonly Branch
 export function findHome(session: Session, { mode, source }: LessonProgress): Promise<Answer<BranchInfo>> {
   const { branches, branch } = session.store.getState();
   const base = baseOf(branches, mode ? branch : 0);
-  const hasSource = ({ facts }: BranchInfo): boolean => !source || isSame(facts?.scenario.source, source);
+  const hasSource = ({ facts }: BranchInfo): boolean => !source || isSameJson(facts?.scenario.source, source);
   const home = [base, ...branches].find(hasSource);
   return edited(session, home ?? base, source && !home ? [rerunWith(source)] : []);
 }
@@ -81,7 +81,7 @@ function draftWith(session: Session, home: BranchId, { set, code }: Attempt): Pr
     return edited(session, written ?? original, written ? [] : [rerunWith(source)]);
   }
   const known = branches.find(
-    (info) => info.facts && baseOf(branches, info.branch) === original && isSame(settingsOf(info), set),
+    (info) => info.facts && baseOf(branches, info.branch) === original && isSameJson(settingsOf(info), set),
   );
   return edited(session, known ?? original, known || !set ? [] : [{ kind: 'draw', do: { kind: 'settings', set } }]);
 }
@@ -104,7 +104,7 @@ export async function branchWith(session: Session, home: BranchId, run: Attempt)
 
 function differsInCodeAlone(one: Scenario, other: Scenario): boolean {
   const rest = ({ source }: Scenario): JsonObject => ({ ...source?.document, code: null });
-  return codeOf(one) !== undefined && codeOf(other) !== undefined && isSame(rest(one), rest(other));
+  return codeOf(one) !== undefined && codeOf(other) !== undefined && isSameJson(rest(one), rest(other));
 }
 
 /** What the current branch adds to a task's run. Null where it has changed that run or its scenario in another way. */

@@ -10,7 +10,7 @@ import type { Source } from '../../run/state/source.ts';
 import { extrasOf } from '../../run/state/view-state.ts';
 import { runningClock } from '../../run/testing/fake-clock.ts';
 import { FakeWorker } from '../../run/testing/fake-worker.ts';
-import { connect, type SimulatorClient } from '../../run/worker/client.ts';
+import { connectToWorker, type SimulatorClient } from '../../run/worker/client.ts';
 import { lessonController } from './controller.ts';
 
 const clients: SimulatorClient[] = [];
@@ -20,7 +20,7 @@ afterEach(() => {
 });
 
 async function opened(source: Source): Promise<OpenSession> {
-  const client = connect(() => new FakeWorker(createSimulator(catalog)));
+  const client = connectToWorker(() => new FakeWorker(createSimulator(catalog)));
   clients.push(client);
   const answer = await createSession(client, source, { clock: runningClock(), reducedMotion: () => true });
   if (!answer.ok) throw new Error(answer.problem.key);

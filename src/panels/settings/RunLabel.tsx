@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { onLanguage, translate, useText } from '../../base/i18n/text.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
-import { valuesOf } from '../../run/settings/compared.ts';
+import { parameterValues } from '../../run/settings/compared.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
@@ -28,8 +28,8 @@ export function ownActions(session: Session, other: Session): readonly Intervent
 }
 
 /** The values of a run's parameters at the playhead. */
-export function currentValues(session: Session): ReturnType<typeof valuesOf> {
-  return { ...valuesOf(session.store.getState().info.scenario), ...setByHand(session) };
+export function currentValues(session: Session): ReturnType<typeof parameterValues> {
+  return { ...parameterValues(session.store.getState().info.scenario), ...setByHand(session) };
 }
 
 let found = new WeakMap<Session, { readonly other: Session; readonly key: string; readonly name: string | null }>();

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
 import { translate } from '../../base/i18n/text.ts';
-import { valuesOf } from '../../run/settings/compared.ts';
+import { parameterValues } from '../../run/settings/compared.ts';
 import { runName, shortly } from './run-name.ts';
 
 const compared = builtinScenarios.filter(({ opening }) => opening.beside);
 
 function namesIn(scenario: Scenario): readonly (string | null)[] {
-  const first = valuesOf(scenario);
+  const first = parameterValues(scenario);
   const second = { ...first, ...scenario.opening.beside };
   return [runName(scenario, [first, second], translate), runName(scenario, [second, first], translate)];
 }

@@ -6,7 +6,7 @@ import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { assignGlyphs } from '../../base/protocols/appearance.ts';
-import { eventAt, prepare } from './frame.ts';
+import { eventAt, prepareChunk } from './frame.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
 type Slot = 'current' | 'ahead';
@@ -198,7 +198,7 @@ export class ChunkCache {
     if (this.asked[slot] !== request) return;
     this.asked[slot] = null;
     if (chunk) {
-      prepare(chunk);
+      prepareChunk(chunk);
       assignGlyphs(chunk.events);
       const key = this.key(chunk.branch, this.number(request.first));
       this.loaded.delete(key);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import { CutLinks, cutOf, joins, partsOf } from './connection.ts';
+import { CutLinks, cutOf, joins, connectedComponents } from './connection.ts';
 
 test('where a link is cut, and which way', () => {
   expect(cutOf({ cut: [null, null] })).toBeNull();
@@ -11,7 +11,9 @@ test('where a link is cut, and which way', () => {
 });
 
 test('parts are numbered by their first nodes', () => {
-  expect(partsOf(['a', 'b', 'c', 'd'], [{ ends: ['d', 'b'] }, { ends: ['c', 'nobody'] }])).toEqual([0, 1, 2, 1]);
+  expect(connectedComponents(['a', 'b', 'c', 'd'], [{ ends: ['d', 'b'] }, { ends: ['c', 'nobody'] }])).toEqual([
+    0, 1, 2, 1,
+  ]);
 });
 
 test('a link joins its ends until both directions are cut, by one action or by two', () => {

@@ -21,7 +21,7 @@ export function joins({ cut }: Pick<LinkState, 'cut'>): boolean {
 }
 
 /** Numbers the parts of a network that links hold together, in the order in which their first nodes come. */
-export function partsOf(nodes: readonly NodeId[], links: Iterable<Ends>): readonly number[] {
+export function connectedComponents(nodes: readonly NodeId[], links: Iterable<Ends>): readonly number[] {
   const indexOf = new Map(nodes.map((node, index) => [node, index]));
   const root = nodes.map((_, index) => index);
   const find = (index: number): number => {

@@ -28,7 +28,7 @@ function indexOf(chunk: EventChunk): ChunkIndex {
 }
 
 /** Makes ready what pictures of this chunk need, so that the first of them takes no longer than the others. */
-export function prepare(chunk: EventChunk): void {
+export function prepareChunk(chunk: EventChunk): void {
   indexOf(chunk);
 }
 

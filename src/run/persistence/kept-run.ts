@@ -19,7 +19,7 @@ import { currentDraft, withDraft, type Draft } from '../state/drafts.ts';
 import { viewStateOf } from '../state/view-state.ts';
 import type { Session, SessionState } from '../state/types.ts';
 import { noteFailedWrite } from './failed-writes.ts';
-import { outlined, setKey, sizeOf } from './outline.ts';
+import { withScenarioOutlines, setKey, scenarioJsonLength } from './outline.ts';
 import { addPendingRun } from './pending-runs.ts';
 import { takeReleasedDraft } from './released-draft.ts';
 import { currentHash } from './route.ts';
@@ -129,11 +129,11 @@ async function keepRecent(session: OpenSession, run: RecentRun): Promise<void> {
   const name = nameOf(session);
   lastKept = { name, run };
   if (!run.viewed) askForPersistence();
-  const removePending = run.viewed ? null : addPendingRun({ run: outlined(run), from: name.from });
+  const removePending = run.viewed ? null : addPendingRun({ run: withScenarioOutlines(run), from: name.from });
   try {
     await withRecent(async (recent) => {
       await recent.keepPending(writer);
-      name.id = await recent.keep({ ...run, id: name.id }, name.from);
+      name.id = await recent.storeRecentRun({ ...run, id: name.id }, name.from);
     });
     noteFailedWrite(run.hash, null);
     setUnstored(session, false);
@@ -146,7 +146,10 @@ async function keepRecent(session: OpenSession, run: RecentRun): Promise<void> {
 
 /** @param leaving a large scenario is worth its time then: IndexedDB may have refused it */
 function keepInTab(run: KeptRun, leaving: boolean): void {
-  const forms = leaving && sizeOf(run.recording) < TAB_MAX ? [run, outlined(run)] : [outlined(run)];
+  const forms =
+    leaving && scenarioJsonLength(run.recording) < TAB_MAX
+      ? [run, withScenarioOutlines(run)]
+      : [withScenarioOutlines(run)];
   for (const form of forms) {
     try {
       // An older state must not outlive a write that fails.

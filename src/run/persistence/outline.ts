@@ -39,7 +39,7 @@ function lengthOf(scenario: Scenario): number {
 }
 
 /** Characters of the scenarios as JSON. */
-export function sizeOf(recording: Recording): number {
+export function scenarioJsonLength(recording: Recording): number {
   let size = 0;
   for (const scenario of scenariosOf(recording)) {
     if (!sizes.has(scenario)) sizes.set(scenario, lengthOf(scenario));
@@ -71,8 +71,8 @@ function outlineOf({ runs: _runs, ...scenario }: Scenario): Scenario {
 }
 
 /** The record of a run: the run itself, or with outlines in place of large scenarios. */
-export function outlined<Run extends KeptRun>(run: Run): Run {
-  if (sizeOf(run.recording) <= INLINE_MAX) return run;
+export function withScenarioOutlines<Run extends KeptRun>(run: Run): Run {
+  if (scenarioJsonLength(run.recording) <= INLINE_MAX) return run;
   const scenarios = scenariosOf(run.recording);
   return {
     ...run,

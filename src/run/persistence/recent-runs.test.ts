@@ -5,9 +5,9 @@ import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { udpCapture } from '../../../workers/io/captures/testing/files.ts';
 import { catalog } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
-import { outlined } from './outline.ts';
+import { withScenarioOutlines } from './outline.ts';
 import { addPendingRun, listPendingRuns } from './pending-runs.ts';
-import { completed, deleteRun, keep, recentRuns, renameRun } from './recent-runs.ts';
+import { completed, deleteRun, storeRecentRun, recentRuns, renameRun } from './recent-runs.ts';
 import { exportRuns, importRuns } from './runs-file.ts';
 import type { RecentRun } from './types.ts';
 
@@ -40,18 +40,18 @@ beforeEach(async () => {
 });
 
 test('of the runs that were only viewed the newest 30 are kept, and all others stay', async () => {
-  for (let at = 1; at <= 40; at++) await keep(run(`work ${at}`, at), null);
-  await keep({ ...run('named', 41), viewed: true }, null);
+  for (let at = 1; at <= 40; at++) await storeRecentRun(run(`work ${at}`, at), null);
+  await storeRecentRun({ ...run('named', 41), viewed: true }, null);
   await renameRun('named', 'Mine');
-  for (let at = 101; at <= 132; at++) await keep({ ...run(`viewed ${at}`, at), viewed: true }, null);
+  for (let at = 101; at <= 132; at++) await storeRecentRun({ ...run(`viewed ${at}`, at), viewed: true }, null);
   const viewed = Array.from({ length: 30 }, (_, at) => `viewed ${132 - at}`);
   expect(await names()).toEqual([...viewed, 'named', ...Array.from({ length: 40 }, (_, at) => `work ${40 - at}`)]);
 });
 
 test('a name outlasts later writes', async () => {
-  await keep(run('a', 1), null);
+  await storeRecentRun(run('a', 1), null);
   await renameRun('a', 'Mine');
-  await keep(run('a', 2), null);
+  await storeRecentRun(run('a', 2), null);
   expect(await recentRuns(simulator)).toMatchObject([
     { at: 2, recording: { scenario: { text: { en: { title: 'Mine' } } } } },
   ]);
@@ -68,7 +68,7 @@ test('a large scenario is stored once, is not read for the list, and goes with i
     ['a', 2],
     ['b', 3],
   ] as const) {
-    await keep({ ...run(id, at), recording: capture }, null);
+    await storeRecentRun({ ...run(id, at), recording: capture }, null);
   }
   expect(await storedScenarios()).toHaveLength(1);
   await deleteRun('b');
@@ -80,12 +80,12 @@ test('a large scenario is stored once, is not read for the list, and goes with i
 });
 
 test('an export comes back whole, replaces nothing and doubles nothing', async () => {
-  await keep({ ...run('large', 1), recording: { ...capture, beside: recording } }, null);
-  await keep(run('changed', 2), null);
-  await keep(run('same', 3), null);
+  await storeRecentRun({ ...run('large', 1), recording: { ...capture, beside: recording } }, null);
+  await storeRecentRun(run('changed', 2), null);
+  await storeRecentRun(run('same', 3), null);
   const file = await exportRuns(await recentRuns(simulator));
   await deleteRun('large');
-  await keep(run('changed', 4), null);
+  await storeRecentRun(run('changed', 4), null);
   for (let times = 0; times < 2; times++) expect(await importRuns(file, simulator)).toEqual({ count: 3, failures: [] });
   expect(await names()).toEqual(['changed', 'same', 'changed-2', 'large']);
   expect((await completed((await recentRuns(simulator)).at(-1)!))?.recording).toEqual({
@@ -113,10 +113,10 @@ test('of a damaged export the sound runs are added, and the others are named by 
 
 test('of two tabs that go on with one run, the second does not overwrite the first', async () => {
   const before = run('a', 1, 'before');
-  await keep(before, null);
-  expect(await keep(run('a', 2, 'first'), before)).toBe('a');
-  expect(await keep(run('a', 3, 'first'), before)).toBe('a');
-  expect(await keep(run('a', 4, 'second'), before)).toBe('a-second');
+  await storeRecentRun(before, null);
+  expect(await storeRecentRun(run('a', 2, 'first'), before)).toBe('a');
+  expect(await storeRecentRun(run('a', 3, 'first'), before)).toBe('a');
+  expect(await storeRecentRun(run('a', 4, 'second'), before)).toBe('a-second');
   expect(await recentRuns(simulator)).toMatchObject([
     { writer: 'second', at: 4 },
     { writer: 'first', at: 3 },
@@ -125,14 +125,14 @@ test('of two tabs that go on with one run, the second does not overwrite the fir
 
 test('a tab does not overwrite what the writer of its record has added since', async () => {
   const read = run('a', 1, 'first');
-  await keep(read, null);
-  await keep(run('a', 2, 'first'), null);
-  expect(await keep(run('a', 3, 'second'), read)).toBe('a-second');
+  await storeRecentRun(read, null);
+  await storeRecentRun(run('a', 2, 'first'), null);
+  expect(await storeRecentRun(run('a', 3, 'second'), read)).toBe('a-second');
 });
 
 test('what a closed tab has left pending is stored once, and replaces no later state', async () => {
-  await keep(run('a', 1), null);
-  await keep(run('b', 4), null);
+  await storeRecentRun(run('a', 1), null);
+  await storeRecentRun(run('b', 4), null);
   addPendingRun({ run: run('a', 2), from: null });
   addPendingRun({ run: run('b', 3), from: null });
   kept.set('netsplit.pending-run damaged', '{"run":');
@@ -144,7 +144,7 @@ test('what a closed tab has left pending is stored once, and replaces no later s
 });
 
 test('a pending record waits while IndexedDB is full, and the earlier state is marked meanwhile', async () => {
-  await keep(run('a', 1), null);
+  await storeRecentRun(run('a', 1), null);
   addPendingRun({ run: run('a', 2), from: null });
   const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
@@ -155,14 +155,14 @@ test('a pending record waits while IndexedDB is full, and the earlier state is m
 });
 
 test('a pending record whose large scenario was never stored replaces nothing', async () => {
-  await keep(run('a', 1), null);
-  addPendingRun({ run: outlined({ ...run('a', 2), recording: capture }), from: null });
+  await storeRecentRun(run('a', 1), null);
+  addPendingRun({ run: withScenarioOutlines({ ...run('a', 2), recording: capture }), from: null });
   expect(await recentRuns(simulator)).toMatchObject([{ at: 1, outdated: true }]);
   expect(await storedScenarios()).toEqual([]);
 });
 
 test('an export holds the drafts, which come back as a stranger’s', async () => {
-  await keep({ ...run('a', 1), drafts: [{ branch: 0, text: 'parts: {' }] }, null);
+  await storeRecentRun({ ...run('a', 1), drafts: [{ branch: 0, text: 'parts: {' }] }, null);
   const file = await exportRuns(await recentRuns(simulator));
   await deleteRun('a');
   await importRuns(file, simulator);

@@ -7,7 +7,7 @@ import { storeIn } from './database.ts';
 import { FILE_HASH, fileHash, normalizeHash } from './route.ts';
 import { hasFailedSince, noteFailedWrite } from './failed-writes.ts';
 import { takeLastRun } from './last-run.ts';
-import { outlined, scenariosOf, withScenarios } from './outline.ts';
+import { withScenarioOutlines, scenariosOf, withScenarios } from './outline.ts';
 import { listPendingRuns } from './pending-runs.ts';
 import { restoreFile, storeFile } from './stored-file.ts';
 import type { RecentRun, Version } from './types.ts';
@@ -31,8 +31,8 @@ function isContinuedBy(record: RecentRun, run: RecentRun, from: Version | null):
  * @param from the state of the record that this run goes on with
  * @returns the id under which the run is kept
  */
-export async function keep(run: RecentRun, from: Version | null): Promise<string> {
-  const record = outlined(run);
+export async function storeRecentRun(run: RecentRun, from: Version | null): Promise<string> {
+  const record = withScenarioOutlines(run);
   const { scenarioKeys = [] } = record;
   let before: RecentRun | undefined;
   const replace = (there: RecentRun | undefined): RecentRun => {
@@ -52,7 +52,7 @@ export async function keep(run: RecentRun, from: Version | null): Promise<string
     throw error;
   }
   if (!before) await evictViewed();
-  else if (!isContinuedBy(before, run, from)) return keep({ ...run, id: `${run.id}-${run.writer}` }, null);
+  else if (!isContinuedBy(before, run, from)) return storeRecentRun({ ...run, id: `${run.id}-${run.writer}` }, null);
   else await deleteUnused(before.scenarioKeys?.filter((key) => !scenarioKeys.includes(key)));
   return run.id;
 }
@@ -69,7 +69,7 @@ export async function keepPending(except?: string): Promise<void> {
       // A large scenario was in the closed tab's memory alone, unless that tab had stored it before.
       const stored = await keys(scenarioStore);
       const isWhole = (run.scenarioKeys ?? []).every((key) => stored.includes(key));
-      if (isWhole) await keep(run, from);
+      if (isWhole) await storeRecentRun(run, from);
       else noteFailedWrite(run.hash, run.at);
       remove();
     } catch {
@@ -124,7 +124,7 @@ async function evictViewed(): Promise<void> {
 /** The records, the newest first. What an earlier version of the page has left is taken over. */
 export async function recentRuns(simulator: Simulator): Promise<readonly RecentRun[]> {
   // After a failure it is still there for the next visit, and the other runs can be listed.
-  await takeLastRun(simulator, (run) => keep(run, null)).catch(() => {});
+  await takeLastRun(simulator, (run) => storeRecentRun(run, null)).catch(() => {});
   await keepPending();
   return all();
 }
@@ -179,5 +179,5 @@ export async function deleteRun(id: string): Promise<void> {
 export async function restoreRun({ scenarioKeys: _keys, outdated: _outdated, ...run }: RecentRun): Promise<void> {
   const there = await get<RecentRun>(run.id, runStore);
   if (there?.at === run.at) return;
-  await keep(there ? { ...run, id: `${run.id}-${run.at}` } : run, null);
+  await storeRecentRun(there ? { ...run, id: `${run.id}-${run.at}` } : run, null);
 }

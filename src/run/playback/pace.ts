@@ -10,7 +10,7 @@ export type Pace = { pace: 'time' | 'even' | 'still' | null; rest: number };
 export type PaceStep = { readonly speed: Speed; readonly still: boolean; readonly elapsed: number };
 
 /** Travels on; what is left of the count is kept for the next time. */
-export function paced(road: Road, from: Playhead, played: Pace, way: PaceStep): Travelled {
+export function travelAtPace(road: Road, from: Playhead, played: Pace, way: PaceStep): Travelled {
   const pace = way.still ? 'still' : way.speed === 'even' ? 'even' : 'time';
   if (pace !== played.pace) {
     played.pace = pace;

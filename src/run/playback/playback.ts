@@ -6,7 +6,7 @@ import { Destination } from './destination.ts';
 import { timeOfPlace, type MergedPosition } from './merge.ts';
 import { nearestMarks, nearestOutageEdge, placeWith, currentStop, type Stop } from './shared-clock.ts';
 import { stepDuration, tweenAt } from './motion.ts';
-import { advance, type Played } from './playing.ts';
+import { advancePlayback, type Played } from './playing.ts';
 import type { Screen } from './screen.ts';
 import { Steps } from './steps.ts';
 import { ActionQueue } from './action-queue.ts';
@@ -306,7 +306,7 @@ export class Playback {
   }
 
   private playOn(played: Played, now: number): void {
-    const advanced = advance(this.runs, played, now, this.options.reducedMotion());
+    const advanced = advancePlayback(this.runs, played, now, this.options.reducedMotion());
     if (!advanced) return;
     this.showAll(advanced.playheads);
     this.starved = advanced.halt === 'starved';

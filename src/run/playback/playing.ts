@@ -1,6 +1,6 @@
 /** How far runs on one clock come while they play. */
 import { MergedRoad, nextAfter, type MergedPosition } from './merge.ts';
-import { paced, type Pace } from './pace.ts';
+import { travelAtPace, type Pace } from './pace.ts';
 import type { Screen } from './screen.ts';
 import type { Playhead } from '../state/types.ts';
 
@@ -20,7 +20,7 @@ const LONGEST_FRAME = 100;
  * @param still whether motion is to be reduced
  * @returns null while a run shows nothing yet, and where "Auto" jumps
  */
-export function advance(runs: readonly Screen[], played: Played, now: number, still: boolean): Advance | null {
+export function advancePlayback(runs: readonly Screen[], played: Played, now: number, still: boolean): Advance | null {
   const [first] = runs;
   if (!first || runs.some((run) => run.branch === null)) return null;
   const elapsed = Math.min(LONGEST_FRAME, Math.max(0, now - played.at));
@@ -33,7 +33,7 @@ export function advance(runs: readonly Screen[], played: Played, now: number, st
     runs.map((run) => run.road()),
     runs.map((run) => run.playhead.event),
   );
-  const { playhead, halt } = paced(road, { event: 0, time: first.playhead.time }, played, step);
+  const { playhead, halt } = travelAtPace(road, { event: 0, time: first.playhead.time }, played, step);
   const place = road.placeAt(playhead.event);
   const playheads = place.map((event) => ({ event, time: playhead.time }));
   if (halt === null) return { playheads, halt };

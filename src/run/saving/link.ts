@@ -24,7 +24,7 @@ export async function linkWith(
 }
 
 /** Like `linkWith`, for the runs as they are looked at. */
-export async function linkOf(runs: readonly RunOnPage[], comment: string): Promise<string | null> {
+export async function shareLinkOf(runs: readonly RunOnPage[], comment: string): Promise<string | null> {
   const [first, second] = runs.map((run) => run.session);
   return first ? linkWith(first, sharedEvent(first), await extrasOf(first, second, comment)) : null;
 }

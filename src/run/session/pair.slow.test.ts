@@ -7,7 +7,7 @@ import { catalog } from '../../../workers/protocols/registry.ts';
 import { link } from '../../../workers/protocols/shared/scenarios/topology.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { appliesToOneRun } from '../settings/compared.ts';
-import { connect, type SimulatorClient } from '../worker/client.ts';
+import { connectToWorker, type SimulatorClient } from '../worker/client.ts';
 import { createPair, type Pair } from './pair.ts';
 import { createSession, type OpenSession } from './session.ts';
 import { runningClock } from '../testing/fake-clock.ts';
@@ -52,7 +52,7 @@ function done(run: OpenSession): readonly Intervention[] {
 
 beforeEach(async () => {
   workers = [];
-  client = connect(() => {
+  client = connectToWorker(() => {
     const worker = new FakeWorker(createSimulator(catalog));
     workers.push(worker);
     return worker;

@@ -3,7 +3,7 @@ import { writeLink } from '../../../workers/io/recordings/share.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { ringEntry, ringScenario } from '../../../workers/dev/testing/ring.ts';
-import { connect, type SimulatorClient } from '../worker/client.ts';
+import { connectToWorker, type SimulatorClient } from '../worker/client.ts';
 import { createSession } from './session.ts';
 import { FakeClock } from '../testing/fake-clock.ts';
 import { runningClock } from '../testing/fake-clock.ts';
@@ -21,7 +21,7 @@ function localClient(): { readonly client: SimulatorClient; readonly workers: re
     workers.push(worker);
     return worker;
   };
-  const client = connect(start);
+  const client = connectToWorker(start);
   clients.push(client);
   return { client, workers };
 }

@@ -5,7 +5,7 @@ import { balancingScenarios } from '../../../workers/protocols/balancing/scenari
 import { registry } from '../../../workers/protocols/registry.ts';
 import { importProtocolTexts } from '../../base/i18n/catalogue.ts';
 import { controlsOf, declared } from './catalogue.ts';
-import { applies, controlsAt, OPEN_MAX, parameterOf, settingsOf, spelledOut, stepped } from './settings.ts';
+import { applies, controlsAt, OPEN_MAX, parameterOf, settingsOf, spelledOut, stepNumber } from './settings.ts';
 
 const english = await importProtocolTexts('en', ['balance']);
 const chinese = await importProtocolTexts('zh', ['balance']);
@@ -80,5 +80,7 @@ test('a node beyond the end of a list that repeats has its last value', () => {
 });
 
 test('half of an integer is an integer, and more than 0 is 1', () => {
-  expect([stepped('double', 5, -1, { type: 'integer' }), stepped('double', 0, 1, { type: 'integer' })]).toEqual([2, 1]);
+  expect([stepNumber('double', 5, -1, { type: 'integer' }), stepNumber('double', 0, 1, { type: 'integer' })]).toEqual([
+    2, 1,
+  ]);
 });

@@ -66,6 +66,6 @@ export function comparedParameters(scenario: Scenario): readonly string[] {
 }
 
 /** The values of a scenario's parameters. */
-export function valuesOf(scenario: Pick<Scenario, 'parameters'>): JsonObject {
+export function parameterValues(scenario: Pick<Scenario, 'parameters'>): JsonObject {
   return Object.fromEntries(scenario.parameters.map(({ name, default: value }): [string, Json] => [name, value]));
 }

@@ -12,7 +12,7 @@ import {
   doneAt,
   holderOf,
   settingsOf,
-  stepped,
+  stepNumber,
   withMember,
   withOne,
 } from './settings.ts';
@@ -175,6 +175,6 @@ describe('another value', () => {
     ['tenth', 45, -1, {}, 44],
     ['tenth', 0.5, 1, {}, 0.6],
   ] as const)('by a press: step %s, %d, direction %i', (step, value, direction, range, expected) => {
-    expect(stepped(step, value, direction, range)).toBe(expected);
+    expect(stepNumber(step, value, direction, range)).toBe(expected);
   });
 });

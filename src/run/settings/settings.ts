@@ -66,7 +66,7 @@ export function settingsOf(
 }
 
 /** The nodes that the configuration names under a key. */
-export function named(settings: JsonObject, key: string): readonly NodeId[] {
+export function nodesUnderKey(settings: JsonObject, key: string): readonly NodeId[] {
   const value = settings[key];
   return (Array.isArray(value) ? (value as readonly Json[]) : [value]).filter((item) => typeof item === 'string');
 }
@@ -78,7 +78,10 @@ export const USUAL = 1;
 export function spelledOut({ setting, each, repeats }: Control, settings: JsonObject): JsonObject {
   const list = settings[setting];
   if (!repeats || each === undefined || !Array.isArray(list)) return settings;
-  return { ...settings, [setting]: named(settings, each).map((_node, place): Json => list[place] ?? list.at(-1) ?? 0) };
+  return {
+    ...settings,
+    [setting]: nodesUnderKey(settings, each).map((_node, place): Json => list[place] ?? list.at(-1) ?? 0),
+  };
 }
 
 /** The parameter that says what a setting may be. */
@@ -93,8 +96,8 @@ export function parameterOf(
 /** The controls that are shown with a node. */
 export function controlsAt(controls: readonly Control[], settings: JsonObject, node: NodeId): readonly Control[] {
   const keys = new Set(controls.flatMap(({ at }) => (at === null ? [] : [at])));
-  const isElsewhere = [...keys].some((key) => named(settings, key).includes(node));
-  return controls.filter(({ at }) => (at === null ? !isElsewhere : named(settings, at).includes(node)));
+  const isElsewhere = [...keys].some((key) => nodesUnderKey(settings, key).includes(node));
+  return controls.filter(({ at }) => (at === null ? !isElsewhere : nodesUnderKey(settings, at).includes(node)));
 }
 
 /** Whether a control means anything as things are set. */
@@ -104,9 +107,9 @@ export function applies({ when }: Control, settings: JsonObject): boolean {
 
 /** The nodes to notify of a change; null for all. A setting that only one node reads goes to that node alone. */
 function toldOf({ at, to, each, members }: Control, settings: JsonObject, node: NodeId): readonly NodeId[] | null {
-  if (to !== undefined) return named(settings, to);
+  if (to !== undefined) return nodesUnderKey(settings, to);
   if (members || (each !== undefined && each === at)) return [node];
-  return at === null ? null : named(settings, at);
+  return at === null ? null : nodesUnderKey(settings, at);
 }
 
 /** The node whose configuration holds what a control at `node` shows: one of those who are told of a change. */
@@ -145,7 +148,7 @@ function changedOf(
   if (members) return { node };
   if (each === undefined || !Array.isArray(value)) return null;
   const before = settings[setting];
-  const nodes = named(settings, each);
+  const nodes = nodesUnderKey(settings, each);
   const changed = nodes.flatMap((_node, place) =>
     value[place] === ((Array.isArray(before) ? (before as readonly Json[])[place] : undefined) ?? USUAL) ? [] : [place],
   );
@@ -167,12 +170,12 @@ export function withOne(
 
 /** A list of nodes with this one, or without it. */
 export function withMember(settings: JsonObject, setting: string, node: NodeId, holds: boolean): readonly NodeId[] {
-  const others = named(settings, setting).filter((other) => other !== node);
+  const others = nodesUnderKey(settings, setting).filter((other) => other !== node);
   return holds ? [...others, node] : others;
 }
 
 /** A number made more (1) or less (−1), within what the parameter allows. */
-export function stepped(
+export function stepNumber(
   step: NonNullable<Control['step']>,
   value: number,
   direction: 1 | -1,

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { CONTRACT_VERSION, type Simulator } from '../../../workers/service/contract.ts';
-import { WorkerDied, connect } from './client.ts';
+import { WorkerDied, connectToWorker } from './client.ts';
 import { FakeWorker } from '../testing/fake-worker.ts';
 import { drawsFrom, makeTape, chunkOf } from '../testing/tapes.ts';
 
@@ -9,7 +9,7 @@ const never = new Promise<never>(() => {});
 
 describe('connect', () => {
   test('passes calls through after the handshake', async () => {
-    const client = connect(
+    const client = connectToWorker(
       () => new FakeWorker({ hello, digest: (run, branch) => Promise.resolve(`${run}/${branch}`) }),
     );
     await expect(client.simulator.digest('r', 3)).resolves.toBe('r/3');
@@ -20,7 +20,7 @@ describe('connect', () => {
     const digest = vi.fn<Simulator['digest']>((run) =>
       run === 'closed' ? Promise.reject(new Error('There is no such run')) : Promise.resolve(run),
     );
-    const client = connect(() => new FakeWorker({ hello, digest, close: () => Promise.resolve() }));
+    const client = connectToWorker(() => new FakeWorker({ hello, digest, close: () => Promise.resolve() }));
     await client.simulator.close('closed');
     void client.simulator.digest('closed', 0);
     await expect(client.simulator.digest('open', 0)).resolves.toBe('open');
@@ -40,7 +40,7 @@ describe('connect', () => {
         return { ...whole, opening: { ...whole.opening, nodes: [] }, events: [] };
       },
     });
-    const client = connect(() => worker);
+    const client = connectToWorker(() => worker);
     const got = await client.simulator.chunk({ run: 'r', branch: 0, first: 0, length: 3, watch: null }, 'current');
     expect(got).toEqual(whole);
     client.close();
@@ -48,7 +48,7 @@ describe('connect', () => {
 
   test('fails a call that was waiting when the worker died, and every one after it', async () => {
     const worker = new FakeWorker({ hello, digest: () => never });
-    const client = connect(() => worker);
+    const client = connectToWorker(() => worker);
     const died = vi.fn<(reason: WorkerDied) => void>();
     client.onDeath(died);
     await client.simulator.hello(CONTRACT_VERSION);
@@ -65,7 +65,7 @@ describe('connect', () => {
     vi.stubGlobal('navigator', { locks: { request: async (_lock: string, got: () => void) => wanted.push(got) } });
     onTestFinished(() => void vi.unstubAllGlobals());
     const workers = [new FakeWorker({ hello, digest: () => never }), new FakeWorker({ hello })];
-    const [left, closed] = workers.map((worker) => connect(() => worker));
+    const [left, closed] = workers.map((worker) => connectToWorker(() => worker));
     const died = vi.fn<(reason: WorkerDied) => void>();
     closed?.onDeath(died);
     for (const worker of workers) worker.dispatchEvent(new MessageEvent('message', { data: { lock: 'a lock' } }));
@@ -78,13 +78,15 @@ describe('connect', () => {
 
   test('does not ask a worker again that has thrown', async () => {
     const worker = new FakeWorker({ hello, digest: () => Promise.reject(new Error('broken')) });
-    const client = connect(() => worker);
+    const client = connectToWorker(() => worker);
     await expect(client.simulator.digest('r', 0)).rejects.toThrow('broken');
     await expect(client.simulator.hello(CONTRACT_VERSION)).rejects.toBeInstanceOf(WorkerDied);
   });
 
   test('refuses a worker of another version', async () => {
-    const client = connect(() => new FakeWorker({ hello: () => Promise.resolve({ version: CONTRACT_VERSION + 1 }) }));
+    const client = connectToWorker(
+      () => new FakeWorker({ hello: () => Promise.resolve({ version: CONTRACT_VERSION + 1 }) }),
+    );
     await expect(client.simulator.digest('r', 0)).rejects.toThrow(/different versions/);
   });
 
@@ -94,7 +96,7 @@ describe('connect', () => {
       new FakeWorker({ hello, digest: () => Promise.resolve('again') }),
     ];
     const started = workers.values();
-    const client = connect(() => started.next().value ?? new FakeWorker({ hello }));
+    const client = connectToWorker(() => started.next().value ?? new FakeWorker({ hello }));
     await client.simulator.hello(CONTRACT_VERSION);
     workers[0]?.crash();
     await client.restart();

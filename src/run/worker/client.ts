@@ -208,7 +208,7 @@ function joined(chunk: EventChunk, parts: readonly ChunkPart[]): EventChunk {
  * Starts a worker with `start` and shakes hands with it.
  * @param tracked its answers count as pending work of the page; a search or a sweep shows its own progress
  */
-export function connect(start: () => Worker, { tracked = false } = {}): SimulatorClient {
+export function connectToWorker(start: () => Worker, { tracked = false } = {}): SimulatorClient {
   const listeners = new Set<(reason: WorkerDied) => void>();
   const stopped = new Map<string, CodePermission>();
   const mayRun: MayRun = async (code) => (await isAgreedTo(code)) && (stopped.get(code) ?? true);

@@ -1,6 +1,6 @@
 import type { Frame, Selection } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { joins, partsOf } from '../../run/frames/connection.ts';
+import { joins, connectedComponents } from '../../run/frames/connection.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { NodeMark, Scene } from '../scene/scene.ts';
  */
 export function readingOrder(scene: Scene, frame: Frame): readonly NodeMark[] {
   const nodes = scene.nodes.map(({ spec }) => spec.id);
-  const parts = partsOf(
+  const parts = connectedComponents(
     nodes,
     frame.links.filter(({ state }) => joins(state)).map(({ spec }) => spec),
   );

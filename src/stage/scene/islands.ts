@@ -2,7 +2,7 @@ import type { LinkAt, NodeAt } from '../../run/state/types.ts';
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
 import { kindOfNode, leads, termOf } from '../../base/protocols/appearance.ts';
-import { joins, partsOf } from '../../run/frames/connection.ts';
+import { joins, connectedComponents } from '../../run/frames/connection.ts';
 
 /** Voters that can reach each other. */
 export type Island = {
@@ -93,7 +93,7 @@ function haveMajority(running: readonly NodeId[], voters: Voters): boolean {
 export function islandsOn({ nodes, carries, up, whole, voters }: Ground): Islands {
   const deciding = new Set(voters.flat());
   const passing = nodes.filter((node) => up(node) && carries(node));
-  const parts = partsOf(passing, whole);
+  const parts = connectedComponents(passing, whole);
   const partOf = new Map(passing.map((node, at) => [node, parts[at]!]));
   // A machine that is down passes nothing on, and lies with whoever could reach it.
   const reach = (down: NodeId): number => {

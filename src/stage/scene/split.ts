@@ -16,7 +16,7 @@ import type { Island, Islands } from './islands.ts';
 import type { Appearance } from './appearance.ts';
 import { betweenRows } from './row-crack.ts';
 import type { LinkMark, NodeMark, Scene } from './scene.ts';
-import { cutOf, joins, partsOf } from '../../run/frames/connection.ts';
+import { cutOf, joins, connectedComponents } from '../../run/frames/connection.ts';
 
 /** Cuts that one action has made, and the crack that leads through them, where there is a single one. */
 export type Split = {
@@ -144,7 +144,7 @@ function cutPoint(link: LinkMark, frame: Frame): Point | null {
 /** Whether two nodes cannot reach each other: voters by their islands, all others by what is left of the links. */
 function sidesOf(frame: Frame, islands: Islands | null): (a: NodeId, b: NodeId) => boolean {
   const nodes = frame.nodes.map(({ spec }) => spec.id);
-  const numbers = partsOf(
+  const numbers = connectedComponents(
     nodes,
     frame.links.filter(({ state }) => joins(state)).map(({ spec }) => spec),
   );

@@ -10,7 +10,7 @@ import { writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import { flightsOf } from '../../core/tape/event-chunk.ts';
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
-import { isSame } from '../../core/util/canonical.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { readFigures } from '../figures.ts';
 
@@ -18,7 +18,7 @@ import { readFigures } from '../figures.ts';
 export function notesOf({ effects }: TapeEvent, { note, slots = {} }: NotePattern): NoteArgs[] {
   return effects.flatMap((effect) => {
     if (effect.kind !== 'note' || effect.key !== note) return [];
-    const matches = Object.entries(slots).every(([slot, value]) => isSame(lookUp(effect.args, slot), value));
+    const matches = Object.entries(slots).every(([slot, value]) => isSameJson(lookUp(effect.args, slot), value));
     return matches ? [effect.args] : [];
   });
 }

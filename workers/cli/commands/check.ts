@@ -1,6 +1,6 @@
 import {
   judgeHistory,
-  verdictOf,
+  historyVerdict,
   type HistoryOperation,
   type KeyJudgement,
 } from '../../core/linearizability/history.ts';
@@ -121,7 +121,7 @@ export async function check(name: string, options: CheckOptions, terminal: Termi
   const initial = options.initial === undefined ? null : typedValue(options.initial);
   const progress = (done: number, all: number): void => terminal.progress?.(`judging key ${done + 1} of ${all}`);
   const judged = judgeHistory(file.operations, steps, file.values.numberOf(initial), progress);
-  const verdict = verdictOf(judged);
+  const verdict = historyVerdict(judged);
   const keys = judged.map((key) => resultOf(file, key));
   const operations = file.operations.length;
   await terminal.write(

@@ -8,7 +8,7 @@ import { csvOf } from '../../core/util/csv.ts';
 import type { Json } from '../../core/util/json.ts';
 import { changedProtocols } from '../../io/recordings/replay-report.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
-import { isSame } from '../../core/util/canonical.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 import { InputError, filled, shown } from '../../io/text/input-error.ts';
 import { texts as english } from '../../io/text/text.en.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
@@ -84,8 +84,8 @@ function essenceOf(scenario: Scenario): Json {
 
 function refusalOf(recording: Recording, { lesson, scenario }: Teaching): string | null {
   if (recording.lesson === undefined || !recording.progress) return 'This is no result of a lesson.';
-  if (!isSame(lessonIn(recording), lesson)) return 'The lesson is another one, or was changed.';
-  return isSame(essenceOf(scenarioIn(recording)), essenceOf(scenario)) ? null : 'The scenario was changed.';
+  if (!isSameJson(lessonIn(recording), lesson)) return 'The lesson is another one, or was changed.';
+  return isSameJson(essenceOf(scenarioIn(recording)), essenceOf(scenario)) ? null : 'The scenario was changed.';
 }
 
 /** How long the code of one result may run, in all its steps together (ms). */

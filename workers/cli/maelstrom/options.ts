@@ -5,7 +5,7 @@ import type { Json, JsonObject } from '../../core/util/json.ts';
 import { refusal } from '../../io/scenarios/parameter.ts';
 import { omitted } from '../../io/scenarios/short/reader.ts';
 import { writtenSettings } from '../../io/scenarios/short/values.ts';
-import { isSame } from '../../core/util/canonical.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { CHALLENGES, challenges, type Challenge } from '../../protocols/maelstrom/challenges.ts';
 import { maelstromSettings, NEMESES } from '../../protocols/maelstrom/maelstrom/settings.ts';
@@ -121,7 +121,7 @@ export function optionsOf(flags: MaelstromOptions, warn: (text: string) => void)
   if (flags.challenge === undefined) return { options: given };
   const { options, below } = challengeOf(flags.challenge);
   const free = ['topology', 'services'];
-  const changed = Object.keys(given).filter((key) => !free.includes(key) && !isSame(given[key], options[key]));
+  const changed = Object.keys(given).filter((key) => !free.includes(key) && !isSameJson(given[key], options[key]));
   if (below && changed.length > 0) {
     warn(`the thresholds of challenge ${flags.challenge} are not judged, because other flags change the test`);
   }

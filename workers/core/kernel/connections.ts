@@ -91,7 +91,7 @@ export function closeSocket(world: World, { process, peer }: Socket): void {
 }
 
 /** A message carries the acknowledgement of those that have come, unless that has left alone by now. */
-export function acknowledge(socket: Socket, now: Nanoseconds): void {
+export function piggybackAck(socket: Socket, now: Nanoseconds): void {
   if (socket.unansweredSince < 0) return;
   socket.ackDelay = Math.floor((7 * socket.ackDelay + Math.min(DELAYED_ACK, now - socket.unansweredSince)) / 8);
   socket.unansweredSince = -1;

@@ -12,7 +12,7 @@ const DIRTY_EXPIRE = 30 * SECOND;
 const WRITE_BACK_INTERVAL = 5 * SECOND;
 
 /** Writes to the page cache. */
-export function write(process: ProcessRecord, disk: Json, now: Nanoseconds): void {
+export function writeToPageCache(process: ProcessRecord, disk: Json, now: Nanoseconds): void {
   writeBack(process, now);
   process.disk = disk;
   process.writeBackAt ??= Math.ceil((now + DIRTY_EXPIRE) / WRITE_BACK_INTERVAL) * WRITE_BACK_INTERVAL;

@@ -1,6 +1,6 @@
 /** Turns a composite key (numbers, node ids and names of purposes) into the counter words of a random draw. */
 import type { DrawKey } from '../model/protocol.ts';
-import { mixed, nameWords, numberWords, type DrawWords } from './draws.ts';
+import { mixDrawWords, nameWords, numberWords, type DrawWords } from './draws.ts';
 import type { Packet, World } from './world.ts';
 
 /** Cached hashes of the labels in draw keys. There are few labels. */
@@ -24,7 +24,7 @@ function partWords({ nodes, nodeIndices }: World, part: number | string): DrawWo
 export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: DrawKey): DrawWords {
   let words = whose;
   for (const part of of) {
-    words = mixed(key, words, partWords(world, part));
+    words = mixDrawWords(key, words, partWords(world, part));
   }
   return words;
 }

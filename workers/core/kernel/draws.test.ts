@@ -6,7 +6,7 @@ import type { WorkloadRequest } from '../model/scenario.ts';
 import { MILLISECOND } from '../model/time.ts';
 import { arrivals, courierAt, drops, errand, runCouriers } from '../../dev/testing/courier.ts';
 import { actions, lineOf, linkOf, nodeOf } from '../../dev/testing/small.ts';
-import { drawBelow, drawFraction, mixed, nameWords, numberWords, philox, Purpose, seedKey } from './draws.ts';
+import { drawBelow, drawFraction, mixDrawWords, nameWords, numberWords, philox, Purpose, seedKey } from './draws.ts';
 
 describe('Philox4x32-10 gives the vectors published with Random123 (kat_vectors)', () => {
   const hex = (words: readonly number[]): string => words.map((word) => word.toString(16).padStart(8, '0')).join(' ');
@@ -60,7 +60,7 @@ describe('draws', () => {
 
   test('several things in a row name a draw: each of them and their order count', () => {
     const of = (...numbers: number[]) =>
-      numbers.reduce((words, number) => mixed(seedKey(1), words, numberWords(number)), nameWords('a')).join();
+      numbers.reduce((words, number) => mixDrawWords(seedKey(1), words, numberWords(number)), nameWords('a')).join();
     const different = [of(1, 2, 3), of(3, 2, 1), of(1, 2), of(1, 2, 3, 0), of(1, 2, 4), of(1, 2, 3 + 0x100000000)];
     expect(new Set(different).size).toBe(different.length);
     expect(of(1, 2, 3)).toBe(of(1, 2, 3));

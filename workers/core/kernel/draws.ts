@@ -11,7 +11,7 @@
  *   of the packet's sender and receiver
  *
  * A draw that is keyed by several things in a row (client, request, attempt, leg) has them mixed into words 2 and 3
- * (`mixed`).
+ * (`mixDrawWords`).
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
@@ -99,7 +99,7 @@ export function drawBelow(key: DrawWords, whose: DrawWords, which: number, purpo
 }
 
 /** Hashes `follows` into `whose`. The order of the arguments matters. */
-export function mixed(key: DrawWords, whose: DrawWords, follows: DrawWords): DrawWords {
+export function mixDrawWords(key: DrawWords, whose: DrawWords, follows: DrawWords): DrawWords {
   const next = philox(key, follows[0], follows[1], whose);
   return [next[0]!, next[1]!];
 }

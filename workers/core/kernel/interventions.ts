@@ -20,7 +20,7 @@ import {
   endOnLink,
   hold,
   putMessage,
-  release,
+  releasePacket,
   restage,
   silence,
   takeOff,
@@ -90,7 +90,7 @@ export class InterventionRunner {
       case 'hold':
         return this.#note(hold(this.#world, intervention.packet));
       case 'release':
-        return this.#note(release(this.#world, intervention.packet));
+        return this.#note(releasePacket(this.#world, intervention.packet));
       case 'duplicate':
         return this.#note(duplicate(this.#world, intervention.packet, this.#by));
       case 'change':

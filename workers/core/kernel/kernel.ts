@@ -19,7 +19,7 @@ import { isAnyAwaitingRelease } from './packet-interventions.ts';
 import { endPause, findPausedNode, postpone } from './pause.ts';
 import { stepLayerOf } from './step-layer.ts';
 import { passAlarm, sweepTimers } from './timers.ts';
-import { viewOf } from './views.ts';
+import { processView } from './views.ts';
 import { isRunning, type ProcessRecord, type QueueEntry, type Halt, type Setup, type World } from './world.ts';
 
 /** More events at one instant halt the run: the protocol is in a loop without a delay. */
@@ -355,7 +355,7 @@ export class Kernel {
     if (process && world.storyEnd !== world.time && tellsStory(process, event)) world.storyEnd = world.time;
     this.folds.step(world, event, this.worldView);
     if (process?.state !== undefined) {
-      if (this.detail.views) Object.assign(event, { view: viewOf(process) });
+      if (this.detail.views) Object.assign(event, { view: processView(process) });
       if (this.detail.states) Object.assign(event, { state: process.state });
     }
     return event;

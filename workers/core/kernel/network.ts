@@ -192,7 +192,7 @@ export function transmit(
   const twice = packetKey !== null && packet.copy === 0 && isDuplicated(key, packetKey, parameters, side, way.hops);
   depart(world, key, packet, twice ? { ...way, copies: way.copies + 1 } : way, exit, flight, packetKey);
   if (twice) {
-    const copy = copyOf(world, packet, way.copies + 1);
+    const copy = duplicatePacket(world, packet, way.copies + 1);
     depart(world, key, copy, { ...way, copies: 0 }, exit, flight, packetKey);
     effects.push({
       kind: 'flight',
@@ -235,7 +235,7 @@ export function trafficOf({ carried }: LinkRecord): readonly [Traffic, Traffic] 
 }
 
 /** The `number`-th duplicate of a packet: a new id, the same content. A duplicate can be duplicated again. */
-export function copyOf({ nodeIndices }: World, packet: Packet, number: number): Packet {
+export function duplicatePacket({ nodeIndices }: World, packet: Packet, number: number): Packet {
   // If a node is named `a.1`, the id `a.1.1` is that node's first packet; so a duplicate of packet `a.1` becomes
   // `a.1.0.1`.
   let stem = packet.id;

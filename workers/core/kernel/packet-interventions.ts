@@ -14,7 +14,7 @@ import {
 import type { Loss } from '../model/protocol.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { noteLoss } from './connections.ts';
-import { copyOf, stageOf, stageTime } from './network.ts';
+import { duplicatePacket, stageOf, stageTime } from './network.ts';
 import {
   findNode,
   replaced,
@@ -74,11 +74,11 @@ export function heldUntilReleased(flight: Flight, now: Nanoseconds): Flight {
  * Releases a held packet.
  * @returns the effect; null if the packet is not held
  */
-export function release(world: World, packet: PacketId): Effect | null {
-  return fly(world, packet, (flight) => (isAwaitingRelease(flight) ? released(flight, world.time) : null));
+export function releasePacket(world: World, packet: PacketId): Effect | null {
+  return fly(world, packet, (flight) => (isAwaitingRelease(flight) ? releasedFlight(flight, world.time) : null));
 }
 
-export function released(flight: Flight, now: Nanoseconds): Flight {
+export function releasedFlight(flight: Flight, now: Nanoseconds): Flight {
   const { at } = flight.held!;
   return heldFlight(flight, 0, flight.arrive + now - at, { at, for: now - at });
 }
@@ -144,7 +144,11 @@ export function duplicate(world: World, packet: PacketId, by: string): Effect | 
   replace(world, found.entry, transitWith(found.transit, { copies }));
   const transit = staged(
     world,
-    transitWith(found.transit, { packet: copyOf(world, found.transit.packet, copies), copies: 0, sent: world.event }),
+    transitWith(found.transit, {
+      packet: duplicatePacket(world, found.transit.packet, copies),
+      copies: 0,
+      sent: world.event,
+    }),
   );
   schedule(world, stageTime(world, transit), transit, world.event, transit.packet.background, by);
   return flightEffect(world, transit);

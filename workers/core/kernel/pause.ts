@@ -5,7 +5,7 @@
 import type { Effect } from '../model/event.ts';
 import { isAwaitingRelease } from '../model/packet.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
-import { flightEffect, heldUntilReleased, released } from './packet-interventions.ts';
+import { flightEffect, heldUntilReleased, releasedFlight } from './packet-interventions.ts';
 import { SOCKET_TIMER } from './timers.ts';
 import { processNamed, replaced, schedule, transitWith, type QueueEntry, type Work, type World } from './world.ts';
 
@@ -75,7 +75,9 @@ export function endPause(world: World, node: number, effects: Effect[]): void {
     if (entry.sequence >= 0 || findPausedNode(world, work) !== node) return entry;
     if (work.kind !== 'transit') return moved(world, entry, replaced(entry, world.time, work, by));
     if (!isAwaitingRelease(work.flight)) return entry;
-    packets.push(replaced(entry, world.time, transitWith(work, { flight: released(work.flight, world.time) }), by));
+    packets.push(
+      replaced(entry, world.time, transitWith(work, { flight: releasedFlight(work.flight, world.time) }), by),
+    );
     return packets.at(-1)!;
   });
   for (const { work } of packets.sort((a, b) => a.sequence - b.sequence)) {

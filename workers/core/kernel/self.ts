@@ -12,7 +12,7 @@ import { emptyTable, tableDifferences } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId, Topology } from '../model/topology.ts';
 import {
-  acknowledge,
+  piggybackAck,
   isBlocked,
   keepUnsent,
   openSocket,
@@ -21,7 +21,7 @@ import {
   renewSocket,
   segmentsFor,
 } from './connections.ts';
-import { sync, write } from './disk.ts';
+import { sync, writeToPageCache } from './disk.ts';
 import { drawWords } from './draw-words.ts';
 import { drawBelow, Purpose, type DrawWords } from './draws.ts';
 import {
@@ -253,7 +253,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
     }
     const place = { connection: socket.id, number, size, sentAt: world.time };
     this.#depart(this.#packet(destination, message, bytes, background, place), world.nodes[destination]!.spec.id, exit);
-    acknowledge(socket, world.time);
+    piggybackAck(socket, world.time);
     if (number > socket.transmitted) socket.transmitted = number;
     world.connectionCounts.segments += segments;
     world.connectionCounts.firstAt ??= world.time;
@@ -399,7 +399,7 @@ export class ProcessSelf implements Self<Json, Json, string> {
   }
 
   persist(disk: Json, synced = true): void {
-    write(this.#process, disk, this.#world.time);
+    writeToPageCache(this.#process, disk, this.#world.time);
     if (synced) sync(this.#process);
     this.#effects.push(synced ? { kind: 'persist' } : { kind: 'persist', synced });
   }

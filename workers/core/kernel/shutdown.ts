@@ -5,7 +5,7 @@
 import { SECOND } from '../model/time.ts';
 import { isDraining } from './connections.ts';
 import { forgetTimers } from './timers.ts';
-import { entryOf, schedule, type QueueEntry, type World } from './world.ts';
+import { createQueueEntry, schedule, type QueueEntry, type World } from './world.ts';
 
 /** The time between SIGTERM and SIGKILL: the default of Kubernetes' `terminationGracePeriodSeconds`. */
 export const GRACE_PERIOD = 30 * SECOND;
@@ -40,7 +40,7 @@ function stopNext(world: World, node: number, by: string | null): void {
     forgetTimers(world, process);
   }
   world.eventQueue.rewrite((entry) =>
-    isExitOf(entry, node) ? entryOf(world, world.time, entry.work, world.event, false, by) : entry,
+    isExitOf(entry, node) ? createQueueEntry(world, world.time, entry.work, world.event, false, by) : entry,
   );
 }
 

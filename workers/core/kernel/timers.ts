@@ -2,7 +2,15 @@
 import { clockOffset, ownTime, setClock, whenOwnTime, type ClockError } from '../model/clock.ts';
 import type { Effect } from '../model/event.ts';
 import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
-import { entryOf, put, replaced, type QueueEntry, type ProcessRecord, type Work, type World } from './world.ts';
+import {
+  createQueueEntry,
+  enqueueEntry,
+  replaced,
+  type QueueEntry,
+  type ProcessRecord,
+  type Work,
+  type World,
+} from './world.ts';
 
 /** The names of sockets' timers begin so. They stand for packets and round trips too, so no node's clock changes them. */
 export const SOCKET_TIMER = 'connection:';
@@ -30,7 +38,7 @@ export function setTimer(
   }
   const at = whenOwnTime(clock, due, world.time);
   const alarm = alarmFor(before, at);
-  const entry = entryOf(
+  const entry = createQueueEntry(
     world,
     at ?? Infinity,
     { kind: 'timer', process: index, timer, setAt, due, alarm },
@@ -40,7 +48,7 @@ export function setTimer(
   );
   // Replacing is cheaper than deleting and adding: V8 rehashes a map after a few deletions.
   process.timers.set(timer, entry);
-  if (alarm === null && at !== null) put(world, entry);
+  if (alarm === null && at !== null) enqueueEntry(world, entry);
   else if (counts(entry)) world.foreground++;
   return at;
 }
@@ -169,5 +177,5 @@ function retime(world: World, process: ProcessRecord): void {
     moved.set(entry, next);
   }
   world.eventQueue.rewrite((entry) => (moved.has(entry) ? null : entry));
-  for (const next of moved.values()) if (next.time !== Infinity) put(world, next);
+  for (const next of moved.values()) if (next.time !== Infinity) enqueueEntry(world, next);
 }

@@ -6,7 +6,7 @@ import type { ProcessRecord } from './world.ts';
  * The view of a process, with its timer ring.
  * @returns null while the process is not running
  */
-export function viewOf(process: ProcessRecord): View | null {
+export function processView(process: ProcessRecord): View | null {
   const { state } = process;
   if (state === undefined) return null;
   const shown = process.entry.view;

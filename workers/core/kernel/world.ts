@@ -356,8 +356,8 @@ export function schedule(
   background: boolean,
   by: string | null,
 ): QueueEntry {
-  const entry = entryOf(world, time, work, cause, background, by);
-  put(world, entry);
+  const entry = createQueueEntry(world, time, work, cause, background, by);
+  enqueueEntry(world, entry);
   return entry;
 }
 
@@ -365,7 +365,7 @@ export function schedule(
  * Creates a queue entry without queueing it. The only constructor of new entries, so that all entries have one hidden
  * class.
  */
-export function entryOf(
+export function createQueueEntry(
   world: World,
   time: Nanoseconds,
   work: Work,
@@ -401,8 +401,8 @@ export function transitWith(transit: Transit, fields: Partial<Transit>): Transit
   );
 }
 
-/** Queues an entry that `entryOf` has created. */
-export function put(world: World, entry: QueueEntry): void {
+/** Queues an entry that `createQueueEntry` has created. */
+export function enqueueEntry(world: World, entry: QueueEntry): void {
   if (!entry.background) world.foreground++;
   world.eventQueue.push(entry);
 }

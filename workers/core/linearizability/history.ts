@@ -148,7 +148,7 @@ export function judgeHistory(
 }
 
 /** The verdict on a whole history. One key's violation decides, even if other keys are unknown. */
-export function verdictOf(keys: readonly KeyJudgement[]): Verdict {
+export function historyVerdict(keys: readonly KeyJudgement[]): Verdict {
   const verdicts = keys.map(({ judgement }) => judgement.verdict);
   return verdicts.includes('violation') ? 'violation' : verdicts.includes('unknown') ? 'unknown' : 'linearizable';
 }

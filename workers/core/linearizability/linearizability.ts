@@ -13,7 +13,7 @@
 import type { Json } from '../util/json.ts';
 import {
   Search,
-  textOf,
+  comparisonKey,
   type Configuration,
   type Linearization,
   type Operation,
@@ -96,9 +96,10 @@ function lastValues(operations: readonly Operation[], asked: ReadonlySet<string>
   );
   return operations
     .filter(
-      ({ op, returned, value }) => op === 'put' && returned !== null && returned > begun && !asked.has(textOf(value)),
+      ({ op, returned, value }) =>
+        op === 'put' && returned !== null && returned > begun && !asked.has(comparisonKey(value)),
     )
-    .map(({ value }) => textOf(value));
+    .map(({ value }) => comparisonKey(value));
 }
 
 /** The configurations that result if an unanswered, unobserved write takes effect after everything else. */
@@ -108,9 +109,11 @@ function overwritten(
   ends: readonly Configuration[],
 ): readonly Configuration[] {
   return operations.flatMap(({ op, returned, value, expected }, operation) => {
-    if (returned !== null || asked.has(textOf(value))) return [];
-    const found = textOf(expected ?? null);
-    const before = ends.filter((end) => !end.used.includes(operation) && (op === 'put' || textOf(end.value) === found));
+    if (returned !== null || asked.has(comparisonKey(value))) return [];
+    const found = comparisonKey(expected ?? null);
+    const before = ends.filter(
+      (end) => !end.used.includes(operation) && (op === 'put' || comparisonKey(end.value) === found),
+    );
     return before.map(({ used }) => ({ value, used: [...used, operation] }));
   });
 }
@@ -128,8 +131,8 @@ function leastOf(ends: readonly Configuration[]): readonly Configuration[] {
  * present.
  */
 function afterOne({ op, value, expected }: Operation, from: readonly Configuration[]): readonly Configuration[] {
-  const found = textOf(op === 'get' ? value : (expected ?? null));
-  return op === 'put' || from.some((configuration) => textOf(configuration.value) === found)
+  const found = comparisonKey(op === 'get' ? value : (expected ?? null));
+  return op === 'put' || from.some((configuration) => comparisonKey(configuration.value) === found)
     ? [{ value, used: [] }]
     : [];
 }
@@ -143,7 +146,7 @@ function doesAll(other: Configuration, end: Configuration): boolean {
 function askedIn(operations: readonly Operation[]): ReadonlySet<string> {
   const asked = new Set<string>();
   for (const { op, value, expected } of operations) {
-    if (op !== 'put') asked.add(textOf(op === 'get' ? value : (expected ?? null)));
+    if (op !== 'put') asked.add(comparisonKey(op === 'get' ? value : (expected ?? null)));
   }
   return asked;
 }

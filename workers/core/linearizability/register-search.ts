@@ -35,7 +35,7 @@ export type Linearization = {
 export type Verdict = 'linearizable' | 'violation' | 'unknown';
 
 /** A text for comparing values. No other JSON text begins with a quotation mark, so a string only needs that prefix. */
-export function textOf(value: Json): string {
+export function comparisonKey(value: Json): string {
   if (value === null) return 'null';
   return typeof value === 'string' ? `"${value}` : JSON.stringify(value);
 }
@@ -98,7 +98,7 @@ export class Search {
   constructor(operations: readonly Operation[], asked: ReadonlySet<string>, initial: Json = null) {
     this.#operations = operations;
     const all = operations.map((_operation, index) => index);
-    const isAsked = operations.map(({ value }) => asked.has(textOf(value)));
+    const isAsked = operations.map(({ value }) => asked.has(comparisonKey(value)));
     this.#answered = all
       .filter((index) => operations[index]!.returned !== null)
       .sort((a, b) => operations[a]!.invoked - operations[b]!.invoked);
@@ -111,7 +111,7 @@ export class Search {
   }
 
   #number(value: Json): number {
-    const text = textOf(value);
+    const text = comparisonKey(value);
     const known = this.#numbers.get(text);
     if (known !== undefined) return known;
     this.#numbers.set(text, this.#values.length);

@@ -9,7 +9,7 @@ import type { LinkId, NodeId } from './topology.ts';
 export type PacketId = string;
 
 /**
- * The id of the packet that a duplicate was made from. Zeros before the duplicate's number are padding: see `copyOf`.
+ * The id of the packet that a duplicate was made from. Zeros before the duplicate's number are padding: see `duplicatePacket`.
  */
 export function originalOf(copy: PacketId): PacketId {
   return copy.replace(/(\.0)*\.\d+$/, '');

@@ -352,7 +352,7 @@ export function defaultsOf<const S extends Settings>(settings: S, given: JsonObj
 }
 
 /** Some of the settings, in the order of `names`. */
-export function picked<S extends Settings, const Name extends keyof S>(
+export function pickSettings<S extends Settings, const Name extends keyof S>(
   settings: S,
   names: readonly Name[],
 ): Pick<S, Name> {

@@ -14,7 +14,7 @@ import type { StepLayer } from '../model/presentation/layers.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Steps, Tape } from './tape.ts';
-import { viewOf } from '../kernel/views.ts';
+import { processView } from '../kernel/views.ts';
 import { findNode, type World } from '../kernel/world.ts';
 
 /** The number of events between two yields while recording. */
@@ -76,7 +76,7 @@ function openingOf(kernel: Kernel, watch: NodeId | null): Opening {
 function viewsOf(world: World, processes: readonly number[]): NodeFrame['processes'] {
   return processes.flatMap((index) => {
     const process = world.processes[index]!;
-    const view = viewOf(process);
+    const view = processView(process);
     return view === null ? [] : [{ process: process.name, view }];
   });
 }

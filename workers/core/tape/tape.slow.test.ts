@@ -23,7 +23,7 @@ import { canonical } from './digest.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { KEYFRAME_GAP, KeyframeStore } from './keyframes.ts';
 import { recordChunk } from './event-chunk.ts';
-import { edited, Tape } from './tape.ts';
+import { interventionsAfterEdit, Tape } from './tape.ts';
 
 // Generous: the machine may be busy with other things.
 vi.setConfig({ testTimeout: 60_000 });
@@ -227,7 +227,7 @@ describe('memory', () => {
     const parent = computed(Tape.start(chatter(), kept), EVENTS);
     const before = kept.bytes;
     parent.fork(
-      edited(
+      interventionsAfterEdit(
         hands,
         { kind: 'add', at: { time: all[1300]!.time, done: 0, order: 0 }, do: { kind: 'restart', node: 'a' } },
         'late',
@@ -253,7 +253,11 @@ describe('branches', () => {
       const parent = computed(Tape.start(chatter(), store()), EVENTS);
       expect(digest(parent)).toBe(digestOf(all));
       const { time } = all[event]!;
-      const changed = edited(hands, { kind: 'add', at: { time, done: 1, order: 9 }, do: restore }, 'new');
+      const changed = interventionsAfterEdit(
+        hands,
+        { kind: 'add', at: { time, done: 1, order: 9 }, do: restore },
+        'new',
+      );
       const fork = parent.fork(changed);
       expect(digest(fork)).toBe(digestOf(eventsOf(new Kernel(chatter(changed)), Infinity, EVENTS)));
       expect(digest(parent)).toBe(digestOf(all));
@@ -266,7 +270,7 @@ describe('branches', () => {
   test('one that parts within an instant begins before the place of its intervention', () => {
     const parent = computed(Tape.start(chatter([]), new KeyframeStore(undefined, 1)), 40);
     for (const done of [0, 1, 3, 8]) {
-      const added = edited(
+      const added = interventionsAfterEdit(
         [],
         { kind: 'add', at: { time: 0, done, order: 0 }, do: { kind: 'cut', link: 'a-b' } },
         'new',
@@ -278,7 +282,7 @@ describe('branches', () => {
   test('a fork goes on from where somebody looked shortly before it, and is the same run', () => {
     // No keyframe but the first: all that is near is what a reader has left.
     const parent = computed(Tape.start(chatter(), new KeyframeStore()), EVENTS);
-    const late = edited(
+    const late = interventionsAfterEdit(
       hands,
       { kind: 'add', at: { time: all[1400]!.time, done: 0, order: 9 }, do: { kind: 'crash', node: 'a' } },
       'new',
@@ -289,7 +293,7 @@ describe('branches', () => {
     expect(fork.events).toBe(1024);
     expect(digest(fork)).toBe(digestOf(eventsOf(new Kernel(chatter(late)), Infinity, EVENTS)));
     // What was left after the first difference is of no use.
-    const early = edited(
+    const early = interventionsAfterEdit(
       hands,
       { kind: 'add', at: { time: all[600]!.time, done: 0, order: 9 }, do: { kind: 'crash', node: 'a' } },
       'new',
@@ -302,7 +306,11 @@ describe('branches', () => {
     const parent = computed(Tape.start(chatter(), store()), EVENTS);
     digest(parent);
     const fork = parent.fork(
-      edited(hands, { kind: 'add', at: { time: all[1400]!.time, done: 0, order: 9 }, do: restore }, 'new'),
+      interventionsAfterEdit(
+        hands,
+        { kind: 'add', at: { time: all[1400]!.time, done: 0, order: 9 }, do: restore },
+        'new',
+      ),
     );
     digest(fork);
     expect(fork.replayed).toBeLessThan(EVENTS - 1024 + 64);
@@ -310,8 +318,14 @@ describe('branches', () => {
 
   test('the branch of a branch, and back: removing what was added gives the parent again', () => {
     const parent = computed(Tape.start(chatter(), store()), EVENTS);
-    const added = edited(hands, { kind: 'add', at: { time: all[200]!.time, done: 0, order: 9 }, do: restore }, 'new');
-    const back = computed(parent.fork(added), EVENTS).fork(edited(added, { kind: 'remove', id: 'new' }, ''));
+    const added = interventionsAfterEdit(
+      hands,
+      { kind: 'add', at: { time: all[200]!.time, done: 0, order: 9 }, do: restore },
+      'new',
+    );
+    const back = computed(parent.fork(added), EVENTS).fork(
+      interventionsAfterEdit(added, { kind: 'remove', id: 'new' }, ''),
+    );
     expect(digest(back)).toBe(digest(parent));
   });
 

@@ -308,7 +308,7 @@ export class Tape {
 }
 
 /** The interventions after an edit, in tape order. A new intervention comes after others with the same address. */
-export function edited(
+export function interventionsAfterEdit(
   interventions: readonly AddressedIntervention[],
   edit: BranchEdit,
   id: string,

@@ -14,6 +14,6 @@ function isList(value: object): value is readonly JsonWith<bigint>[] {
 }
 
 /** Whether two values are equal, whatever the order of their keys. */
-export function isSame(a: JsonWith<bigint> | undefined, b: JsonWith<bigint> | undefined): boolean {
+export function isSameJson(a: JsonWith<bigint> | undefined, b: JsonWith<bigint> | undefined): boolean {
   return canonicalText(a) === canonicalText(b);
 }

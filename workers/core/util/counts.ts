@@ -44,6 +44,6 @@ export function plus(a: number, b: number): number {
 }
 
 /** Whether two lists hold the same numbers, or the same names. */
-export function isSame<Item extends number | string>(a: readonly Item[], b: readonly Item[]): boolean {
+export function isSameSequence<Item extends number | string>(a: readonly Item[], b: readonly Item[]): boolean {
   return a === b || (a.length === b.length && a.every((item, at) => item === b[at]));
 }

@@ -4,7 +4,7 @@ import { protocolsOf } from '../../core/kernel/folds.ts';
 import { EFFORT_USUAL, usualFaults } from '../../core/model/fault.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { prepared } from '../../library/scenario.ts';
+import { prepareScenario } from '../../library/scenario.ts';
 import type { Runnable } from '../../library/types.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { classicAlgorithms, NODES_NEEDED, TUNED_ON } from './classic/bugs.ts';
@@ -37,7 +37,7 @@ export async function benchClassicBugs(): Promise<string> {
   for (const algorithm of classicAlgorithms) {
     for (const bug of Object.keys(algorithm.bugs!)) {
       const nodes = NODES_NEEDED[bug];
-      const { scenario, registry: protocols } = await prepared(algorithm as Runnable<unknown>, {
+      const { scenario, registry: protocols } = await prepareScenario(algorithm as Runnable<unknown>, {
         bugs: [bug],
         ...(nodes && { nodes }),
       });
@@ -50,7 +50,7 @@ export async function benchClassicBugs(): Promise<string> {
 export async function benchCorrectAlgorithms(): Promise<string> {
   const rows: (readonly Cell[])[] = [];
   for (const algorithm of classicAlgorithms) {
-    const { scenario, registry: protocols } = await prepared(algorithm as Runnable<unknown>, {});
+    const { scenario, registry: protocols } = await prepareScenario(algorithm as Runnable<unknown>, {});
     const hunt = huntIn(scenario, protocols, EFFORT_USUAL);
     const results = Array.from({ length: SEEDS }, (_seed, at) => huntSeed(hunt, at + 1).outcome.result);
     const count = (wanted: string): number => results.filter((result) => result === wanted).length;

@@ -1,5 +1,5 @@
 /** The judgement of a long history: clients of a store whose servers crash every second. */
-import { History, historyEventOf, judgeHistory, verdictOf } from '../../core/linearizability/history.ts';
+import { History, historyEventOf, judgeHistory, historyVerdict } from '../../core/linearizability/history.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
@@ -57,13 +57,13 @@ export function benchLinearizability(): string {
   const unanswered = operations.filter(({ outcome }) => outcome === 'info' || outcome === 'open').length;
   const steps = judged.reduce((sum, { judgement }) => sum + judgement.steps, 0);
   const row = [
-    verdictOf(judged),
+    historyVerdict(judged),
     operations.length,
     judged.length,
     unanswered,
     steps,
     milliseconds,
-    goal(`at most ${TIME_MAX} ms`, milliseconds <= TIME_MAX && verdictOf(judged) === 'linearizable'),
+    goal(`at most ${TIME_MAX} ms`, milliseconds <= TIME_MAX && historyVerdict(judged) === 'linearizable'),
   ];
   return table(
     ['verdict', 'operations', 'keys', 'without an answer', 'steps of the search', 'time, ms', 'goal'],

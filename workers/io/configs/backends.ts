@@ -1,7 +1,7 @@
 /** The groups of servers of a proxy, each as clients, a balancer and a service. */
 import { defaultsOf, misfitOfSetting } from '../../core/model/setting.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { isSame } from '../../core/util/canonical.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { partKinds } from '../../protocols/systems/parts/kinds.ts';
 import { writtenValue } from '../scenarios/short/values.ts';
@@ -69,7 +69,9 @@ function balancerSettings({ name, like, settings }: Backend, leftOut: string[]):
       leftOut.push(`${name}: ${written}`);
       return [];
     }
-    return key !== 'policy' && isSame(value, defaults[key]) ? [] : [[key, writtenValue(setting, value, key)] as const];
+    return key !== 'policy' && isSameJson(value, defaults[key])
+      ? []
+      : [[key, writtenValue(setting, value, key)] as const];
   });
   return { like, ...Object.fromEntries(entries) };
 }

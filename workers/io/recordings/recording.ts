@@ -1,5 +1,5 @@
 import type { BranchId, RecordedBranch, Recording } from '../../core/contract/types.ts';
-import { edited } from '../../core/tape/tape.ts';
+import { interventionsAfterEdit } from '../../core/tape/tape.ts';
 import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -169,7 +169,7 @@ function checkBranches(
     const path = `${root}branches[${at}].edit.id`;
     if (edit.kind === 'add' && known) throw new InputError('scenario.duplicate', { path, found: shown(id) });
     if (edit.kind !== 'add' && !known) throw new InputError('scenario.reference', { path, found: shown(id) });
-    const after = edited(before, edit, id);
+    const after = interventionsAfterEdit(before, edit, id);
     if (edit.kind !== 'remove') {
       checkIntervention(edit.do, namesOf(begun, after, registry), `${root}branches[${at}].edit.do`);
     }
@@ -187,7 +187,7 @@ export function interventionsIn(
 ): readonly AddressedIntervention[] {
   const made = branches[branch - 1];
   if (!made) return interventions;
-  return edited(
+  return interventionsAfterEdit(
     interventionsIn({ interventions, branches }, made.parent),
     made.edit,
     'id' in made.edit ? (made.edit.id ?? '') : '',

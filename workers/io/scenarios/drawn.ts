@@ -10,7 +10,7 @@ import { place } from './placement.ts';
 import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
 import { applySettings } from './settings.ts';
 import { withSource } from './short/source.ts';
-import { isSame } from '../../core/util/canonical.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 
 /**
  * The scenario with its network, or what runs on it, drawn otherwise.
@@ -34,7 +34,7 @@ export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry):
 function stillDrawn(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
   if (!before.runs || scenario.source?.document['parts'] !== undefined) return scenario;
   const drawing = { ...scenario, runs: before.runs };
-  return isSame(place(drawing, before, registry).processes, scenario.processes) ? drawing : scenario;
+  return isSameJson(place(drawing, before, registry).processes, scenario.processes) ? drawing : scenario;
 }
 
 function redrawn(

@@ -3,7 +3,7 @@ import type { Setup } from '../../core/kernel/world.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { isSame } from '../../core/util/canonical.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 import { InputError } from '../text/input-error.ts';
 import { bugsOf, checkIntervention, namesOf } from './scenario.ts';
 import { expansionOf } from './short/source.ts';
@@ -34,7 +34,7 @@ function fits(
 export function rerun(before: Setup, after: Scenario, registry: Registry): Rerun {
   const declared = expansionOf(before.scenario, before.registry)?.scenario ?? after;
   const kept = <Key extends 'seed' | 'bugs' | 'horizon'>(key: Key): Scenario[Key] =>
-    (isSame(declared[key], after[key]) ? before.scenario : after)[key];
+    (isSameJson(declared[key], after[key]) ? before.scenario : after)[key];
   const switches = bugsOf(after, registry);
   const bugs = kept('bugs').filter((bug) => switches.includes(bug));
   const scenario = { ...after, seed: kept('seed'), horizon: kept('horizon'), bugs };

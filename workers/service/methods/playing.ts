@@ -4,7 +4,7 @@ import type { LargePart, Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import { recordChunk } from '../../core/tape/event-chunk.ts';
 import { findNode } from '../../core/kernel/world.ts';
-import { partsOf, withoutLists } from '../chunk-parts.ts';
+import { splitChunk, withoutLists } from '../chunk-parts.ts';
 import { progressOf, progressUntil } from '../tasks.ts';
 import type { Service } from './service.ts';
 
@@ -31,7 +31,7 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       if (isFar) runs.computeAhead(run, request.branch);
       const chunk = await recorded;
       if (!chunk || !port) return chunk;
-      for (const part of partsOf(chunk)) port.postMessage(part);
+      for (const part of splitChunk(chunk)) port.postMessage(part);
       port.postMessage(null);
       return withoutLists(chunk);
     },

@@ -2,7 +2,7 @@
 import type { Nanoseconds } from '../../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../../workers/core/model/topology.ts';
 import type { AxisKind } from '../../timeline/axis.ts';
-import { partsOf } from '../../../run/frames/connection.ts';
+import { connectedComponents } from '../../../run/frames/connection.ts';
 import type { Action, Life, LifeChange, LinkChange, DiagramPiece } from './piece.ts';
 
 /** A stretch of the axis on which a node lived in one way. */
@@ -81,7 +81,7 @@ function cracksOf(pieces: readonly DiagramPiece[], lanes: readonly NodeId[], pla
   const cracks: { gap: number; start: number; end: number }[] = [];
   const open = new Map<number, { gap: number; start: number; end: number }>();
   const look = (at: number): void => {
-    const parts = partsOf(lanes, joining(links));
+    const parts = connectedComponents(lanes, joining(links));
     for (let gap = 0; gap + 1 < lanes.length; gap++) {
       const apart = parts[gap] !== parts[gap + 1];
       const before = open.get(gap);

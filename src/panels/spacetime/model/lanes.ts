@@ -4,7 +4,7 @@
  */
 import type { AddressedIntervention } from '../../../../workers/core/model/intervention.ts';
 import type { LinkSpec, NodeId, NodeSpec } from '../../../../workers/core/model/topology.ts';
-import { CutLinks, partsOf } from '../../../run/frames/connection.ts';
+import { CutLinks, connectedComponents } from '../../../run/frames/connection.ts';
 
 export type LinkEnds = Pick<LinkSpec, 'id' | 'ends'>;
 
@@ -32,7 +32,7 @@ export function orderLanes(
   const sides: (readonly number[])[] = [];
   for (const { do: action } of interventions) {
     if (!cuts.do(action)) continue;
-    const parts = partsOf(
+    const parts = connectedComponents(
       nodes,
       links.filter(({ id }) => cuts.joins(id)),
     );

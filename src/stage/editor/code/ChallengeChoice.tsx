@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { isSame } from '../../../../workers/core/util/canonical.ts';
+import { isSameJson } from '../../../../workers/core/util/canonical.ts';
 import type { NodeChallenge } from '../../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
 import type { Session } from '../../../run/state/types.ts';
@@ -14,8 +14,8 @@ export function ChallengeChoice({ session, challenges }: Props): ReactNode {
   const language = useLanguage();
   const document = useStore(session.store, (state) => state.info.scenario.source?.document);
   // Some challenges differ only in their thresholds.
-  const fitting = challenges.filter(({ run }) => isSame(run, document?.['run']));
-  const current = fitting.find(({ title }) => isSame(title, document?.['title'])) ?? fitting[0];
+  const fitting = challenges.filter(({ run }) => isSameJson(run, document?.['run']));
+  const current = fitting.find(({ title }) => isSameJson(title, document?.['title'])) ?? fitting[0];
   const choose = (chosen: string): void => {
     const { title, run } = challenges.find(({ name }) => name === chosen)!;
     editingOf(session).runCodeIn({ title, run });

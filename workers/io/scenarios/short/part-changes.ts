@@ -2,7 +2,7 @@
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { isSame } from '../../../core/util/canonical.ts';
+import { isSameJson } from '../../../core/util/canonical.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { compose } from '../../../protocols/systems/parts/compose.ts';
 import { callersOf, instancesOf, type Part } from '../../../protocols/systems/parts/part.ts';
@@ -111,14 +111,14 @@ export class PartChanges {
   /** @returns null where the processes differ in what cannot change during a run */
   #compare(earlier: readonly ProcessSpec[], processes: readonly ProcessSpec[]): readonly JsonObject[] | null {
     const placesOf = (specs: readonly ProcessSpec[]): Json => specs.map(({ protocol, nodes }) => [protocol, nodes]);
-    if (!isSame(placesOf(processes), placesOf(earlier))) return null;
+    if (!isSameJson(placesOf(processes), placesOf(earlier))) return null;
     const changes: JsonObject[] = [];
     for (const [at, { protocol: process, nodes, config }] of processes.entries()) {
       const settings = this.#registry.find(({ protocol }) => protocol.name === process)?.settings ?? {};
       const before = earlier[at]!.config;
       const changed = Object.entries(settings).filter(
         // Which instances stand by at the beginning does not matter later.
-        ([key, { default: usual }]) => key !== 'standby' && !isSame(config[key] ?? usual, before[key] ?? usual),
+        ([key, { default: usual }]) => key !== 'standby' && !isSameJson(config[key] ?? usual, before[key] ?? usual),
       );
       if (changed.some(([, { fixed }]) => fixed)) return null;
       if (changed.length === 0) continue;

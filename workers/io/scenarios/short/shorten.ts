@@ -6,7 +6,7 @@ import type { Registry } from '../../../core/model/protocol.ts';
 import type { ProcessSpec, Scenario, Source, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { DEFAULT_DETECTION, defaultDirection, type LinkSpec, type NodeSpec } from '../../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { isSame } from '../../../core/util/canonical.ts';
+import { isSameJson } from '../../../core/util/canonical.ts';
 import { InputError } from '../../text/input-error.ts';
 import { clockSettings, eventId } from './events.ts';
 import { expandShort, openingKeys, plainKeys, TEXT_KEYS } from './expand.ts';
@@ -17,7 +17,7 @@ import { writtenSettings, writtenValue } from './values.ts';
 
 /** The entries of `values` that differ from those of `usual`. */
 function changed(values: JsonObject, usual: JsonObject): JsonObject {
-  return Object.fromEntries(Object.entries(values).filter(([key, value]) => !isSame(value, usual[key])));
+  return Object.fromEntries(Object.entries(values).filter(([key, value]) => !isSameJson(value, usual[key])));
 }
 
 const isEmpty = (object: JsonObject): boolean => Object.keys(object).length === 0;
@@ -126,7 +126,7 @@ function eventsOf(interventions: readonly AddressedIntervention[], write: (actio
 
 function expandsTo(document: JsonObject, scenario: Scenario, key: keyof Scenario, registry: Registry): boolean {
   try {
-    return isSame(expandShort(document, registry).scenario[key], scenario[key]);
+    return isSameJson(expandShort(document, registry).scenario[key], scenario[key]);
   } catch (error) {
     if (error instanceof InputError) return false;
     throw error;

@@ -5,7 +5,7 @@ import { withoutSuggestion, type Parameter, type Scenario, type Source } from '.
 import { defaultsOf, type Setting, type Settings } from '../../../core/model/setting.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { isSame } from '../../../core/util/canonical.ts';
+import { isSameJson } from '../../../core/util/canonical.ts';
 import { InputError, shown } from '../../text/input-error.ts';
 import { nearest } from '../../text/nearest.ts';
 import { clientKeys, clientsObject } from './clients.ts';
@@ -250,7 +250,7 @@ function withRegions(saved: Topology, { nodes: expanded }: Topology): Topology {
 export function differences(scenario: Scenario, expanded: Scenario): Partial<Scenario> {
   const base: JsonObject = expanded;
   const own = { ...scenario, topology: withRegions(scenario.topology, expanded.topology) };
-  return Object.fromEntries(Object.entries<Json>(own).filter(([key, value]) => !isSame(value, base[key])));
+  return Object.fromEntries(Object.entries<Json>(own).filter(([key, value]) => !isSameJson(value, base[key])));
 }
 
 function targetOf(name: string, targets: ReadonlyMap<string, Target>): Target {
@@ -287,7 +287,7 @@ export function declaring(scenario: Scenario, names: readonly string[], registry
 
 /** Where a setting changes the source's interventions, as a nemesis does, those that were added stay beside the new ones. */
 function mergedInterventions(scenario: Scenario, before: Scenario, after: Scenario): Scenario['interventions'] {
-  if (isSame(before.interventions, after.interventions)) return scenario.interventions;
+  if (isSameJson(before.interventions, after.interventions)) return scenario.interventions;
   const ofSource = new Set([...before.interventions, ...after.interventions].map(({ id }) => id));
   const added = scenario.interventions.filter(({ id }) => !ofSource.has(id));
   return [...after.interventions, ...added].sort((a, b) => compareAddresses(a.at, b.at));

@@ -18,7 +18,7 @@ import type { PlacedProblem, Problem, ShortForm } from '../../../core/contract/t
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Source } from '../../../core/model/scenario.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
-import { isSame } from '../../../core/util/canonical.ts';
+import { isSameJson } from '../../../core/util/canonical.ts';
 import { placesIn } from '../../text/decode.ts';
 import { InputError, type ProblemKey } from '../../text/input-error.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
@@ -191,7 +191,7 @@ function nodeOf(document: Document, value: Json, path: Path): Node {
 
 /** Changes only the values that differ, so that comments and layout stay. */
 function patch(document: Document, path: Path, before: Json | undefined, after: Json): void {
-  if (before !== undefined && isSame(before, after)) return;
+  if (before !== undefined && isSameJson(before, after)) return;
   const node = path.length === 0 ? document.contents : document.getIn(path, true);
   if (isObject(before) && isObject(after) && isMap(node) && node.items.length > 0) {
     for (const key of Object.keys(before)) if (!Object.hasOwn(after, key)) node.delete(key);
@@ -217,11 +217,11 @@ function textOf(document: Document, lineWidth: number): string {
 function patched(text: string, after: Json): string | null {
   try {
     const { document, value } = parseYaml(text);
-    if (isSame(value, after)) return text;
+    if (isSameJson(value, after)) return text;
     patch(document, [], value, after);
     const written = textOf(document, 0);
     // Through an alias, one change may reach other values.
-    return isSame(parseYaml(written).value, after) ? written : null;
+    return isSameJson(parseYaml(written).value, after) ? written : null;
   } catch {
     // The text is a scenario's memory of its layout, and may come from any link.
     return null;

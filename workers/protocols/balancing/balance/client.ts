@@ -80,13 +80,13 @@ export function expireAtClient(self: Process, state: ClientState, timer: Timer):
       (after, call) => giveUp(self, after, call),
     );
   }
-  const after = ask(self, clientWith(state, { since: self.now }));
+  const after = sendNextRequest(self, clientWith(state, { since: self.now }));
   if (self.config.loop === 'open') planNext(self, after);
   return after;
 }
 
 /** Sends the next request. What it is depends on the client and its number alone. */
-export function ask(self: Process, state: ClientState): ClientState {
+export function sendNextRequest(self: Process, state: ClientState): ClientState {
   const { balancers, loop, arrivals, trace, service, serviceMean, serviceShape } = self.config;
   const request = state.begun + 1;
   const told = loop === 'open' && arrivals === 'trace' ? tracedRequest(trace, state) : {};

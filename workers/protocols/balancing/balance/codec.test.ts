@@ -4,7 +4,7 @@ import http from 'node:http';
 import net, { type AddressInfo, type Server } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
 import { decode, encode, type Message } from './codec.ts';
-import { sizeOf } from './size.ts';
+import { balanceMessageSize } from './size.ts';
 import type { Status } from './state.ts';
 
 const count = fc.nat(10_000_000);
@@ -40,7 +40,7 @@ const message: fc.Arbitrary<Message> = fc.oneof(
 test('a message is as long as its size says, in bytes', () => {
   fc.assert(
     fc.property(message, (one) => {
-      expect(encode(one).length).toBe(sizeOf(one));
+      expect(encode(one).length).toBe(balanceMessageSize(one));
     }),
   );
 });
@@ -50,7 +50,7 @@ test('a status that a person has put in has no phrase', () => {
     '{"kind":"Response","client":"C1","request":1,"attempt":1,"leg":4,"stream":1,"bytes":0,"status":404,"server":"S1","queue":0}',
   );
   expect(new TextDecoder().decode(encode(changed))).toMatch(/^HTTP\/1.1 404 \r\n/);
-  expect(sizeOf(changed)).toBe(encode(changed).length);
+  expect(balanceMessageSize(changed)).toBe(encode(changed).length);
 });
 
 test('what was encoded is decoded to the same', () => {

@@ -112,7 +112,7 @@ export function headOf(message: Message): Head {
 }
 
 /** Bytes of the body. */
-export function bodyOf(message: Message): number {
+export function httpBodyLength(message: Message): number {
   return message.kind === 'Request' || message.kind === 'Response' ? message.bytes : 0;
 }
 
@@ -147,7 +147,7 @@ export function fieldsOfHead({ start, headers }: Head): JsonObject {
 
 /** The whole message. Nobody reads its body: it is as long as it says. */
 export function encode(message: Message): Uint8Array {
-  const body = bodyOf(message);
+  const body = httpBodyLength(message);
   return encodeFields(http1, { ...fieldsOf(message), ...(body > 0 && { body: 'x'.repeat(body) }) }, 'client').bytes;
 }
 

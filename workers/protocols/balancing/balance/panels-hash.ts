@@ -9,7 +9,7 @@ import type { TextRef } from '../../../core/model/presentation/view.ts';
 import type { Members } from '../policies/members.ts';
 import type { Candidate, PolicyId, PolicySettings } from '../policies/policy.ts';
 import { policyOf } from '../policies/policies.ts';
-import { placeOf, RING_SIZE } from '../policies/ring-hash.ts';
+import { ringPosition, RING_SIZE } from '../policies/ring-hash.ts';
 import { remainderOf, xxhash64 } from '../policies/xxhash64.ts';
 import { isHashing } from './balancer/key-assignment.ts';
 import type { BalancerState, KeyAssignment } from './state.ts';
@@ -133,7 +133,7 @@ function layoutOf(
 }
 
 function placeOfKey(policy: PolicyId, key: string, size: number): number {
-  return (policy === 'ring-hash' ? placeOf(key) : remainderOf(xxhash64(key), size)) / size;
+  return (policy === 'ring-hash' ? ringPosition(key) : remainderOf(xxhash64(key), size)) / size;
 }
 
 /** The points of a ring; none where they are too many to be told apart. */

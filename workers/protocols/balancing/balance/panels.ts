@@ -7,7 +7,7 @@ import type { LaneChoice, RequestQueue, View } from '../../../core/model/present
 import { unweighted } from '../policies/policy.ts';
 import { hashPanels } from './panels-hash.ts';
 import { memoryFields } from './panels-memory.ts';
-import { lengthOf } from './server.ts';
+import { requestsAtServer } from './server.ts';
 import type { BalancerState, ClientState, Job, Message, ServerState, State } from './state.ts';
 import { balanceAppearance } from './view.ts';
 
@@ -164,7 +164,7 @@ export const balanceView: ProtocolView<State, Message> = {
       case 'server':
         return {
           glyph: 'server',
-          badge: String(lengthOf(state)),
+          badge: String(requestsAtServer(state)),
           line: lineOf(state),
           ...(state.failing && { says: { key: 'balance.says.failing' } }),
           numbers: {

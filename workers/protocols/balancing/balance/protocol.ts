@@ -15,9 +15,9 @@ import type { Protocol } from '../../../core/model/protocol.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { queuedJobs } from '../../shared/requests/queue.ts';
 import { expireAtBalancer, receiveAtBalancer, reconfigureBalancer, startBalancer } from './balancer/balancer.ts';
-import { ask, expireAtClient, receiveAtClient, reconfigureClient, startClient } from './client.ts';
+import { sendNextRequest, expireAtClient, receiveAtClient, reconfigureClient, startClient } from './client.ts';
 import { expireAtServer, receiveAtServer, reconfigureServer, startServer } from './server.ts';
-import { sizeOf } from './size.ts';
+import { balanceMessageSize } from './size.ts';
 import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
 
 /** Balancers and servers where the configuration says so, and clients on all other nodes that run this protocol. */
@@ -26,7 +26,7 @@ export const balance: Protocol<Config, State, Message, Timer, Request> = {
   behaviour: 4,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: () => 0,
-  size: sizeOf,
+  size: balanceMessageSize,
   identity: (message) => ('client' in message ? [message.client, message.request, message.attempt, message.leg] : null),
   start(self, config, disk) {
     if (config.servers.includes(self.id)) return startServer(self);
@@ -64,7 +64,7 @@ export const balance: Protocol<Config, State, Message, Timer, Request> = {
     if (self.config.like === 'generic' || !self.config.servers.includes(self.id)) return;
     self.send(from, RESET, undefined, kind === 'HealthCheck');
   },
-  request: (self, state) => (state.role === 'client' ? ask(self, state) : state),
+  request: (self, state) => (state.role === 'client' ? sendNextRequest(self, state) : state),
   told(self, state, layer) {
     if (layer !== 'config') return state;
     switch (state.role) {

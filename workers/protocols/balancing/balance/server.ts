@@ -79,7 +79,7 @@ export function reconfigureServer(self: Process, state: ServerState): ServerStat
 }
 
 /** Requests waiting and in service. */
-export function lengthOf({ waiting, serving }: Pick<ServerState, 'waiting' | 'serving'>): number {
+export function requestsAtServer({ waiting, serving }: Pick<ServerState, 'waiting' | 'serving'>): number {
   return waiting.size + serving.length;
 }
 
@@ -123,7 +123,7 @@ function checked(self: Process, state: ServerState, from: NodeId, number: number
       check: number,
     });
   }
-  self.send(from, { kind: 'HealthReply', number, queue: lengthOf(state) }, undefined, true);
+  self.send(from, { kind: 'HealthReply', number, queue: requestsAtServer(state) }, undefined, true);
   return state;
 }
 
@@ -207,7 +207,7 @@ function fill(self: Process, state: ServerState): ServerState {
 
 function finish(self: Process, state: ServerState, job: Job, startedAt: Nanoseconds): void {
   if (job.check > 0) {
-    self.send(job.from, { kind: 'HealthReply', number: job.check, queue: lengthOf(state) }, undefined, true);
+    self.send(job.from, { kind: 'HealthReply', number: job.check, queue: requestsAtServer(state) }, undefined, true);
     return;
   }
   const { client, request } = job;
@@ -239,7 +239,7 @@ function respond(
     stream,
     status,
     server: self.id,
-    queue: lengthOf(state),
+    queue: requestsAtServer(state),
     bytes,
   });
 }

@@ -1,6 +1,6 @@
 import { disciplines } from '../../shared/requests/queue.ts';
 import type { Live } from '../../../core/model/presentation/control.ts';
-import { picked, type Requests, type Settings } from '../../../core/model/setting.ts';
+import { pickSettings, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { distributions } from '../../shared/variates.ts';
 import { policyIds } from '../policies/policy.ts';
@@ -401,7 +401,7 @@ export const balanceSettings = {
 } as const satisfies Settings;
 
 /** The settings that a balancer reads, for the other protocol that has balancers (`service`). */
-export const balancerSettings = picked(balanceSettings, [
+export const balancerSettings = pickSettings(balanceSettings, [
   'balancers',
   'servers',
   'draining',

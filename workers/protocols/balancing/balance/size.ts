@@ -28,7 +28,7 @@ function encodedLength(text: string): number {
   return length;
 }
 
-export function sizeOf(message: Message): number {
+export function balanceMessageSize(message: Message): number {
   if (message.kind === 'Reset') return 0;
   if (message.kind !== 'Request' && message.kind !== 'Response') return lengthOfHead(headOf(message));
   const { client, request, attempt, stream, leg, bytes } = message;

@@ -44,7 +44,7 @@ function permutationOf(server: string, weight: number, size: number): Permutatio
 }
 
 /** The table of these servers, as indices; Envoy sorts them by their names first. */
-export function tableOf(
+export function buildMaglevTable(
   candidates: readonly Pick<Candidate, 'index' | 'server' | 'weight'>[],
   size: number,
 ): readonly number[] {
@@ -68,7 +68,9 @@ export const maglev: Policy<Table> = {
   initial: () => ({ members: nobody, table: [] }),
   pick(state, candidates, { key }, _draw, { tableSize }): Choice<Table> {
     const isCurrent = state.table.length === tableSize && areMembers(state.members, candidates);
-    const after = isCurrent ? state : { members: membersOf(candidates), table: tableOf(candidates, tableSize) };
+    const after = isCurrent
+      ? state
+      : { members: membersOf(candidates), table: buildMaglevTable(candidates, tableSize) };
     const place = remainderOf(xxhash64(key), tableSize);
     return { server: after.table[place]!, state: after, why: { steps: [`h(${key}) mod ${tableSize} = ${place}`] } };
   },

@@ -8,7 +8,7 @@ type Measured = Pick<Candidate, 'latency' | 'latencyAt'>;
 const PENALTY = 0x7fffffffffff;
 
 /** After a sample (Finagle, `Metric.observe`): a slower one counts at once, a faster one little by little. */
-export function observed(
+export function observeLatency(
   { latency, latencyAt }: Measured,
   sample: Nanoseconds,
   now: Nanoseconds,
@@ -21,7 +21,7 @@ export function observed(
 
 /** As it is looked at: Finagle takes a look for a sample of 0, so that what is old counts less and less. */
 export function lookedAt<One extends Measured>(one: One, now: Nanoseconds, decay: Nanoseconds): One {
-  return { ...one, ...observed(one, 0, now, decay) };
+  return { ...one, ...observeLatency(one, 0, now, decay) };
 }
 
 /** Peak EWMA of the latency × (requests under way + 1): how long the next one may have to wait. */

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../core/util/json.ts';
-import { maglevTable, tableOf } from './maglev.ts';
-import { observed } from './peak-ewma.ts';
+import { maglevTable, buildMaglevTable } from './maglev.ts';
+import { observeLatency } from './peak-ewma.ts';
 import type { Candidate, PolicyId, PolicySettings } from './policy.ts';
 import { policies, policyOf } from './policies.ts';
 import { remainderOf, xxhash64 } from './xxhash64.ts';
@@ -248,10 +248,10 @@ describe('whom they see', () => {
       expect(new Set(bounds)).toEqual(new Set([3, 2]));
     });
     test('a peak counts at once, what is better little by little', () => {
-      expect(observed({ latency: 0, latencyAt: 0 }, 100, 0, 1000)).toEqual({ latency: 100, latencyAt: 0 });
+      expect(observeLatency({ latency: 0, latencyAt: 0 }, 100, 0, 1000)).toEqual({ latency: 100, latencyAt: 0 });
       const peak = { latency: 100, latencyAt: 0 };
-      expect(observed(peak, 200, 1000, 1000).latency).toBe(200);
-      expect(observed(peak, 0, 1000, 1000).latency).toBeCloseTo(100 / Math.E, 10);
+      expect(observeLatency(peak, 200, 1000, 1000).latency).toBe(200);
+      expect(observeLatency(peak, 0, 1000, 1000).latency).toBeCloseTo(100 / Math.E, 10);
     });
   });
 
@@ -350,9 +350,9 @@ describe('Maglev', () => {
 
   test('Envoy: 127.0.0.1:90 to :95, M = 7', () => {
     const hosts = [90, 91, 92, 93, 94, 95].map((port, index) => ({ index, server: `127.0.0.1:${port}`, weight: 1 }));
-    expect(tableOf(hosts, 7)).toEqual([2, 4, 0, 1, 5, 0, 3]);
+    expect(buildMaglevTable(hosts, 7)).toEqual([2, 4, 0, 1, 5, 0, 3]);
     // The order in which they are given does not count.
-    expect(tableOf(hosts.toReversed(), 7)).toEqual([2, 4, 0, 1, 5, 0, 3]);
+    expect(buildMaglevTable(hosts.toReversed(), 7)).toEqual([2, 4, 0, 1, 5, 0, 3]);
   });
 
   test.each([0, 1, 4, 9, 251 * 2])('%i is no prime', (size) =>
@@ -361,7 +361,9 @@ describe('Maglev', () => {
 
   test('shares are nearly even; with weights they follow them', () => {
     const shares = (weights: readonly number[]) =>
-      weights.map((_weight, index) => tableOf(servers(weights), 1009).filter((owner) => owner === index).length / 1009);
+      weights.map(
+        (_weight, index) => buildMaglevTable(servers(weights), 1009).filter((owner) => owner === index).length / 1009,
+      );
     for (const share of shares([1, 1, 1, 1, 1])) expect(Math.abs(share - 0.2)).toBeLessThan(0.002);
     for (const [index, share] of shares([2, 1, 1]).entries()) {
       expect(Math.abs(share - [0.5, 0.25, 0.25][index]!)).toBeLessThan(0.002);

@@ -1,7 +1,7 @@
 import { crc32 } from '../../../wire/codecs/encodings/crc32.ts';
 import { decimal, findCandidate, type Policy } from './policy.ts';
 import { smoothWrr } from './smooth-wrr.ts';
-import { ownerOf } from './weighted-random.ts';
+import { serverAtMark } from './weighted-random.ts';
 
 /** The number of hashes without a usable server after which nginx falls back to round robin. */
 const MISSES_MAX = 20;
@@ -28,7 +28,7 @@ export const rehash: Policy<{ readonly current: readonly number[] }> = {
     const steps: string[] = [];
     for (let round = 0, hash = 0; round < rounds; round++) {
       hash += hashText(round === 0 ? key : `${round}${key}`);
-      const { index, server } = ownerOf(all, hash % total);
+      const { index, server } = serverAtMark(all, hash % total);
       const step = `h${round === 0 ? '' : round}(${key}) mod ${decimal(total)} = ${decimal(hash % total)}`;
       if (findCandidate(candidates, index)) return { server: index, state, why: { steps: [...steps, step] } };
       if (round === 0) steps.push(`${step} → ${server} ✗`);

@@ -16,7 +16,7 @@ type Ring = {
 
 type Point = { readonly place: number; readonly index: number };
 
-export function placeOf(text: string): number {
+export function ringPosition(text: string): number {
   const [high, low] = xxhash64(text);
   return high * 0x100000 + (low >>> 12);
 }
@@ -28,7 +28,7 @@ function comesBefore(a: Point, b: Point): boolean {
 /** Each server has points in proportion to its weight, by the hashes of `SERVER_0`, `SERVER_1` and so on. */
 function pointsOf({ index, server, weight }: Candidate, virtualNodes: number): Point[] {
   return Array.from({ length: Math.max(1, Math.round(virtualNodes * weight)) }, (_item, number) => ({
-    place: placeOf(`${server}_${number}`),
+    place: ringPosition(`${server}_${number}`),
     index,
   }));
 }
@@ -126,7 +126,7 @@ export const ringHash: Policy<Ring> = {
       state.virtualNodes === virtualNodes && areMembers(state.members, candidates)
         ? state
         : ringOf(state, candidates, virtualNodes);
-    const place = placeOf(key);
+    const place = ringPosition(key);
     const bounds = loadBound === 0 ? null : boundsOf(candidates, loadBound);
     const boundAt = (owner: number): number => bounds?.[placeAfter(candidates, owner - 1)] ?? Infinity;
     const isFull = (owner: number): boolean =>

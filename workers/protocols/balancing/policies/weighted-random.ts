@@ -4,7 +4,7 @@ import { decimal, tellEach, type Candidate, type Policy } from './policy.ts';
 const PARTS = 0x100000000;
 
 /** The server whose interval contains `mark`, when all weights are laid end to end. */
-export function ownerOf(candidates: readonly Candidate[], mark: number): Candidate {
+export function serverAtMark(candidates: readonly Candidate[], mark: number): Candidate {
   let before = 0;
   for (const candidate of candidates) {
     before += candidate.weight;
@@ -21,7 +21,7 @@ export function drawnByWeight(
   let total = 0;
   for (const { weight } of candidates) total += weight;
   const mark = (draw(PARTS) / PARTS) * total;
-  return { drawn: ownerOf(candidates, mark), mark, total };
+  return { drawn: serverAtMark(candidates, mark), mark, total };
 }
 
 /** Each candidate with a probability in proportion to its weight. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { History, historyEventOf, judgeHistory, verdictOf } from '../../../core/linearizability/history.ts';
+import { History, historyEventOf, judgeHistory, historyVerdict } from '../../../core/linearizability/history.ts';
 import type { Effect, NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { Json } from '../../../core/util/json.ts';
@@ -188,7 +188,7 @@ test('agrees with the judgement of the whole history, whatever the history', () 
         const said = note.kind === 'note' ? historyEventOf(note.key, note.args, number) : null;
         expect(said && history.add(said)).toBeNull();
       }
-      const verdict = verdictOf(judgeHistory(history.operations));
+      const verdict = historyVerdict(judgeHistory(history.operations));
       verdicts.add(verdict);
       expect(judge(steps).broken.length > 0 ? 'violation' : 'linearizable').toBe(verdict);
     }),

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { applyUpTo } from './commit.ts';
 import { becomeFollower, resetElectionTimer } from './follower.ts';
 import { commandText } from './command.ts';
-import { append, entryAt, slice, termAt, truncateAfter, type Log } from './log.ts';
+import { appendToLog, entryAt, slice, termAt, truncateAfter, type Log } from './log.ts';
 import { withConfigurationFrom } from './membership/members.ts';
 import { send, type Process } from './persistence.ts';
 import { draftOf, type Draft, type Message, type State } from './state.ts';
@@ -174,7 +174,7 @@ function take(
       ...(at === entries.length && { form: 'stale' }),
     });
   } else self.note('raft.append', args);
-  state.log = append(kept, at === 0 ? entries : entries.slice(at));
+  state.log = appendToLog(kept, at === 0 ? entries : entries.slice(at));
   return withConfigurationFrom(self, state, lastKept + 1);
 }
 

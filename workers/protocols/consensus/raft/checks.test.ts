@@ -3,12 +3,12 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { raftInvariants } from './checks.ts';
-import { append, compactTo, emptyLog, truncateAfter, type Log } from './log.ts';
+import { appendToLog, compactTo, emptyLog, truncateAfter, type Log } from './log.ts';
 import type { Configuration, Entry, Progress, State } from './state.ts';
 
 const entry = (term: number, data = `${term}`): Entry => ({ term, kind: 'command', data });
 const logOf = (...terms: number[]): Log =>
-  append(
+  appendToLog(
     emptyLog,
     terms.map((term) => entry(term)),
   );
@@ -106,7 +106,7 @@ describe('Figure 3 of the extended Raft paper', () => {
   describe('Leader Append-Only: a leader never overwrites or deletes entries in its log', () => {
     const log = logOf(1, 1, 2);
     test('appending and compacting is allowed', () => {
-      const longer = append(log, [entry(3)]);
+      const longer = appendToLog(log, [entry(3)]);
       expect(
         judge('raft.leader-append-only', [
           leads('a', 3, log),
@@ -124,7 +124,7 @@ describe('Figure 3 of the extended Raft paper', () => {
       expect(
         judge('raft.leader-append-only', [
           leads('a', 3, log),
-          leads('a', 3, append(truncateAfter(log, 1), [entry(3), entry(3)])),
+          leads('a', 3, appendToLog(truncateAfter(log, 1), [entry(3), entry(3)])),
         ]),
       ).toEqual([{ node: 'a', term: 3, index: 2 }]);
     });
@@ -143,7 +143,7 @@ describe('Figure 3 of the extended Raft paper', () => {
     });
     test('the same index and term with another command is found', () => {
       expect(
-        judge('raft.log-matching', [has('a', logOf(1, 1)), has('b', append(logOf(1), [entry(1, 'another')]))]),
+        judge('raft.log-matching', [has('a', logOf(1, 1)), has('b', appendToLog(logOf(1), [entry(1, 'another')]))]),
       ).toEqual([{ node: 'b', other: 'a', index: 2, term: 1 }]);
     });
     test('a difference before an equal entry is found', () => {

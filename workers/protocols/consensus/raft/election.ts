@@ -3,7 +3,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { hasJustHeard, promiseOf, resetElectionTimer } from './follower.ts';
 import { lastTerm } from './log.ts';
 import { mayCampaign, membersOf } from './membership/members.ts';
-import { sendAll, unsynced, type Process } from './persistence.ts';
+import { sendAll, hasUnsyncedWrites, type Process } from './persistence.ts';
 import { isQuorum, votesOf } from './membership/quorum.ts';
 import { becomeLeader } from './replication.ts';
 import { changed, type Message, type State } from './state.ts';
@@ -46,7 +46,7 @@ function askForPreVotes(self: Process, state: State, cause: Cause): State {
     currentTerm: state.currentTerm,
     ...formOf(cause),
   });
-  return count(self, requestVotes(self, after, state.currentTerm + 1, true, false));
+  return tallyVotes(self, requestVotes(self, after, state.currentTerm + 1, true, false));
 }
 
 /**
@@ -63,11 +63,11 @@ export function campaign(self: Process, state: State, cause: Cause): State {
     leaderId: null,
     leaderHeardAt: null,
     votes: [],
-    syncing: unsynced(self, state),
+    syncing: hasUnsyncedWrites(self, state),
   });
   const after = withVote(candidate, self.id, true);
   self.note('raft.election', { node: self.id, term, was: state.currentTerm, ...formOf(cause) });
-  return count(self, requestVotes(self, after, term, false, cause === 'transfer'));
+  return tallyVotes(self, requestVotes(self, after, term, false, cause === 'transfer'));
 }
 
 /** The usual cause is what the sentence says without a form of its own. */
@@ -100,7 +100,7 @@ function withVote(state: State, server: NodeId, granted: boolean): State {
 }
 
 /** Goes on as soon as a majority is for it. Nothing counts before its own vote is on the disk. */
-export function count(self: Process, state: State): State {
+export function tallyVotes(self: Process, state: State): State {
   if ((state.role !== 'candidate' && state.role !== 'pre-candidate') || state.syncing) return state;
   const granted = new Set(state.votes.filter((vote) => vote.granted).map((vote) => vote.server));
   if (!isQuorum(self, state.configuration, (server) => granted.has(server))) return state;
@@ -124,5 +124,5 @@ export function receiveRequestVoteReply(
   const args = { node: self.id, from, term, ...votesOf(self, after) };
   if (message.voteGranted) self.note(message.preVote ? 'raft.pre-vote-received' : 'raft.vote-received', args);
   else self.note('raft.vote-denied', args);
-  return count(self, after);
+  return tallyVotes(self, after);
 }

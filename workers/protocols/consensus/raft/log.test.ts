@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { append, compactTo, emptyLog, entryAt, firstDifference, slice, truncateAfter, type Log } from './log.ts';
+import { appendToLog, compactTo, emptyLog, entryAt, firstDifference, slice, truncateAfter, type Log } from './log.ts';
 import type { Entry } from './state.ts';
 
 const entries = (count: number, term: number): Entry[] =>
@@ -34,7 +34,7 @@ test('after any appending, truncating and compacting, a log holds what a plain l
       let snapshotTerm = 0;
       for (const [term, done] of steps.entries()) {
         if (done.kind === 'append') {
-          log = append(log, entries(done.count, term + 1));
+          log = appendToLog(log, entries(done.count, term + 1));
           list = [...list, ...entries(done.count, term + 1)];
         } else if (done.kind === 'truncate') {
           const keep = Math.floor(done.part * list.length);
@@ -63,9 +63,9 @@ describe('the first difference of two logs', () => {
     const length = fc.nat(150);
     fc.assert(
       fc.property(length, length, length, length, length, (common, more, other, compactedA, compactedB) => {
-        const start = append(emptyLog, entries(common, 1));
-        const a = append(start, entries(more, 2));
-        const b = append(start, entries(other, 3));
+        const start = appendToLog(emptyLog, entries(common, 1));
+        const a = appendToLog(start, entries(more, 2));
+        const b = appendToLog(start, entries(other, 3));
         const [one, two] = [
           compactTo(a, Math.min(compactedA, a.lastIndex)),
           compactTo(b, Math.min(compactedB, b.lastIndex)),
@@ -75,8 +75,8 @@ describe('the first difference of two logs', () => {
     );
   });
   test('is after a log that was only appended to, and at what was overwritten', () => {
-    const before = append(emptyLog, entries(70, 1));
-    expect(firstDifference(before, append(before, entries(3, 2)))).toBe(71);
-    expect(firstDifference(before, append(truncateAfter(before, 40), entries(3, 2)))).toBe(41);
+    const before = appendToLog(emptyLog, entries(70, 1));
+    expect(firstDifference(before, appendToLog(before, entries(3, 2)))).toBe(71);
+    expect(firstDifference(before, appendToLog(truncateAfter(before, 40), entries(3, 2)))).toBe(41);
   });
 });

@@ -53,7 +53,7 @@ export function lastTerm(log: Log): number {
 }
 
 /** The log with entries added at its end. */
-export function append(log: Log, entries: readonly Entry[]): Log {
+export function appendToLog(log: Log, entries: readonly Entry[]): Log {
   if (entries.length === 0) return log;
   const { snapshotIndex, snapshotTerm, firstIndex } = log;
   const added = entries.length === 1 ? appended(log.tail, entries[0]!) : log.tail.concat(entries);

@@ -33,12 +33,12 @@ export function sendAll(self: Process, state: State, messages: readonly Outgoing
  * Something that has to survive changes now. Its own vote and its own entries count for a server only when they are
  * synced.
  */
-export function unsynced(self: Process, state: State): boolean {
+export function hasUnsyncedWrites(self: Process, state: State): boolean {
   return state.syncing || self.config.syncDelay > 0;
 }
 
 /** Ends a handler: writes what has to survive, if it changed, and lets go what need not wait. */
-export function settle(self: Process, before: State, after: State): State {
+export function persistAndFlush(self: Process, before: State, after: State): State {
   const { syncDelay } = self.config;
   let state = after;
   if (!sameDisk(before, after)) {
@@ -50,7 +50,7 @@ export function settle(self: Process, before: State, after: State): State {
 }
 
 /** The disk has synced what was written: what waited for it goes out. */
-export function synced(self: Process, state: State): State {
+export function handleDiskSynced(self: Process, state: State): State {
   self.sync();
   self.note('raft.synced', {
     node: self.id,

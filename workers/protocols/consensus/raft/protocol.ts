@@ -18,16 +18,16 @@ import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { receiveAppendEntries } from './append.ts';
 import { advanceCommit } from './commit.ts';
-import { count, electionExpired, receiveRequestVoteReply, standNow } from './election.ts';
+import { tallyVotes, electionExpired, receiveRequestVoteReply, standNow } from './election.ts';
 import { meetHigherTerm, resetElectionTimer } from './follower.ts';
 import { continueForwarding, forward, receiveForward, receiveForwardReply } from './forwarding.ts';
-import { append, emptyLog } from './log.ts';
+import { appendToLog, emptyLog } from './log.ts';
 import { changeMembers, continueCatchUp, followConfiguration, useCommitted } from './membership/configuration.ts';
 import { configurationAtStart } from './membership/members.ts';
-import { settle, synced, type Process } from './persistence.ts';
+import { persistAndFlush, handleDiskSynced, type Process } from './persistence.ts';
 import { read, serveReads } from './reads.ts';
 import { announceCommit, heartbeatExpired, propose, receiveAppendEntriesReply } from './replication.ts';
-import { sizeOf } from './size.ts';
+import { raftMessageSize } from './size.ts';
 import { receiveInstallSnapshot } from './snapshots/install.ts';
 import { receiveInstallSnapshotReply } from './snapshots/send.ts';
 import { compactIfDue, takeSnapshot } from './snapshots/compaction.ts';
@@ -53,14 +53,14 @@ export const raft: Protocol<Config, State, Message, Timer, Request> = {
   header: TCP_HEADERS,
   // A leader that crashed is missed after one election timeout; the others leave room for split votes.
   settling: (config) => 10 * config.electionTimeoutMax,
-  size: sizeOf,
+  size: raftMessageSize,
   start: (self, config, disk) => start(self, config, disk as Disk | undefined),
   receive: (self, state, from, message, link) =>
     self.config.like === 'etcd' && isStalled(self, from, link)
       ? state
       : conclude(self, state, receive(self, state, from, message)),
   expire(self, state, timer) {
-    const before = timer === 'sync' ? synced(self, state) : state;
+    const before = timer === 'sync' ? handleDiskSynced(self, state) : state;
     return conclude(self, before, expire(self, before, timer));
   },
   // What a snapshot holds is said by the process above, where there is one.
@@ -147,7 +147,7 @@ function founded(initial: Initial | null): Disk {
     const data = commands?.[at];
     return data === undefined ? { term, kind: 'no-op' } : { term, kind: 'command', data };
   });
-  return { currentTerm, votedFor, log: append(emptyLog, entries), snapshot: null };
+  return { currentTerm, votedFor, log: appendToLog(emptyLog, entries), snapshot: null };
 }
 
 /**
@@ -190,7 +190,7 @@ function expire(self: Process, state: State, timer: Timer): State {
     case 'stop':
       return stopExpired(self, state);
     case 'sync':
-      return advanceCommit(self, count(self, state));
+      return advanceCommit(self, tallyVotes(self, state));
   }
 }
 
@@ -208,7 +208,7 @@ function conclude(self: Process, before: State, after: State): State {
     state = serveReads(self, followConfiguration(self, continueTransfer(self, before, continueCatchUp(self, state))));
   }
   if (state.leaderId !== before.leaderId || state.currentTerm !== before.currentTerm) announceLeader(self, state);
-  return settle(self, before, state);
+  return persistAndFlush(self, before, state);
 }
 
 /** The state machines that forward their commands to the leader, and so have to know it. */

@@ -6,11 +6,11 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { notifyStateMachine } from '../../shared/layers/replicated-log.ts';
 import { advanceCommit } from './commit.ts';
 import { becomeFollower } from './follower.ts';
-import { append, slice, termAt } from './log.ts';
+import { appendToLog, slice, termAt } from './log.ts';
 import { progressOf } from './membership/members.ts';
-import { sendAll, unsynced, type Outgoing, type Process } from './persistence.ts';
+import { sendAll, hasUnsyncedWrites, type Outgoing, type Process } from './persistence.ts';
 import { isQuorum, neededOf, tallyOf, votesOf, withTally } from './membership/quorum.ts';
-import { bytesOf, installSnapshot } from './snapshots/compaction.ts';
+import { snapshotLength, installSnapshot } from './snapshots/compaction.ts';
 import { changed, draftOf, type Entry, type Message, type Progress, type State } from './state.ts';
 
 type AppendEntries = Extract<Message, { kind: 'AppendEntries' }>;
@@ -31,9 +31,9 @@ export function becomeLeader(self: Process, state: State): State {
     rounds: [],
     progress: progressOf(self, state, []),
   });
-  const log = self.config.noOp ? append(leading.log, [{ term: leading.currentTerm, kind: 'no-op' }]) : leading.log;
+  const log = self.config.noOp ? appendToLog(leading.log, [{ term: leading.currentTerm, kind: 'no-op' }]) : leading.log;
   self.setTimer('heartbeat', self.config.heartbeatInterval, true);
-  const syncing = log === state.log ? state.syncing : unsynced(self, state);
+  const syncing = log === state.log ? state.syncing : hasUnsyncedWrites(self, state);
   return advanceCommit(self, beginRound(self, changed(leading, { log, syncing }), 'election'));
 }
 
@@ -121,8 +121,8 @@ export function propose(self: Process, state: State, data: Json, ref: string | u
 /** Appends an entry to the leader's log, and sends it on. */
 export function appendOwn(self: Process, state: State, entry: Entry): State {
   const longer = draftOf(state);
-  longer.log = append(state.log, [entry]);
-  longer.syncing = unsynced(self, state);
+  longer.log = appendToLog(state.log, [entry]);
+  longer.syncing = hasUnsyncedWrites(self, state);
   return advanceCommit(self, replicate(self, longer, 'news'));
 }
 
@@ -209,7 +209,7 @@ function putSnapshot(
     const args = {
       index: message.lastIncludedIndex,
       nextIndex: follower.nextIndex,
-      bytes: bytesOf(snapshot),
+      bytes: snapshotLength(snapshot),
       chunk: self.config.snapshotChunk,
     };
     self.note('raft.snapshot-needed', { node: self.id, to: follower.server, ...args });

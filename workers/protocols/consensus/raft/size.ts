@@ -6,7 +6,7 @@ import type { Message } from './state.ts';
 const lengthOfAny = grpcLengths(raftService);
 
 /** Half of all messages are replies to AppendEntries. */
-export function sizeOf(message: Message): number {
+export function raftMessageSize(message: Message): number {
   if (message.kind !== 'AppendEntriesReply') return lengthOfAny(message);
   return grpcLengthOfNumbers(
     message.term,

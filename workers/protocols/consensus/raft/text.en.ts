@@ -229,8 +229,7 @@ export const texts = {
   'raft.change-refused-follower.sentence':
     '<n>{node}</n> cannot change the cluster’s membership: it is not the leader.',
   'raft.change-refused-follower.why': '<v>currentTerm</v>= <b>{term}</b>; only the leader appends a configuration',
-  'raft.change-refused-busy.sentence':
-    '<n>{node}</n> refused the membership change: another change is still pending.',
+  'raft.change-refused-busy.sentence': '<n>{node}</n> refused the membership change: another change is still pending.',
   'raft.change-refused-busy.why':
     '<v>newest configuration</v> at index <b>{index}</b>; commitIndex = <b>{commitIndex}</b>; one change at a time',
   'raft.change-refused-transfer.sentence':

@@ -8,7 +8,7 @@ import { consensusScenarios } from '../scenarios.ts';
 import { command as commandEntry, Lone } from './testing/lone.ts';
 import { commandLabel, commandText } from './command.ts';
 import { raftView } from './panels.ts';
-import { sizeOf } from './size.ts';
+import { raftMessageSize } from './size.ts';
 import type { Message } from './state.ts';
 import { texts } from './text.en.ts';
 
@@ -181,8 +181,8 @@ describe('messages', () => {
   });
 
   test('RequestVote has 26 bytes; an entry adds 6 and the length of its JSON in UTF-8', () => {
-    expect(sizeOf(vote)).toBe(26);
-    expect(sizeOf({ ...append, entries: [commandEntry(1, 'x←3')] }) - sizeOf(append)).toBe(6 + 7);
+    expect(raftMessageSize(vote)).toBe(26);
+    expect(raftMessageSize({ ...append, entries: [commandEntry(1, 'x←3')] }) - raftMessageSize(append)).toBe(6 + 7);
   });
 
   test.each(['', 'x ← 3', '中文', '𝕏', { key: 'ключ', value: ['😀', null, 1.5] }])(

@@ -12,7 +12,7 @@ import type { Process } from './neighbours.ts';
 import { originateOthers } from './origination/network-and-summary-lsas.ts';
 import { areaStatesOf } from './area-states.ts';
 import { expire, linkChanged, receive, request, start } from './router.ts';
-import { cheaperOf, tableOf } from './routes/summaries.ts';
+import { cheaperOf, buildRoutingTable } from './routes/summaries.ts';
 import type { LinkDescription, Message, Request, State, Timer } from './state.ts';
 
 /** A border router's table: the cheapest routes within any of its areas, and else those from the backbone (16.2). */
@@ -22,7 +22,7 @@ function joined(parts: readonly State[], like: Routes): Routes {
     tableForEach(part.within ?? emptyTable<Route>(), (route, to) => routes.set(to, cheaperOf(routes.get(to), route)));
   }
   for (const part of parts) tableForEach(part.routes, (route, to) => routes.set(to, routes.get(to) ?? route));
-  return tableOf(routes, like);
+  return buildRoutingTable(routes, like);
 }
 
 /** Does something in one area; the forwarding table, and what the other areas are told, follow. */

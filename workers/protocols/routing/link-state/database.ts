@@ -4,7 +4,7 @@ import { scheduleSpf } from './routes/backoff.ts';
 import { sumOf } from './checksum.ts';
 import { CHECK_AGE, MAX_AGE } from './constants.ts';
 import { flood, forgetFlushed } from './flood.ts';
-import { copyOf, isSound, olderBy, sameLinks, subjectOf } from './lsa.ts';
+import { lsaCopy, isSound, olderBy, sameLinks, subjectOf } from './lsa.ts';
 import type { Process } from './neighbours.ts';
 import { eachRecord, recordOf, wholeSeconds, withRecords } from './records.ts';
 import { isSummary, summariesChanged } from './routes/summaries.ts';
@@ -23,7 +23,7 @@ function matters(before: Copy | undefined, after: Copy): boolean {
 export type Installed = { readonly state: State; readonly batch: Batch; readonly replaced: readonly Lsa[] };
 
 /** Puts instances into the database (13.2), and schedules a run where they say something new. */
-export function install(self: Process, state: State, given: readonly Copy[]): Installed {
+export function installLsas(self: Process, state: State, given: readonly Copy[]): Installed {
   const copies = given.length < 2 ? given : [...given].sort((a, b) => (a.lsa.origin < b.lsa.origin ? -1 : 1));
   const batch: Batch = { learnt: self.monotonic, copies };
   if (copies.length === 0) return { state, batch, replaced: [] };
@@ -88,11 +88,11 @@ export function ageExpired(self: Process, state: State): State {
   let next: number | null = null;
   eachRecord(state.database, (copy, learnt) => {
     if (copy.age === MAX_AGE) return;
-    if (olderBy(copy, wholeSeconds(self.monotonic - learnt)).age === MAX_AGE) expired.push(copyOf(copy.lsa, MAX_AGE));
+    if (olderBy(copy, wholeSeconds(self.monotonic - learnt)).age === MAX_AGE) expired.push(lsaCopy(copy.lsa, MAX_AGE));
     else next = Math.min(next ?? Infinity, learnt + (MAX_AGE - copy.age) * SECOND);
   });
   if (next !== null) self.setTimer('age', next - self.monotonic, true);
-  const installed = install(self, { ...state, agesAt: next }, expired);
+  const installed = installLsas(self, { ...state, agesAt: next }, expired);
   for (const { lsa } of expired) self.note('link-state.aged-out', { node: self.id, origin: subjectOf(lsa) });
   return forgetFlushed(floodInstalled(self, installed));
 }

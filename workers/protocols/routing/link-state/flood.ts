@@ -2,7 +2,15 @@ import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { MAX_AGE, PACKET_MAX, TRANSMIT_DELAY } from './constants.ts';
 import { headerOf, lsaSize, olderBy, sharedList } from './lsa.ts';
 import { goesBack, tellShared } from './adjacency/multicast.ts';
-import { exchanges, isSynchronizing, neighbourOn, segmentOf, tell, withNeighbour, type Process } from './neighbours.ts';
+import {
+  exchanges,
+  isSynchronizing,
+  neighbourOn,
+  segmentOf,
+  sendToNeighbour,
+  withNeighbour,
+  type Process,
+} from './neighbours.ts';
 import { heldAt, wholeSeconds, withoutRecords } from './records.ts';
 import { withoutAnswered } from './adjacency/requests.ts';
 import { addSent, listedCount, listedOrigins, withoutListed } from './retransmission.ts';
@@ -108,7 +116,7 @@ function gather(self: Process, neighbour: Neighbour, batches: readonly Batch[]):
 
 /** Sends LSAs without waiting for acknowledgements. */
 export function sendUpdates(self: Process, neighbour: Neighbour, copies: readonly Copy[]): void {
-  for (const update of updatesOf(copies)) tell(self, neighbour, update);
+  for (const update of updatesOf(copies)) sendToNeighbour(self, neighbour, update);
 }
 
 function send(self: Process, neighbour: Neighbour, copies: readonly Copy[]): Neighbour {
@@ -176,7 +184,7 @@ export function ackExpired(self: Process, state: State, neighbour: Neighbour): S
   const headers = new Array<Copy>().concat(...neighbour.acks).map(headerOf);
   const segment = segmentOf(state, neighbour.shared?.over);
   if (segment) tellShared(self, segment, { kind: 'LinkStateAck', headers });
-  else tell(self, neighbour, { kind: 'LinkStateAck', headers });
+  else sendToNeighbour(self, neighbour, { kind: 'LinkStateAck', headers });
   self.note('link-state.ack-sent', { node: self.id, neighbour: neighbour.node, count: headers.length });
   return withNeighbour(state, { ...neighbour, acks: [] });
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { INITIAL_SEQUENCE, MAX_AGE, MAX_SEQUENCE } from './constants.ts';
-import { compareInstances, createLsa, sequenceText, sizeOf } from './lsa.ts';
+import { compareInstances, createLsa, sequenceText, ospfPacketSize } from './lsa.ts';
 import type { Header } from './state.ts';
 
 const base: Header = { origin: 'a', sequence: 5, checksum: 100, age: 10 };
@@ -38,13 +38,13 @@ describe('sizes in bytes (RFC 2328 A.3 and A.4)', () => {
   const lsa = createLsa('a', INITIAL_SEQUENCE, links);
 
   test('a Hello without neighbours: header 24 + 20; with one: 4 more', () => {
-    expect(sizeOf({ kind: 'Hello', neighbours: [] })).toBe(44);
-    expect(sizeOf({ kind: 'Hello', neighbours: ['b'] })).toBe(48);
+    expect(ospfPacketSize({ kind: 'Hello', neighbours: [] })).toBe(44);
+    expect(ospfPacketSize({ kind: 'Hello', neighbours: ['b'] })).toBe(48);
   });
   test('an LS Update with a router-LSA of two links: 24 + 4 + (20 + 4 + 2 · 12)', () => {
-    expect(sizeOf({ kind: 'LinkStateUpdate', lsas: [{ lsa, age: 1 }] })).toBe(76);
+    expect(ospfPacketSize({ kind: 'LinkStateUpdate', lsas: [{ lsa, age: 1 }] })).toBe(76);
     expect(
-      sizeOf({
+      ospfPacketSize({
         kind: 'LinkStateUpdate',
         lsas: [
           { lsa, age: 1 },
@@ -54,11 +54,11 @@ describe('sizes in bytes (RFC 2328 A.3 and A.4)', () => {
     ).toBe(124);
   });
   test('an acknowledgement of two: 24 + 2 · 20', () => {
-    expect(sizeOf({ kind: 'LinkStateAck', headers: [base, base] })).toBe(64);
+    expect(ospfPacketSize({ kind: 'LinkStateAck', headers: [base, base] })).toBe(64);
   });
   test('a Database with three headers: 24 + 8 + 3 · 20', () => {
-    expect(sizeOf({ kind: 'Database', headers: [base, base, base], heard: false })).toBe(92);
-    expect(sizeOf({ kind: 'DatabaseAck' })).toBe(32);
+    expect(ospfPacketSize({ kind: 'Database', headers: [base, base, base], heard: false })).toBe(92);
+    expect(ospfPacketSize({ kind: 'DatabaseAck' })).toBe(32);
   });
 });
 

@@ -38,7 +38,7 @@ function madeOf(lsa: Lsa): { readonly copies: Copy[]; readonly headers: Header[]
   return known;
 }
 
-export function copyOf(lsa: Lsa, age: number): Copy {
+export function lsaCopy(lsa: Lsa, age: number): Copy {
   return age < 0 || age > SHARED_AGE_MAX ? { lsa, age } : (madeOf(lsa).copies[age] ??= { lsa, age });
 }
 
@@ -53,7 +53,7 @@ function newHeader({ origin, sequence, checksum, other }: Lsa, age: number): Hea
 
 /** The copy of an LSA, aged by `seconds`. */
 export function olderBy(copy: Copy, seconds: number): Copy {
-  return seconds === 0 ? copy : copyOf(copy.lsa, Math.min(MAX_AGE, copy.age + seconds));
+  return seconds === 0 ? copy : lsaCopy(copy.lsa, Math.min(MAX_AGE, copy.age + seconds));
 }
 
 /** The list made last of those that begin with a copy. */
@@ -86,7 +86,7 @@ export function subjectOf({ origin, other }: Lsa): NodeId {
 }
 
 /** What names an LSA that is no router-LSA: several routers may tell of the same. */
-export function nameOf(about: NodeId, by: NodeId): string {
+export function lsaName(about: NodeId, by: NodeId): string {
   return joinNames([about, by]);
 }
 
@@ -178,7 +178,7 @@ export function lsaSize({ links, other }: Lsa): number {
 }
 
 /** Exact length of an OSPFv2 packet (RFC 2328 A.3). */
-export function sizeOf(message: Message): number {
+export function ospfPacketSize(message: Message): number {
   switch (message.kind) {
     case 'Hello':
       return OSPF_HEADER + 20 + 4 * message.neighbours.length;

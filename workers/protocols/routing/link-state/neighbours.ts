@@ -61,7 +61,12 @@ export function watch(self: Process, neighbour: Neighbour): void {
 }
 
 /** Sends a packet to one neighbour alone. */
-export function tell(self: Process, { node, link, shared }: Neighbour, message: Message, background = false): void {
+export function sendToNeighbour(
+  self: Process,
+  { node, link, shared }: Neighbour,
+  message: Message,
+  background = false,
+): void {
   self.send(node, message, shared ? shared.over : link, background);
 }
 

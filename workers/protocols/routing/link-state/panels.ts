@@ -10,7 +10,7 @@ import { linksMissing, sequenceText, subjectOf } from './lsa.ts';
 import { eachRecord, recordOf } from './records.ts';
 import { areaStatesOf } from './area-states.ts';
 import { listedCount } from './retransmission.ts';
-import { previousRoutes, treeOf } from './routes/spf.ts';
+import { previousRoutes, shortestPathTree } from './routes/spf.ts';
 import type { Copy, Database, Learnt, LinkDescription, Lsa, Message, Neighbour, State } from './state.ts';
 import { linkStateAppearance, versionOfLsa, WITHDRAWN } from './view.ts';
 
@@ -43,7 +43,7 @@ function remember<Key extends object, Value>(
 
 /** The tree of the last run, computed again from the LSAs on which it ran: a state need not carry it. */
 const treePanel = remember((lsas: readonly Lsa[], root: NodeId, run: string): Panel => {
-  const tree = treeOf(lsas, root);
+  const tree = shortestPathTree(lsas, root);
   const links = new Set<string>();
   if (tree) {
     eachTightEdge(tree.graph, tree.paths, (_node, _target, edge) => {

@@ -15,7 +15,7 @@ import type { Protocol } from '../../../core/model/protocol.ts';
 import { IP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { refusesHello, shutDown } from './adjacency/hello.ts';
 import { expireIn, linksChangedIn, receiveIn, requestIn, startIn } from './border.ts';
-import { sizeOf } from './lsa.ts';
+import { ospfPacketSize } from './lsa.ts';
 import { expire, linkChanged, receive, request, start } from './router.ts';
 import type { Config, Message, Request, State, Timer } from './state.ts';
 
@@ -30,7 +30,7 @@ export const linkState: Protocol<Config, State, Message, Timer, Request> = {
   header: IP_HEADERS,
   // A Hello that is missing is noticed after one and a half intervals; from then on something is under way.
   settling: (config) => 2 * config.helloInterval,
-  size: sizeOf,
+  size: ospfPacketSize,
 
   start: (self) => (self.config.areas.length > 0 ? startIn(self) : start(self, undefined)),
   receive(self, state, from, message, link) {

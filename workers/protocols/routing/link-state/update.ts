@@ -2,7 +2,7 @@ import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { sumOf } from './checksum.ts';
 import { MAX_AGE, MAX_SEQUENCE, MIN_LS_ARRIVAL, TRANSMIT_DELAY } from './constants.ts';
-import { floodInstalled, install, originsOf } from './database.ts';
+import { floodInstalled, installLsas, originsOf } from './database.ts';
 import { acknowledgeLater, floodWidth, forgetFlushed, unlisted } from './flood.ts';
 import { beginAnew } from './adjacency/exchange.ts';
 import { continueLoading } from './adjacency/loading.ts';
@@ -17,7 +17,7 @@ import {
   subjectOf,
 } from './lsa.ts';
 import { acknowledges } from './adjacency/multicast.ts';
-import { isSynchronizing, tell, withNeighbour, type Process } from './neighbours.ts';
+import { isSynchronizing, sendToNeighbour, withNeighbour, type Process } from './neighbours.ts';
 import { heldAt, recordOf, wholeSeconds } from './records.ts';
 import { isRequested, withoutAnswered } from './adjacency/requests.ts';
 import { outbid, restartSequence } from './origination/router-lsa.ts';
@@ -125,7 +125,7 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
   const before = newer[0] && recordOf(state.database, newer[0].lsa.origin)?.copy.lsa;
   noteUpdate(self, state, neighbour, copies, verdicts, newer, before ?? null);
 
-  const installed = install(self, state, newer);
+  const installed = installLsas(self, state, newer);
   // A newer instance from the neighbour makes it needless to wait for its acknowledgement of the older one.
   const replaced = originsOf(installed.replaced);
   const answered = withoutAnswered(crossed, those('own')).neighbour;
@@ -150,11 +150,11 @@ export function receiveUpdate(self: Process, state: State, neighbour: Neighbour,
   after = floodInstalled(self, { ...installed, state: after }, neighbour.link);
 
   const direct = those('same', 'unknown-flushed').map(headerOf);
-  if (direct.length > 0) tell(self, neighbour, { kind: 'LinkStateAck', headers: direct });
+  if (direct.length > 0) sendToNeighbour(self, neighbour, { kind: 'LinkStateAck', headers: direct });
   const back = those('older').map(({ lsa }) =>
     olderBy(heldAt(state.database, lsa.origin, self.monotonic)!, TRANSMIT_DELAY),
   );
-  if (back.length > 0) tell(self, neighbour, { kind: 'LinkStateUpdate', lsas: back });
+  if (back.length > 0) sendToNeighbour(self, neighbour, { kind: 'LinkStateUpdate', lsas: back });
   for (const copy of those('own')) after = outbid(self, after, copy, neighbour.node);
   return restartSequence(self, forgetFlushed(continueLoading(self, after)));
 }

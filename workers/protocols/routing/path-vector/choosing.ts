@@ -1,4 +1,4 @@
-import { isSame } from '../../../core/util/counts.ts';
+import { isSameSequence } from '../../../core/util/counts.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { NextHop, Self } from '../../../core/model/protocol.ts';
 import { tableGet, tableRemove, tableSet } from '../../../core/util/table.ts';
@@ -60,7 +60,8 @@ function compareCandidates(a: Candidate, b: Candidate): number {
 
 function sameWay(a: Choice | undefined, b: Choice | undefined): boolean {
   return (
-    a === b || (a !== undefined && b !== undefined && a.link === b.link && a.cost === b.cost && isSame(a.path, b.path))
+    a === b ||
+    (a !== undefined && b !== undefined && a.link === b.link && a.cost === b.cost && isSameSequence(a.path, b.path))
   );
 }
 

@@ -1,4 +1,4 @@
-import { isSame } from '../../../core/util/counts.ts';
+import { isSameSequence } from '../../../core/util/counts.ts';
 import { joinNames, splitNames } from '../../../core/util/names.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Choice, Config, Neighbour, Offer } from './state.ts';
@@ -21,7 +21,7 @@ export function preferenceOf(config: Config, self: NodeId, neighbour: NodeId, pa
   const ranked =
     rankings.length === 0 ? [] : rankings.map((each) => splitNames(each)).filter(([first]) => first === self);
   if (ranked.length === 0) return preferences[relationOf(config, self, neighbour)];
-  const place = ranked.findIndex((ranking) => isSame(ranking, path));
+  const place = ranked.findIndex((ranking) => isSameSequence(ranking, path));
   return place < 0 ? null : ranked.length - place;
 }
 

@@ -1,4 +1,4 @@
-import { isSame } from '../../../core/util/counts.ts';
+import { isSameSequence } from '../../../core/util/counts.ts';
 import type { Interface } from '../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableKeys, tableRemove, tableSet } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
@@ -73,7 +73,7 @@ export function receiveOpen(self: Process, state: State, neighbour: Neighbour, h
 function isKnown(offer: Offer | null, told: Offer | undefined): boolean {
   return offer === null
     ? told === undefined
-    : told !== undefined && offer.cost === told.cost && isSame(offer.path, told.path);
+    : told !== undefined && offer.cost === told.cost && isSameSequence(offer.path, told.path);
 }
 
 function offerFor(self: Process, choice: Choice | undefined, neighbour: Neighbour): Offer | null {

@@ -1,5 +1,5 @@
 /** The kinds of parts that a system is made of: what can be set of each, and which arrows may leave it. */
-import { picked, type Fields, type Settings } from '../../../core/model/setting.ts';
+import { pickSettings, type Fields, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { programDefaults } from '../../balancing/public.ts';
@@ -53,18 +53,27 @@ const callShares = { type: 'number', list: true, default: [], minimum: 0, maximu
 const rateLimit = { rateLimit: { ...service.rateLimit, unit: 'rate' }, rateBurst: service.rateBurst } as const;
 
 const working = {
-  ...picked(service, ['workers', 'work', 'distribution', 'shape', 'queueLimit', 'discipline', 'warmUp', 'coldFactor']),
+  ...pickSettings(service, [
+    'workers',
+    'work',
+    'distribution',
+    'shape',
+    'queueLimit',
+    'discipline',
+    'warmUp',
+    'coldFactor',
+  ]),
   errors: { ...service.errors, unit: 'share' },
-  ...picked(service, ['deadlines', 'responseBytes']),
+  ...pickSettings(service, ['deadlines', 'responseBytes']),
 } as const;
 
 const calling = {
-  ...picked(service, ['timeout', 'retries', 'backOff']),
+  ...pickSettings(service, ['timeout', 'retries', 'backOff']),
   retryBudget,
-  ...picked(service, ['breaker', 'breakerTime', 'hedge', 'preferLocal']),
+  ...pickSettings(service, ['breaker', 'breakerTime', 'hedge', 'preferLocal']),
   /** The connections of each instance to each server of a database; 0: it shares the database's own. */
   pool: { type: 'integer', default: 0, minimum: 0, maximum: 100_000 },
-  ...picked(service, ['poolMin', 'poolTimeout']),
+  ...pickSettings(service, ['poolMin', 'poolTimeout']),
 } as const;
 
 const { timeout, retries, optional, share, write, async, hedge, fanOut, pool } = targetFields;
@@ -87,7 +96,7 @@ export const autoscalingSettings = {
 function ofBroker(settings: Settings, without: readonly string[]): Settings {
   const isOffered = (name: string): boolean =>
     ![undefined, 'workload'].includes(settings[name]!.group) && !without.includes(name);
-  return picked(settings, Object.keys(settings).sort().filter(isOffered));
+  return pickSettings(settings, Object.keys(settings).sort().filter(isOffered));
 }
 
 /** Instances, or whole services, among those that a balancer calls. */
@@ -114,7 +123,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     settings: {
       count: count(1),
       rate: { ...service.rate, unit: 'rate' },
-      ...picked(service, ['arrivals', 'burst', 'users', 'think', 'requests', 'start']),
+      ...pickSettings(service, ['arrivals', 'burst', 'users', 'think', 'requests', 'start']),
       /** The load is so many times what `rate`, `users` or `trace` say. */
       scale: { type: 'number', default: 1, minimum: 0.001, maximum: 1_000_000 },
       trace: service.trace,
@@ -123,7 +132,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       writes: { ...service.writes, unit: 'share' },
       ...calling,
       timeout: { ...service.timeout, default: 10 * SECOND },
-      ...picked(service, ['parallel', 'fanOut']),
+      ...pickSettings(service, ['parallel', 'fanOut']),
       callShares,
     },
     arrows: { calls: called, publishes: brokers },
@@ -132,15 +141,15 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     icon: 'M2 8h12M6 8c2.5 0 2-4.5 4.5-4.5H14M6 8c2.5 0 2 4.5 4.5 4.5H14',
     settings: {
       count: count(1, 12),
-      ...picked(service, ['policy', 'weights']),
+      ...pickSettings(service, ['policy', 'weights']),
       like: { ...service.like, presets: balancerPresets },
-      ...picked(service, ['choices', 'sticky', 'virtualNodes', 'loadBound']),
+      ...pickSettings(service, ['choices', 'sticky', 'virtualNodes', 'loadBound']),
       backups: serverNames,
       allBackups: service.allBackups,
       draining: serverNames,
-      ...picked(service, ['timeout', 'retries', 'backOff']),
+      ...pickSettings(service, ['timeout', 'retries', 'backOff']),
       retryBudget: { ...retryBudget, default: 0.2 },
-      ...picked(service, [
+      ...pickSettings(service, [
         'retriesMax',
         'retryOn',
         'retryAt',
@@ -150,12 +159,12 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
         'connectTimeout',
       ]),
       healthInterval: { ...service.healthInterval, default: SECOND },
-      ...picked(service, ['healthCheck', 'healthTimeout', 'unhealthyAfter', 'healthyAfter', 'closeOnDown']),
-      ...picked(service, ['maxFails', 'failTimeout', 'ejectAfter', 'ejectTime', 'slowStart']),
+      ...pickSettings(service, ['healthCheck', 'healthTimeout', 'unhealthyAfter', 'healthyAfter', 'closeOnDown']),
+      ...pickSettings(service, ['maxFails', 'failTimeout', 'ejectAfter', 'ejectTime', 'slowStart']),
       /** The share of the servers that may be ejected at once; with Envoy's default, none of fewer than ten. */
       ejectMost: { type: 'number', default: 0.1, minimum: 0, maximum: 1, unit: 'share' },
       panicThreshold: { type: 'number', default: 0.5, minimum: 0, maximum: 1, unit: 'share' },
-      ...picked(service, [
+      ...pickSettings(service, [
         'requestsMax',
         'serverLimits',
         'queueWhenFull',
@@ -173,7 +182,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       count: count(1),
       ...working,
       ...rateLimit,
-      ...picked(service, ['parallel', 'async', 'blocking', 'fanOut']),
+      ...pickSettings(service, ['parallel', 'async', 'blocking', 'fanOut']),
       callShares,
       ...calling,
       deregisterAfter: service.deregisterAfter,
@@ -187,7 +196,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     icon: 'M4.5 4.5h7v7h-7zM6.5 2v2.5M9.5 2v2.5M6.5 11.5V14M9.5 11.5V14M2 6.5h2.5M2 9.5h2.5M11.5 6.5H14M11.5 9.5H14',
     settings: {
       count: count(1),
-      ...picked(cacheSettings, ['size', 'ttl']),
+      ...pickSettings(cacheSettings, ['size', 'ttl']),
       keys: { type: 'integer', default: 1000, minimum: 1, maximum: 1_000_000_000 },
       /** Zipf's exponent; 0: all keys are equally likely. */
       skew: { type: 'number', default: 0, minimum: 0, maximum: 5 },
@@ -206,7 +215,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       /** The primary and its replicas. */
       count: count(1, 9),
       connections: { ...service.workers, default: 10 },
-      ...picked(working, ['work', 'distribution', 'shape', 'queueLimit', 'errors', 'deadlines', 'responseBytes']),
+      ...pickSettings(working, ['work', 'distribution', 'shape', 'queueLimit', 'errors', 'deadlines', 'responseBytes']),
       /** The queries that run at once; 0: one on each connection. */
       workers: { ...service.workers, default: 0, minimum: 0 },
       /** A request's key chooses the shard, and each shard has `count` servers. */
@@ -265,7 +274,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
     icon: 'M6.3 3.4a1.7 1.7 0 1 1 3.4 0 1.7 1.7 0 0 1-3.4 0M2 12.3a1.7 1.7 0 1 1 3.4 0 1.7 1.7 0 0 1-3.4 0M10.6 12.3a1.7 1.7 0 1 1 3.4 0 1.7 1.7 0 0 1-3.4 0M7.2 5 4.5 10.8M8.8 5l2.7 5.8M5.4 12.3h5.2',
     settings: {
       count: count(3, 15),
-      ...picked(raftSettings, [
+      ...pickSettings(raftSettings, [
         'electionTimeoutMin',
         'electionTimeoutMax',
         'heartbeatInterval',

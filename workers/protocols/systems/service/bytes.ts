@@ -1,5 +1,5 @@
 /** HTTP/1.1, as `balance` writes it. A database's answer names its connection, and the caller gives that back. */
-import { headerLength, sizeOf as sizeOfHttp } from '../../balancing/balance/size.ts';
+import { headerLength, balanceMessageSize as sizeOfHttp } from '../../balancing/balance/size.ts';
 import type { MessageBytes } from '../../../core/model/bytes.ts';
 import { fieldsOfHead, headOf, lengthAsText, lengthOfHead, encoded, type Head } from '../../balancing/balance/codec.ts';
 import type { ControlMessage, Message } from './state.ts';

@@ -1,5 +1,5 @@
 import { disciplines } from '../../shared/requests/queue.ts';
-import { picked, type Requests, type Settings } from '../../../core/model/setting.ts';
+import { pickSettings, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { ALPHA_MIN, distributions } from '../../shared/variates.ts';
 import { balancerSettings, balanceSettings } from '../../balancing/balance/settings.ts';
@@ -112,7 +112,7 @@ export const serviceSettings = {
   caches: { type: 'node', list: true, default: [], fixed: true },
   databases: { type: 'node', list: true, default: [], fixed: true },
 
-  ...withoutControls(picked(balanceSettings, ['rate', 'burst', 'requests'])),
+  ...withoutControls(pickSettings(balanceSettings, ['rate', 'burst', 'requests'])),
   arrivals: { type: 'text', choices: ['poisson', 'constant', 'bursty'], default: 'poisson' },
   /** A closed loop in the place of `rate`: so many users, each of whom thinks between an answer and the next request. */
   users: { type: 'integer', default: 0, minimum: 0, maximum: 100_000, fixed: true, isAdded: true },

@@ -72,11 +72,11 @@ export function syncScale(self: Process, state: BalancerState): BalancerState {
     most,
     ...(wanted === current && { form: 'limits' }),
   });
-  return readied(self, { ...state, scale: synced });
+  return addBootedServers(self, { ...state, scale: synced });
 }
 
 /** Servers that have finished booting get requests from now on. */
-export function readied(self: Process, state: BalancerState): BalancerState {
+export function addBootedServers(self: Process, state: BalancerState): BalancerState {
   const { scale } = state;
   const { ready, starting: late } = finishStartups(scale, self.now);
   for (let index = scale.ready; index < ready; index++) {

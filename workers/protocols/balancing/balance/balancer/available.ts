@@ -4,7 +4,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { LaneChoice } from '../../../../core/model/presentation/view.ts';
 import { withoutSlowStart } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
-import { isSame } from '../../../../core/util/counts.ts';
+import { isSameSequence } from '../../../../core/util/counts.ts';
 import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
 import { exp, ln } from '../../../shared/variates.ts';
 
@@ -68,13 +68,13 @@ export function availability(
 export function reopened(self: Pick<Process, 'config'>, before: BalancerState, after: BalancerState): BalancerState {
   const now = availability(self, after);
   const weights = ({ servers }: BalancerState): readonly number[] => now.open.map((index) => servers[index]!.weight);
-  const isAsBefore = isSame(now.open, before.open) && isSame(weights(before), weights(after));
+  const isAsBefore = isSameSequence(now.open, before.open) && isSameSequence(weights(before), weights(after));
   const memory = isAsBefore ? after.memory : (policyOf(after.policy).anew?.(after.memory) ?? after.memory);
-  return followed({ ...after, ...now, memory });
+  return syncPolicyMembers({ ...after, ...now, memory });
 }
 
 /** Tells the policy which servers are up, if it keeps a place for each. */
-export function followed(state: BalancerState): BalancerState {
+export function syncPolicyMembers(state: BalancerState): BalancerState {
   const { memory, servers, open, spare } = state;
   const policy = policyOf(state.policy);
   if (!policy.follow) return state;

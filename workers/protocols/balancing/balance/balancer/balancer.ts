@@ -12,10 +12,10 @@ import { emptyTable } from '../../../../core/util/table.ts';
 import type { Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { observed } from '../../policies/peak-ewma.ts';
+import { observeLatency } from '../../policies/peak-ewma.ts';
 import { policyOf } from '../../policies/policies.ts';
-import { readied, reconfigureScale, startScale, syncScale } from './autoscale.ts';
-import { availability, followed, reopened, weightOf } from './available.ts';
+import { addBootedServers, reconfigureScale, startScale, syncScale } from './autoscale.ts';
+import { availability, syncPolicyMembers, reopened, weightOf } from './available.ts';
 import { nextBacklogTimeout, planBacklogTimeout, takeFromBacklog } from './backlog.ts';
 import { connectLimit, handshakeWith, planHandshake } from './connecting.ts';
 import { countAttempt, reviewFails } from './fails.ts';
@@ -23,9 +23,9 @@ import { failedAt, sendAgain } from './retries.ts';
 import { failures, ownStatuses, type ConnectionFailure } from '../programs.ts';
 import { policyIn } from './choosing.ts';
 import { copyBalancer, copyKnown, knownWith } from '../copies.ts';
-import { admitted, admitWaiting, armTimeout, reply, sendRequest } from './forwarding.ts';
+import { admitByTokenBucket, admitWaiting, armTimeout, replyToClient, sendRequest } from './forwarding.ts';
 import { checkAll, checkAnswered, checkFailed, checkOne, knowsNothing, planChecks } from './health.ts';
-import { judged, planSweep, sweep } from './outliers.ts';
+import { recordServerResult, planSweep, sweepOutliers } from './outliers.ts';
 import { reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
 import type { PendingRetry, BalancerState, BalancerConfig, Message, Timer, ForwardedRequest } from '../state.ts';
 
@@ -37,7 +37,7 @@ export function startBalancer(self: Process, config: BalancerConfig): BalancerSt
   const scale = startScale(self);
   planSweep(self, self.now, servers);
   const policy = policyIn(self);
-  return followed({
+  return syncPolicyMembers({
     role: 'balancer',
     policy,
     memory: policyOf(policy).initial(config.servers.length),
@@ -104,7 +104,11 @@ export function receiveAtBalancer(self: Process, state: BalancerState, from: Nod
         history: null,
       };
       const { scale } = state;
-      return admitted(self, scale.on ? { ...state, scale: { ...scale, requests: scale.requests + 1 } } : state, asked);
+      return admitByTokenBucket(
+        self,
+        scale.on ? { ...state, scale: { ...scale, requests: scale.requests + 1 } } : state,
+        asked,
+      );
     }
     case 'Response':
       return admitWaiting(self, answered(self, state, message));
@@ -129,11 +133,11 @@ export function expireAtBalancer(self: Process, state: BalancerState, timer: Tim
     case 'health':
       return admitWaiting(self, closed(self, state, checkAll(self, state)));
     case 'sweep':
-      return sweep(self, state);
+      return sweepOutliers(self, state);
     case 'scale':
       return reopened(self, state, syncScale(self, state));
     case 'boot':
-      return admitWaiting(self, reopened(self, state, readied(self, state)));
+      return admitWaiting(self, reopened(self, state, addBootedServers(self, state)));
     case 'backlog':
       return expireBacklogs(self, state);
     default:
@@ -180,7 +184,7 @@ function expireBacklogs(self: Process, state: BalancerState): BalancerState {
     const { asked, rest } = takeFromBacklog(after, next.from);
     const { client, request } = asked;
     self.note('balance.expire', { node: self.id, client, request, waited: next.limit / MILLISECOND });
-    after = reply(self, rest, asked, 503, '', 0);
+    after = replyToClient(self, rest, asked, 503, '', 0);
   }
   planBacklogTimeout(self, after);
   return after;
@@ -235,7 +239,7 @@ function failedWithoutResponse(
   asked: ForwardedRequest,
   failure: ConnectionFailure,
 ): BalancerState {
-  const after = judged(self, settled(self, state, asked), asked.server, true);
+  const after = recordServerResult(self, settled(self, state, asked), asked.server, true);
   return failedAt(self, after, asked, { failure, status: ownStatuses[self.config.like][failure], queue: 0 });
 }
 
@@ -249,7 +253,7 @@ function settled(
   { stream, server, attempt, at }: ForwardedRequest,
   known = state.servers[server]!,
 ): BalancerState {
-  const { latency, latencyAt } = observed(known, now - at, now, config.decay);
+  const { latency, latencyAt } = observeLatency(known, now - at, now, config.decay);
   const after = copyBalancer(state);
   const lessBusy = copyKnown(known);
   lessBusy.active--;
@@ -294,10 +298,18 @@ function answered(
     });
   }
   const isError = status >= 500 && !self.bug('errors-ignored');
-  const after = judged(self, settled(self, state, underway, known), underway.server, isError);
+  const after = recordServerResult(self, settled(self, state, underway, known), underway.server, isError);
   armTimeout(self, after);
   if (status === 200) {
-    return reply(self, countAttempt(self, after, underway.server, false), underway, status, server, queue, bytes);
+    return replyToClient(
+      self,
+      countAttempt(self, after, underway.server, false),
+      underway,
+      status,
+      server,
+      queue,
+      bytes,
+    );
   }
   const failure = failures.find((each) => each === String(status)) ?? '500';
   return failedAt(self, after, underway, { failure, status, queue });

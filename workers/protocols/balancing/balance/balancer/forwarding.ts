@@ -30,14 +30,14 @@ import type {
 type Process = Self<BalancerConfig, Message, Timer>;
 
 /** Rate limiting by a token bucket: a request without a token gets 429. */
-export function admitted(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
+export function admitByTokenBucket(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {
   const { rateLimit, rateBurst } = self.config;
   if (rateLimit === 0) return dispatch(self, state, asked);
   const { bucket, granted } = takeToken(state.bucket, self.now, rateLimit, rateBurst);
   const after = { ...state, bucket };
   if (granted) return dispatch(self, after, asked);
   self.note('balance.limit', { node: self.id, client: asked.client, request: asked.request, limit: rateLimit });
-  return reply(self, after, asked, 429, '', 0);
+  return replyToClient(self, after, asked, 429, '', 0);
 }
 
 /** How many requests may be under way at once. */
@@ -55,7 +55,7 @@ export function dispatch(self: Process, state: BalancerState, asked: PendingRetr
   const waiting = state.waiting.size;
   if (waiting >= pendingMax) {
     self.note('balance.overflow', { node: self.id, client, request, underway: state.underway.size, waiting });
-    return reply(self, state, asked, 503, '', 0);
+    return replyToClient(self, state, asked, 503, '', 0);
   }
   self.note('balance.wait', { node: self.id, client, request, underway: state.underway.size, waiting: waiting + 1 });
   const streams = state.streams + 1;
@@ -200,7 +200,14 @@ function refuseForNoServer(
     threshold: self.config.panicThreshold,
     ...(self.config.panicThreshold === 0 && { form: 'plain' }),
   });
-  return reply(self, { ...state, chosen: { to: null, among: [] } }, asked, ownStatuses[self.config.like].nobody, '', 0);
+  return replyToClient(
+    self,
+    { ...state, chosen: { to: null, among: [] } },
+    asked,
+    ownStatuses[self.config.like].nobody,
+    '',
+    0,
+  );
 }
 
 function notePick(
@@ -240,7 +247,7 @@ export function armTimeout(self: Process, { underway }: BalancerState): void {
   watchTimeout(self, self.config.attemptTimeout, underway);
 }
 
-export function reply(
+export function replyToClient(
   self: Process,
   state: BalancerState,
   { client, request, attempt, asked, context }: PendingRetry | ForwardedRequest,

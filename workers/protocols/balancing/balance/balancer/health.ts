@@ -8,7 +8,7 @@ import { emptyNumberMap } from '../../../../core/util/number-map.ts';
 import { isEjected, reopened, weightOf } from './available.ts';
 import { handshakeWith } from './connecting.ts';
 import { noFails } from './fails.ts';
-import { returned } from './outliers.ts';
+import { readmitServer } from './outliers.ts';
 import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
@@ -139,7 +139,7 @@ export function checkAnswered(
   const heard: BalancerState = {
     ...state,
     changes: state.changes + 1,
-    servers: state.servers.with(index, isPardoned ? returned(self, after, 'balance.readmit') : after),
+    servers: state.servers.with(index, isPardoned ? readmitServer(self, after, 'balance.readmit') : after),
   };
   return isBack || isPardoned ? reopened(self, state, heard) : heard;
 }

@@ -25,7 +25,12 @@ export function planSweep(self: Process, last: Nanoseconds, servers: readonly Kn
 }
 
 /** Records a server's result for outlier detection: enough consecutive errors make the server an outlier. */
-export function judged(self: Process, state: BalancerState, index: number, isError: boolean): BalancerState {
+export function recordServerResult(
+  self: Process,
+  state: BalancerState,
+  index: number,
+  isError: boolean,
+): BalancerState {
   const known = state.servers[index]!;
   const errors = isError ? known.errors + 1 : 0;
   if (errors === known.errors) return state;
@@ -62,7 +67,7 @@ function eject(self: Process, state: BalancerState, index: number, errors: numbe
 }
 
 /** Makes an ejected server a candidate again. @param note the reason */
-export function returned(self: Process, known: Known, note: 'balance.return' | 'balance.readmit'): Known {
+export function readmitServer(self: Process, known: Known, note: 'balance.return' | 'balance.readmit'): Known {
   self.note(note, {
     node: self.id,
     server: known.index,
@@ -76,10 +81,10 @@ export function returned(self: Process, known: Known, note: 'balance.return' | '
 /**
  * Every so often those come back whose time has run out, and who has been back for that long is forgiven one ejection.
  */
-export function sweep(self: Process, state: BalancerState): BalancerState {
+export function sweepOutliers(self: Process, state: BalancerState): BalancerState {
   const { now, config } = self;
   const servers = state.servers.map((known) => {
-    if (isEjected(known)) return known.ejectedUntil > now ? known : returned(self, known, 'balance.return');
+    if (isEjected(known)) return known.ejectedUntil > now ? known : readmitServer(self, known, 'balance.return');
     return known.ejections > 0 && now - known.returnedAt >= config.sweepInterval
       ? { ...known, ejections: known.ejections - 1 }
       : known;

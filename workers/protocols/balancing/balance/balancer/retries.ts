@@ -16,7 +16,7 @@ import type {
 } from '../state.ts';
 import { goesByKey } from './choosing.ts';
 import { countAttempt } from './fails.ts';
-import { dispatch, reply } from './forwarding.ts';
+import { dispatch, replyToClient } from './forwarding.ts';
 
 type Process = Self<BalancerConfig, Message, Timer>;
 
@@ -52,14 +52,14 @@ export function failedAt(self: Process, before: BalancerState, asked: ForwardedR
   if (rule !== null) {
     const args = { node: self.id, client, request, target, status, attempts, form: rule };
     if (attempts > 1) self.note('balance.final', args);
-    return reply(self, state, asked, status, target, queue);
+    return replyToClient(self, state, asked, status, target, queue);
   }
   const retries = state.retrying + state.again.length;
   const load = { attempt, retrying: retries, others: state.underway.size + state.waiting.size };
   const { isAllowed, allowed, delay } = judgeRetry(self, config, load, ['back-off', client, request, attempt]);
   if (!isAllowed && !self.bug('no-retry-budget')) {
     self.note('balance.budget', { node: self.id, client, request, retries, allowed });
-    return reply(self, state, asked, status, target, queue);
+    return replyToClient(self, state, asked, status, target, queue);
   }
   const again = retryFor(self, state, asked, failure, delay);
   self.note('balance.retry', {

@@ -3,7 +3,7 @@ import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { Invariant } from '../../../../core/model/invariant.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
 import { isPolicyAlone, weightOf } from '../balancer/available.ts';
-import { countAt, isSame, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
+import { countAt, isSameSequence, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
 
@@ -114,7 +114,7 @@ function placedAt(
     const places = emptyTable<Place>();
     return { open, weights, set: 0, gained: noCounts, lost: noCounts, places, stayed: 0, moved: 0, layout };
   }
-  if (isSame(before.open, open) && isSame(before.weights, weights)) return before;
+  if (isSameSequence(before.open, open) && isSameSequence(before.weights, weights)) return before;
   let { gained, lost } = before;
   for (let index = 0; index < servers.length; index++) {
     const change =

@@ -5,7 +5,7 @@ import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../.
 import { notesOf } from '../../../shared/folds/notes.ts';
 import { commonDivisor } from '../../policies/policy.ts';
 import { isPolicyAlone, weightOf } from '../balancer/available.ts';
-import { countAt, isSame, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
+import { countAt, isSameSequence, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { configAt, stateAt } from '../world-view.ts';
 import type { BalancerState, Config } from '../state.ts';
 
@@ -89,7 +89,7 @@ function cycleAt(before: Cycle | undefined, { policy, open, servers }: BalancerS
   }
   if (
     before.cycle === 0 ||
-    (isSame(before.open, open) && isSame(before.weights, weights) && mayJudge(config, servers))
+    (isSameSequence(before.open, open) && isSameSequence(before.weights, weights) && mayJudge(config, servers))
   ) {
     return before;
   }

@@ -8,7 +8,7 @@ import { becomeFollower } from '../follower.ts';
 import { termAt } from '../log.ts';
 import { configurationAt, isVoter, progressOf } from './members.ts';
 import type { Process } from '../persistence.ts';
-import { groupsOf, majorityOf } from './quorum.ts';
+import { quorumGroups, majorityOf } from './quorum.ts';
 import { appendOwn, sendTo } from '../replication.ts';
 import { changed, type Configuration, type Request, type State } from '../state.ts';
 
@@ -216,7 +216,7 @@ export function followConfiguration(self: Process, state: State): State {
     node: self.id,
     index: configurationIndex,
     term: state.currentTerm,
-    servers: groupsOf(configuration)[0]?.length ?? 0,
+    servers: quorumGroups(configuration)[0]?.length ?? 0,
   });
   return becomeFollower(self, state, state.currentTerm, null);
 }

@@ -11,7 +11,7 @@ export function majorityOf(self: Pick<Process, 'bug'>, voters: readonly NodeId[]
 }
 
 /** The groups each of which needs a majority. */
-export function groupsOf({ voters, votersOld }: Configuration): readonly (readonly NodeId[])[] {
+export function quorumGroups({ voters, votersOld }: Configuration): readonly (readonly NodeId[])[] {
   return votersOld.length === 0 ? [voters] : [voters, votersOld];
 }
 
@@ -21,7 +21,7 @@ export function isQuorum(
   configuration: Configuration,
   has: (server: NodeId) => boolean,
 ): boolean {
-  return groupsOf(configuration).every((voters) => countOf(voters, has) >= majorityOf(self, voters));
+  return quorumGroups(configuration).every((voters) => countOf(voters, has) >= majorityOf(self, voters));
 }
 
 function countOf(voters: readonly NodeId[], has: (server: NodeId) => boolean): number {
@@ -37,7 +37,7 @@ export function reachedByMajority(
   numberOf: (server: NodeId) => number,
 ): number {
   let reached = Infinity;
-  for (const voters of groupsOf(configuration)) {
+  for (const voters of quorumGroups(configuration)) {
     reached = Math.min(reached, descending(voters, numberOf)[majorityOf(self, voters) - 1] ?? 0);
   }
   return reached;

@@ -46,7 +46,7 @@ export function takeSnapshot(self: Process, state: State, index: number, data: J
     term,
     entries: index - log.snapshotIndex,
     left: log.lastIndex - index,
-    bytes: bytesOf(snapshot),
+    bytes: snapshotLength(snapshot),
   });
   // A silent follower that was receiving the previous snapshot starts again with the new one.
   const progress = state.progress.map((follower) =>
@@ -58,7 +58,7 @@ export function takeSnapshot(self: Process, state: State, index: number, data: J
 const sizes = new WeakMap<Snapshot, number>();
 
 /** Length of a snapshot's content. It is sent in many chunks and measured once. */
-export function bytesOf(snapshot: Snapshot): number {
+export function snapshotLength(snapshot: Snapshot): number {
   const known = sizes.get(snapshot);
   if (known !== undefined) return known;
   const size = jsonSize(snapshot.data);
@@ -77,7 +77,7 @@ export function installSnapshot(
   offset: number,
 ): Extract<Message, { kind: 'InstallSnapshot' }> {
   const { lastIncludedIndex, lastIncludedTerm, configuration, data } = snapshot;
-  const left = bytesOf(snapshot) - offset;
+  const left = snapshotLength(snapshot) - offset;
   const done = left <= self.config.snapshotChunk;
   return {
     kind: 'InstallSnapshot',

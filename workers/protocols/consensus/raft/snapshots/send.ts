@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Process } from '../persistence.ts';
 import { sendTo } from '../replication.ts';
-import { bytesOf } from './compaction.ts';
+import { snapshotLength } from './compaction.ts';
 import { changed, type Message, type Progress, type Snapshot, type State } from '../state.ts';
 
 type Reply = Extract<Message, { kind: 'InstallSnapshotReply' }>;
@@ -27,7 +27,7 @@ export function receiveInstallSnapshotReply(self: Process, state: State, from: N
     index: snapshot.lastIncludedIndex,
     offset: reply.offset,
     was,
-    bytes: bytesOf(snapshot),
+    bytes: snapshotLength(snapshot),
   });
   return sendTo(self, withProgress(state, { ...follower, snapshotOffset: reply.offset }), from);
 }

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { becomeFull, breakOff } from './adjacency.ts';
 import { pushTo } from '../flood.ts';
 import { compareInstances, headerOf, olderBy, secondsOf } from '../lsa.ts';
-import { isWaiting, neighbourOn, tell, withNeighbour, type Process } from '../neighbours.ts';
+import { isWaiting, neighbourOn, sendToNeighbour, withNeighbour, type Process } from '../neighbours.ts';
 import { eachRecord, headersAt, wholeSeconds } from '../records.ts';
 import { listedOrigins } from '../retransmission.ts';
 import type { Batch, Copy, Header, Neighbour, State } from '../state.ts';
@@ -23,7 +23,7 @@ export function beginBriefExchange(self: Process, state: State, neighbour: Neigh
 }
 
 function sendDatabase(self: Process, state: State, neighbour: Neighbour): void {
-  tell(self, neighbour, {
+  sendToNeighbour(self, neighbour, {
     kind: 'Database',
     headers: headersAt(state.database, self.monotonic),
     heard: neighbour.received,
@@ -66,7 +66,7 @@ export function receiveDatabase(
     before = beginBriefExchange(self, before, { ...current, heard: current.heard ?? self.monotonic }, beginsAnew);
     current = neighbourOn(before, neighbour.link)!;
   }
-  tell(self, current, { kind: 'DatabaseAck' });
+  sendToNeighbour(self, current, { kind: 'DatabaseAck' });
   const listed = listedOrigins(current);
   const lacking = recordsLacking(self, before, headers, listed);
   const count = lacking.reduce((sum, { copies }) => sum + copies.length, 0);

@@ -28,7 +28,7 @@ function choose(candidates: readonly Candidate[]): Elected {
  * @param own the router that computes this
  * @param others its neighbours that it hears both ways
  */
-export function elect(own: Candidate, others: readonly Candidate[]): Elected {
+export function electDesignatedRouter(own: Candidate, others: readonly Candidate[]): Elected {
   const among = (self: Candidate): readonly Candidate[] => [self, ...others].filter(({ priority }) => priority > 0);
   const first = choose(among(own));
   const changes = ({ designated, backup }: Elected): string => `${designated === own.node} ${backup === own.node}`;

@@ -9,7 +9,7 @@ import { MAX_AGE, PACKET_USUAL } from '../constants.ts';
 import { pushTo } from '../flood.ts';
 import { continueLoading } from './loading.ts';
 import { compareInstances, DESCRIPTION_EMPTY, headerOf, LSA_HEADER, secondsOf } from '../lsa.ts';
-import { isWaiting, neighbourOn, tell, withNeighbour, type Process } from '../neighbours.ts';
+import { isWaiting, neighbourOn, sendToNeighbour, withNeighbour, type Process } from '../neighbours.ts';
 import { eachRecord, headersAt, heldAt } from '../records.ts';
 import type { Copy, Description, Exchange, Header, Neighbour, State } from '../state.ts';
 
@@ -44,7 +44,7 @@ export function beginExchange(
 /** The master retransmits an unanswered description; the slave repeats its answer when it is asked again. */
 function sendDescription(self: Process, neighbour: Neighbour): void {
   const { sent } = neighbour.exchange!;
-  tell(self, neighbour, { kind: 'DatabaseDescription', ...sent });
+  sendToNeighbour(self, neighbour, { kind: 'DatabaseDescription', ...sent });
   if (sent.master) self.setTimer(`database:${neighbour.link}`, self.config.retransmitInterval);
 }
 

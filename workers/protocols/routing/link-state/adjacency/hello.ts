@@ -1,7 +1,7 @@
 import { breakOff } from './adjacency.ts';
 import { secondsOf } from '../lsa.ts';
 import { tellShared } from './multicast.ts';
-import { overShared, segmentOf, tell, watch, withNeighbour, type Process } from '../neighbours.ts';
+import { overShared, segmentOf, sendToNeighbour, watch, withNeighbour, type Process } from '../neighbours.ts';
 import { electOn } from './segments.ts';
 import { synchronize } from './synchronize.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -12,7 +12,7 @@ import type { Neighbour, Segment, State } from '../state.ts';
 /** Tells a neighbour that we are there, and whether we have heard it (9.5). */
 export function sendHello(self: Process, neighbour: Neighbour): void {
   const neighbours = neighbour.heard === null ? [] : [neighbour.node];
-  tell(self, neighbour, { kind: 'Hello', neighbours }, true);
+  sendToNeighbour(self, neighbour, { kind: 'Hello', neighbours }, true);
 }
 
 /** The same to all on a shared segment: whom we hear there, and whom we take for designated. */
@@ -62,7 +62,7 @@ export function refusesHello(self: Process, sender: NodeId): boolean {
 export function shutDown(self: Process, state: State): State {
   for (const part of areaStatesOf(state)) {
     for (const neighbour of part.neighbours) {
-      if (neighbour.carrier && !neighbour.shared) tell(self, neighbour, { kind: 'Hello', neighbours: [] });
+      if (neighbour.carrier && !neighbour.shared) sendToNeighbour(self, neighbour, { kind: 'Hello', neighbours: [] });
     }
     for (const segment of part.segments ?? []) sendHelloToAll(self, { ...part, neighbours: [] }, segment);
   }

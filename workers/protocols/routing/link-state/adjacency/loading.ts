@@ -4,7 +4,7 @@ import { becomeFull } from './adjacency.ts';
 import { PACKET_USUAL, TRANSMIT_DELAY } from '../constants.ts';
 import { sendUpdates } from '../flood.ts';
 import { olderBy, REQUEST, REQUESTS_EMPTY } from '../lsa.ts';
-import { neighbourOn, tell, withNeighbour, type Process } from '../neighbours.ts';
+import { neighbourOn, sendToNeighbour, withNeighbour, type Process } from '../neighbours.ts';
 import { heldAt } from '../records.ts';
 import type { Neighbour, State } from '../state.ts';
 
@@ -38,7 +38,7 @@ function ask(self: Process, state: State, neighbour: Neighbour): State {
     count: origins.length,
     lacking: exchange.requests.length,
   });
-  tell(self, neighbour, { kind: 'LinkStateRequest', origins });
+  sendToNeighbour(self, neighbour, { kind: 'LinkStateRequest', origins });
   self.setTimer(`request:${neighbour.link}`, self.config.retransmitInterval);
   return withNeighbour(state, { ...neighbour, exchange: { ...exchange, asked: origins.length } });
 }

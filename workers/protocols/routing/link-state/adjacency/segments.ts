@@ -5,7 +5,7 @@
 import type { Interface } from '../../../../core/model/protocol.ts';
 import type { LinkId, NodeId } from '../../../../core/model/topology.ts';
 import { breakOff } from './adjacency.ts';
-import { elect, type Candidate } from './election.ts';
+import { electDesignatedRouter, type Candidate } from './election.ts';
 import { neighbourOn, overShared, segmentOf, silent, watch, withNeighbour, type Process } from '../neighbours.ts';
 import { scheduleOrigination } from '../origination/router-lsa.ts';
 import { synchronize } from './synchronize.ts';
@@ -149,7 +149,7 @@ export function electOn(self: Process, state: State, segment: Segment): State {
   const others = overShared(state, segment.link)
     .filter(isHeardBothWays)
     .map(({ node, shared }): Candidate => ({ ...shared!, node, rank: rankOf(node) }));
-  const elected = elect(own, others);
+  const elected = electDesignatedRouter(own, others);
   self.clearTimer(`wait:${segment.link}`);
   const part = elected.designated === self.id ? 'DR' : elected.backup === self.id ? 'Backup' : 'DROther';
   const next: Segment = { ...segment, designated: elected.designated, backup: elected.backup, part };

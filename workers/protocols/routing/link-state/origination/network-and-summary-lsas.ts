@@ -5,9 +5,9 @@
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { sumOf } from '../checksum.ts';
 import { INITIAL_SEQUENCE, LS_REFRESH_TIME, MAX_AGE, MIN_LS_INTERVAL } from '../constants.ts';
-import { floodInstalled, install } from '../database.ts';
+import { floodInstalled, installLsas } from '../database.ts';
 import { forgetFlushed } from '../flood.ts';
-import { advertiserOf, copyOf, createLsa, nameOf, sameLinks, sequenceText } from '../lsa.ts';
+import { advertiserOf, lsaCopy, createLsa, lsaName, sameLinks, sequenceText } from '../lsa.ts';
 import { overShared, type Process } from '../neighbours.ts';
 import { eachRecord, recordOf } from '../records.ts';
 import type { Copy, LinkDescription, Lsa, OtherType, Segment, State } from '../state.ts';
@@ -68,18 +68,18 @@ export function originateOthers(self: Process, state: State, again?: Lsa): State
       node: self.id,
       network: about,
     });
-    copies.push(copyOf(lsa, MAX_AGE));
+    copies.push(lsaCopy(lsa, MAX_AGE));
   }
   for (const [about, statement] of statements) {
     const copy = restate(self, state, about, statement, again?.other?.about === about);
     if (copy) copies.push(copy);
   }
-  return copies.length === 0 ? state : forgetFlushed(floodInstalled(self, install(self, state, copies)));
+  return copies.length === 0 ? state : forgetFlushed(floodInstalled(self, installLsas(self, state, copies)));
 }
 
 /** The key of an LSA of ours in the database. Router-LSAs stand there under their ids, which may be any text. */
 function originOf(self: Process, about: NodeId): string {
-  let origin = nameOf(about, self.id);
+  let origin = lsaName(about, self.id);
   while (self.peers.includes(origin)) origin += ' ';
   return origin;
 }
@@ -107,5 +107,5 @@ function restate(self: Process, state: State, about: NodeId, { type, links }: St
   const args = { node: self.id, network: about, sequence: sequenceText(lsa.sequence) };
   if (type === 'network') self.note('link-state.network', { ...args, links: links.length });
   else self.note('link-state.summary', { ...args, cost: links[0]!.cost });
-  return copyOf(lsa, 0);
+  return lsaCopy(lsa, 0);
 }

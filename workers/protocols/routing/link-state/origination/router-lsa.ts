@@ -2,9 +2,9 @@
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { sumOf } from '../checksum.ts';
 import { INITIAL_SEQUENCE, LS_REFRESH_TIME, MAX_AGE, MAX_SEQUENCE, MIN_LS_INTERVAL } from '../constants.ts';
-import { floodInstalled, install } from '../database.ts';
+import { floodInstalled, installLsas } from '../database.ts';
 import { floodWidth, forgetFlushed } from '../flood.ts';
-import { copyOf, createLsa, linksMissing, sameLinks, secondsOf, sequenceText } from '../lsa.ts';
+import { lsaCopy, createLsa, linksMissing, sameLinks, secondsOf, sequenceText } from '../lsa.ts';
 import { describeLinks, type Process } from '../neighbours.ts';
 import { originateOthers, othersAreSaid } from './network-and-summary-lsas.ts';
 import { recordOf } from '../records.ts';
@@ -50,7 +50,7 @@ function originateRouter(self: Process, state: State): State {
   self.setTimer('refresh', LS_REFRESH_TIME, true);
   const next: State = { ...state, sequence, stale: false, originatedAt: self.monotonic };
   noteOrigination(self, next, before, links.length);
-  return floodInstalled(self, install(self, next, [copyOf(lsa, 0)]));
+  return floodInstalled(self, installLsas(self, next, [lsaCopy(lsa, 0)]));
 }
 
 function noteOrigination(self: Process, state: State, before: Copy | undefined, count: number): void {
@@ -84,7 +84,7 @@ function flushOwn(self: Process, state: State, before: Copy | undefined): State 
   self.note('link-state.flush', { node: self.id, sequence: sequenceText(MAX_SEQUENCE) });
   return restartSequence(
     self,
-    forgetFlushed(floodInstalled(self, install(self, { ...state, stale: true }, [copyOf(before.lsa, MAX_AGE)]))),
+    forgetFlushed(floodInstalled(self, installLsas(self, { ...state, stale: true }, [lsaCopy(before.lsa, MAX_AGE)]))),
   );
 }
 
@@ -99,7 +99,7 @@ export function restartSequence(self: Process, state: State): State {
  * (13.4).
  */
 export function outbid(self: Process, state: State, copy: Copy, from: NodeId): State {
-  if (copy.lsa.other) return originateOthers(self, install(self, state, [copy]).state, copy.lsa);
+  if (copy.lsa.other) return originateOthers(self, installLsas(self, state, [copy]).state, copy.lsa);
   self.note('link-state.own-newer', { node: self.id, from, sequence: sequenceText(copy.lsa.sequence) });
   return scheduleOrigination(self, { ...state, sequence: copy.lsa.sequence, stale: true }, self.config.originateDelay);
 }

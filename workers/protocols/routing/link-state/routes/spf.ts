@@ -6,7 +6,7 @@ import { routesFrom } from '../../routes.ts';
 import { buildGraph, type Graph } from '../../shortest-path/graph.ts';
 import { shortestPaths, type ShortestPaths } from '../../shortest-path/shortest-paths.ts';
 import { MAX_AGE } from '../constants.ts';
-import { nameOf } from '../lsa.ts';
+import { lsaName } from '../lsa.ts';
 import type { Process } from '../neighbours.ts';
 import { eachRecord } from '../records.ts';
 import { withSummaries } from './summaries.ts';
@@ -55,7 +55,7 @@ function lsasOf(database: Database): readonly Lsa[] {
  */
 function makeGraph(lsas: readonly Lsa[]): LsaGraph {
   const networks = new Map(
-    lsas.filter(({ other }) => other).map((lsa) => [nameOf(lsa.other!.about, lsa.other!.by), lsa]),
+    lsas.filter(({ other }) => other).map((lsa) => [lsaName(lsa.other!.about, lsa.other!.by), lsa]),
   );
   const routers = networks.size === 0 ? lsas : lsas.filter(({ other }) => !other);
   const indexOf = new Map(routers.map((lsa, index) => [lsa.origin, index]));
@@ -110,7 +110,7 @@ function reachedOver(
   router: NodeId,
   { neighbour, designated }: LinkDescription,
 ): readonly NodeId[] {
-  const attached = networks.get(nameOf(neighbour, designated!))?.links.map((one) => one.neighbour) ?? [];
+  const attached = networks.get(lsaName(neighbour, designated!))?.links.map((one) => one.neighbour) ?? [];
   return attached.includes(router) ? attached : [];
 }
 
@@ -120,7 +120,10 @@ function describes(lsa: Lsa, link: LinkId, neighbour: NodeId): boolean {
 }
 
 /** A router's shortest paths over these LSAs; null where it has none of its own. */
-export function treeOf(lsas: readonly Lsa[], root: NodeId): (LsaGraph & { readonly paths: ShortestPaths }) | null {
+export function shortestPathTree(
+  lsas: readonly Lsa[],
+  root: NodeId,
+): (LsaGraph & { readonly paths: ShortestPaths }) | null {
   const found = graphOf(lsas);
   const source = found.ids.indexOf(root);
   return source < 0 ? null : { ...found, paths: shortestPaths(found.graph, source) };
@@ -130,7 +133,7 @@ export function treeOf(lsas: readonly Lsa[], root: NodeId): (LsaGraph & { readon
  * The forwarding table that follows from a router's tree.
  * @param like another table of that router, with which it shares what is the same
  */
-function routesIn(tree: ReturnType<typeof treeOf>, like: Routes): Routes {
+function routesIn(tree: ReturnType<typeof shortestPathTree>, like: Routes): Routes {
   if (!tree) return emptyTable<Route>();
   const { graph, paths, ids, links } = tree;
   return routesFrom(
@@ -145,14 +148,14 @@ function routesIn(tree: ReturnType<typeof treeOf>, like: Routes): Routes {
 /** The table before the last run that changed something, computed again. */
 export function previousRoutes(state: State): Routes {
   const { previous, id, routes } = state;
-  return routesOn(state, previous, treeOf(previous, id), routes).routes;
+  return routesOn(state, previous, shortestPathTree(previous, id), routes).routes;
 }
 
 /** The ways within the area, and the forwarding table. */
 function routesOn(
   state: State,
   lsas: readonly Lsa[],
-  tree: ReturnType<typeof treeOf>,
+  tree: ReturnType<typeof shortestPathTree>,
   like: Routes,
 ): { readonly within?: Routes; readonly routes: Routes } {
   if (state.area === undefined) return { routes: routesIn(tree, like) };
@@ -164,7 +167,7 @@ function routesOn(
 export function runSpf(self: Process, state: State): State {
   const { lsas } = graphOf(lsasOf(state.database));
   const spf = { ...state.spf, due: null, runs: state.spf.runs + 1, lsas };
-  const tree = treeOf(lsas, self.id);
+  const tree = shortestPathTree(lsas, self.id);
   const found = routesOn(state, lsas, tree, state.routes);
   const { routes } = found;
   if (routes === state.routes) {
@@ -196,7 +199,13 @@ type Change = {
 };
 
 /** Says how many routes changed, and the arithmetic of the one that changed most. */
-function noteChange(self: Process, state: State, routes: Routes, run: number, tree: ReturnType<typeof treeOf>): void {
+function noteChange(
+  self: Process,
+  state: State,
+  routes: Routes,
+  run: number,
+  tree: ReturnType<typeof shortestPathTree>,
+): void {
   let changed = 0;
   let most: Change | null = null;
   tableDifferences(state.routes, routes, (to, before, after) => {
@@ -212,7 +221,7 @@ function noteMost(
   { to, before, after }: Change,
   counts: { readonly node: NodeId; readonly run: number; readonly changed: number; readonly reached: number },
   first: boolean,
-  tree: ReturnType<typeof treeOf>,
+  tree: ReturnType<typeof shortestPathTree>,
 ): void {
   if (after && tree && !Number.isFinite(tree.paths.distances[tree.ids.indexOf(to)])) {
     return self.note('link-state.summary-route', {

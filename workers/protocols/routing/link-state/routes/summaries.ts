@@ -50,11 +50,11 @@ export function withSummaries(state: State, lsas: readonly Lsa[], within: Routes
     found.set(other.about, cheaperOf(found.get(other.about), route));
   }
   tableForEach(within, (route, to) => found.set(to, route));
-  return tableOf(found, like);
+  return buildRoutingTable(found, like);
 }
 
 /** A table of these routes that shares with another one what is the same. */
-export function tableOf(routes: ReadonlyMap<NodeId, Route>, like: Routes): Routes {
+export function buildRoutingTable(routes: ReadonlyMap<NodeId, Route>, like: Routes): Routes {
   const keys = [...routes.keys()].sort((a, b) => (a < b ? -1 : 1));
   const values = keys.map((key) => {
     const [before, route] = [tableGet(like, key), routes.get(key)!];
