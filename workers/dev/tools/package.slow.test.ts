@@ -75,6 +75,17 @@ test('it runs an algorithm as a command, from a program and in a bundle for brow
   expect(netsplit('hunt', 'ring.mjs', '--seeds', '1..4', '--effort', '1')).toMatchObject({ status: 0, stderr: '' });
 });
 
+test('it names the line at which an algorithm throws, though it is minified', () => {
+  writeFileSync(path.join(folder, 'throws.mjs'), ring.replace('return { leader: null };', 'return self.no.leader;'));
+  const source = "import { simulate } from 'netsplit'; import ring from './throws.mjs'; await simulate(ring);";
+  writeFileSync(path.join(folder, 'caller.mjs'), source);
+  const { stdout, stderr } = netsplit('run', 'throws.mjs');
+  expect(stdout + stderr).toContain('throws.mjs:9');
+  expect(spawnSync(process.execPath, ['caller.mjs'], { cwd: folder, encoding: 'utf8' }).stderr).toContain(
+    'throws.mjs:9',
+  );
+});
+
 test('its declarations need no other package, and know the type of the state', () => {
   const source = `import { defineProtocol, simulate } from 'netsplit';
 import { raft } from 'netsplit/protocols';
