@@ -1,7 +1,10 @@
 /** The benchmarks that need no page. Ratios are of one run: times depend on the machine. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
 import { benchBalance } from './balance.ts';
 import { benchBrokers } from './brokers.ts';
 import { benchCoordination } from './coordination.ts';
+import { describeMachine, MACHINE, markedParts, withFigures } from './figures.ts';
 import { benchGrowth } from './growth.ts';
 import { benchBugSwitches, benchClassicBugs, benchCorrectAlgorithms } from './hunt.ts';
 import { benchKernel } from './kernel.ts';
@@ -72,4 +75,20 @@ export async function bench(chosen: readonly string[], write: (line: string) => 
   for (const { name, title, run } of parts) {
     if (chosen.length === 0 || chosen.includes(name)) write(`## ${title}\n\n${await run()}\n`);
   }
+}
+
+/**
+ * Measures the parts that a document marks, and rewrites their tables.
+ * @throws where a part gives no table because its peer is not installed; the document then stays as it is
+ */
+export async function writeFigures(file: string, write: (line: string) => void): Promise<void> {
+  const texts = new Map([[MACHINE, describeMachine(os.loadavg()[0]!)]]);
+  const marked = markedParts(readFileSync(file, 'utf8'));
+  for (const { name, title, run } of parts.filter((part) => marked.includes(part.name))) {
+    const text = await run();
+    if (!text.includes('|')) throw new Error(text);
+    write(`## ${title}\n\n${text}\n`);
+    texts.set(name, text);
+  }
+  writeFileSync(file, withFigures(readFileSync(file, 'utf8'), texts));
 }

@@ -1,5 +1,6 @@
 // `npm run bench`: the benchmarks that need no page are bundled when they changed and run by plain Node; those of the
 // page are run by Playwright on the built page. Arguments name the parts; without any, all of them run.
+// `--write` measures the parts that docs/measured-figures.md marks, and rewrites their tables.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -29,7 +30,7 @@ async function benchPage(names) {
 
 // Some benchmarks time the command line.
 await bundled('netsplit');
-const { bench, benchParts } = await import(await bundled('bench'));
+const { bench, benchParts, writeFigures } = await import(await bundled('bench'));
 /** The parts that need the built page. */
 const pageParts = new Map([
   ['loading', ['loading']],
@@ -41,7 +42,9 @@ const pageParts = new Map([
 const known = [...benchParts, ...pageParts.keys()];
 const chosen = process.argv.slice(2);
 const unknown = chosen.find((name) => !known.includes(name));
-if (unknown !== undefined) {
+if (chosen.join() === '--write') {
+  await writeFigures('docs/measured-figures.md', console.log);
+} else if (unknown !== undefined) {
   console.error(`There is no part ${unknown}: ${known.join(', ')} are expected`);
   process.exitCode = 2;
 } else {

@@ -9,7 +9,7 @@ import { atMost, cpuTime, inFolder, netsplit, succeeds, summaryIn } from './prog
 const REQUESTS = 30_000;
 const RATE = 32;
 const SERVICE_MEAN_S = 0.1;
-const ROUNDS = 5;
+const ROUNDS = 3;
 const words = { title: 'SimPy', watch: '', try: '' };
 
 function scenario() {
@@ -123,7 +123,7 @@ function benchBalance(python: string): string {
       ['program', 'mean latency, ms', 'seconds', 'times as long', 'goal'],
       [
         ['SimPy', theirs, peer!.seconds, 1],
-        ['run: checks, metrics, digest', ours, whole!.seconds, whole!.ratio, atMost(3, whole!.ratio)],
+        ['run', ours, whole!.seconds, whole!.ratio, atMost(3, whole!.ratio)],
         ['run --no-digest', ours, metrics!.seconds, metrics!.ratio, atMost(1, metrics!.ratio)],
       ],
     );

@@ -2,7 +2,7 @@
 import { table } from '../support/table.ts';
 import { atMost, cpuTime, inFolder, netsplit, succeeds } from './programs.ts';
 
-const ROUNDS = 5;
+const ROUNDS = 3;
 
 export function benchTshark(): string {
   if (!succeeds(['tshark', '--version'])) return 'tshark is not installed (Debian: tshark).';
