@@ -1,4 +1,4 @@
-// Random faults, what becomes of a seed, and how a failure is made small. ARCHITECTURE.md: "Finding bugs".
+// Random faults, what becomes of a seed, and how a failure is made small. See workers/analysis/README.md.
 import { describe, expect, test } from 'vitest';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { faultKinds, survivableFaults, type FaultKind } from '../../core/model/fault.ts';

@@ -1,4 +1,4 @@
-// ARCHITECTURE.md, "A new family": a folder and a line are all that a family takes. The line is added here, so that the
+// workers/protocols/README.md, "A new family": a folder and a line are all that a family takes. The line is added here, so that the
 // product does not show it.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -49,8 +49,8 @@ test('it says everything in both languages', () => {
   expect(Object.keys(chinese)).toEqual(Object.keys(english));
 });
 
-test('ARCHITECTURE.md shows it as it is', () => {
-  const page = readFileSync(`${root}/ARCHITECTURE.md`, 'utf8');
+test('workers/protocols/README.md shows it as it is', () => {
+  const page = readFileSync(`${root}/workers/protocols/README.md`, 'utf8');
   for (const file of ['protocol.ts', 'view.ts']) {
     expect(page).toContain(readFileSync(`${import.meta.dirname}/weather/${file}`, 'utf8'));
   }
