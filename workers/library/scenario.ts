@@ -5,7 +5,8 @@ import { ownProtocolOf } from '../io/code/load.ts';
 import { directRunner } from '../io/code/module.ts';
 import { expandShort } from '../io/scenarios/short/expand.ts';
 import { warningsOf, writtenWarning } from '../io/scenarios/warnings.ts';
-import { InputError, shown } from '../io/text/input-error.ts';
+import { fileError } from '../io/text/file-error.ts';
+import { shown } from '../io/text/input-error.ts';
 import { createCatalog } from '../protocols/catalog.ts';
 import { familyLoaders } from '../protocols/families.ts';
 import { STORE } from '../protocols/shared/layers/served-store.ts';
@@ -62,6 +63,6 @@ const SEEDS_MAX = 10_000_000;
 export function seedsOf(seeds: Seeds): readonly number[] {
   const [, first = '1', last] = /^(?:(\d+)\.\.)?(\d+)$/.exec(String(seeds)) ?? [];
   const length = Number(last) - Number(first) + 1;
-  if (!(length >= 1 && length <= SEEDS_MAX)) throw new InputError('sweep.seeds', { found: shown(seeds) });
+  if (!(length >= 1 && length <= SEEDS_MAX)) throw fileError('sweep.seeds', { found: shown(seeds) });
   return Array.from({ length }, (_seed, at) => Number(first) + at);
 }

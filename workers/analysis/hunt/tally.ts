@@ -1,6 +1,6 @@
 import type { HuntOutcome } from '../../core/contract/types.ts';
 import { Folds } from '../../core/kernel/folds.ts';
-import { InputError, type ProblemKey } from '../../io/text/input-error.ts';
+import { fileError, type FileProblemKey } from '../../io/text/file-error.ts';
 import { explainViolation } from '../verdicts.ts';
 import type { Hunt } from './hunt.ts';
 
@@ -26,7 +26,7 @@ export function tally(outcomes: readonly HuntOutcome[], { scenario, registry }: 
     halted: sorted.flatMap((outcome) => {
       if (outcome.result !== 'halted') return [];
       const { key, args } = outcome.problem;
-      return [{ seed: outcome.seed, problem: key, args, text: new InputError(key as ProblemKey, args).message }];
+      return [{ seed: outcome.seed, problem: key, args, text: fileError(key as FileProblemKey, args).message }];
     }),
     ...(sometimes.length > 0 && { sometimes: Object.fromEntries(sometimes) }),
   };

@@ -11,7 +11,8 @@ import { flightsOf } from '../../core/tape/event-chunk.ts';
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { InputError, shown } from '../../io/text/input-error.ts';
+import { fileError } from '../../io/text/file-error.ts';
+import { type InputError, shown } from '../../io/text/input-error.ts';
 import { readFigures } from '../figures.ts';
 
 /** The arguments of each note of an event that matches. */
@@ -41,7 +42,7 @@ function underway(world: World, kind: string): PacketInFlight[] {
 export function resolveAction(action: LessonAction, { world }: Kernel): Intervention {
   if (action.kind !== 'drop-message') return action;
   const [flight] = underway(world, action.message);
-  if (!flight) throw new InputError('lesson.no-message', { message: shown(action.message) });
+  if (!flight) throw fileError('lesson.no-message', { message: shown(action.message) });
   return { kind: 'drop', packet: flight.packet };
 }
 
@@ -85,7 +86,7 @@ export class FactWatch {
     if (fact?.kind === 'metric') {
       const value = this.#metric(fact.name);
       const rounded = typeof value === 'number' ? Number(value.toPrecision(6)) : '–';
-      return new InputError('lesson.metric-missed', {
+      return fileError('lesson.metric-missed', {
         metric: fact.name,
         value: rounded,
         deadline: writeDuration(deadline),
@@ -93,7 +94,7 @@ export class FactWatch {
     }
     const check =
       fact?.kind === 'check' && !fact.violated && (fact.invariant ?? this.#kernel.world.violations[0]?.invariant);
-    return check ? new InputError('lesson.check-failed', { check }) : new InputError('lesson.not-reached');
+    return check ? fileError('lesson.check-failed', { check }) : fileError('lesson.not-reached');
   }
 
   #holds(fact: Fact): boolean {

@@ -10,6 +10,7 @@ import { registryFor } from '../../io/scenarios/needs.ts';
 import { checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { checkMemory } from '../../io/scenarios/size.ts';
+import { fileError } from '../../io/text/file-error.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { FactWatch, isTotal } from './facts.ts';
@@ -28,15 +29,15 @@ function actionsIn(action: Intervention): readonly Intervention['kind'][] {
 }
 
 function checkActions(done: readonly AddressedIntervention[], allow: Task['allow'], { at }: TaskStart): void {
-  if (done.some((each) => compareAddresses(each.at, at) < 0)) throw new InputError('lesson.early');
+  if (done.some((each) => compareAddresses(each.at, at) < 0)) throw fileError('lesson.early');
   if (!allow) return;
   const actions = done.flatMap((each) => actionsIn(each.do));
   for (const action of new Set(actions)) {
     const permission = allow.find((each) => each.kind === 'action' && each.action === action);
-    if (permission?.kind !== 'action') throw new InputError('lesson.action', { action });
+    if (permission?.kind !== 'action') throw fileError('lesson.action', { action });
     const count = actions.filter((each) => each === action).length;
     const { max = Infinity } = permission;
-    if (count > max) throw new InputError('lesson.too-many', { action, used: count, maximum: max });
+    if (count > max) throw fileError('lesson.too-many', { action, used: count, maximum: max });
   }
 }
 
@@ -44,11 +45,11 @@ function checkActions(done: readonly AddressedIntervention[], allow: Task['allow
 async function registryWithCode(code: string, allow: readonly Permission[], judging: Judging): Promise<Registry> {
   const original = judging.registry.at(-1)!;
   const isAllowed = allow.some(({ kind }) => kind === 'code') && codeOf(judging.scenario) !== undefined;
-  if (!isAllowed) throw new InputError('lesson.code');
+  if (!isAllowed) throw fileError('lesson.code');
   const registry = await registryFor({ code }, judging.catalog);
   const edited = registry.at(-1)!;
   const { name } = original.protocol;
-  if (edited.protocol.name !== name) throw new InputError('lesson.code-name', { name });
+  if (edited.protocol.name !== name) throw fileError('lesson.code-name', { name });
   return [...registry.slice(0, -1), { ...edited, invariants: original.invariants, metrics: original.metrics }];
 }
 
@@ -83,7 +84,7 @@ function* reach(run: LessonRun, task: Task, start: TaskStart, attempt: Attempt):
   const counted = attempt.interventions.filter((each) => !isReached || applied.has(each));
   checkActions(counted, allow, start);
   if (isReached) return placeOf(kernel);
-  if (kernel.halt) throw new InputError('lesson.halted');
+  if (kernel.halt) throw fileError('lesson.halted');
   if (!watch.allHold(goal)) throw watch.shortfall(goal, deadline);
   const place = placeOf(kernel, Math.max(deadline, kernel.world.time));
   if (waitsForEnd && task.deadline === undefined) yield* checkLasting(kernel, watch, goal, attempt);
@@ -103,7 +104,7 @@ function* checkLasting(kernel: Kernel, watch: FactWatch, goal: readonly Fact[], 
     watch.see(event);
     return false;
   });
-  if (!watch.allHold(lasting)) throw new InputError('lesson.not-lasting');
+  if (!watch.allHold(lasting)) throw fileError('lesson.not-lasting');
 }
 
 /** Runs the task's scenario from its beginning with the attempt: nothing else that a learner sends has any effect. */

@@ -8,7 +8,7 @@ import type { LessonMoment, SoughtMoment } from '../../core/model/presentation/l
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps } from '../../core/tape/tape.ts';
-import { InputError } from '../../io/text/input-error.ts';
+import { fileError } from '../../io/text/file-error.ts';
 import { FactWatch, notesOf } from './facts.ts';
 
 /** The scenario of a lesson, and its protocols. */
@@ -43,7 +43,7 @@ export function deadlineAfter(time: Nanoseconds, { horizon }: Scenario): Nanosec
 export function* runUntil(kernel: Kernel, until: Nanoseconds, visit: (event: TapeEvent) => boolean): Steps<boolean> {
   for (let event = kernel.step(until); event; event = kernel.step(until)) {
     if (visit(event)) return true;
-    if (event.event >= EVENTS_MAX) throw new InputError('lesson.too-long', { maximum: EVENTS_MAX });
+    if (event.event >= EVENTS_MAX) throw fileError('lesson.too-long', { maximum: EVENTS_MAX });
     if (event.event % PAUSE_EVENTS === 0) yield;
   }
   return false;

@@ -2,7 +2,8 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Fact, LessonStep } from '../../core/model/presentation/lesson.ts';
 import { namesOf } from '../../io/scenarios/scenario.ts';
-import { InputError, shown } from '../../io/text/input-error.ts';
+import { fileError } from '../../io/text/file-error.ts';
+import { shown } from '../../io/text/input-error.ts';
 import { readFigures } from '../figures.ts';
 
 /** The names in a fact that the run does not know. */
@@ -24,7 +25,7 @@ function unknownIn(fact: Fact, kernel: Kernel): string[] {
 
 /** @throws InputError for a goal that is empty, and for an unknown name in a goal or a choice */
 export function checkNames({ question, task }: LessonStep, kernel: Kernel, path: string): void {
-  if (task?.goal.length === 0) throw new InputError('lesson.no-goal');
+  if (task?.goal.length === 0) throw fileError('lesson.no-goal');
   const facts = [...(task?.goal ?? []), ...(question?.choices.flatMap((choice) => choice.facts ?? []) ?? [])];
   checkFacts(facts, kernel, path);
 }
@@ -32,5 +33,5 @@ export function checkNames({ question, task }: LessonStep, kernel: Kernel, path:
 /** @throws InputError for an unknown name */
 export function checkFacts(facts: readonly Fact[], kernel: Kernel, path: string): void {
   const [unknown] = facts.flatMap((fact) => unknownIn(fact, kernel));
-  if (unknown !== undefined) throw new InputError('scenario.reference', { path, found: shown(unknown) });
+  if (unknown !== undefined) throw fileError('scenario.reference', { path, found: shown(unknown) });
 }

@@ -6,6 +6,7 @@ import type { Lesson, LessonAction, LessonStep, Question, Task } from '../../cor
 import type { Parameter } from '../../core/model/scenario.ts';
 import type { Steps } from '../../core/tape/tape.ts';
 import { checkIntervention, checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
+import { fileError } from '../../io/text/file-error.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import { FactWatch, resolveAction } from './facts.ts';
 import { BEGINNING, inOrder, kernelOf, runTo, runToMoment, type LessonRun } from './moments.ts';
@@ -59,7 +60,7 @@ class Rehearsal {
   }
 
   #arrived(found: FoundMoment | null): FoundMoment {
-    if (!found) throw new InputError('lesson.never');
+    if (!found) throw fileError('lesson.never');
     if (compareAddresses(found.at, this.#latest) > 0) this.#latest = found.at;
     return (this.#here = found);
   }
@@ -76,7 +77,7 @@ class Rehearsal {
   *#act(actions: readonly LessonAction[], path: string): Steps<void> {
     const { at } = this.#here;
     // The steps that are already placed would no longer be true.
-    if (compareAddresses(at, this.#latest) < 0) throw new InputError('lesson.acts-early', { path });
+    if (compareAddresses(at, this.#latest) < 0) throw fileError('lesson.acts-early', { path });
     const { scenario, registry } = this.#run;
     const added = actions.map((action, index) => ({
       id: `${path}.do[${index}]`,
@@ -90,14 +91,14 @@ class Rehearsal {
   }
 
   *#answer({ choices, reveal }: Question): Steps<NonNullable<Found['answer']>> {
-    if ('at' in reveal && compareAddresses(reveal.at, this.#here.at) < 0) throw new InputError('lesson.reveal-early');
+    if ('at' in reveal && compareAddresses(reveal.at, this.#here.at) < 0) throw fileError('lesson.reveal-early');
     const facts = choices.flatMap((choice) => choice.facts ?? []);
     const watch = new FactWatch(this.#kernel, facts);
     const found = yield* runToMoment(this.#kernel, reveal, watch);
     const correct = choices.flatMap((choice, index) =>
       choice.correct || watch.allHold(choice.facts ?? []) ? [index] : [],
     );
-    if (found && correct.length === 0) throw new InputError('lesson.no-answer');
+    if (found && correct.length === 0) throw fileError('lesson.no-answer');
     return { ...this.#arrived(found), correct };
   }
 

@@ -7,7 +7,8 @@ import type { Topology } from '../../core/model/topology.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { parameterOf } from '../../io/scenarios/settings.ts';
 import { declaring, presentValue } from '../../io/scenarios/short/source.ts';
-import { InputError, shown } from '../../io/text/input-error.ts';
+import { fileError } from '../../io/text/file-error.ts';
+import { shown } from '../../io/text/input-error.ts';
 import type { LessonRun } from './moments.ts';
 
 const linkKeyOf = (name: string): string | undefined => /^links\.(\w+)$/.exec(name)?.[1];
@@ -38,10 +39,10 @@ const isBandwidth = ({ name, sets }: Parameter): boolean =>
 function checkLimit(parameter: Parameter, value: Json, max: number): void {
   const { name, type, list } = parameter;
   const maximum = type === 'duration' && !list ? writeDuration(max) : max;
-  if (value === null) throw new InputError('lesson.setting-needed', { name, maximum });
-  if (value === 0 && isBandwidth(parameter)) throw new InputError('lesson.setting-unlimited', { name, maximum });
+  if (value === null) throw fileError('lesson.setting-needed', { name, maximum });
+  if (value === 0 && isBandwidth(parameter)) throw fileError('lesson.setting-unlimited', { name, maximum });
   const amount = Array.isArray(value) ? value.length : value;
-  if (typeof amount !== 'number' || amount > max) throw new InputError('lesson.setting-max', { name, maximum });
+  if (typeof amount !== 'number' || amount > max) throw fileError('lesson.setting-max', { name, maximum });
 }
 
 const settingsOf = (allow: readonly Permission[]) => allow.filter((permission) => permission.kind === 'setting');
@@ -50,7 +51,7 @@ const settingsOf = (allow: readonly Permission[]) => allow.filter((permission) =
 export function checkSettings(set: JsonObject, allow: readonly Permission[], run: LessonRun): void {
   const allowed = settingsOf(allow);
   const other = Object.keys(set).find((name) => !allowed.some((permission) => permission.name === name));
-  if (other !== undefined) throw new InputError('lesson.setting', { name: shown(other) });
+  if (other !== undefined) throw fileError('lesson.setting', { name: shown(other) });
   for (const { name, max } of allowed) {
     if (max !== undefined && Object.hasOwn(set, name)) checkLimit(settingIn(run, name), set[name]!, max);
   }

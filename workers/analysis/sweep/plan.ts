@@ -8,7 +8,8 @@ import type { Json } from '../../core/util/json.ts';
 import { generalParameters, knowsCapacity, loadParameter } from '../../io/scenarios/general-settings.ts';
 import { commonUnit, tidy } from '../../io/scenarios/setting-units.ts';
 import { applySettings, checkParameterNames, parameterOf, readSetting } from '../../io/scenarios/settings.ts';
-import { InputError, shown } from '../../io/text/input-error.ts';
+import { fileError } from '../../io/text/file-error.ts';
+import { shown } from '../../io/text/input-error.ts';
 import { pointsOf } from './report/points.ts';
 import { declaring, ratesAtLoad, undeclaredParameters } from '../../io/scenarios/short/source.ts';
 
@@ -22,7 +23,7 @@ const isNumeric = ({ type }: Parameter): boolean => type === 'integer' || type =
 /** `FROM..TO:STEP`. A number without a unit has that of the others: `10..100ms:10`. */
 function readRange(scenario: Scenario, parameter: Parameter, text: string): readonly number[] {
   const { name, type } = parameter;
-  const wrong = new InputError('sweep.range', { name, found: shown(text) });
+  const wrong = fileError('sweep.range', { name, found: shown(text) });
   const [, ...matched] = /^([^:]+?)\.\.([^:]+)(?::([^:]+))?$/.exec(text) ?? [];
   const parts = matched.filter((part) => part !== undefined).map((part) => part.trim());
   const unit = parts.map((part) => /[^\d.]*$/.exec(part)![0]).find((symbol) => symbol !== '') ?? '';
@@ -33,7 +34,7 @@ function readRange(scenario: Scenario, parameter: Parameter, text: string): read
   const step = given ?? (type === 'number' ? even : Math.max(1, Math.floor(even)));
   if (to <= from || step <= 0) throw wrong;
   const count = Math.floor(tidy((to - from) / step)) + 1;
-  if (count > VALUES_MAX) throw new InputError('sweep.values', { name, count, maximum: VALUES_MAX });
+  if (count > VALUES_MAX) throw fileError('sweep.values', { name, count, maximum: VALUES_MAX });
   return Array.from({ length: count }, (_, index) => tidy(from + index * step));
 }
 
@@ -64,17 +65,17 @@ function labelsOf(parameter: Parameter, values: readonly Json[]): readonly strin
 
 function readAxis(scenario: Scenario, { name, values: text }: Varied): SweepAxis {
   const parameter = parameterOf(scenario, name);
-  if (parameter.type === 'trace') throw new InputError('sweep.trace', { name });
+  if (parameter.type === 'trace') throw fileError('sweep.trace', { name });
   // Nobody means nanoseconds by `10,20`.
   const bare = text.split(/[,;]/).find((item) => /^[\d\s.:]+$/.test(item) && /[1-9]/.test(item));
   if (parameter.type === 'duration' && bare) {
-    throw new InputError('settings.duration', { name, found: shown(bare.trim()) });
+    throw fileError('settings.duration', { name, found: shown(bare.trim()) });
   }
   const values = [
     ...new Map(readValues(scenario, parameter, text).map((each) => [JSON.stringify(each), each])).values(),
   ];
   if (values.length === 0 || values.length > VALUES_MAX) {
-    throw new InputError('sweep.values', { name, count: values.length, maximum: VALUES_MAX });
+    throw fileError('sweep.values', { name, count: values.length, maximum: VALUES_MAX });
   }
   const ordered = values.every((value) => typeof value === 'number') ? values.toSorted((a, b) => a - b) : values;
   const labels = labelsOf(parameter, ordered);
@@ -89,12 +90,12 @@ export function readAxes(
   registry: Registry,
 ): readonly SweepAxis[] {
   const names = vary.map(({ name }) => name);
-  if (names.length === 0 || names.length > 2 || names[0] === names[1]) throw new InputError('sweep.settings');
+  if (names.length === 0 || names.length > 2 || names[0] === names[1]) throw fileError('sweep.settings');
   checkParameterNames(scenario, names, registry);
   const declared = declaring(scenario, names, registry);
   const axes = vary.map((varied) => readAxis(declared, varied));
   const count = axes.reduce((product, { values }) => product * values.length, seeds);
-  if (count > RUNS_MAX) throw new InputError('sweep.runs', { count, maximum: RUNS_MAX });
+  if (count > RUNS_MAX) throw fileError('sweep.runs', { count, maximum: RUNS_MAX });
   return axes;
 }
 
@@ -103,14 +104,14 @@ export function readWarmUp(text: string): WarmUp {
   const percent = /^\s*(\d{1,2}(?:\.\d+)?)\s*%\s*$/.exec(text)?.[1];
   if (percent !== undefined) return { share: tidy(Number(percent) / 100) };
   const time = readTime(text);
-  if (time === null) throw new InputError('sweep.warm-up', { found: shown(text) });
+  if (time === null) throw fileError('sweep.warm-up', { found: shown(text) });
   return time === 0 ? { share: 0 } : { time };
 }
 
 export function readUntil(text: string): Nanoseconds {
   const until = readTime(text);
-  if ((parseDuration(text, Infinity) ?? 0) > TIME_MAX) throw new InputError('settings.too-long', { name: 'until' });
-  if (!until) throw new InputError('sweep.until', { found: shown(text) });
+  if ((parseDuration(text, Infinity) ?? 0) > TIME_MAX) throw fileError('settings.too-long', { name: 'until' });
+  if (!until) throw fileError('sweep.until', { found: shown(text) });
   return until;
 }
 
@@ -122,7 +123,7 @@ function readTime(text: string): Nanoseconds | null {
 /** Reads the page's form, and checks every point. */
 export function planSweep(scenario: Scenario, request: Omit<SweepRequest, 'scenario'>, registry: Registry): SweepPlan {
   const { vary, seeds } = request;
-  if (!Number.isInteger(seeds) || seeds < 1) throw new InputError('sweep.seeds', { found: shown(seeds) });
+  if (!Number.isInteger(seeds) || seeds < 1) throw fileError('sweep.seeds', { found: shown(seeds) });
   const axes = readAxes(scenario, vary, seeds, registry);
   for (const { settings } of pointsOf(axes)) applySettings(scenario, { set: settings }, registry);
   for (const text of request.expect ?? []) checkExpectation(text, scenario, registry, 'expect');
@@ -172,6 +173,6 @@ export function findLimited(scenario: Scenario, name: string | undefined, regist
     name ?? (undeclaredParameters(scenario, registry).some((each) => each.name === 'scale') ? 'scale' : 'load');
   checkParameterNames(scenario, [chosen], registry);
   const parameter = parameterOf(declaring(scenario, [chosen], registry), chosen);
-  if (!isNumeric(parameter) || parameter.list) throw new InputError('sweep.limit', { name: chosen });
+  if (!isNumeric(parameter) || parameter.list) throw fileError('sweep.limit', { name: chosen });
   return parameter;
 }

@@ -10,6 +10,7 @@ import { changedProtocols } from '../../io/recordings/replay-report.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { InputError, filled, shown } from '../../io/text/input-error.ts';
+import { texts as ofFiles } from '../../io/text/file-errors/text.en.ts';
 import { texts as english } from '../../io/text/text.en.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { course } from '../../protocols/course.ts';
@@ -40,7 +41,7 @@ const perform: Perform = async (work) => {
 };
 
 function sentenceOf({ key, args }: Problem): string {
-  const templates: { readonly [key: string]: string } = english;
+  const templates: { readonly [key: string]: string } = { ...english, ...ofFiles };
   return filled(templates[key] ?? key, args);
 }
 

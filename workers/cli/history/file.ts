@@ -6,6 +6,7 @@ import {
   type HistoryOperation,
 } from '../../core/linearizability/history.ts';
 import { canonicalText } from '../../core/util/canonical.ts';
+import { fileError } from '../../io/text/file-error.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import type { Warning } from '../../io/scenarios/warnings.ts';
 import { time, validated } from '../../io/text/validate.ts';
@@ -113,7 +114,7 @@ function inLine<Result>(line: number, read: () => Result): Result {
     return read();
   } catch (error) {
     if (!(error instanceof InputError || error instanceof CommandError)) throw error;
-    if (error instanceof InputError && error.key === 'json.ends-early') {
+    if (error instanceof InputError && error.problem.key === 'json.ends-early') {
       throw new CommandError(
         'line {line}: this operation goes on in the next line; one a line is expected, as `jq -c` writes them',
         { line },
@@ -121,9 +122,7 @@ function inLine<Result>(line: number, read: () => Result): Result {
     }
     // A place in the text of one line: which line of the file it is, is known here.
     const placed = error instanceof InputError && 'line' in error.args;
-    throw placed
-      ? new InputError(error.key, { ...error.args, line })
-      : new CommandError(`line ${line}: ${error.message}`);
+    throw placed ? fileError(error.key, { ...error.args, line }) : new CommandError(`line ${line}: ${error.message}`);
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Json, JsonWith } from '../../core/util/json.ts';
 import { placeAt } from './decode.ts';
-import { InputError, shown } from './input-error.ts';
-import type { ProblemKey } from './input-error.ts';
+import { fileError, type FileProblemKey } from './file-error.ts';
+import { type InputError, shown } from './input-error.ts';
 
 /** Deeper than anything we read; enough to keep every recursive reader from running out of stack. */
 const DEPTH_MAX = 200;
@@ -20,7 +20,7 @@ type Expected =
 /**
  * For each of them the tokens that fit (`"` a text, `0` a number or a word), and the sentence when none of them comes.
  */
-const grammar: { readonly [expected in Expected]: { readonly tokens: string; readonly problem: ProblemKey } } = {
+const grammar: { readonly [expected in Expected]: { readonly tokens: string; readonly problem: FileProblemKey } } = {
   value: { tokens: '{["0', problem: 'json.expected-value' },
   'value-or-end': { tokens: '{["0]', problem: 'json.expected-value' },
   key: { tokens: '"', problem: 'json.expected-key' },
@@ -42,10 +42,10 @@ function endOf(pattern: RegExp, text: string, offset: number): number {
   return pattern.test(text) ? pattern.lastIndex : offset;
 }
 
-function errorAt(text: string, offset: number, problem: ProblemKey): InputError {
+function errorAt(text: string, offset: number, problem: FileProblemKey): InputError {
   const place = placeAt(text, offset);
-  if (offset >= text.length) return new InputError('json.ends-early', place);
-  return new InputError(problem, {
+  if (offset >= text.length) return fileError('json.ends-early', place);
+  return fileError(problem, {
     ...place,
     found: shown(/^(?:\S{1,20}|\s)/.exec(text.slice(offset, offset + 20))?.[0]),
   });
@@ -157,7 +157,7 @@ function assertShallow(text: string): void {
     } else if (character === 0x22) inString = true;
     else if (character === 0x7b || character === 0x5b) {
       depth += 1;
-      if (depth > DEPTH_MAX) throw new InputError('json.too-deep', { maximum: DEPTH_MAX, ...placeAt(text, at) });
+      if (depth > DEPTH_MAX) throw fileError('json.too-deep', { maximum: DEPTH_MAX, ...placeAt(text, at) });
     } else if (character === 0x7d || character === 0x5d) depth -= 1;
   }
 }

@@ -4,26 +4,6 @@
 
 export const texts = {
   'file.too-large': 'The file has {bytes} bytes; at most {maximum} are read.',
-  'parts.name': 'The name {part} has one of / # + *, which topics and arrows use; choose another.',
-  'parts.unknown': '{part} names {name}, which is no part; the parts are {known}.',
-  'parts.arrow': '{part} cannot have “{arrow}: {name}”, because {name} is of the kind {kind}; possible kinds: {kinds}.',
-  'parts.no-topic':
-    '{part} names {text}; a part is expected, PART/TOPIC for a broker, or PART/ENDPOINT for a part with endpoints.',
-  'parts.cycle': '{part} calls itself, directly or through other parts, so no request would end.',
-  'parts.endpoint': '{part} calls {text}, but the endpoints of {name} are {known}.',
-  'parts.which-endpoint': '{part} calls {name}, which has the endpoints {known}; name one, as in {name}/{first}.',
-  'parts.scaled-consumer':
-    '{part} consumes messages, and an autoscaler cannot add members to a consumer group; give it a fixed count.',
-  'parts.one-client':
-    '{part} uses {names}, but an instance has only one client of that kind; use topics of one, or a second service.',
-  'parts.one-source': '{part} consumes from {names}, and can consume from one broker; use a second service.',
-  'parts.one-pool': '{part} has pools of different sizes for {name}; its calls to one part share one pool.',
-  'parts.one-queue': '{part} can consume one queue or filter; use a pattern, or a second service.',
-  'parts.two-routers': '{part} is connected to the routers {routers}; a part has one router.',
-  'parts.no-servers': '{part} has no servers; connect it to a service (“calls: SERVICE”).',
-  'parts.no-server': '{part} has no server or service {name}. It has {known}.',
-  'parts.weights': '{part} has {weights} weights for {servers} servers.',
-  'parts.node-twice': '{part} would have a node {node}, and so has another part; rename one of them.',
   'code.syntax': '{place}: {what}.',
   'code.error': '{place}: {what}.',
   'code.changed':
@@ -59,9 +39,6 @@ export const texts = {
   'code.unknown-key': '{place}: defineProtocol has no key “{what}”; expected: {meant}.',
   'code.definition': '{place}: “{what}” is missing from defineProtocol, or its value does not fit.',
   'code.too-long': 'The code has more than {maximum} characters.',
-  'short.name-of-node':
-    'A node cannot be called {found}: a test has up to {maximum} nodes with different names, none of which is a service’s or begins with c, as those of clients do.',
-  'short.of-maelstrom': '{path} does not go with maelstrom, whose nodes follow from nodeCount.',
   'code.not-text': 'code is the source of an algorithm, or the name of its .js or .ts file.',
   'code.transcript':
     'The run stopped itself: what its nodes have printed takes more than {megabytes} MB to keep. Lower the time limit or the rate; netsplit maelstrom test has no such limit.',
@@ -106,19 +83,6 @@ export const texts = {
     '--decode-as, --from, --to and --filter are for files of packets (pcap, pcapng), and this is none.',
   'capture.fixed': 'This was recorded: what happened then cannot be changed.',
 
-  'json.expected-value': 'Line {line}, column {column}: found {found}; a value is expected.',
-  'json.expected-key': 'Line {line}, column {column}: found {found}; a name in double quotes is expected.',
-  'json.expected-colon': 'Line {line}, column {column}: found {found}; a colon is expected.',
-  'json.expected-comma-or-brace':
-    'Line {line}, column {column}: found {found}; a comma or a closing brace is expected.',
-  'json.expected-comma-or-bracket':
-    'Line {line}, column {column}: found {found}; a comma or a closing bracket is expected.',
-  'json.expected-end': 'Line {line}, column {column}: found {found}; the end of the file is expected.',
-  'json.in-text':
-    'Line {line}, column {column}: found {found} inside a string, where a line break is written \\n, a tab \\t, a backslash \\\\.',
-  'json.ends-early': 'Line {line}, column {column}: the JSON ends too early.',
-  'json.too-deep': 'Line {line}, column {column}: brackets are nested more than {maximum} deep.',
-
   'size.memory':
     '{what} on these {count} nodes needs more than the {gigabytes} GB of memory that a run can have; Dijkstra finds the shortest paths of such a network.',
   'size.grown': 'This setting makes a network of {nodes} nodes and {links} new links, which does not fit into memory.',
@@ -156,46 +120,7 @@ export const texts = {
   'value.too-few': '{path} is empty; at least one entry is expected.',
   'value.when': '{path} is {found}; a duration such as "10s", or an object with "time" in nanoseconds, is expected.',
 
-  'short.at': 'Line {line}, column {column}: {error}',
-  'short.errors': '{count} errors. {errors}',
-  'short.many-errors': 'More than {count} errors. {errors}',
-  'short.many-named':
-    '{path}: up to here, the names in this scenario stand for more than {maximum} nodes and links together.',
-  'short.many-entries':
-    '{path} makes more than {maximum} interventions or requests in all; an event makes one for each of its nodes or links.',
-  'short.many-nodes': '{path} makes more than {maximum} nodes.',
-  'short.syntax': 'This is no valid YAML ({message}).',
-  'short.too-long': 'A scenario in the short form may have {maximum} characters; write a larger one in the full form.',
-  'short.object': '{path} is {found}; keys with values are expected.',
   'short.no-unit': '{path} is {found}, without a unit; write {found}ms or {found}s.',
-  'short.duration': '{path} is {found}; a duration such as 80ms, 10s or 2min is expected.',
-  'short.milliseconds': '{path} is {found}; milliseconds, or a duration such as 10s, are expected.',
-  'short.share': '{path} is {found}; a share such as 1% or 0.01 is expected.',
-  'short.drift': '{path} is {found}; a drift such as 200ppm or -5% is expected.',
-  'short.rate': '{path} is {found}; a rate such as 200/s or 30/min is expected.',
-  'short.bandwidth': '{path} is {found}; a bandwidth such as 10Mbit/s or 1Gbit/s is expected.',
-  'short.bytes': '{path} is {found}; a size such as 500B, 64kB or 1MiB is expected.',
-  'short.count': '{path} is {found}; a number of nodes from 1 to {maximum} is expected.',
-  'short.few-nodes': '{path} needs at least {minimum} nodes, and has {count}.',
-  'short.two-regions': '{path}: {node} is already in the region {region}.',
-  'short.many-links':
-    '{path} makes {count} links, and at most {maximum} are simulated; choose a shape such as ring or star.',
-  'short.ends': '{path} is {found}; the two ends of a link are expected, such as [a, b].',
-  'short.no-link': '{path} is {found}, and no link runs there.',
-  'short.two-percentiles': '{path} needs at least two percentiles, such as p50 and p99, or a histogram with counts.',
-  'short.percentiles-fall': '{path} has a percentile that is shorter than a lower one.',
-  'short.cumulative':
-    '{path} has a count that is smaller than the one before; for the counts of single buckets, write “histogram”.',
-  'short.curve-order': '{path} is earlier than the point before it.',
-  'short.no-step': '{path} is {found}; a step has one of these keys: {known}.',
-  'short.beside-steps': '{path} cannot stand beside “{key}”, which says all that a request does; make it a step.',
-  'short.mix': 'The shares in {path} add up to {percent}%, not to 100%.',
-  'short.requests':
-    '{path} lists times with their units, as in “0s; 1.5s”; a file is given by --set PART.trace=@FILE, or under Settings.',
-  'short.structured': '{name} has several values of its own, so it can be set only in the file.',
-  'short.run-by-parts': 'The parts run {protocol} already; leave it out of "run", and set it on the part.',
-  'short.documents': 'A second YAML document begins here; a file holds one scenario.',
-  'short.no-kind': '{path} does not say what happens; one of these keys is expected: {known}.',
 
   'scenario.unknown': 'There is no built-in scenario {id}.',
   'scenario.version': 'version is {found}; this program reads version {expected}.',
@@ -230,27 +155,6 @@ export const texts = {
   'replay.scenario-changed': 'The built-in scenario {id} has changed since; this run keeps the recorded one.',
   'suggestion.none': 'The scenario has no "suggestion".',
   'suggestion.never': 'The moment that the suggestion waits for never comes in this run.',
-  'lesson.never': 'The moment of this step never comes in the run.',
-  'lesson.no-answer': 'No choice of this question is right.',
-  'lesson.no-goal': 'This task has no goal yet.',
-  'lesson.no-message': 'No message {message} is in flight at this step.',
-  'lesson.reveal-early': 'The answer is shown before the question is asked.',
-  'lesson.acts-early': '{path} acts before the moment of an earlier step.',
-  'lesson.too-long': 'The run is too long to judge: more than {maximum} events.',
-  'lesson.not-reached': 'The goal is not reached.',
-  'lesson.metric-missed': 'The goal is not reached: {metric} is {value} after {deadline}.',
-  'lesson.check-failed': 'The goal is not reached: the check “{check}” fails.',
-  'lesson.not-lasting': 'The goal holds only for a moment: when the run goes on, it is lost again.',
-  'lesson.halted': 'The run stops with an error before the goal is reached.',
-  'lesson.early': 'The run was changed before the task begins.',
-  'lesson.action': 'This task does not allow the action “{action}”.',
-  'lesson.too-many': 'The action “{action}” is used {used} times; the limit is {maximum}.',
-  'lesson.setting': 'This task does not allow changing {name}.',
-  'lesson.setting-needed': '{name} needs a value of at most {maximum}.',
-  'lesson.setting-unlimited': '{name} may be at most {maximum}, and 0 means unlimited.',
-  'lesson.setting-max': '{name} may be at most {maximum}.',
-  'lesson.code': 'This task does not allow changing the code.',
-  'lesson.code-name': 'The algorithm must keep its name, {name}.',
   'recording.version': 'netsplit is {found}; this program reads recordings of version {expected}.',
   'recording.events': '{path} is {found}; a recording is run again up to event {maximum} at most.',
   'recording.late': '{path} is {found}; a branch leaves at most {maximum} ns after the start.',
@@ -273,16 +177,6 @@ export const texts = {
   'settings.no-load':
     '"load" needs clients with a rate, and a capacity that is known before the run. Set a rate instead, such as rate=200/s or users.rate=200/s.',
   'settings.overridden': '{by} sets {name} too; only one of the two is expected.',
-  'sweep.settings': 'One setting to vary is expected, or two different ones.',
-  'sweep.range':
-    '{name} is {found}; a rising range FROM..TO:STEP is expected, such as 10ms..100ms:10ms or 50%..95%:5%.',
-  'sweep.values': '{name} has {count} values; from 1 to {maximum} are expected.',
-  'sweep.runs': 'These values and seeds make {count} runs; at most {maximum} are expected.',
-  'sweep.seeds': 'The number of seeds is {found}; a whole number of at least 1 is expected.',
-  'sweep.limit': '{name} is not one number, so it has no limit to search for.',
-  'sweep.trace': '{name} is a trace, which cannot be varied.',
-  'sweep.warm-up': 'The warm-up is {found}; a share such as 10% or a duration such as 2s is expected.',
-  'sweep.until': 'The length of a run is {found}; a duration such as 60s is expected.',
   'settings.integer': '{name} is {found}; a whole number is expected.',
   'settings.number': '{name} is {found}; a number is expected.',
   'settings.boolean': '{name} is {found}; true or false is expected.',

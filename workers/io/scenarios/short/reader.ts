@@ -1,7 +1,8 @@
 /** Reads the values of a document, and collects every error with its path instead of stopping at the first. */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { InputError, shown, type ProblemKey } from '../../text/input-error.ts';
+import { FileError, fileError, type FileProblemKey } from '../../text/file-error.ts';
+import { InputError, shown } from '../../text/input-error.ts';
 import { nearest } from '../../text/nearest.ts';
 
 /** The keys and indices that lead to a value. */
@@ -37,10 +38,10 @@ export function omitted(object: JsonObject, keys: readonly string[]): JsonObject
 }
 
 /** All errors of a document. The message lists them. */
-export class ShortFormError extends InputError {
+export class ShortFormError extends FileError {
   readonly findings: readonly Finding[];
 
-  constructor(findings: readonly Finding[], several: ProblemKey = 'short.errors') {
+  constructor(findings: readonly Finding[], several: FileProblemKey = 'short.errors') {
     const errors = findings.map(({ error }) => error.message).join(' ');
     const [only] = findings.length === 1 ? findings : [];
     super(only?.error.key ?? several, only?.error.args ?? { count: findings.length, errors });
@@ -58,11 +59,8 @@ export class Reader {
   #named = 0;
 
   /** Ends the reading at a limit. @throws ShortFormError */
-  refuse(path: Path, key: ProblemKey, args: NoteArgs): never {
-    throw new ShortFormError([
-      ...this.findings,
-      { path, error: new InputError(key, { path: pathName(path), ...args }) },
-    ]);
+  refuse(path: Path, key: FileProblemKey, args: NoteArgs): never {
+    throw new ShortFormError([...this.findings, { path, error: fileError(key, { path: pathName(path), ...args }) }]);
   }
 
   /** Counts the nodes or links that a name stands for. @throws ShortFormError */
@@ -77,9 +75,9 @@ export class Reader {
   }
 
   /** Records an error. The sentence's slots `path` and `name` are filled with the path. */
-  report(path: Path, key: ProblemKey, args: NoteArgs = {}): undefined {
+  report(path: Path, key: FileProblemKey, args: NoteArgs = {}): undefined {
     const name = pathName(path);
-    this.#add({ path, error: new InputError(key, { path: name, name, ...args }) });
+    this.#add({ path, error: fileError(key, { path: name, name, ...args }) });
     return undefined;
   }
 
@@ -113,8 +111,8 @@ export class Reader {
     const name = shown(pathName(path));
     const error =
       meant === null
-        ? new InputError('value.unknown-key', { path: name, known })
-        : new InputError('value.unknown-key-nearest', { path: name, nearest: meant });
+        ? fileError('value.unknown-key', { path: name, known })
+        : fileError('value.unknown-key-nearest', { path: name, nearest: meant });
     this.#add({ path, atKey: true, error });
     return undefined;
   }
