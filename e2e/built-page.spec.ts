@@ -73,16 +73,16 @@ for (const [name, address, limit] of [
 
 test('no scenario asks for more script ahead of its first picture than its limit', () => {
   const named = [...readFileSync('dist/index.html', 'utf8').matchAll(/"\.\/([^"]*\.js)"/g)].map((match) => match[1]!);
-  const { files, indices } = JSON.parse(/indices } = (.*);/.exec(readFileSync('dist/prefetch.js', 'utf8'))![1]!) as {
+  const { files, gaps } = JSON.parse(/gaps } = (.*);/.exec(readFileSync('dist/prefetch.js', 'utf8'))![1]!) as {
     readonly files: readonly string[];
-    readonly indices: { readonly [scenario: string]: readonly number[] };
+    readonly gaps: { readonly [scenario: string]: readonly number[] };
   };
   const sizes = files.map(sizeOf);
   const ofPage = named.reduce((sum, file) => sum + sizeOf(file), 0);
-  const totals = Object.entries(indices).map(([id, own]) => ({
-    id,
-    bytes: own.reduce((sum, at) => sum + sizes[at]!, ofPage),
-  }));
+  const totals = Object.entries(gaps).map(([id, own]) => {
+    let at = 0;
+    return { id, bytes: own.reduce((sum, gap) => sum + sizes[(at += gap)]!, ofPage) };
+  });
   expect(totals.length).toBeGreaterThan(100);
   const limitOf = (id: string): number =>
     /^(system|algorithm|maelstrom)-/.test(id) ? SHORT_FORM_MAX : ANY_SCENARIO_MAX;

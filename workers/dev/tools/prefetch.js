@@ -63,6 +63,14 @@ function filesOf(chunks, modules) {
 }
 
 /**
+ * The distance of each index from the one before. Most are 1, so gzip packs them better than the indices.
+ * @param {readonly number[]} indices
+ */
+function gapsBetween(indices) {
+  return indices.toSorted((a, b) => a - b).map((index, at, sorted) => index - (sorted[at - 1] ?? 0));
+}
+
+/**
  * @param {FirstPicture} first
  * @param {readonly Chunk[]} ofPage
  * @param {readonly Chunk[]} ofWorker
@@ -74,14 +82,15 @@ function scriptFor(first, ofPage, ofWorker) {
     files: [...filesOf(ofWorker, worker), ...filesOf(ofPage, page)].filter((file) => !named.includes(file)),
   }));
   const files = [...new Set(needed.flatMap((scenario) => scenario.files))];
-  const indices = Object.fromEntries(
-    needed.map((scenario) => [scenario.id, scenario.files.map((file) => files.indexOf(file))]),
+  const gaps = Object.fromEntries(
+    needed.map((scenario) => [scenario.id, gapsBetween(scenario.files.map((file) => files.indexOf(file)))]),
   );
   return `{
-const { files, indices } = ${JSON.stringify({ files, indices })};
+const { files, gaps } = ${JSON.stringify({ files, gaps })};
 const id = location.hash.length < 2 ? ${JSON.stringify(first.withoutAddress)} : location.hash.slice(2).split('?')[0];
-if (Object.hasOwn(indices, id) && !navigator.serviceWorker?.controller) {
-  for (const at of indices[id]) fetch(files[at]).then((response) => response.blob()).catch(() => {});
+if (Object.hasOwn(gaps, id) && !navigator.serviceWorker?.controller) {
+  let at = 0;
+  for (const gap of gaps[id]) fetch(files[(at += gap)]).then((response) => response.blob()).catch(() => {});
 }
 }
 `;
