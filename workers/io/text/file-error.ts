@@ -5,12 +5,7 @@ import { InputError, type ProblemKey } from './input-error.ts';
 export type FileProblemKey = ProblemKey | keyof typeof texts;
 
 /** An `InputError` that may have a sentence which only the readers of files load, so that the first picture does not wait for it. */
-export class FileError extends InputError {
-  constructor(key: FileProblemKey, args: NoteArgs = {}) {
-    super(key as ProblemKey, args, Object.hasOwn(texts, key) ? texts[key as keyof typeof texts] : undefined);
-  }
-}
-
 export function fileError(key: FileProblemKey, args: NoteArgs = {}): InputError {
-  return new FileError(key, args);
+  const own = Object.hasOwn(texts, key) ? texts[key as keyof typeof texts] : undefined;
+  return new InputError(key as ProblemKey, args, own);
 }

@@ -4,11 +4,13 @@ import { texts as englishOfScenarios } from './scenario-warnings/text.en.ts';
 import { texts as chineseOfScenarios } from './scenario-warnings/text.zh.ts';
 import { texts as englishOfFiles } from './file-errors/text.en.ts';
 import { texts as chineseOfFiles } from './file-errors/text.zh.ts';
+import { texts as englishOfShortForm } from './short-errors/text.en.ts';
+import { texts as chineseOfShortForm } from './short-errors/text.zh.ts';
 import { texts as generalEnglish } from './text.en.ts';
 import { texts as generalChinese } from './text.zh.ts';
 
-const english = { ...generalEnglish, ...englishOfFiles, ...englishOfScenarios };
-const chinese = { ...generalChinese, ...chineseOfFiles, ...chineseOfScenarios };
+const english = { ...generalEnglish, ...englishOfFiles, ...englishOfShortForm, ...englishOfScenarios };
+const chinese = { ...generalChinese, ...chineseOfFiles, ...chineseOfShortForm, ...chineseOfScenarios };
 
 const slots = (sentence: string): string[] =>
   [...sentence.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? '').sort();

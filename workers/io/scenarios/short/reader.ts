@@ -1,7 +1,7 @@
 /** Reads the values of a document, and collects every error with its path instead of stopping at the first. */
 import type { NoteArgs } from '../../../core/model/event.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { FileError, fileError, type FileProblemKey } from '../../text/file-error.ts';
+import { ShortError, type ShortProblemKey } from '../../text/short-error.ts';
 import { InputError, shown } from '../../text/input-error.ts';
 import { nearest } from '../../text/nearest.ts';
 
@@ -38,10 +38,10 @@ export function omitted(object: JsonObject, keys: readonly string[]): JsonObject
 }
 
 /** All errors of a document. The message lists them. */
-export class ShortFormError extends FileError {
+export class ShortFormError extends ShortError {
   readonly findings: readonly Finding[];
 
-  constructor(findings: readonly Finding[], several: FileProblemKey = 'short.errors') {
+  constructor(findings: readonly Finding[], several: ShortProblemKey = 'short.errors') {
     const errors = findings.map(({ error }) => error.message).join(' ');
     const [only] = findings.length === 1 ? findings : [];
     super(only?.error.key ?? several, only?.error.args ?? { count: findings.length, errors });
@@ -59,8 +59,11 @@ export class Reader {
   #named = 0;
 
   /** Ends the reading at a limit. @throws ShortFormError */
-  refuse(path: Path, key: FileProblemKey, args: NoteArgs): never {
-    throw new ShortFormError([...this.findings, { path, error: fileError(key, { path: pathName(path), ...args }) }]);
+  refuse(path: Path, key: ShortProblemKey, args: NoteArgs): never {
+    throw new ShortFormError([
+      ...this.findings,
+      { path, error: new ShortError(key, { path: pathName(path), ...args }) },
+    ]);
   }
 
   /** Counts the nodes or links that a name stands for. @throws ShortFormError */
@@ -75,9 +78,9 @@ export class Reader {
   }
 
   /** Records an error. The sentence's slots `path` and `name` are filled with the path. */
-  report(path: Path, key: FileProblemKey, args: NoteArgs = {}): undefined {
+  report(path: Path, key: ShortProblemKey, args: NoteArgs = {}): undefined {
     const name = pathName(path);
-    this.#add({ path, error: fileError(key, { path: name, name, ...args }) });
+    this.#add({ path, error: new ShortError(key, { path: name, name, ...args }) });
     return undefined;
   }
 
@@ -111,8 +114,8 @@ export class Reader {
     const name = shown(pathName(path));
     const error =
       meant === null
-        ? fileError('value.unknown-key', { path: name, known })
-        : fileError('value.unknown-key-nearest', { path: name, nearest: meant });
+        ? new ShortError('value.unknown-key', { path: name, known })
+        : new ShortError('value.unknown-key-nearest', { path: name, nearest: meant });
     this.#add({ path, atKey: true, error });
     return undefined;
   }

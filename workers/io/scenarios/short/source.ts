@@ -6,7 +6,7 @@ import { defaultsOf, type Setting, type Settings } from '../../../core/model/set
 import type { Topology } from '../../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
-import { fileError } from '../../text/file-error.ts';
+import { ShortError } from '../../text/short-error.ts';
 import { InputError, shown } from '../../text/input-error.ts';
 import { nearest } from '../../text/nearest.ts';
 import { clientKeys, clientsObject } from './clients.ts';
@@ -258,12 +258,12 @@ function targetOf(name: string, targets: ReadonlyMap<string, Target>): Target {
   const target = targets.get(name);
   if (target) return target;
   const meant = nearest(name, targets.keys());
-  if (meant !== null) throw fileError('settings.unknown-nearest', { name: shown(name), nearest: meant });
+  if (meant !== null) throw new ShortError('settings.unknown-nearest', { name: shown(name), nearest: meant });
   const prefix = name.slice(0, name.indexOf('.') + 1);
   const related = [...targets.keys()].filter((known) => prefix !== '' && known.startsWith(prefix));
   const dotted = [...targets.keys()].filter((known) => known.includes('.') || ['nodes', 'until'].includes(known));
   const roots = new Set(dotted.map((known) => known.replace(/\..*/, '.…')));
-  throw fileError('settings.unknown', { name: shown(name), known: related.length > 0 ? related : [...roots] });
+  throw new ShortError('settings.unknown', { name: shown(name), known: related.length > 0 ? related : [...roots] });
 }
 
 /**
@@ -280,7 +280,7 @@ export function declaring(scenario: Scenario, names: readonly string[], registry
   const more = missing.map((name): Parameter => {
     const { shape, usual } = targetOf(name, targets);
     const range = rangeOf({ [name]: shape }, name);
-    if (!range) throw fileError('short.structured', { name });
+    if (!range) throw new ShortError('short.structured', { name });
     return { ...range, name, default: usual ?? shape.default, sets: [] };
   });
   return { ...scenario, parameters: [...scenario.parameters, ...more] };

@@ -12,7 +12,7 @@ import {
 } from '../../../core/model/setting.ts';
 import { quantityOf, readQuantity, writeQuantity } from '../../../core/model/units.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
-import { fileError } from '../../text/file-error.ts';
+import { ShortError } from '../../text/short-error.ts';
 import { shown } from '../../text/input-error.ts';
 import { refusal } from '../parameter.ts';
 import type { Names } from './nodes.ts';
@@ -28,11 +28,11 @@ function plainOne(range: Range, value: Json, path: Path, name: string): Json {
   const quantity = quantityOf(range, keyOf(path));
   // In the full form a bare number is nanoseconds, which nobody means by `work: 10`.
   if (quantity === 'duration' && typeof value === 'number' && value > 0) {
-    throw fileError('short.no-unit', { path: name, found: value });
+    throw new ShortError('short.no-unit', { path: name, found: value });
   }
   if (quantity === null || typeof value !== 'string') return value;
   const number = readQuantity(value, quantity);
-  if (number === null) throw fileError(`short.${quantity}`, { path: name, found: shown(value) });
+  if (number === null) throw new ShortError(`short.${quantity}`, { path: name, found: shown(value) });
   return number;
 }
 

@@ -20,7 +20,7 @@ import type { Source } from '../../../core/model/scenario.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
 import { placesIn } from '../../text/decode.ts';
-import { FileError, fileError, type FileProblemKey } from '../../text/file-error.ts';
+import { ShortError, type ShortProblemKey } from '../../text/short-error.ts';
 import type { InputError } from '../../text/input-error.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import { codeIn, registryFor } from '../needs.ts';
@@ -36,14 +36,14 @@ const LINE_LENGTH = 120;
 type Located = { readonly error: InputError; readonly from: number; readonly to: number };
 
 /** The errors of a text, in the order of their places. */
-class TextError extends FileError {
+class TextError extends ShortError {
   readonly #placed: readonly PlacedProblem[];
 
-  constructor(text: string, errors: readonly Located[], several: FileProblemKey = 'short.errors') {
+  constructor(text: string, errors: readonly Located[], several: ShortProblemKey = 'short.errors') {
     const placeOf = placesIn(text);
     const listed = errors.toSorted((a, b) => a.from - b.from).slice(0, LISTED_MAX);
-    const sentences = listed.map(({ error, from }) =>
-      fileError('short.at', { ...placeOf(from), error: error.message }),
+    const sentences = listed.map(
+      ({ error, from }) => new ShortError('short.at', { ...placeOf(from), error: error.message }),
     );
     const [only] = errors.length === 1 ? sentences : [];
     const all = { count: errors.length, errors: sentences.map(({ message }) => message).join(' ') };
@@ -96,7 +96,7 @@ function repeatedKeys(document: Document): readonly Range[] {
 
 /** @throws InputError with the line and column of every error */
 export function parseYaml(text: string): { readonly document: Document; readonly value: Json } {
-  if (text.length > SOURCE_LENGTH_MAX) throw fileError('short.too-long', { maximum: SOURCE_LENGTH_MAX });
+  if (text.length > SOURCE_LENGTH_MAX) throw new ShortError('short.too-long', { maximum: SOURCE_LENGTH_MAX });
   const document = parseDocument(text, {
     prettyErrors: false,
     merge: true,
@@ -105,12 +105,12 @@ export function parseYaml(text: string): { readonly document: Document; readonly
     logLevel: 'error',
   });
   const syntax = (message: string, from: number, to: number): Located => ({
-    error: fileError('short.syntax', { message }),
+    error: new ShortError('short.syntax', { message }),
     from,
     to,
   });
   const errors = [...document.errors, ...document.warnings].map(({ code, message, pos: [from, to] }) =>
-    code === 'MULTIPLE_DOCS' ? { error: fileError('short.documents'), from, to } : syntax(message, from, to),
+    code === 'MULTIPLE_DOCS' ? { error: new ShortError('short.documents'), from, to } : syntax(message, from, to),
   );
   for (const [from, to] of repeatedKeys(document)) errors.push(syntax('Map keys must be unique', from, to));
   if (errors.length > 0) throw new TextError(text, errors);
@@ -132,7 +132,7 @@ function withPlainSpaces(text: string): string {
 export function readShort(written: string, registry: Registry, code?: string): Expanded {
   const text = withPlainSpaces(written);
   const { document, value } = parseYaml(text);
-  if (value === null) throw fileError('file.empty');
+  if (value === null) throw new ShortError('file.empty');
   try {
     return expandShort(code !== undefined && isObject(value) ? { ...value, code } : value, registry, text);
   } catch (error) {
@@ -157,7 +157,7 @@ export async function loadShort(
   const { value } = parseYaml(withPlainSpaces(text));
   const written = codeIn(value);
   if (written === undefined) return readShort(text, await catalog.registry());
-  if (isCodeFile(written) && !readBeside) throw fileError('code.beside', { file: written });
+  if (isCodeFile(written) && !readBeside) throw new ShortError('code.beside', { file: written });
   const code = isCodeFile(written) ? await readBeside!(written) : written;
   return readShort(text, await registryFor({ ...objectOf(value), code }, catalog), code);
 }

@@ -1,0 +1,12 @@
+import type { NoteArgs } from '../../core/model/event.ts';
+import { InputError, type ProblemKey } from './input-error.ts';
+import { texts } from './short-errors/text.en.ts';
+
+export type ShortProblemKey = ProblemKey | keyof typeof texts;
+
+/** An `InputError` that may have a sentence which only the reader of the short form loads. */
+export class ShortError extends InputError {
+  constructor(key: ShortProblemKey, args: NoteArgs = {}) {
+    super(key as ProblemKey, args, Object.hasOwn(texts, key) ? texts[key as keyof typeof texts] : undefined);
+  }
+}
