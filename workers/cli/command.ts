@@ -133,6 +133,7 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     });
   withCaptureFlags(command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own'))
     .option('--simulate', 'of a capture, HAR file or trace: a scenario with each host in its role')
+    .option('--manifests <path>', 'with --simulate: take the instances from Kubernetes manifests or a Compose file')
     .option('--short', 'in the short form, as YAML')
     .option('--json', 'with --short: as JSON. The full form is JSON in any case')
     .action(async (scenario: string, options: ShowOptions) => {

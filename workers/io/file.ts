@@ -21,6 +21,7 @@ import { readRecording } from './recordings/recording.ts';
 import { readScenario } from './scenarios/scenario.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import { registryFor, secondRegistryFor } from './scenarios/needs.ts';
+import { listLoggedSpans } from './traces/access-log.ts';
 
 /** What a file turns out to hold. */
 export type Opened =
@@ -123,6 +124,10 @@ async function loadParsed(
   if (parsed.kind === 'traces') {
     const { readTraces } = await import('./traces/read.ts');
     return { kind: 'capture', scenario: readTraces(parsed.spans, parsed.format, baseName(fileName)) };
+  }
+  if (parsed.kind === 'log') {
+    const { readSpans } = await import('./traces/read.ts');
+    return { kind: 'capture', scenario: readSpans(listLoggedSpans(parsed.text), 'access log', baseName(fileName)) };
   }
   if (parsed.kind === 'network') return { kind: 'graph', graph: await parsed.read() };
   if (parsed.kind === 'config') {

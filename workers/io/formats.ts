@@ -7,7 +7,7 @@ import { isObject, type Json, type JsonObject } from '../core/util/json.ts';
 import { isHar, readHar } from './captures/har.ts';
 import { isShiViz } from './captures/shiviz-events.ts';
 import { readShiViz } from './captures/shiviz.ts';
-import { isCompose, isDefinitions, isHaproxy, isKafka, isNginx } from './configs/detect.ts';
+import { isCompose, isDefinitions, isHaproxy, isKafka, isKubernetes, isNginx } from './configs/detect.ts';
 import type { Imported } from './configs/imported.ts';
 import {
   ADJACENCY_START,
@@ -29,6 +29,7 @@ import { placesIn } from './text/decode.ts';
 import { fileError } from './text/file-error.ts';
 import { parseJson } from './text/json-text.ts';
 import { parseXml } from './text/xml.ts';
+import { hasDurations } from './traces/access-log.ts';
 import { traceFormatOf, type TraceFormat } from './traces/detect.ts';
 
 /** A file whose kind is known. Validating a scenario or a recording takes the protocols that it names. */
@@ -42,6 +43,7 @@ export type Parsed =
   /** A node for Maelstrom: its source, or a WebAssembly module. */
   | { readonly kind: 'node'; readonly program: string | Uint8Array }
   | { readonly kind: 'traces'; readonly format: TraceFormat; readonly spans: Json }
+  | { readonly kind: 'log'; readonly text: string }
   | { readonly kind: 'network'; readonly read: () => Promise<Graph> }
   | { readonly kind: 'config'; readonly system: string; readonly read: () => Promise<Imported> };
 
@@ -130,6 +132,8 @@ function config(load: () => Promise<(text: string) => Imported>): (file: TextFil
 const hasRoot = ({ start }: TextFile, tags: string): boolean =>
   new RegExp(String.raw`^\s*<(\w+:)?(${tags})[\s/>]`).test(start.replace(/<!--[^]*?-->|<[?!][^>]*>/g, ''));
 
+const isTimedLog = ({ start }: TextFile): boolean => isAccessLog(start) && hasDurations(start);
+
 const readTable = network(async () => (await import('./graphs/edge-list.ts')).readGraphTable);
 
 /** The first that recognises a file reads it, so a format with a sure sign stands before one that is known by its shape. */
@@ -196,6 +200,16 @@ export const formats: readonly Format[] = [
     read: config(async () => (await import('./configs/rabbitmq.ts')).importRabbitmq),
   },
   {
+    name: 'Kubernetes',
+    holds: 'configuration',
+    endings: ['.yaml', '.yml'],
+    recognises: {
+      json: (file) => file.holds((document) => 'apiVersion' in document && 'kind' in document),
+      text: ({ text }) => isKubernetes(text) && !/^(parts|run|services)[ \t]*:/m.test(text),
+    },
+    read: config(async () => (await import('./configs/kubernetes.ts')).importKubernetes),
+  },
+  {
     name: 'containerlab',
     holds: 'graph',
     endings: ['.clab.yml'],
@@ -250,6 +264,13 @@ export const formats: readonly Format[] = [
     endings: ['.json', '.jsonl'],
     recognises: { json: ({ json }) => Boolean(traceFormatOf(json)) },
     read: ({ json }) => ({ kind: 'traces', format: traceFormatOf(json)!, spans: json }),
+  },
+  {
+    name: 'access log',
+    holds: 'traffic',
+    endings: [],
+    recognises: { text: isTimedLog, json: isTimedLog },
+    read: ({ text }) => ({ kind: 'log', text }),
   },
   {
     name: 'node-link JSON',

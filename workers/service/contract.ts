@@ -163,7 +163,7 @@ export interface Simulator {
    */
   packet(run: RunId, branch: BranchId, packet: PacketId, event?: number): Promise<PacketDetail | null>;
   /** For a run that replays a capture: an editable scenario with the same hosts, delays, sizes and rates. */
-  simulate(run: RunId): Promise<Answer<Scenario>>;
+  simulate(run: RunId, manifests?: { readonly name: string; readonly bytes: Uint8Array }): Promise<Answer<Scenario>>;
   /**
    * Exports the packets in the computed part of the tape.
    * @returns null if the export was stopped

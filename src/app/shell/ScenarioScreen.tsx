@@ -241,7 +241,7 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
             <DrawerOpener session={session} />
           </section>
           {first.store.getState().info.recorded?.comment === undefined ? null : <Said session={first} />}
-          {warnings?.length ? <Warnings warnings={warnings} /> : null}
+          {warnings?.length ? <Warnings warnings={warnings} predict={() => open('limit')} /> : null}
           {writing && !isCode ? <TextPane session={session} /> : null}
           {showsParts ? <PhoneFields session={session} /> : null}
           <RetryBoundary>

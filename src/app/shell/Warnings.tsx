@@ -6,11 +6,13 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { Comparison, EndpointComparison } from './Comparison.tsx';
 
+type Props = { readonly warnings: readonly Problem[]; readonly predict?: () => void };
+
 /**
  * What a person should know of the scenario that runs. A kind of warning that was put away stays away while the network
  * is drawn on.
  */
-export function Warnings({ warnings }: { readonly warnings: readonly Problem[] }): ReactNode {
+export function Warnings({ warnings, predict }: Props): ReactNode {
   const text = useText();
   const [read, setRead] = useState<readonly string[]>([]);
   const unread = warnings.filter((warning) => !read.includes(kindOf(warning)));
@@ -30,6 +32,11 @@ export function Warnings({ warnings }: { readonly warnings: readonly Problem[] }
       ) : (
         sentences
       )}
+      {endpoints.length > 0 && predict ? (
+        <button type="button" className="btn primary" onClick={predict}>
+          {text(runtimeKey('compared.predict'))}
+        </button>
+      ) : null}
       <IconButton icon="close" name={text('kit.close')} onClick={() => setRead([...read, ...unread.map(kindOf)])} />
     </div>
   );

@@ -21,7 +21,8 @@ const palette: Palette = {
 
 const heightOf = (box: HTMLElement): number => box.clientHeight;
 
-type Props = ChartProps & { readonly setLog: (log: boolean) => void; readonly children: ReactNode };
+type Props = Pick<ChartProps, 'chart'> &
+  Partial<ChartProps> & { readonly setLog: (log: boolean) => void; readonly children?: ReactNode };
 
 /** The drawing that is also saved as a file. Keyboards and screen readers reach its points in the table. */
 export function Curves({ chart, setLog, chosen, choose, children }: Props): ReactNode {
@@ -35,17 +36,18 @@ export function Curves({ chart, setLog, chosen, choose, children }: Props): Reac
   return (
     <div className="experimentchart">
       <div ref={drawing} className="experimentdrawing" aria-hidden />
-      {marks.map(({ point, x, y }) => (
-        <button
-          key={point}
-          type="button"
-          className={point === chosen ? 'experimentmark chosen' : 'experimentmark'}
-          style={{ left: x, top: y }}
-          tabIndex={-1}
-          aria-label={chart.points[point]!.labels.join(', ')}
-          onClick={() => choose(point)}
-        />
-      ))}
+      {choose &&
+        marks.map(({ point, x, y }) => (
+          <button
+            key={point}
+            type="button"
+            className={point === chosen ? 'experimentmark chosen' : 'experimentmark'}
+            style={{ left: x, top: y }}
+            tabIndex={-1}
+            aria-label={chart.points[point]!.labels.join(', ')}
+            onClick={() => choose(point)}
+          />
+        ))}
       <label className="experimentlog">
         <Switch isOn={isLog} disabled={!allowsLog} change={setLog} />
         {text('experiment.log')}

@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { labelValue, usualExpectations } from '../../../workers/analysis/sweep/report/limit.ts';
+import { listEndpoints } from '../../../workers/core/model/recorded.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { OpenRequest, Problem, Variable } from '../../../workers/service/contract.ts';
 import { formatCount } from '../../base/i18n/format.ts';
@@ -19,6 +20,7 @@ import {
   type Experiment,
 } from './experiment.ts';
 import { ExperimentFields } from './ExperimentFields.tsx';
+import { PredictionDialog } from './prediction/PredictionDialog.tsx';
 import { Results } from './Results.tsx';
 import '../open/open.css';
 import './experiment.css';
@@ -31,8 +33,17 @@ type Props = {
   readonly findsLimit?: boolean;
 };
 
+/** "How much can it take?" is a prediction where the scenario was fitted to a recording. */
+export function ExperimentDialog(props: Props): ReactNode {
+  const isFitted = useStore(
+    props.session.store,
+    ({ info }) => listEndpoints(info.scenario.source?.document).length > 0,
+  );
+  return props.findsLimit && isFitted ? <PredictionDialog {...props} /> : <SweepDialog {...props} />;
+}
+
 /** Varies one or two settings of the scenario over several seeds, and draws the curves. */
-export function ExperimentDialog({ session, open, close, findsLimit = false }: Props): ReactNode {
+function SweepDialog({ session, open, close, findsLimit = false }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   const { scenario } = useStore(session.store, (state) => state.info);
@@ -68,7 +79,7 @@ export function ExperimentDialog({ session, open, close, findsLimit = false }: P
           <div />
         )}
         {experiment ? (
-          <Results experiment={experiment} open={openRun} />
+          <Results experiment={experiment} open={openRun} scrollsIntoView />
         ) : (
           <p className="experimentempty">{text('experiment.empty')}</p>
         )}

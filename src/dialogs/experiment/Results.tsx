@@ -4,6 +4,7 @@ import {
   hasFewSamples,
   headlineMetrics,
   isDeterministic,
+  listAtLimit,
   pointsOf,
   sweepCsv,
   unsteadyRuns,
@@ -21,7 +22,12 @@ import { settingName, worded } from './names.ts';
 import { PointCard } from './PointCard.tsx';
 import { ResultTable } from './ResultTable.tsx';
 
-type Props = { readonly experiment: Experiment; readonly open: (request: OpenRequest) => void };
+type Props = {
+  readonly experiment: Experiment;
+  readonly open: (request: OpenRequest) => void;
+  /** On a phone the results stand below the form. */
+  readonly scrollsIntoView?: boolean;
+};
 
 /** One run by itself, as long as it was measured. */
 function requestOf({ scenario, plan }: Experiment, { settings }: Point, seed: number): OpenRequest {
@@ -46,7 +52,7 @@ function cautionsOf(points: readonly Point[], metric: string, text: Translate): 
 }
 
 /** The curves, the table and the files of an experiment. */
-export function Results({ experiment, open }: Props): ReactNode {
+export function Results({ experiment, open, scrollsIntoView = false }: Props): ReactNode {
   const text = useText();
   const { scenario, plan, runs } = experiment;
   const [metric, setMetric] = useState('delayP99Ms');
@@ -54,10 +60,9 @@ export function Results({ experiment, open }: Props): ReactNode {
   const [chosen, choose] = useState<number | null>(null);
   const section = useRef<HTMLElement>(null);
   const isStarting = runs.length === 0;
-  // On a phone the results stand below the form.
   useEffect(() => {
-    if (isStarting) section.current?.scrollIntoView({ block: 'nearest' });
-  }, [isStarting]);
+    if (isStarting && scrollsIntoView) section.current?.scrollIntoView({ block: 'nearest' });
+  }, [isStarting, scrollsIntoView]);
   const axes = worded(scenario, plan.axes, text);
   const points = pointsOf(axes, runs);
   const metrics = [...new Set([...headlineMetrics, ...runs.flatMap((run) => Object.keys(run.metrics))])];
@@ -71,7 +76,8 @@ export function Results({ experiment, open }: Props): ReactNode {
   return (
     <section ref={section} className="experimentresults" aria-label={text('experiment.results')}>
       <p className="experimentfinding">
-        {experiment.limit ? describeLimit(experiment.limit, titles.x, text) : findingOf(chart, text)}
+        {experiment.limit ? describeLimit(experiment.limit, titles.x, text) : null}
+        {experiment.isSearch ? experiment.isRunning && text('experiment.limit.searching') : findingOf(chart, text)}
       </p>
       <div className="experimenttools">
         <MetricChoice metrics={metrics} metric={metric} choose={setMetric} />
@@ -99,7 +105,7 @@ export function Results({ experiment, open }: Props): ReactNode {
           />
         ) : null}
       </Curves>
-      {cautionsOf(points, metric, text).map((caution) => (
+      {cautionsOf(experiment.isSearch ? listAtLimit(points, experiment.limit) : points, metric, text).map((caution) => (
         <p key={caution} className="experimentcaution">
           <Icon name="warning" />
           {caution}

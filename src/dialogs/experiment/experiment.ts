@@ -1,6 +1,6 @@
 /** A sweep on the page: a worker for each core, and what they have measured so far. */
 import { createStore } from 'zustand';
-import { holdsIn, searchLimit, summariseTrials } from '../../../workers/analysis/sweep/report/limit.ts';
+import { LimitSearch } from '../../../workers/analysis/sweep/report/limit.ts';
 import { pointsOf, runAt } from '../../../workers/analysis/sweep/report/points.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import type {
@@ -30,6 +30,8 @@ export type Experiment = {
   readonly plan: SweepPlan;
   readonly total: number;
   readonly runs: readonly SweepRun[];
+  /** The runs are those of a search for a limit. */
+  readonly isSearch?: true;
   /** Of a search for a limit that has come to its end. */
   readonly limit?: Limit;
   readonly isRunning: boolean;
@@ -84,7 +86,7 @@ export function stopExperiment(): void {
   stopCurrent();
 }
 
-type Progress = Pick<Experiment, 'plan' | 'total' | 'runs' | 'limit'>;
+type Progress = Pick<Experiment, 'plan' | 'total' | 'runs' | 'isSearch' | 'limit'>;
 /** Measures the runs of these settings and seeds on all workers, and hands each result over as it comes. */
 type MeasureAll = (
   runs: readonly { readonly set: JsonObject; readonly seed: number }[],
@@ -157,23 +159,26 @@ const TRIALS_USUAL = 8;
 
 /** The values that the search tries are the points of the experiment. */
 export function startLimitSearch(facts: RunFacts, asked: Asked, method: SweepPlan, parameter: Parameter): void {
-  const trials = new Map<number, (Measurement & { readonly seed: number })[]>();
+  const search = new LimitSearch(parameter, facts.scenario);
+  const usual = TRIALS_USUAL * (asked.seeds + search.curves.length - 1);
   let isFound = false;
   const read = (): Progress => {
-    const { axes, runs, limit } = summariseTrials(parameter, trials);
-    const total = isFound ? runs.length : asked.seeds * Math.max(TRIALS_USUAL, trials.size + 1);
-    return { plan: trials.size > 0 ? { ...method, axes } : method, total, runs, ...(isFound && { limit }) };
+    const { axes, runs, limit } = search.summarise();
+    const total = isFound ? runs.length : Math.max(usual, runs.length + asked.seeds);
+    return {
+      plan: runs.length > 0 ? { ...method, axes } : method,
+      total,
+      runs,
+      isSearch: true,
+      ...(isFound && { limit }),
+    };
   };
   runOnWorkers(facts, asked, read, async (measureAll) => {
-    await searchLimit(parameter, async (value) => {
-      const runs = Array.from({ length: asked.seeds }, (_, index) => ({
-        set: { [parameter.name]: value },
-        seed: index + 1,
-      }));
-      await measureAll(runs, (result, at) =>
-        trials.set(value, [...(trials.get(value) ?? []), { ...result, seed: at + 1 }]),
-      );
-      return holdsIn(trials.get(value)!);
+    await search.run(async (set, isEdge) => {
+      const runs = Array.from({ length: isEdge ? 1 : asked.seeds }, (_, index) => ({ set, seed: index + 1 }));
+      const trial: (Measurement & { readonly seed: number })[] = [];
+      await measureAll(runs, (result, at) => trial.push({ ...result, seed: at + 1 }));
+      return trial;
     });
     isFound = true;
   });

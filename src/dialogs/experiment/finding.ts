@@ -24,7 +24,7 @@ export function findingOf({ axes, points, metric, titles }: ChartProps['chart'],
 }
 
 export function describeLimit(
-  { isHighest, label, throughputPerS, beyond }: Limit,
+  { isHighest, label, throughputPerS, beyond, band }: Limit,
   setting: string,
   text: Translate,
 ): string {
@@ -37,6 +37,7 @@ export function describeLimit(
     }),
     beyond && text('experiment.limit.missed', { value: beyond.label, missed: beyond.missed.join(', ') }),
     beyond?.bottleneck && text('experiment.limit.bottleneck', { part: beyond.bottleneck }),
+    band && text('experiment.limit.band', { fewest: band.fewest.label ?? '–', twice: band.twice.label ?? '–' }),
   ];
   return sentences.filter(Boolean).join(' ');
 }

@@ -33,11 +33,12 @@ export function valueName(scenario: Scenario, name: string, label: string, text:
 export function worded(scenario: Scenario, axes: readonly SweepAxis[], text: Translate): readonly SweepAxis[] {
   return axes.map(({ name, values }, index) => ({
     name,
-    values: values.map(({ value, label }) => {
+    values: values.map(({ value, label, set }) => {
+      if (set && index > 0) return { value, set, label: translateOr(`experiment.band.${label}`, label) };
       const words = valueName(scenario, name, label, text);
       // Beside a curve, "3" or "on" alone says nothing.
       const isBare = index > 0 && typeof value !== 'string';
-      return { value, label: isBare ? `${settingName(scenario, name)} ${words}` : words };
+      return { value, ...(set && { set }), label: isBare ? `${settingName(scenario, name)} ${words}` : words };
     }),
   }));
 }

@@ -36,6 +36,12 @@ export const texts = {
   'experiment.limit.nowhere': '{setting}: the expectations hold at no value that was tried.',
   'experiment.limit.missed': 'Missed at {value}: {missed}.',
   'experiment.limit.bottleneck': '{part} gives way first.',
+  'experiment.limit.band':
+    'This rests on assumed numbers of workers: the limit is about {fewest} with the fewest that the recording allows, and about {twice} with twice the assumed.',
+  'experiment.limit.searching': 'Searching for the limit…',
+  'experiment.band.assumed': 'as assumed',
+  'experiment.band.fewest': 'fewest workers',
+  'experiment.band.twice': 'twice as many',
   'experiment.log': 'Log scale',
   'experiment.key': 'line: median of the seeds · band: min to max',
   'experiment.table': 'median of the seeds; choose a value to open its run',

@@ -34,6 +34,12 @@ export const texts = {
   'experiment.limit.nowhere': '{setting}：试过的值都不满足条件。',
   'experiment.limit.missed': '取 {value} 时未满足：{missed}。',
   'experiment.limit.bottleneck': '最先撑不住的是 {part}。',
+  'experiment.limit.band':
+    '这个结果依赖假设的线程数：取记录允许的最少线程数时，上限约为 {fewest}；取假设值的两倍时，约为 {twice}。',
+  'experiment.limit.searching': '正在查找极限值…',
+  'experiment.band.assumed': '按假设值',
+  'experiment.band.fewest': '最少线程数',
+  'experiment.band.twice': '假设值的两倍',
   'experiment.log': '对数坐标',
   'experiment.key': '线：各种子的中位数 · 色带：最小值到最大值',
   'experiment.table': '各种子的中位数；点选数值可打开对应的运行',

@@ -48,7 +48,7 @@ export function OpenFile({ simulator, open, children }: Props): ReactNode {
   return (
     <OpenFileContext value={choose}>
       <OpenRequestContext value={open}>{children}</OpenRequestContext>
-      <FileInput ref={input} label={text('open.file')} take={setFile} />
+      <FileInput ref={input} label={text('open.file')} multiple take={setFile} />
       {hovering ? (
         <div className="dropsheet">
           <p>{text('open.drop')}</p>

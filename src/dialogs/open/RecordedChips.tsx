@@ -1,5 +1,6 @@
-import { use, useState, type ReactNode } from 'react';
+import { use, useRef, useState, type ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
+import { FileInput } from '../../base/ui/FileInput.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { OpenRequestContext } from './OpenFile.tsx';
 import type { Session } from '../../run/state/types.ts';
@@ -9,11 +10,13 @@ export function RecordedChips({ session }: { readonly session: Session }): React
   const text = useText();
   const open = use(OpenRequestContext);
   const [busy, setBusy] = useState(false);
-  const simulate = async (): Promise<void> => {
+  const input = useRef<HTMLInputElement>(null);
+  const simulate = async (manifests?: File): Promise<void> => {
     const { store, simulator } = session;
     setBusy(true);
+    const deployment = manifests && { name: manifests.name, bytes: new Uint8Array(await manifests.arrayBuffer()) };
     // A worker that died has been told of elsewhere.
-    const answer = await simulator.simulate(store.getState().info.run).catch(() => null);
+    const answer = await simulator.simulate(store.getState().info.run, deployment).catch(() => null);
     setBusy(false);
     if (answer?.ok) {
       await open({ name: `${answer.value.id}.json`, bytes: new TextEncoder().encode(JSON.stringify(answer.value)) });
@@ -40,6 +43,16 @@ export function RecordedChips({ session }: { readonly session: Session }): React
         <Icon name="fork" size={13} />
         <span>{text('open.recorded.simulate')}</span>
       </button>
+      <button
+        type="button"
+        className="chip"
+        disabled={busy}
+        title={text('open.recorded.manifests.why')}
+        onClick={() => input.current?.click()}
+      >
+        <span>{text('open.recorded.manifests')}</span>
+      </button>
+      <FileInput ref={input} label={text('open.recorded.manifests')} multiple take={(file) => void simulate(file)} />
     </>
   );
 }

@@ -46,6 +46,8 @@ export const texts = {
   'open.recorded.fixed': 'Recorded, cannot be cut',
   'open.recorded.processes': 'Real processes, cannot be branched',
   'open.recorded.simulate': 'Simulate this setting',
+  'open.recorded.manifests': 'With manifests…',
+  'open.recorded.manifests.why': 'Simulate with the replicas and autoscalers of Kubernetes manifests or a Compose file',
   'open.recorded.simulate.why': 'Each host in its role, at the recorded rates, in a run that you can change',
   'open.run': 'Open',
   'open.opening': 'Opening',

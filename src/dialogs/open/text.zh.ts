@@ -49,6 +49,8 @@ export const texts = {
   'open.recorded.fixed': '已录下，不能切断',
   'open.recorded.processes': '录自真实进程，不能分支',
   'open.recorded.simulate': '模拟这个环境',
+  'open.recorded.manifests': '结合部署清单…',
+  'open.recorded.manifests.why': '按 Kubernetes 清单或 Compose 文件里的副本数和自动扩缩容设置来模拟',
   'open.recorded.simulate.why': '每台主机保持原有角色，速率取自记录，而且可以修改',
   'open.run': '打开',
   'open.opening': '正在打开',

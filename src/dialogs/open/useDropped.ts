@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useText } from '../../base/i18n/text.ts';
+import { joinFiles } from '../../base/util/join-files.ts';
 
 function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.closest('input, textarea, select, [contenteditable]') !== null;
@@ -35,7 +36,7 @@ export function useDropped(take: (file: File) => void): boolean {
       if (!carriesFiles(event)) return;
       event.preventDefault();
       setHovering(false);
-      const dropped = event.dataTransfer?.files[0];
+      const dropped = joinFiles(event.dataTransfer?.files);
       if (dropped) take(dropped);
     };
     const paste = (event: ClipboardEvent): void => {

@@ -1,9 +1,11 @@
 import { attachmentOf } from '../../core/model/attachment.ts';
 import { INLINE_BYTES_MAX, INLINE_PACKETS_MAX } from '../../io/captures/file.ts';
+import { asScenario } from '../../io/file.ts';
+import { withDeployment } from '../../io/simulate/deployment.ts';
 import { simulated } from '../../io/simulate/simulate.ts';
 import { readScenario } from '../../io/scenarios/scenario.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
-import { findScenario } from '../system/input.ts';
+import { findScenario, load } from '../system/input.ts';
 import { CommandError, jsonText, printable } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { captureOptionsOf, type CaptureFlags } from './capture-options.ts';
@@ -12,15 +14,21 @@ import type { Catalog } from '../../protocols/catalog.ts';
 import { shortened } from '../../io/scenarios/short/shorten.ts';
 import { writeShort } from '../../io/scenarios/short/yaml.ts';
 
-export type ShowOptions = CaptureFlags & { readonly simulate?: true; readonly short?: true; readonly json?: true };
+export type ShowOptions = CaptureFlags & {
+  readonly simulate?: true;
+  readonly manifests?: string;
+  readonly short?: true;
+  readonly json?: true;
+};
 
 /** The full form is JSON in any case. */
 export async function show(
   name: string,
-  { simulate, short, json, ...flags }: ShowOptions,
+  { simulate, manifests, short, json, ...flags }: ShowOptions,
   terminal: Terminal,
   catalog: Catalog,
 ): Promise<number> {
+  if (manifests !== undefined && !simulate) throw new CommandError('--manifests goes with --simulate');
   const found = await findScenario(name, catalog, { capture: captureOptionsOf(flags), mask: flags.mask, terminal });
   if (!simulate && attachmentOf(found.scenario)) {
     throw new CommandError(
@@ -29,8 +37,10 @@ export async function show(
     );
   }
   const registry = simulate || (short && !found.scenario.source) ? await catalog.registry() : found.registry;
+  const deployment = manifests === undefined ? undefined : await load(manifests, catalog, asScenario);
+  const fitted = simulate ? simulated(found.scenario, registry) : found.scenario;
   // As it would be read from a file: the keys in the order of the schema.
-  const scenario = readScenario(simulate ? simulated(found.scenario, registry) : found.scenario, registry);
+  const scenario = readScenario(deployment ? withDeployment(fitted, deployment, registry) : fitted, registry);
   warn(warningsOf(scenario, registry), terminal);
   const source = short && shortened(scenario, registry);
   const yaml = source && !json && writeShort(source);

@@ -11,7 +11,7 @@ import {
   valuesMeeting,
   type Point,
 } from '../../analysis/sweep/report/points.ts';
-import type { Limit, SweepAxis, SweepRun } from '../../core/contract/sweep.ts';
+import type { BandEdge, Limit, SweepAxis, SweepRun } from '../../core/contract/sweep.ts';
 import { EXPECTATIONS_MAX } from '../../core/model/expectation.ts';
 import { writeDuration } from '../../core/model/time.ts';
 import { expectationSchema } from '../../io/scenarios/scenario-schema.ts';
@@ -111,8 +111,16 @@ function expectationsOf({ axes, runs, expect = [] }: SweepResult) {
   );
 }
 
+function describeEdge(title: string, { name: setting, label, throughputPerS, beyond, set }: BandEdge): string {
+  const sizes = Object.entries(set).map(([pool, size]) => `${pool}=${JSON.stringify(size)}`);
+  const rate = throughputPerS === null ? '' : ` (${rounded(throughputPerS)} done a second)`;
+  const limit =
+    label === null ? 'no value meets it' : `${beyond ? 'about' : 'as far as was tried,'} ${setting}=${label}${rate}`;
+  return `${title}: ${limit}${beyond?.bottleneck ? `; ${beyond.bottleneck} gives way first` : ''}. [${sizes.join(' ')}]`;
+}
+
 function limitLines(
-  { name: setting, isHighest, label, throughputPerS, beyond }: Limit,
+  { name: setting, isHighest, label, throughputPerS, beyond, band }: Limit,
   expect: readonly string[],
 ): readonly string[] {
   const rate = throughputPerS === null ? '' : ` (${rounded(throughputPerS)} done a second)`;
@@ -124,6 +132,13 @@ function limitLines(
       ? `No value of ${setting} that was tried meets that.`
       : `Limit: ${setting}=${label}, ${which} that meets that${rate}.`,
     ...(beyond ? [`Missed at ${setting}=${beyond.label}: ${beyond.missed.join(', ')}.${givesWay}`] : []),
+    ...(band
+      ? [
+          'This rests on assumed numbers of workers, for which the recording shows no upper limit. Give the real ones with --set.',
+          describeEdge('With the fewest that it allows', band.fewest),
+          describeEdge('With twice the assumed', band.twice),
+        ]
+      : []),
   ];
 }
 
@@ -140,11 +155,11 @@ function expectationLines(result: SweepResult): readonly string[] {
 
 /** What `--json` prints. */
 export function documentOf(result: SweepResult): object {
-  const points = pointsOf(result.axes, result.runs);
+  const points = pointsOf(result.axes, result.runs).filter(({ runs }) => !result.limit || runs.length > 0);
   return {
     ...result,
     points: points.map((point) => summaryOfPoint(point, result.metrics)),
-    ...(result.expect && { expectations: expectationsOf(result) }),
+    ...(result.expect && !result.limit?.band && { expectations: expectationsOf(result) }),
     runs: points.flatMap(({ runs }) => runs),
   };
 }
@@ -168,7 +183,8 @@ export function resultTable(result: SweepResult): string {
     const [median, min, max] = [spread.median, spread.min, spread.max].map(rounded);
     return min === max ? `${median}` : `${median} (${min}–${max})`;
   };
-  const rows = pointsOf(axes, runs).map((point) => [
+  const points = pointsOf(axes, runs).filter((point) => !result.limit || point.runs.length > 0);
+  const rows = points.map((point) => [
     ...point.labels,
     ...metrics.map((metric) => cell(point, metric)),
     point.runs.length,

@@ -1,16 +1,11 @@
 import { splitIntoClusters } from '../../core/kernel/clusters.ts';
-import {
-  holdsIn,
-  labelValue,
-  searchLimit,
-  summariseTrials,
-  usualExpectations,
-} from '../../analysis/sweep/report/limit.ts';
+import { labelValue, LimitSearch, usualExpectations } from '../../analysis/sweep/report/limit.ts';
 import { findLimited, readAxes, readUntil, readWarmUp } from '../../analysis/sweep/plan.ts';
 import {
   hasFewSamples,
   headlineMetrics,
   isDeterministic,
+  listAtLimit,
   pointsOf,
   runAt,
   sweepCsv,
@@ -23,6 +18,7 @@ import { withExpectations } from '../../io/scenarios/expectations.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { warningsOf, type WrittenWarning } from '../../io/scenarios/warnings.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import type { JsonObject } from '../../core/util/json.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import { nearest } from '../../io/text/nearest.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
@@ -155,11 +151,8 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
   }
   const loaded = await findScenario(name, catalog, { terminal: context.terminal });
   const { registry } = loaded;
-  const base = applySettings(
-    loaded.scenario,
-    { set: settingsOf(loaded, options.set ?? []), bugs: options.bug ?? [] },
-    registry,
-  );
+  const given = settingsOf(loaded, options.set ?? []);
+  const base = applySettings(loaded.scenario, { set: given, bugs: options.bug ?? [] }, registry);
   const scenario = withExpectations(base, options.expect ?? (base.expect?.length ? [] : usualExpectations), registry);
   const parameter = findLimited(scenario, options.limit === true ? undefined : options.limit, registry);
   const seeds = seedsOf(options.seeds);
@@ -169,36 +162,30 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
   };
   const metrics = metricsOf(options.metric, [{ scenario, registry }]);
   const warnings = warn(warningsOf(scenario, registry), context.terminal);
-  const trials = new Map<number, readonly (Measurement & { readonly seed: number })[]>();
+  const search = new LimitSearch(parameter, scenario, Object.keys(given));
   const start = performance.now();
   // The search may leave what the other settings allow, as a p50 above its p99 does.
-  const withValue = (value: number): Scenario | null => {
+  const withSettings = (set: JsonObject): Scenario | null => {
     try {
-      return applySettings(scenario, { set: { [parameter.name]: value } }, registry);
+      return applySettings(scenario, { set }, registry);
     } catch (error) {
-      if (error instanceof InputError && trials.size > 0) return null;
+      if (error instanceof InputError && search.summarise().runs.length > 0) return null;
       throw error;
     }
   };
-  await searchLimit(parameter, async (value) => {
-    if (context.signal?.aborted) return false;
-    context.terminal.progress?.(`trying ${parameter.name}=${labelValue(parameter, value)}`);
-    const point = withValue(value);
+  await search.run(async (set, isEdge) => {
+    const point = context.signal?.aborted ? null : withSettings(set);
     if (!point) return null;
+    context.terminal.progress?.(`trying ${parameter.name}=${labelValue(parameter, Number(set[parameter.name]))}`);
     checkHeap(point, registry, method.until ?? point.horizon);
-    const runs: (Measurement & { readonly seed: number })[] = [];
-    await inBatches(share(seeds, shardOf(undefined)), 1, context, async (workerPool, [seed]) => {
-      runs.push({ ...(await workerPool.measure({ ...point, seed: seed! }, { ...method, metrics })), seed: seed! });
+    const trial: (Measurement & { readonly seed: number })[] = [];
+    const chosen = isEdge ? [seeds.first] : share(seeds, shardOf(undefined));
+    await inBatches(chosen, 1, context, async (workerPool, [seed]) => {
+      trial.push({ ...(await workerPool.measure({ ...point, seed: seed! }, { ...method, metrics })), seed: seed! });
     });
-    if (!context.signal?.aborted) {
-      trials.set(
-        value,
-        runs.toSorted((a, b) => a.seed - b.seed),
-      );
-    }
-    return holdsIn(runs);
+    return context.signal?.aborted ? null : trial.toSorted((a, b) => a.seed - b.seed);
   });
-  const { axes, runs, limit } = summariseTrials(parameter, trials);
+  const { axes, runs, limit } = search.summarise();
   return {
     sweep: 1,
     scenario: scenario.id,
@@ -225,8 +212,7 @@ function cautionsOf(
   { axes, runs, metrics, shards, shardCount, limit }: SweepResult,
   isMerged: boolean,
 ): WrittenWarning[] {
-  // A search overloads the system on purpose, so only the limit itself has to be trustworthy.
-  const points = pointsOf(axes, runs).filter(({ labels }) => !limit || labels[0] === limit.label);
+  const points = limit ? listAtLimit(pointsOf(axes, runs), limit) : pointsOf(axes, runs);
   const isOfHeadline = headlineMetrics.some((metric) => metrics.includes(metric));
   const unsteady = points.filter((point) => unsteadyRuns(point) > 0).length;
   const few = points.filter(hasFewSamples).length;

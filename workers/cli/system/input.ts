@@ -1,5 +1,6 @@
-import { closeSync, existsSync, openSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { isKubernetes } from '../../io/configs/detect.ts';
 import { isCodeFile } from '../../io/scenarios/short/detect.ts';
 import type { CaptureOptions, Recording } from '../../service/contract.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../io/text/decode.ts';
@@ -86,9 +87,21 @@ function readRange(file: string, start: number, end: number): Uint8Array {
   }
 }
 
+/** The Kubernetes manifests in a folder and below it, as one file of many documents; null where it has none. */
+function joinManifests(folder: string): Uint8Array | null {
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /\.ya?ml$/i.test(name));
+  const texts = names
+    .toSorted()
+    .map((name) => readSource(path.join(folder, name)))
+    .filter(isKubernetes);
+  return texts.length > 0 ? new TextEncoder().encode(texts.join('\n---\n')) : null;
+}
+
 /** A pipe has no size, and is read at once. */
 function bytesOfFile(file: string): FileBytes {
-  const { size } = statSync(file);
+  const stats = statSync(file);
+  if (stats.isDirectory()) return joinManifests(file) ?? readFileSync(file);
+  const { size } = stats;
   if (size <= BLOCK_BYTES) return readFileSync(file);
   return new BlockCache(size, (start, end) => readRange(file, start, end));
 }

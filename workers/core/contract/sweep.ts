@@ -1,16 +1,16 @@
 /** Sweeps: runs of one scenario over the values of one or two settings, and over seeds. */
 import type { Parameter } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
-import type { Json } from '../util/json.ts';
+import type { Json, JsonObject } from '../util/json.ts';
 import type { OpenRequest } from './open.ts';
 
 /** A setting, and its values as they are typed: `a,b,c` or `FROM..TO:STEP`. */
 export type Varied = { readonly name: string; readonly values: string };
 
-/** The values of a varied setting. `label` is the value as `--set` takes it. */
+/** The values of a varied setting. `label` is the value as `--set` takes it. `set`: the settings that a value stands for, if it is more than one. */
 export type SweepAxis = {
   readonly name: string;
-  readonly values: readonly { readonly value: Json; readonly label: string }[];
+  readonly values: readonly { readonly value: Json; readonly label: string; readonly set?: JsonObject }[];
 };
 
 /** What a run leaves out at its start: a share of its messages or requests, or a time. */
@@ -75,4 +75,8 @@ export type Limit = {
     readonly missed: readonly string[];
     readonly bottleneck: string | null;
   } | null;
+  /** Of a model with assumed numbers of workers: the limits with the fewest that its recording allows, and with twice the assumed. */
+  readonly band?: { readonly fewest: BandEdge; readonly twice: BandEdge };
 };
+
+export type BandEdge = Limit & { readonly set: JsonObject };

@@ -6,7 +6,14 @@ type Result = { readonly suite: Suite; readonly system: string; readonly verdict
 function rowOf({ suite, system, verdicts }: Result): string {
   const agreeing = verdicts.filter(({ differences }) => differences.length === 0).length;
   const departures = Object.entries(suite.departures).map(([warning, text]) => `\`${warning}\`: ${text}`);
-  const cells = [`\`${suite.name}\``, system, suite.compares, verdicts.length, agreeing, departures.join('<br>')];
+  const cells = [
+    `\`${suite.name}\``,
+    system,
+    suite.compares,
+    verdicts.length,
+    agreeing,
+    suite.listsMisses ? 'listed below' : departures.join('<br>'),
+  ];
   return `| ${cells.map((cell) => (cell === '' ? 'none found' : cell)).join(' | ')} |`;
 }
 
@@ -91,6 +98,30 @@ later checks came about 50 ms late, and so on the other side of a fault. In \`ng
 7100); in the other one checks also came late, and there is no warning.
 
 Envoy is not run, because neither Debian nor conda-forge has it. \`like: envoy\` follows its documentation; [Balancers](balancers.md) lists the rules and what they leave out.
+
+## Predictions from a trace
+
+A case is a generated system of two to four Node services with up to three instances each, behind nginx. Their endpoints work, call each other one after the other or
+at once, and some use Redis or a pool of connections to PostgreSQL. Work is sleep, drawn from a uniform, exponential, log-normal or two-peaked distribution. Each instance has a
+bounded pool of workers, and one pool is sized to give way at some tens of requests a second.
+
+The suite measures the load at which the real system saturates. OpenTelemetry's SDK then traces 1,500 requests at 30% of that load, and \`--simulate\` fits a model to the trace.
+The real system and the model get the same Poisson arrivals at the other loads. At the recorded load the model is given nothing; at the others, the sizes of the pools and nothing else.
+
+${summaryOf(results, 'prediction')}
+
+The recorded cases are fresh ones (seeds 1001 to 1010), which were first compared after the fitting was finished. Each real figure is one run of 1,000 to 3,000 requests with random
+times of work, so it varies by chance too. Near saturation, an error of a few percent in a measured time becomes one of tens of percent in the delay. The real systems run with real-time priority.
+The largest miss (seed 1008) has one cause: the trace seemed to rule out the service's real number of blocking workers, so the model, given that number, took them to be free during calls.
+In seed 1002 it seemed to rule out the real number too, and the band begins too high.
+
+A model from a trace cannot know what the recorded load does not show:
+
+- **Contention for the processor.** Work takes as long at every load. The suite's services sleep, so it does not test this; a service that computes slows down earlier than its model.
+- **Locks** and hot rows, which make requests wait for each other only when many run at once.
+- **Garbage collection**, and caches that miss more often, when more requests are in memory.
+- **Limits that were never reached**: pools, queues, rate limits, timeouts and retries. The band covers only the numbers of workers, from the fewest that the trace allows to twice the assumed ones.
+  A system with more room than that saturates beyond the band.
 
 ## Kafka
 

@@ -10,7 +10,10 @@ const results = suites.map((suite) => {
   return { suite, system, verdicts: observations.map((observation) => judge(suite, observation)) };
 });
 
-test.each(results)('every case agrees with $system, or its run warns of a known departure', ({ verdicts }) => {
+// The misses of the others are in the page, which the last test compares.
+const exact = results.filter(({ suite }) => !suite.listsMisses);
+
+test.each(exact)('every case agrees with $system, or its run warns of a known departure', ({ verdicts }) => {
   expect(verdicts).not.toEqual([]);
   expect(
     verdicts.flatMap(({ seed, differences, isUnexplained }) => (isUnexplained ? [{ seed, differences }] : [])),

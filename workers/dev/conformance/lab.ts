@@ -1,5 +1,5 @@
 /** Network namespaces, the programs in them and their files, for one case. Needs root. */
-import { execFile, spawn, spawnSync, type ChildProcess, type StdioOptions } from 'node:child_process';
+import { execFile, execFileSync, spawn, spawnSync, type ChildProcess, type StdioOptions } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -71,4 +71,20 @@ export function inTurn<Result>(begin: () => Promise<Result>): Promise<Result> {
   const turn = lastTurn.then(begin);
   lastTurn = turn.catch(() => {});
   return turn;
+}
+
+let timedCases = 0;
+
+function setRealTime(isOn: boolean): void {
+  execFileSync('chrt', ['--all-tasks', isOn ? '--rr' : '--other', '--pid', isOn ? '1' : '0', String(process.pid)]);
+}
+
+/** On a busy machine only real-time scheduling keeps timers on time. The programs that a case starts inherit it. */
+export async function inRealTime<Result>(run: () => Promise<Result>): Promise<Result> {
+  if (timedCases++ === 0) setRealTime(true);
+  try {
+    return await run();
+  } finally {
+    if (--timedCases === 0) setRealTime(false);
+  }
 }

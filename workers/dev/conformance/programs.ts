@@ -22,3 +22,12 @@ export function installCondaPackages(...packages: readonly string[]): string {
   }
   return join(prefix, 'bin');
 }
+
+/** Installs packages of npm into a temporary folder of this name. @returns the folder */
+export function installNpmPackages(name: string, packages: readonly string[]): string {
+  const prefix = join(tmpdir(), 'netsplit-conformance', name);
+  if (!existsSync(join(prefix, 'package-lock.json'))) {
+    execFileSync('npm', ['install', '--prefix', prefix, '--ignore-scripts', ...packages], { stdio: ['ignore', 2, 2] });
+  }
+  return prefix;
+}

@@ -16,6 +16,8 @@ export interface Suite<Case extends Json = Json, Result extends Json = Json> {
   readonly compares: string;
   /** The known departures from the real system, by the code of the warning that an affected run gives. */
   readonly departures: { readonly [warning: string]: string };
+  /** Both sides are samples of random processes, so figures also differ by chance. The summary lists each miss. */
+  readonly listsMisses?: true;
   /** The number of cases that may run on the real system at the same time. */
   readonly parallel: number;
   /** Installs the real system if it is missing. @returns its name and version */

@@ -5,6 +5,7 @@ import { etcdSuite } from './etcd/suite.ts';
 import { flowControlSuite } from './http2/flow-control.ts';
 import { tlsErrorsSuite } from './http2/tls-errors.ts';
 import { mqttSuite } from './mqtt/suite.ts';
+import { predictionSuite } from './prediction/suite.ts';
 import { rabbitmqSuite } from './rabbitmq/suite.ts';
 import { convergenceSuite } from './routing/convergence/suite.ts';
 import { routingSuite } from './routing/suite.ts';
@@ -30,4 +31,5 @@ export const suites: readonly Suite[] = [
   zookeeperSuite,
   consulSuite,
   tsharkSuite,
+  predictionSuite,
 ];

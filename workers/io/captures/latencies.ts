@@ -69,12 +69,13 @@ export class Ways {
     times.set(answerer, Math.min(time, times.get(answerer) ?? Infinity));
   }
 
-  #segment(index: number, at: Nanoseconds, { src, dst, length, tcp }: Header, place: Place): number | null {
-    const { seq, ack, flags } = tcp!;
+  #segment(index: number, at: Nanoseconds, header: Header, place: Place): number | null {
+    const { src, dst, length, tcp } = header;
+    const { seq, flags } = tcp!;
     if (!this.#directions.has(place.connection)) this.#directions.set(place.connection, [direction(), direction()]);
     const directions = this.#directions.get(place.connection)!;
     const own = directions[place.side];
-    if (flags.ack) this.#acknowledge(directions[1 - place.side]!, ack, at, dst, src);
+    if (flags.ack) this.#acknowledge(directions[1 - place.side]!, at, header);
     const size = flags.reset ? 0 : length + Number(flags.syn) + Number(flags.fin);
     if (size === 0) return null;
     const end = (seq + size) % SEQUENCES;
@@ -94,7 +95,12 @@ export class Ways {
     return at - highest.at < (roundTrip || OVERTAKEN_WITHIN) ? null : index;
   }
 
-  #acknowledge(own: Direction, ack: number, at: Nanoseconds, asker: string, answerer: string): void {
+  #acknowledge(
+    own: Direction,
+    at: Nanoseconds,
+    { src: answerer, dst: asker, srcPort, dstPort, length, tcp }: Header,
+  ): void {
+    const { ack } = tcp!;
     if (own.acknowledged !== null && ahead(ack, own.acknowledged) <= 0) return;
     own.acknowledged = ack;
     const done = own.waiting.filter(({ end }) => ahead(ack, end) >= 0);
@@ -105,6 +111,8 @@ export class Ways {
         this.#twice.push({ first, second, at: sentAt, acknowledged: at, asker, answerer });
       }
     }
+    // A client sends its next request when it likes, so an acknowledgement in it may have waited for any time.
+    if (length > 0 && srcPort > dstPort) return;
     // Of what was sent twice nobody knows which one is answered (Karn's algorithm).
     const last = done.at(-1)!;
     if (last.repeats === null && last.end === ack) this.#answered(asker, answerer, at - last.at);

@@ -10,6 +10,9 @@ export function isCompose(text: string): boolean {
   return /^["']?services["']?[ \t]*:/m.test(text) && !/^(parts|run)[ \t]*:/m.test(text);
 }
 
+export const isKubernetes = (text: string): boolean =>
+  /^[ \t]{0,4}"?apiVersion"?[ \t]*:/m.test(text) && /^[ \t]{0,4}"?kind"?[ \t]*:/m.test(text);
+
 const KAFKA_KEY =
   /^[ \t]*(spring\.kafka\.|(bootstrap\.servers|acks|linger\.ms|group\.id|log\.dirs?|num\.partitions|process\.roles|broker\.id)[ \t]*[=:])/m;
 

@@ -9,6 +9,8 @@ export type Imported = {
   readonly document: JsonObject;
   /** The names of what the file says and the scenario does not. */
   readonly leftOut: readonly string[];
+  /** What each part is was guessed, and a label can correct that. */
+  readonly guessesRoles?: true;
 };
 
 /** A name for a part or a node that none of the others has. Instances add `-1`, `-2` to it. */

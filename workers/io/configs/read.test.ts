@@ -93,7 +93,45 @@ const open = async (name: string, text: string): Promise<Scenario> =>
   asScenario(await loadFile(name, new TextEncoder().encode(text), catalog));
 const documentOf = async (name: string, text: string) => (await open(name, text)).source?.document;
 
+const workload = (kind: string, name: string, container: object, spec: object = {}) =>
+  `apiVersion: apps/v1
+kind: ${kind}
+metadata: { name: ${name}, namespace: shop }
+spec: ${JSON.stringify({ ...spec, template: { metadata: { labels: { app: name } }, spec: { containers: [container] } } })}
+---
+{ apiVersion: v1, kind: Service, metadata: { name: ${name}-svc, namespace: shop }, spec: { selector: { app: ${name} } } }`;
+
+const manifests = [
+  workload('Deployment', 'web', {
+    image: 'shop/web',
+    envFrom: [{ configMapRef: { name: 'addresses' } }, { secretRef: { name: 'keys' } }],
+    env: [{ name: 'GREETING', value: 'db-svc' }],
+  }),
+  workload(
+    'Deployment',
+    'api',
+    {
+      image: 'shop/api',
+      env: [{ name: 'DSN', value: `postgres://api:${SECRET}@db-0.db-svc.shop.svc.cluster.local:5432/shop` }],
+      readinessProbe: { periodSeconds: 2 },
+    },
+    { replicas: 3 },
+  ),
+  workload('StatefulSet', 'db', { image: 'postgres:17' }),
+  'kind: ConfigMap\nmetadata: { name: addresses }\ndata: { API: "http://api-svc.shop:8080/v1" }',
+  `kind: Secret\nmetadata: { name: keys }\nstringData: { DB_HOST: db-svc, PASSWORD: ${SECRET} }`,
+  'kind: Ingress\nmetadata: { name: shop }\nspec: { rules: [{ http: { paths: [{ backend: { service: { name: web-svc } } }] } }] }',
+  `kind: HorizontalPodAutoscaler
+metadata: { name: web }
+spec:
+  scaleTargetRef: { name: web }
+  minReplicas: 2
+  maxReplicas: 6
+  metrics: [{ resource: { name: cpu, target: { averageUtilization: 60 } } }]`,
+].join('\n---\n');
+
 describe.each([
+  ['shop.yaml', manifests, 'Secret, resources'],
   ['definitions.json', definitions, 'users, global_parameters, shovel'],
   ['producer.properties', producer, 'batch.size, bootstrap.servers, sasl.jaas.config'],
   ['nginx.conf', nginx, 'api: keepalive, map, proxy_set_header'],
@@ -112,7 +150,11 @@ describe.each([
 
   test('says what is assumed and what is left out, and nothing else', async () => {
     const warnings = warningsOf(await open(name, text), registry).map(writtenWarning);
-    expect(warnings.map(({ code }) => code)).toEqual(['imported', 'left-out']);
+    expect(warnings.map(({ code }) => code)).toEqual([
+      'imported',
+      'left-out',
+      ...(name.endsWith('.yaml') ? ['guessed-roles'] : []),
+    ]);
     expect(warnings[1]?.text).toContain(leftOut);
   });
 
@@ -188,6 +230,26 @@ test('the services of a Compose file become parts by their images', async () => 
   });
 });
 
+test('workloads become parts, which call the Services that their variables and ConfigMaps name', async () => {
+  expect((await documentOf('shop.yaml', manifests))?.['parts']).toEqual({
+    users: { is: 'clients', rate: '20/s', calls: 'web-svc-ingress' },
+    'web-svc-ingress': { is: 'balancer', like: 'nginx', calls: 'web' },
+    web: { is: 'service', count: { min: 2, max: 6, target: '60%' }, calls: 'api' },
+    api: { is: 'service', count: 3, deregisterAfter: '6s', calls: 'db' },
+    db: { is: 'database' },
+  });
+});
+
+test('a label corrects a guessed role', async () => {
+  const text = `services:
+  dashboard: { image: grafana/grafana, labels: { netsplit.role: service }, depends_on: [store, debug] }
+  store: { image: ours, labels: [netsplit.role=database] }
+  debug: { image: ours, labels: [netsplit.role=none] }`;
+  expect(await documentOf('compose.yaml', text)).toMatchObject({
+    parts: { dashboard: { is: 'service', calls: 'store' }, store: { is: 'database' } },
+  });
+});
+
 test.each([
   ['a.json', '{"queues": []}', 'no queue'],
   ['a.properties', 'greeting=hello', 'no setting of a Kafka'],
@@ -195,6 +257,9 @@ test.each([
   ['a.conf', 'upstream a {\n  server a;\n  server b\n}', 'Line 4, column 1'],
   ['a.conf', 'upstream a {\n  server a\n  server b;\n}', 'lacks its semicolon'],
   ['a.cfg', 'backend a\n  server a x disabled', 'no backend'],
-  ['a.yml', 'services:\n  ui: { image: grafana/grafana }', 'no service'],
+  ['a.yml', 'services:\n  ui: { image: grafana/grafana }', 'no container'],
+  ['a.yml', 'services:\n  a: { labels: [netsplit.role=queue] }', 'must be one of'],
+  ['a.yaml', 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: {{ .Release.Name }}', 'helm template'],
+  ['a.yaml', 'apiVersion: v1\nkind: Pod\n---\nkind: [', 'ine 4'],
   ['a.yml', 'services:\n  a: [', 'ine 2'],
 ])('%s with %j is refused', async (name, text, said) => expect(open(name, text)).rejects.toThrow(said));

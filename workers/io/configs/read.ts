@@ -10,13 +10,17 @@ const NAME_LENGTH_MAX = 100;
 /** @throws InputError */
 export function expandImported(
   system: string,
-  { document, leftOut }: Imported,
+  { document, leftOut, guessesRoles }: Imported,
   fileName: string,
   registry: Registry,
 ): Scenario {
   const names = [...new Set(leftOut.map((name) => name.slice(0, NAME_LENGTH_MAX)))];
   const more = names.length > LEFT_OUT_MAX ? [`… +${names.length - LEFT_OUT_MAX}`] : [];
-  const imported = { from: system, leftOut: [...names.slice(0, LEFT_OUT_MAX), ...more] };
+  const imported = {
+    from: system,
+    leftOut: [...names.slice(0, LEFT_OUT_MAX), ...more],
+    ...(guessesRoles && { guessesRoles }),
+  };
   return expandShort({ title: `${system}: ${fileName.replace(/^.*[/\\]/, '')}`, ...document, imported }, registry)
     .scenario;
 }

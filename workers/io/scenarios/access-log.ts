@@ -27,10 +27,10 @@ const TIME_KEYS = [
 ];
 const CLIENT_KEYS = ['key', 'client_ip', 'clientip', 'remote_addr', 'remote_ip', 'remoteIp', 'ClientHost', 'ip'];
 
-const linesOf = (text: string, most?: number): readonly string[] => text.split(/\r\n?|\n/, most);
+export const linesOf = (text: string, most?: number): readonly string[] => text.split(/\r\n?|\n/, most);
 
 /** The first of these keys, at the top of an entry or one level below. */
-function valueOf(entry: Json, keys: readonly string[]): string | undefined {
+export function valueOf(entry: Json, keys: readonly string[]): string | undefined {
   const holders = isObject(entry) ? [entry, ...Object.values(entry).filter(isObject)] : [];
   const values = keys.flatMap((key) => holders.map((holder) => holder[key]));
   return values.find((value) => typeof value === 'string' || typeof value === 'number')?.toString();
@@ -61,9 +61,12 @@ export function isAccessLog(text: string): boolean {
 
 const SECOND = 1_000_000_000n;
 
+export const isInWholeSeconds = (accesses: readonly Access[]): boolean =>
+  accesses.every(({ at }) => at % SECOND === 0n);
+
 /** A log in whole seconds would make a burst of each second, so the requests of one second are spread over it. */
 function spread(accesses: readonly Access[]): readonly Access[] {
-  if (accesses.some(({ at }) => at % SECOND !== 0n)) return accesses;
+  if (!isInWholeSeconds(accesses)) return accesses;
   const counts = new Map<bigint, bigint>();
   const places = accesses.map(({ at }) => {
     const before = counts.get(at) ?? 0n;
@@ -74,13 +77,15 @@ function spread(accesses: readonly Access[]): readonly Access[] {
 }
 
 /** @throws InputError that names the line */
-export function readAccessLog(text: string): readonly Access[] {
-  const accesses = linesOf(text).flatMap((written, index) => {
+export const readAccessLog = (text: string): readonly Access[] => spread(listAccesses(text));
+
+/** With the times as they are written. @throws InputError that names the line */
+export function listAccesses(text: string): readonly Access[] {
+  return linesOf(text).flatMap((written, index) => {
     if (/^\s*(#|$)/.test(written)) return [];
     const { time = '', client = '' } = fieldsOf(written);
     const at = instantIn(time);
     if (at === null) throw fileError('trace.access', { line: index + 1, found: shown(written) });
     return [{ at, client, line: index + 1 }];
   });
-  return spread(accesses);
 }

@@ -25,15 +25,25 @@ export type Call = {
   readonly topic?: string;
   /** The consumer group or the queue, where the recording names it. */
   readonly group?: string | undefined;
-  /** What a trace says besides. */
+  /** Of HTTP in a capture or an archive: the method and the path. */
+  readonly route?: string;
+  /** What a trace says besides, or what is inferred in its place. */
   readonly span?: NonNullable<Config['requests'][number]['call']>['span'];
 };
 
 /** A request, and its answer as far as it has come. */
-type Turn = { readonly request: Segment; answered: Nanoseconds | null; bytes: number; failed: boolean; skip: boolean };
+type Turn = {
+  readonly request: Segment;
+  readonly route: string;
+  answered: Nanoseconds | null;
+  bytes: number;
+  failed: boolean;
+  skip: boolean;
+};
 
-const turnOf = (request: Segment, path = ''): Turn => ({
+const turnOf = (request: Segment, method = '', path = ''): Turn => ({
   request,
+  route: `${method} ${path}`.trim(),
   answered: null,
   bytes: 0,
   failed: false,
@@ -67,7 +77,7 @@ function http1Turns(segments: readonly Segment[]): readonly Turn[] {
       if (method !== undefined && !isRelease(message)) {
         // Hardly a client pipelines: where the next request comes, the capture has missed the answer before it.
         if (id === '' && turns.at(-1)?.request !== segment) waiting.clear();
-        turns.push(turnOf(segment, textOf(uri)));
+        turns.push(turnOf(segment, textOf(method), textOf(uri)));
         waiting.set(turns.at(-1)!, id);
       }
       if (!(Number(code) >= 200 || Number(code) === 101)) continue;
@@ -88,7 +98,7 @@ function http2Turns(segments: readonly Segment[]): readonly Turn[] {
       const header = (wanted: string): string => textOf(headers.find((one) => one['name'] === wanted)?.['value']);
       const turn = turns.get(fields['streamid']);
       if (!turn && name === 'HEADERS' && segment.sender === 'client') {
-        turns.set(fields['streamid'], turnOf(segment, header(':path')));
+        turns.set(fields['streamid'], turnOf(segment, header(':method'), header(':path')));
       }
       if (!turn || segment.sender === 'client' || (name !== 'HEADERS' && name !== 'DATA')) continue;
       turn.answered = segment.time;
@@ -131,11 +141,13 @@ function kindOf(segments: readonly Segment[]): KindName {
 
 function callsOn(segments: readonly Segment[], latencyOf: LatencyOf): readonly Call[] {
   const format = segments.findLast((segment) => segment.format !== null)?.format;
+  // ZeroMQ's sockets publish, push and route, and no model of parts has them.
+  if (format?.startsWith('zmtp')) return [];
   const pair = format === 'http-1.1' ? http1Turns : /^(http-2|grpc)/.test(format ?? '') ? http2Turns : alternatingTurns;
   const kind = kindOf(segments);
-  return pair(segments).flatMap(({ request: { from, to, time }, answered, bytes, failed, skip }): Call[] => {
+  return pair(segments).flatMap(({ request: { from, to, time }, route, answered, bytes, failed, skip }): Call[] => {
     const latency = answered === null ? null : answered + latencyOf(from, to) - time;
-    return skip ? [] : [{ from, arrow: 'calls', to, kind, time, latency, bytes, failed }];
+    return skip ? [] : [{ from, arrow: 'calls', to, kind, time, latency, bytes, failed, route }];
   });
 }
 
@@ -146,7 +158,7 @@ export function callsIn(segments: readonly Segment[], latencyOf: LatencyOf): rea
 
 /** The requests of an archive or a trace, which name their ends. */
 export function listedCalls(requests: Config['requests']): readonly Call[] {
-  return requests.flatMap(({ call, start, phases, status }): Call[] => {
+  return requests.flatMap(({ call, name: route, start, phases, status }): Call[] => {
     if (!call) return [];
     const { from, to, arrow = 'calls', bytes = 0, topic = '', group, span } = call;
     const kind = kindNames.find((name) => name === call.kind) ?? 'service';
@@ -154,6 +166,8 @@ export function listedCalls(requests: Config['requests']): readonly Call[] {
       start + sum(phases.slice(0, 4)),
       status === 0 || arrow === 'publishes' ? null : sum(phases.slice(4)),
     ];
-    return [{ from, arrow, to, kind, time, latency, bytes, topic, group, span, failed: status === 0 || status >= 500 }];
+    return [
+      { from, arrow, to, kind, time, latency, bytes, topic, group, span, route, failed: status === 0 || status >= 500 },
+    ];
   });
 }

@@ -38,13 +38,17 @@ function captureOfStart(model: Scenario, registry: Registry): Scenario | null {
 }
 
 /** The calls of the simulation, with the names of its parts or nodes. */
-function simulatedCalls(scenario: Scenario, registry: Registry): readonly Call[] {
+function simulatedCalls({ traced, nodeOf }: Setting, scenario: Scenario, registry: Registry): readonly Call[] {
   const capture = captureOfStart(scenario, registry);
   if (!capture) return [];
+  // A balancer that the recording does not show counts as its service.
+  const behind = new Map(
+    [...(traced?.balancers.keys() ?? [])].map((host) => [nodeOf(traced!.enter(host)), nodeOf(host)]),
+  );
   const partOf = (node: NodeId): string => {
     const part = scenario.processes.find(({ protocol, nodes }) => protocol === 'service' && nodes.includes(node))
       ?.config['part'];
-    return typeof part === 'string' ? part : node;
+    return typeof part === 'string' ? (behind.get(part) ?? part) : node;
   };
   const ids = new Map(scenario.topology.nodes.map(({ id }, at) => [idOf(ipOf(at + 1)), partOf(id)]));
   return trafficIn(capture).calls.map((call) => ({
@@ -74,10 +78,11 @@ function figuresOf(calls: readonly Call[], length: Nanoseconds): JsonObject {
   };
 }
 
-export function compared({ calls, nodeOf }: Setting, scenario: Scenario, registry: Registry): readonly JsonObject[] {
+export function compared(setting: Setting, scenario: Scenario, registry: Registry): readonly JsonObject[] {
+  const { calls, nodeOf } = setting;
   const labels = new Map(scenario.topology.nodes.map(({ id, label }) => [id, label]));
   const labelOf = (node: NodeId): string => labels.get(node) ?? node;
-  const again = simulatedCalls(scenario, registry);
+  const again = simulatedCalls(setting, scenario, registry);
   const [length, simulatedLength] = [loadLengthOf(calls), loadLengthOf(again)];
   const simulated = flowsOf(again);
   const recorded = [...flowsOf(calls.map((call) => ({ ...call, from: nodeOf(call.from), to: nodeOf(call.to) })))];

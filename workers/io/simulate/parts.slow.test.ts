@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../core/model/scenario.ts';
-import type { JsonObject } from '../../core/util/json.ts';
+import { isObject, type JsonObject } from '../../core/util/json.ts';
 import { registry } from '../../protocols/registry.ts';
 import { runOf } from '../../protocols/systems/testing/system.ts';
 import { asScenario } from '../file.ts';
@@ -11,6 +11,7 @@ import { warningsOf } from '../scenarios/warnings.ts';
 import { loaded } from '../testing/load.ts';
 import { readCapture } from '../captures/read.ts';
 import { asPcap, captured, packetsIn } from '../captures/testing/files.ts';
+import { distinct, every } from './messages.ts';
 import { simulated } from './simulate.ts';
 
 type Parts = { readonly [name: string]: JsonObject };
@@ -28,7 +29,8 @@ test('one client asks two servers, five times each', async () => {
 });
 
 test('an answer that the capture missed does not delay the others', async () => {
-  expect(warningsOf(await ofFile('gap.pcap'), registry)[0]!.args['latency']).toBe('4ms');
+  const flow = warningsOf(await ofFile('gap.pcap'), registry).find(({ key }) => key === 'warning.compared');
+  expect(flow!.args['latency']).toBe('4ms');
 });
 
 test('a broker whose consumer subscribed earlier gets its queue and its messages', async () => {
@@ -63,9 +65,13 @@ function shapeOf(parts: Parts, placeOf: (name: string) => number): readonly stri
       .map((end) => (end as string).replace(/^[^/]+/, (name) => String(placeOf(name))))
       .toSorted();
   return Object.entries(parts)
-    .map(([name, { is, calls, publishes, consumes }]) =>
-      JSON.stringify([placeOf(name), is, ends(calls), ends(publishes), ends(consumes).length]),
-    )
+    .map(([name, { is, calls, publishes, consumes, endpoints = {} }]) => {
+      // How often a part is called shows in the rates.
+      const named = isObject(calls) ? Object.keys(calls) : [calls ?? every(endpoints, 'call')].flat();
+      const called = distinct(named.map((end) => (end as string).split('/')[0]));
+      const published = publishes ?? distinct(every(endpoints, 'publish'));
+      return JSON.stringify([placeOf(name), is, ends(called), ends(published), ends(consumes).length]);
+    })
     .toSorted();
 }
 
@@ -95,9 +101,11 @@ test.each(systems)('%s: a capture that begins late gives the same parts, and rat
     const scenario = readBack(parts);
     const placeOf = (name: string): number => Object.keys(parts).indexOf(name) + 1 || Number(name.split('.').at(-1));
     expect(shapeOf(partsOf(scenario), placeOf)).toEqual(shapeOf(parts, placeOf));
-    const clients = Object.values(partsOf(scenario)).find(({ is }) => is === 'clients')!;
     const flows = warningsOf(scenario, registry).filter(({ key }) => key === 'warning.compared');
-    const pairs = [[rate, clients['rate']], ...flows.map(({ args }) => [args['rate'], args['simulatedRate']])];
+    const pairs = [
+      [rate, flows.find(({ args }) => args['from'] === '10.0.0.1')!.args['simulatedRate']],
+      ...flows.map(({ args }) => [args['rate'], args['simulatedRate']]),
+    ];
     expect(flows.length).toBeGreaterThan(1);
     for (const pair of pairs) {
       const [recorded, again] = pair.map((value) => Number.parseFloat(value as string));

@@ -8,7 +8,7 @@ import { flowsOf } from './traffic.ts';
 const HOSTS_MAX = 90;
 
 /** More calls of one server for each request are no part of answering it. */
-export const REPEATS_MAX = 100;
+const REPEATS_MAX = 100;
 
 const PRODUCER = 'producer';
 

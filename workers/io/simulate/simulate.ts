@@ -1,5 +1,6 @@
 /** From a capture, an HTTP archive or a trace to a scenario in the short form, which can be cut and changed. */
 import { compareEndpoints } from './fit/check.ts';
+import { balancerBefore } from './fit/model.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
@@ -22,7 +23,7 @@ function partNames(hosts: readonly NodeSpec[]): (host: NodeId) => string {
   const labels = new Map<NodeId, string>();
   for (const { id, label, name = label } of hosts) {
     const own = namesakes.get(label)!.length > 1 ? name : label;
-    labels.set(id, own).set(producerOf(id), producerOf(own));
+    labels.set(id, own).set(producerOf(id), producerOf(own)).set(balancerBefore(id), balancerBefore(own));
   }
   const names = new Map<NodeId, string>();
   const taken = new Set(['all', '']);
@@ -38,7 +39,7 @@ function partNames(hosts: readonly NodeSpec[]): (host: NodeId) => string {
 }
 
 /** The hosts that the scenario lacks, and the calls that it lacks between those that it has. */
-function leftOutOf(hosts: readonly NodeSpec[], { calls }: Traffic, setting: Setting): readonly string[] {
+function leftOutOf(hosts: readonly NodeSpec[], { calls, ignored = [] }: Traffic, setting: Setting): readonly string[] {
   const has = (host: NodeId): boolean => setting.hosts.includes(host);
   const kept = flowsOf(setting.calls);
   const dropped = [...flowsOf(calls)].flatMap(([key, [call]]) => {
@@ -47,7 +48,7 @@ function leftOutOf(hosts: readonly NodeSpec[], { calls }: Traffic, setting: Sett
       ? [`${setting.nodeOf(from)} → ${setting.nodeOf(to)}`]
       : [];
   });
-  const names = [...dropped, ...hosts.flatMap(({ id, label }) => (has(id) ? [] : [label]))];
+  const names = [...ignored, ...dropped, ...hosts.flatMap(({ id, label }) => (has(id) ? [] : [label]))];
   return names.length > LEFT_OUT_MAX ? [...names.slice(0, LEFT_OUT_MAX), `… +${names.length - LEFT_OUT_MAX}`] : names;
 }
 
@@ -75,17 +76,14 @@ export function simulated(capture: Scenario, registry: Registry): Scenario {
   const hosts = capture.topology.nodes;
   const traffic = trafficIn(capture);
   const setting = brokerSetting(traffic, hosts, registry) ?? systemSetting(traffic, partNames(hosts));
+  if (!setting && traffic.ignored?.length) throw fileError('capture.not-simulated', { names: traffic.ignored });
   if (!setting) throw fileError('capture.no-setting');
   const document = { ...textsOf(capture, traffic), ...setting.document };
   const leftOut = leftOutOf(hosts, traffic, setting);
   const { scenario } = expandShort(document, registry);
   const { traced } = setting;
-  const samples = setting.calls.flatMap((call) => {
-    const endpoint = call.arrow === 'calls' ? traced?.nameCall(call) : undefined;
-    return endpoint?.includes('/') ? [{ endpoint, latency: call.latency ?? 0, failed: call.failed === true }] : [];
-  });
   const recorded = {
-    ...(traced && { endpoints: compareEndpoints(samples, scenario, registry), workers: traced.workers }),
+    ...(traced && { endpoints: compareEndpoints(traced.listSamples(), scenario, registry), workers: traced.workers }),
     compared: compared(setting, scenario, registry),
     ...(setting.guessed.length > 0 && { guessed: setting.guessed }),
     ...(leftOut.length > 0 && { leftOut }),

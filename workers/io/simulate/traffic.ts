@@ -16,6 +16,8 @@ export type Traffic = {
   /** Those of brokers and their clients. */
   readonly messages: readonly Message[];
   readonly latencyOf: LatencyOf;
+  /** The protocols that were seen and are not simulated. */
+  readonly ignored?: readonly string[];
   /** Only so many of the first packets were looked at. */
   readonly sampled?: number;
 };
@@ -64,7 +66,8 @@ export function trafficIn(capture: Scenario): Traffic {
   const work = others.filter(({ port }) => !BACKGROUND_PORTS.includes(port));
   const calls = callsIn(work.length > 0 || transfers.length > 0 ? work : others, latencyOf);
   const between = byTime([...calls, ...transfers]).filter(({ from, to }) => from !== to);
-  return { calls: between, messages, latencyOf, ...(sample && { sampled: sample.length }) };
+  const ignored = segments.some(({ format }) => format?.startsWith('zmtp')) ? ['ZeroMQ'] : [];
+  return { calls: between, messages, latencyOf, ignored, ...(sample && { sampled: sample.length }) };
 }
 
 /** The calls of one program to one server, or all that it publishes or consumes. */

@@ -69,6 +69,7 @@ export const texts = {
     'Line {line}, column {column}: these bytes are not {encoding}, so the file was written in another encoding; save it as UTF-8.',
   'file.packed': 'The file is compressed ({format}); unpack it, or save it as text (a table as CSV).',
   'compared.name': 'Endpoint: recorded | simulated',
+  'compared.predict': 'Compare and predict',
   'compared.count': 'Requests',
   'compared.failed': 'Failed',
   'compared.flow': 'Traffic, before any change',

@@ -61,6 +61,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
     '第 {line} 行第 {column} 列：这些字节不符合 {encoding} 编码，文件使用的是其他编码；请另存为 UTF-8。',
   'file.packed': '这个文件是压缩文件（{format}）；请先解压，或者另存为文本，表格请存为 CSV。',
   'compared.name': '接口：记录 | 模拟',
+  'compared.predict': '对比与预测',
   'compared.count': '请求数',
   'compared.failed': '失败数',
   'compared.flow': '流量（未修改时）',

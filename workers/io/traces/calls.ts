@@ -23,6 +23,8 @@ export type SpanCall = {
   readonly failed: boolean;
   /** The time that is in the caller's span and not in the callee's; null where there is only one. */
   readonly roundTrip: Nanoseconds | null;
+  /** Of a query: the span before it, in which its caller waited for a connection. */
+  readonly checkout?: Placed;
 };
 
 const NAME_LENGTH_MAX = 80;
@@ -90,6 +92,17 @@ function transferOf(at: Placed): SpanCall {
   };
 }
 
+/** Some drivers write a span for getting a connection, which is no query. */
+const isCheckout = ({ span }: Placed): boolean =>
+  span.kind === 'client' &&
+  /^(pg(-pool)?\.connect|sql\.connector\.connect|pool\.acquire)$|getConnection$/.test(span.name);
+
+function findCheckout({ parent, start }: Placed): Placed | undefined {
+  const earlier = (parent?.children ?? []).filter((other) => other.span.kind === 'client' && other.start < start);
+  const [last] = earlier.toSorted((a, b) => b.start - a.start);
+  return last && isCheckout(last) ? last : undefined;
+}
+
 function callOf(at: Placed): SpanCall | null {
   const { span, parent, children } = at;
   const own = {
@@ -121,8 +134,9 @@ function callOf(at: Placed): SpanCall | null {
   }
   if (span.kind !== 'client') return parent ? null : { ...own, from: CLIENTS, to: span.service };
   const isInnermost = children.every((child) => child.span.service === span.service && child.span.kind === 'internal');
-  const peer = isInnermost ? peerOf(span) : null;
-  return peer && { ...own, from: span.service, served: null, ...peer };
+  const peer = isInnermost && !isCheckout(at) ? peerOf(span) : null;
+  const checkout = peer?.kind === 'database' ? findCheckout(at) : undefined;
+  return peer && { ...own, from: span.service, served: null, ...peer, ...(checkout && { checkout }) };
 }
 
 export function callsOf(spans: readonly Placed[]): readonly SpanCall[] {
@@ -134,8 +148,12 @@ export function nameEndpoint({ served, at }: SpanCall): string {
   const { span } = served ?? at;
   const [method, route] = [tagOf(span, 'http.request.method', 'http.method'), tagOf(span, 'http.route')];
   if (route !== undefined) return method === undefined ? route : `${method} ${route}`;
-  return span.name.replace(/\?.*/s, '').replace(/\/(\d+|[\da-f-]{16,})(?=\/|$)/gi, '/{id}');
+  return withoutIds(span.name);
 }
+
+/** A path without its query, and with `{id}` for numbers and long tokens. */
+export const withoutIds = (path: string): string =>
+  maskUrls(path.replace(/[?#;].*/s, '')).replace(/\/(\d+|[\da-f-]{16,}|[\w=-]{32,})(?=\/|$)/gi, '/{id}');
 
 /** For each call, the place of the call during which it was made; null where it begins a trace. */
 export function findCauses(calls: readonly SpanCall[]): readonly (number | null)[] {

@@ -10,7 +10,7 @@ import type { Warning } from '../scenarios/warnings.ts';
 import { fileError } from '../text/file-error.ts';
 import { callsOf, findCauses, nameEndpoint, statusOf, type SpanCall } from './calls.ts';
 import type { TraceFormat } from './detect.ts';
-import { spansIn } from './spans.ts';
+import { spansIn, type Span } from './spans.ts';
 import { forestOf, type Forest, type Placed } from './tree.ts';
 
 const SPANS_MAX = 50_000;
@@ -64,7 +64,7 @@ function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requ
   const called = new Set(calls.map(({ at }) => at));
   return [
     ...calls.map((whole, id) => {
-      const { at, served, duration, failed, roundTrip: _roundTrip, ...call } = whole;
+      const { at, served, duration, failed, roundTrip: _roundTrip, checkout, ...call } = whole;
       const cause = causes[id] ?? null;
       const span = {
         id,
@@ -72,6 +72,7 @@ function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requ
         ...(cause !== null && { cause }),
         ...(served && { instance: instances.indexOf(served.span.instance), start: served.start }),
         ...(served && call.arrow === 'calls' && { duration: Math.round(served.span.duration) }),
+        ...(checkout && { waited: at.start - checkout.start }),
       };
       return { ...rowOf(at, duration, failed), call: { ...call, from: idOf(call.from), to: idOf(call.to), span } };
     }),
@@ -79,12 +80,7 @@ function requestsOf({ spans }: Forest, calls: readonly SpanCall[]): Config['requ
   ].toSorted((a, b) => a.start - b.start);
 }
 
-function reportOf(
-  format: TraceFormat,
-  all: number,
-  { spans, orphans, skewed }: Forest,
-  calls: number,
-): readonly Warning[] {
+function reportOf(format: string, all: number, { spans, orphans, skewed }: Forest, calls: number): readonly Warning[] {
   const traces = new Set(spans.map(({ span }) => span.trace)).size;
   const counted = [
     ['warning.spans-left-out', all - spans.length],
@@ -99,7 +95,11 @@ function reportOf(
 
 /** @throws InputError */
 export function readTraces(document: Json, format: TraceFormat, title: string): Scenario {
-  const all = spansIn(document, format);
+  return readSpans(spansIn(document, format), format, title);
+}
+
+/** @throws InputError */
+export function readSpans(all: readonly Span[], format: string, title: string): Scenario {
   if (all.length > SPANS_MAX) throw fileError('spans.too-many', { count: all.length, maximum: SPANS_MAX });
   const forest = forestOf(all.filter(({ start }) => Number.isFinite(start)));
   if (forest.spans.length === 0) throw fileError('spans.empty', { format });

@@ -67,10 +67,10 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
       );
     },
 
-    async simulate(run) {
+    async simulate(run, manifests) {
       const { scenario } = runs.find(run, 0).run;
-      const { simulated } = await loadFiles();
-      return answerOrProblem(async () => simulated(scenario, await service.catalog.registry()));
+      const { fitModel } = await loadFiles();
+      return answerOrProblem(async () => fitModel(scenario, manifests, service.catalog));
     },
 
     async branch(run, parent, edit) {

@@ -104,6 +104,12 @@ function curve(marks: readonly Drawn[], series: number, isNumeric: boolean, { se
   );
 }
 
+/** The area between the curves with the fewest workers and with the most. */
+function shadeBand([, fewest = [], twice = []]: readonly (readonly Mark[])[], { series: [colour] }: Palette): string {
+  const corners = [...fewest, ...twice.toReversed()].map(({ x, y }) => pair(x, y));
+  return twice.length > 1 ? `<polygon points="${corners.join(' ')}" fill="${colour}" fill-opacity="0.08"/>` : '';
+}
+
 /** The heights of the curves' names: beside their ends, moved apart, and above `bottom`. */
 function heightsBeside(ends: readonly number[], bottom: number): readonly number[] {
   const heights = [...ends];
@@ -174,6 +180,7 @@ export function sweepChart(request: ChartRequest): Chart {
         `<path d="M${pair(left, yOf(bound))}H${right}" stroke="${palette.ink}" stroke-dasharray="6 4"/>` +
         label(text, left + 6, yOf(bound) - 5, palette.ink),
     ),
+    ...(axes[1]?.values[0]?.set ? [shadeBand(curves, palette)] : []),
     ...curves.map((marks, series) => curve(marks, series, isNumeric, palette)),
     ...names.map((name, series) => {
       const [colour, y] = [palette.series[series % palette.series.length]!, heights[series]!];

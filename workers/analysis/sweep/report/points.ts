@@ -1,5 +1,5 @@
 /** The runs of a sweep, gathered into points. The command line and the page share this folder. */
-import type { SweepAxis, SweepRun } from '../../../core/contract/sweep.ts';
+import type { Limit, SweepAxis, SweepRun } from '../../../core/contract/sweep.ts';
 import type { HeadlineFigures } from '../../../core/model/headline.ts';
 import { csvOf } from '../../../core/util/csv.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
@@ -25,8 +25,11 @@ export type Point = {
 /** All combinations of values, those of the first setting fastest, each with those of its runs that are done. */
 export function pointsOf([along, across]: readonly SweepAxis[], runs: readonly SweepRun[] = []): readonly Point[] {
   const points = (across?.values ?? [null]).flatMap((second) =>
-    along!.values.map(({ value, label }) => ({
-      settings: { [along!.name]: value, ...(second && { [across!.name]: second.value }) },
+    along!.values.map(({ value, label, set }) => ({
+      settings: {
+        ...(set ?? { [along!.name]: value }),
+        ...(second && (second.set ?? { [across!.name]: second.value })),
+      },
       labels: second ? [label, second.label] : [label],
       runs: new Array<SweepRun>(),
     })),
@@ -51,6 +54,11 @@ export function spreadOf({ runs }: Point, metric: string): Spread | null {
     min: values[0]!,
     max: values.at(-1)!,
   };
+}
+
+/** A search overloads the system on purpose, so only the point of its limit has to be trustworthy. */
+export function listAtLimit(points: readonly Point[], limit: Limit | undefined): readonly Point[] {
+  return points.filter(({ settings }) => limit && settings[limit.name] === limit.value).slice(0, 1);
 }
 
 /** How many runs of a point reached no steady state. */

@@ -1,11 +1,11 @@
 /** Plays a case through a real proxy, in real time. Each case has loopback addresses of its own. */
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { createServer, type AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { END, type Answer, type CaseRequest, type Change, type Outcome, type ProxyCase } from './cases.ts';
 import { startHost, type Host } from './host.ts';
+import { inRealTime } from '../lab.ts';
 import { Server, type Address, type Schedule } from './servers.ts';
 
 export type Proxy = {
@@ -116,23 +116,18 @@ async function playOnce(proxy: Proxy, given: ProxyCase, slot: number): Promise<O
 }
 
 const STAGGER = 430;
-let playing = 0;
-
-/** On a busy machine only real-time scheduling keeps timers within `DELAY_MAX`. The proxies inherit it. */
-function setRealTime(isOn: boolean): void {
-  execFileSync('chrt', ['--all-tasks', isOn ? '--rr' : '--other', '--pid', isOn ? '1' : '0', String(process.pid)]);
-}
 
 export async function runProxy(proxy: Proxy, given: ProxyCase, slot: number): Promise<Outcome> {
-  if (playing++ === 0) setRealTime(true);
+  return inRealTime(() => playUntilOnTime(proxy, given, slot));
+}
+
+async function playUntilOnTime(proxy: Proxy, given: ProxyCase, slot: number): Promise<Outcome> {
   if (!hosts.has(slot)) hosts.set(slot, startHost());
   // Cases that begin together would delay each other.
   await sleep((slot * STAGGER) % 3000);
   for (let plays = 1; plays <= PLAYS_MAX; plays++) {
     const outcome = await playOnce(proxy, given, slot);
-    if (!outcome) continue;
-    if (--playing === 0) setRealTime(false);
-    return outcome;
+    if (outcome) return outcome;
   }
   throw new Error(`The machine is too busy: it has delayed a case ${PLAYS_MAX} times`);
 }

@@ -48,7 +48,11 @@ export const plainKeys = {
   /** The system from whose configuration file the scenario was made, and what the scenario lacks of that file. */
   imported: {
     type: 'object',
-    fields: { from: { type: 'text' }, leftOut: { type: 'text', list: true, optional: true } },
+    fields: {
+      from: { type: 'text' },
+      leftOut: { type: 'text', list: true, optional: true },
+      guessesRoles: { type: 'boolean', optional: true },
+    },
     default: null,
   },
   recorded: recordedKey,
@@ -187,8 +191,11 @@ function importWarnings({ imported }: JsonObject): ProtocolWarning[] {
   if (!isObject(imported) || typeof imported['from'] !== 'string') return [];
   const { from } = imported;
   const names = itemsOf(imported['leftOut'], []).flatMap(([name]) => (typeof name === 'string' ? name : []));
-  const assumed = { key: 'warning.imported', args: { from } } as const;
-  return names.length > 0 ? [assumed, { key: 'warning.left-out', args: { from, names } }] : [assumed];
+  return [
+    { key: 'warning.imported', args: { from } },
+    ...(names.length > 0 ? [{ key: 'warning.left-out', args: { from, names } } as const] : []),
+    ...(imported['guessesRoles'] === true ? [{ key: 'warning.guessed-roles', args: {} } as const] : []),
+  ];
 }
 
 function warningsOf(
@@ -205,7 +212,7 @@ function warningsOf(
     ...('transport' in document && !('parts' in document)
       ? [{ key: 'warning.transport-without-parts', args: {} } as const]
       : []),
-    ...recordedWarnings(document['recorded']),
+    ...recordedWarnings(document),
     ...(isObject(links) && 'between' in links && hasOneRegion
       ? [{ key: 'warning.one-region', args: {} } as const]
       : []),

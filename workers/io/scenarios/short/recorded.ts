@@ -1,10 +1,11 @@
 /** The key `recorded`: how a scenario that was made of a capture or a trace compares with it. */
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
+import { listPoolSizes, type PoolSize } from '../../../core/model/recorded.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import { itemsOf, objectOf } from './reader.ts';
 
 /** What a recording does not show. Each has the sentence `warning.guessed-NAME`. */
-export const GUESSES = ['workers', 'work', 'rate', 'groups', 'producer', 'sampling'] as const;
+export const GUESSES = ['workers', 'work', 'rate', 'groups', 'producer', 'sampling', 'proxy', 'causes'] as const;
 
 const figures = {
   type: 'object',
@@ -14,9 +15,16 @@ const figures = {
 
 const flow = { from: { type: 'text' }, to: { type: 'text' }, recorded: figures, simulated: figures } as const;
 
+/** `curve`: the delays at `CURVE_PERCENTS`. */
 const summary = {
   type: 'object',
-  fields: { count: { type: 'integer' }, failed: { type: 'integer' }, p50: { type: 'text' }, p99: { type: 'text' } },
+  fields: {
+    count: { type: 'integer' },
+    failed: { type: 'integer' },
+    p50: { type: 'text' },
+    p99: { type: 'text' },
+    curve: { type: 'text', optional: true },
+  },
 } as const;
 
 /** `misses`: by more than 20%. */
@@ -27,11 +35,12 @@ const endpoint = {
   misses: { type: 'boolean', optional: true },
 } as const;
 
-/** A number of workers is inferred from queueing, or else assumed, and then the recording shows `atLeast` so many. */
+/** A number of workers is inferred from queueing, or else assumed, and then the recording shows `atLeast` so many. `given`: it was confirmed. */
 const workers = {
   name: { type: 'text' },
   value: { type: 'integer' },
   atLeast: { type: 'integer', optional: true },
+  given: { type: 'boolean', optional: true },
 } as const;
 
 export const recordedKey = {
@@ -41,6 +50,9 @@ export const recordedKey = {
     workers: { type: 'object', list: true, fields: workers, optional: true },
     compared: { type: 'object', list: true, fields: flow, optional: true },
     guessed: { type: 'text', list: true, choices: GUESSES, optional: true },
+    /** The services whose instances are those of manifests, and those that the manifests lack. */
+    deployed: { type: 'text', list: true, optional: true },
+    notDeployed: { type: 'text', list: true, optional: true },
     leftOut: { type: 'text', list: true, optional: true },
   },
   default: null,
@@ -79,29 +91,37 @@ function endpointWarnings(endpoints: readonly JsonObject[]): readonly ProtocolWa
   ];
 }
 
-function workerWarnings(all: readonly JsonObject[]): readonly ProtocolWarning[] {
-  const inferred = all.flatMap(({ name, value, atLeast }) =>
-    atLeast === undefined ? `${textOf(name)}=${textOf(value)}` : [],
-  );
-  const assumed = all.flatMap(({ name, value, atLeast }) =>
-    atLeast === undefined ? [] : `${textOf(name)}=${textOf(value)} (≥ ${textOf(atLeast)})`,
+function poolWarnings(sizes: readonly PoolSize[]): readonly ProtocolWarning[] {
+  const list = (wanted: PoolSize['origin']): readonly string[] =>
+    sizes.flatMap(({ name, value, origin, atLeast }) =>
+      origin === wanted ? `${name}=${value}${atLeast === null ? '' : ` (≥ ${atLeast})`}` : [],
+    );
+  const [assumed, inferred] = [list('assumed'), list('inferred')];
+  const tooFew = sizes.flatMap(({ name, value, atLeast, isBlocking }) =>
+    isBlocking && atLeast !== null && value < atLeast
+      ? ({ key: 'warning.too-few-workers', args: { name, value, atLeast } } as const)
+      : [],
   );
   return [
+    ...tooFew,
     ...(assumed.length > 0 ? [{ key: 'warning.assumed-workers', args: { assumed } } as const] : []),
     ...(inferred.length > 0 ? [{ key: 'warning.inferred-workers', args: { inferred } } as const] : []),
   ];
 }
 
-export function recordedWarnings(recorded: Json | undefined): readonly ProtocolWarning[] {
-  const { compared, endpoints, workers: known, guessed, leftOut } = objectOf(recorded);
-  const names = listOf(leftOut).map(textOf);
+export function recordedWarnings(document: JsonObject): readonly ProtocolWarning[] {
+  const { compared, endpoints, guessed, leftOut, deployed, notDeployed } = objectOf(document['recorded']);
+  const naming = (key: ProtocolWarning['key'], list: Json | undefined): readonly ProtocolWarning[] =>
+    listOf(list).length > 0 ? [{ key, args: { names: listOf(list).map(textOf) } }] : [];
   return [
     ...endpointWarnings(listOf(endpoints).map(objectOf)),
-    ...workerWarnings(listOf(known).map(objectOf)),
+    ...poolWarnings(listPoolSizes(document)),
     ...listOf(compared).map(comparisonOf),
     ...GUESSES.filter((guess) => listOf(guessed).includes(guess)).map(
       (guess) => ({ key: `warning.guessed-${guess}`, args: {} }) as const,
     ),
-    ...(names.length > 0 ? [{ key: 'warning.not-simulated', args: { names } } as const] : []),
+    ...naming('warning.deployed', deployed),
+    ...naming('warning.not-deployed', notDeployed),
+    ...naming('warning.not-simulated', leftOut),
   ];
 }

@@ -9,6 +9,7 @@ import {
   isPair,
   isScalar,
   isSeq,
+  parseAllDocuments,
   parseDocument,
   visit,
   type Node,
@@ -94,16 +95,25 @@ function repeatedKeys(document: Document): readonly Range[] {
   return repeated;
 }
 
+const PARSING = { prettyErrors: false, merge: true, stringKeys: true, uniqueKeys: false, logLevel: 'error' } as const;
+
+function checkLength(text: string): string {
+  if (text.length > SOURCE_LENGTH_MAX) throw new ShortError('short.too-long', { maximum: SOURCE_LENGTH_MAX });
+  return text;
+}
+
 /** @throws InputError with the line and column of every error */
 export function parseYaml(text: string): { readonly document: Document; readonly value: Json } {
-  if (text.length > SOURCE_LENGTH_MAX) throw new ShortError('short.too-long', { maximum: SOURCE_LENGTH_MAX });
-  const document = parseDocument(text, {
-    prettyErrors: false,
-    merge: true,
-    stringKeys: true,
-    uniqueKeys: false,
-    logLevel: 'error',
-  });
+  const document = parseDocument(checkLength(text), PARSING);
+  return { document, value: readDocument(document, text) };
+}
+
+/** The documents between the lines `---`. @throws InputError */
+export function parseYamlDocuments(text: string): readonly Json[] {
+  return parseAllDocuments(checkLength(text), PARSING).map((document) => readDocument(document, text));
+}
+
+function readDocument(document: Document, text: string): Json {
   const syntax = (message: string, from: number, to: number): Located => ({
     error: new ShortError('short.syntax', { message }),
     from,
@@ -115,7 +125,7 @@ export function parseYaml(text: string): { readonly document: Document; readonly
   for (const [from, to] of repeatedKeys(document)) errors.push(syntax('Map keys must be unique', from, to));
   if (errors.length > 0) throw new TextError(text, errors);
   try {
-    return { document, value: document.toJS() };
+    return document.toJS();
   } catch (error) {
     // An alias without an anchor, or aliases that multiply the document.
     if (!(error instanceof Error)) throw error;

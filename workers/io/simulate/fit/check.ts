@@ -1,6 +1,7 @@
 /** Each endpoint as it was recorded, beside what the model makes of it. */
 import { Kernel } from '../../../core/kernel/kernel.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
+import { CURVE_PERCENTS } from '../../../core/model/recorded.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
@@ -47,9 +48,15 @@ function simulate(scenario: Scenario, registry: Registry): { samples: readonly S
 
 function summarise(samples: readonly Sample[], runs: number) {
   const sorted = samples.map(({ latency }) => latency).sort((a, b) => a - b);
-  const [p50 = 0, p99 = 0] = sorted.length === 0 ? [] : [50, 99].map((percent) => percentileOfSorted(sorted, percent));
+  const delayAt = (percent: number): Nanoseconds => (sorted.length === 0 ? 0 : percentileOfSorted(sorted, percent));
   const failed = samples.filter((sample) => sample.failed).length;
-  return { count: Math.round(samples.length / runs), failed: Math.round(failed / runs), p50, p99 };
+  return {
+    count: Math.round(samples.length / runs),
+    failed: Math.round(failed / runs),
+    p50: delayAt(50),
+    p99: delayAt(99),
+    curve: CURVE_PERCENTS.map((percent) => writeTime(delayAt(percent))).join(' '),
+  };
 }
 
 export function compareEndpoints(

@@ -2,9 +2,10 @@
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { Json, JsonObject } from '../../../core/util/json.ts';
 import type { Call } from '../calls.ts';
-import { grouped, mean, rounded } from '../messages.ts';
-import { fitTimes } from './times.ts';
+import { grouped, mean, median, rounded } from '../messages.ts';
+import { fitTimes, writeTime } from './times.ts';
 import { endOfCall, isAwaited, type Visit } from './visits.ts';
+import type { Workers } from './workers.ts';
 
 const ENDPOINTS_MAX = 20;
 const CALLS_MAX = 150;
@@ -81,26 +82,34 @@ function overlap(one: Slot, other: Slot): boolean {
   return mostly(pairs.map(isTogether));
 }
 
+/** Its callee went on working, so the failure is the caller's timeout. */
+const hasTimedOut = ({ failed, latency, span }: Call): boolean =>
+  failed === true && (span?.duration ?? 0) > (latency ?? Infinity);
+
 function writeCall({ to, calls }: Slot, requests: number): JsonObject {
   const failed = [...calls].filter(([, call]) => call.failed);
+  const timeout = median([...calls.values()].filter(hasTimedOut).map(({ latency }) => latency!));
   return {
     call: to,
+    ...(timeout && { timeout: writeTime(timeout) }),
     ...(calls.size < requests && { share: rounded(calls.size / requests) }),
     ...(mostly([...calls].map(([visit, call]) => !isAwaited(call, visit))) && { async: true }),
     ...(mostly(failed.map(([visit]) => !visit.call.failed)) && { optional: true }),
   };
 }
 
-/** All own time of a request is one step: its pieces between the calls are not independent of each other. */
-export function fitWork(visits: readonly Visit[], waits: ReadonlyMap<Visit, Nanoseconds>): JsonObject {
-  const errors = visits.filter(({ call, made }) => call.failed && !made.some(({ failed }) => failed)).length;
-  const work = fitTimes(visits.map((visit) => Math.max(0, visit.own - (waits.get(visit) ?? 0))));
+/** The own time of a request is one step, because its pieces between the calls are not independent of each other. */
+export function fitWork(visits: readonly Visit[], waitOf: (visit: Visit) => Nanoseconds): JsonObject {
+  const errors = visits.filter(
+    ({ call, made }) => call.failed && !hasTimedOut(call) && !made.some(({ failed }) => failed),
+  ).length;
+  const work = fitTimes(visits.map((visit) => Math.max(0, visit.own - waitOf(visit))));
   return { work, ...(errors > 0 && { errors: rounded(errors / visits.length) }) };
 }
 
 export function fitEndpoints(
   visits: readonly Visit[],
-  waits: ReadonlyMap<Visit, Nanoseconds>,
+  { waitOf, tails }: { readonly waitOf: (visit: Visit) => Nanoseconds; readonly tails: Workers['tails'] },
   endpoints: ReadonlyMap<Call, string>,
   nameCall: (call: Call) => string,
   last: readonly Json[],
@@ -112,9 +121,11 @@ export function fitEndpoints(
       else groups.push([slot]);
     }
     const calls = groups.map((group) => group.map((slot) => writeCall(slot, own.length)));
+    const tailOf = (visit: Visit): Nanoseconds => tails?.get(visit) ?? 0;
     return [
-      fitWork(own, waits),
+      fitWork(own, (visit) => waitOf(visit) + tailOf(visit)),
       ...calls.map((parallel) => (parallel.length > 1 ? { parallel } : parallel[0]!)),
+      ...(own.some(tailOf) ? [{ work: fitTimes(own.map(tailOf)) }] : []),
       ...last,
     ];
   };

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { say, temporaryFile } from '../../../cli/testing/terminal.ts';
 import { registry } from '../../../protocols/registry.ts';
 import { runOf } from '../../../protocols/systems/testing/system.ts';
 import { applySettings } from '../../scenarios/settings.ts';
@@ -63,4 +64,18 @@ test('a model made at 40% utilisation finds the workers, and predicts the delay 
 test.each([1, 2])('where nothing waits, no limit is inferred (seed %i)', (seed) => {
   const { recorded } = modelOf(record(36, 600, 1000, seed)).source!.document;
   expect(recorded).toMatchObject({ workers: [{ atLeast: expect.any(Number) }, { atLeast: expect.any(Number) }] });
+});
+
+test('the limit of a model with assumed workers has a band, which closes when they are given', async () => {
+  const trace = temporaryFile('trace.json', JSON.stringify(record(36, 600, 1000).spans));
+  const model = temporaryFile('model.yaml', (await say(['show', trace, '--simulate', '--short'])).out);
+  const search = ['sweep', model, '--limit', '--expect', 'delayP99Ms<1000', '--seeds', '1', '--until', '10s', '--json'];
+  const { limit } = JSON.parse((await say([...search, '--set', 'front.workers=200'])).out);
+  expect(limit.band.fewest.set).toEqual({ 'back.workers': expect.any(Number) });
+  expect(limit.band.fewest.value).toBeLessThan(limit.value);
+  expect(limit.band.twice.value).toBeGreaterThan(limit.value);
+  const given = JSON.parse((await say([...search, '--set', 'front.workers=200', '--set', 'back.workers=3'])).out);
+  expect(given.limit).not.toHaveProperty('band');
+  // Three workers of 100 ms serve 30 requests a second, and the recording sends them 12.
+  expect(given.limit).toMatchObject({ value: expect.closeTo(2.5, 0), beyond: { bottleneck: 'back' } });
 });

@@ -1,56 +1,127 @@
-/** The parts of a trace. Its spans say which request has caused which call, so each endpoint is fitted by itself. */
+/** The parts of a recording. Spans say which request has caused which call, so each endpoint is fitted by itself. */
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Call } from '../calls.ts';
-import { distinct, type LatencyOf } from '../messages.ts';
+import { grouped, sum, type LatencyOf } from '../messages.ts';
+import type { Sample } from './check.ts';
 import { assignEndpoints, fitEndpoints, fitWork } from './endpoints.ts';
+import { countInstances, inferBalancer } from './instances.ts';
 import { listVisits, type Visit } from './visits.ts';
-import { inferWorkers } from './workers.ts';
+import { inferPool, inferWorkers, type Waits, type Workers } from './workers.ts';
 
-const INSTANCES_MAX = 20;
+/** Hosts and balancers together; a system may have a few more parts. */
+const PARTS_MAX = 95;
+const WORKERS_MAX = 100_000;
+
+/** A consumer that takes one message after the other. */
+const SERIAL: Workers = { count: 1, isInferred: true, isBlocking: true, waits: new Map(), waitsBefore: new Map() };
+
+export const balancerBefore = (host: NodeId): NodeId => `${host}-lb`;
 
 export class TraceModel {
   /** For each part, what is known of its workers. */
   readonly workers: JsonObject[] = [];
+  /** By the host whose requests they spread. */
+  readonly balancers = new Map<NodeId, JsonObject>();
   readonly #visits: ReadonlyMap<NodeId, readonly Visit[]>;
   readonly #endpoints: ReadonlyMap<Call, string>;
   readonly #nameOf: (host: NodeId) => string;
+  readonly #workers = new Map<NodeId, Workers>();
+  /** The size of a caller's pool of connections, where queries have visibly waited for one. */
+  readonly #pools = new Map<NodeId, { readonly size: number; readonly database: NodeId }>();
+  /** A wait before the callee's span is no work of the caller. */
+  readonly #queued = new Map<Call, Nanoseconds>();
 
   constructor(calls: readonly Call[], latencyOf: LatencyOf, nameOf: (host: NodeId) => string) {
     this.#visits = listVisits(calls, latencyOf);
     const withEndpoints = [...this.#visits.values()].filter((visits) => findKind(visits) !== 'cache');
     this.#endpoints = new Map(withEndpoints.flatMap((visits) => [...assignEndpoints(visits)]));
     this.#nameOf = nameOf;
+    const hosts = new Set(calls.flatMap(({ from, to }) => [from, to]));
+    for (const [host, visits] of this.#visits) {
+      const workers = visits.every(({ call }) => call.isSerial) ? SERIAL : inferWorkers(visits);
+      this.#workers.set(host, workers);
+      this.#noteQueued(workers.waitsBefore);
+      this.#inferPools(host, visits);
+      const balancer = findKind(visits) === 'service' && inferBalancer(visits);
+      if (balancer && hosts.size + this.balancers.size < PARTS_MAX && !hosts.has(balancerBefore(host))) {
+        this.balancers.set(host, { ...balancer, calls: nameOf(host) });
+      }
+    }
   }
 
+  #noteQueued(waits: Waits): void {
+    for (const [{ call }, wait] of waits) this.#queued.set(call, wait);
+  }
+
+  /** Each instance of a caller has a pool of its own. */
+  #inferPools(caller: NodeId, visits: readonly Visit[]): void {
+    const instanceOf = new Map(visits.flatMap(({ made, instance }) => made.map((call) => [call, instance] as const)));
+    for (const [database, all] of this.#visits) {
+      const queries = all.filter(({ call }) => instanceOf.has(call));
+      if (queries.length === 0 || findKind(all) !== 'database') continue;
+      const pool = inferPool([...grouped(queries, ({ call }) => instanceOf.get(call)).values()]);
+      if (!pool) continue;
+      this.#pools.set(caller, { size: pool.count, database });
+      this.#noteQueued(pool.waitsBefore);
+    }
+  }
+
+  /** The calls to endpoints, without the time that the model counts as their callers' own. */
+  listSamples(): readonly Sample[] {
+    return [...this.#visits.values()].flat().flatMap(({ call, before }) => {
+      const endpoint = this.#nameEndpoint(call, call.to);
+      if (call.arrow !== 'calls' || !endpoint.includes('/')) return [];
+      const latency = (call.latency ?? 0) + (call.span?.waited ?? 0) - before + (this.#queued.get(call) ?? 0);
+      return { endpoint, latency, failed: call.failed === true };
+    });
+  }
+
+  /** The host that a call goes to first. */
+  readonly enter = (host: NodeId): NodeId => (this.balancers.has(host) ? balancerBefore(host) : host);
+
   /** `PART/ENDPOINT`, or a cache's name. */
-  readonly nameCall = (call: Call): string => [this.#nameOf(call.to), this.#endpoints.get(call) ?? []].flat().join('/');
+  #nameEndpoint(call: Call, host: NodeId): string {
+    return [this.#nameOf(host), this.#endpoints.get(call) ?? []].flat().join('/');
+  }
+
+  readonly nameCall = (call: Call): string => this.#nameEndpoint(call, this.enter(call.to));
+
+  /** Where no limit shows, an instance gets twice what it needs at least. A database has room for its callers' pools. */
+  #fitWorkers(host: NodeId, is: Call['kind']): JsonObject {
+    const { count, isBlocking, ...known } = this.#workers.get(host)!;
+    const pooled = [...this.#pools].flatMap(([caller, { size, database }]) =>
+      database === host ? size * countInstances(this.#visits.get(caller)!) : [],
+    );
+    // The limit that shows at a database is that of its callers' pools.
+    const isInferred = known.isInferred && pooled.length === 0;
+    const setting = is === 'database' ? 'connections' : 'workers';
+    const value = Math.max(sum(pooled), isInferred ? count : Math.min(WORKERS_MAX, Math.max(4, 2 * count)));
+    const atLeast = !isInferred && { atLeast: Math.max(count, sum(pooled)) };
+    this.workers.push({ name: `${this.#nameOf(host)}.${setting}`, value, ...atLeast });
+    const pool = this.#pools.get(host)?.size;
+    if (pool) this.workers.push({ name: `${this.#nameOf(host)}.pool`, value: pool });
+    return { [setting]: value, ...(isBlocking && { blocking: true }), ...(pool && { pool }) };
+  }
 
   /** @param publishes the topics that get a message for each request */
   fitServer(host: NodeId, publishes: readonly string[]): JsonObject | undefined {
     const visits = this.#visits.get(host);
     if (!visits) return undefined;
     const is = publishes.length > 0 ? 'service' : findKind(visits);
-    const { count, isInferred, isBlocking, waits } = inferWorkers(visits);
-    const [setting, workers] = [
-      is === 'database' ? 'connections' : 'workers',
-      isInferred ? count : Math.min(100_000, Math.max(4, 2 * count)),
-    ];
-    this.workers.push({
-      name: `${this.#nameOf(host)}.${setting}`,
-      value: workers,
-      ...(!isInferred && { atLeast: count }),
-    });
-    const instances = Math.min(INSTANCES_MAX, distinct(visits.map(({ instance }) => instance)).length);
+    const { waits, tails } = this.#workers.get(host)!;
+    const waitOf = (visit: Visit): Nanoseconds =>
+      (waits.get(visit) ?? 0) + sum(visit.made.map((call) => this.#queued.get(call) ?? 0));
+    const count = countInstances(visits);
     const last = publishes.map((publish) => ({ publish }));
     return {
       is,
-      ...(instances > 1 && is === 'service' && { count: instances }),
-      [setting]: workers,
-      ...(isBlocking && { blocking: true }),
+      ...(count > 1 && is === 'service' && { count }),
+      ...this.#fitWorkers(host, is),
       ...(is === 'cache'
-        ? fitWork(visits, waits)
-        : { endpoints: fitEndpoints(visits, waits, this.#endpoints, this.nameCall, last) }),
+        ? fitWork(visits, waitOf)
+        : { endpoints: fitEndpoints(visits, { waitOf, tails }, this.#endpoints, this.nameCall, last) }),
     };
   }
 }

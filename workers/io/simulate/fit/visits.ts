@@ -14,6 +14,10 @@ export type Visit = {
   readonly own: Nanoseconds;
   /** From its start to its first call, or to its end. */
   readonly lead: Nanoseconds;
+  /** From the end of its last call to its own end. */
+  readonly tail: Nanoseconds;
+  /** What the call takes at its caller beyond the span and the link's round trip, with the wait for a connection. */
+  readonly before: Nanoseconds;
 };
 
 export const endOfCall = ({ time, latency }: Call): Nanoseconds => time + (latency ?? 0);
@@ -60,7 +64,9 @@ export function listVisits(calls: readonly Call[], latencyOf: LatencyOf): Readon
       end,
       made,
       own,
-      lead: Math.max(0, (awaited[0]?.time ?? end) - start),
+      lead: Math.max(0, (awaited[0]?.time ?? end) - (awaited[0]?.span?.waited ?? 0) - start),
+      tail: Math.max(0, end - (awaited.length > 0 ? endOfCall(awaited.at(-1)!) : end)),
+      before: (span.waited ?? 0) + (latency ?? 0) - modelledTime(call, latencyOf),
     };
   });
   return grouped(

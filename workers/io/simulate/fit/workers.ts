@@ -1,85 +1,169 @@
 /**
- * How many workers an instance has, and how much of a span is waiting for one. With n workers in the order of arrival, a
- * request cannot begin before a worker is free. The n under which every request can have begun in time, and the times
- * that are left for work scatter less than the spans do, is the instance's.
+ * How many workers an instance has, and how much of a request's time is waiting for one. With n workers in the order of
+ * arrival, a request cannot begin before a worker is free. The n under which every request can have begun in time, and
+ * which explains why some took longer, is the instance's.
  */
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import { grouped, mean, sum } from '../messages.ts';
+import { partitionPoint } from '../../../core/util/binary-search.ts';
+import { grouped, mean, median, sum } from '../messages.ts';
 import type { Visit } from './visits.ts';
 
+export type Waits = ReadonlyMap<Visit, Nanoseconds>;
+
 export type Workers = {
-  /** The number, or where no limit shows, the most requests that one instance was working on at once. */
+  /** The number, or where no limit shows, the fewest that the recording allows. */
   readonly count: number;
   readonly isInferred: boolean;
   readonly isBlocking: boolean;
-  readonly waits: ReadonlyMap<Visit, Nanoseconds>;
+  /** Within the spans, and before them. */
+  readonly waits: Waits;
+  readonly waitsBefore: Waits;
+  /** The work after the calls, where a request queues for a worker again. */
+  readonly tails?: Waits;
 };
 
 const TRIED_MAX = 256;
-/** A request may seem to begin this share of a usual time too early, because clocks round. */
+/** A request may seem to begin this share of a usual time too early or too late, because clocks round. */
 const TOLERANCE = 0.05;
+/** Logarithms of likelihood ratios: a number is inferred at odds of a thousand to one, and ruled out at one to fifty. */
+const [CONVINCING, RULED_OUT] = [7, -4];
+/** Fewer requests that have waited may be chance. */
+const WAITING_MIN = 3;
 
-const releaseOf = ({ start, lead, end }: Visit, isBlocking: boolean): Nanoseconds => (isBlocking ? end : start + lead);
+/** A time for which a request needs a worker. `lead` is the part of it in which it may have waited for one. */
+type Job = Pick<Visit, 'start' | 'lead' | 'end'> & {
+  readonly visit: Visit;
+  readonly kind: string;
+  readonly isTail?: true;
+};
 
-function countMostAtOnce(visits: readonly Visit[], isBlocking: boolean): number {
-  const steps = visits.flatMap((visit) => [[visit.start, 1] as const, [releaseOf(visit, isBlocking), -1] as const]);
-  let [now, most] = [0, 1];
-  for (const [, step] of steps.toSorted(([a, up], [b, down]) => a - b || up - down)) {
-    most = Math.max(most, (now += step));
-  }
-  return most;
+const asOneJob = (visit: Visit): Job => ({ ...visit, visit, kind: visit.call.span!.endpoint });
+
+/** A worker that is not blocked is needed before the calls, and again after them if there is work left. */
+function listSplitJobs(visits: readonly Visit[]): readonly Job[] {
+  const jobs = [...grouped(visits, ({ call }) => call.span!.endpoint)].flatMap(([kind, own]) => {
+    const hasTail = median(own.map(({ tail }) => tail))! > TOLERANCE * median(own.map(({ lead }) => lead))!;
+    return own.flatMap((visit): readonly Job[] => {
+      const { start, lead, tail, end } = visit;
+      const first = { visit, kind, start, lead, end: start + lead };
+      return hasTail && tail > 0
+        ? [first, { visit, kind: `${kind} tail`, isTail: true, start: end - tail, lead: tail, end }]
+        : [first];
+    });
+  });
+  return jobs.sort((a, b) => a.start - b.start);
 }
 
-/** @returns the waits of those that had to wait; null if a request has ended before it could have begun */
-function waitsWith(instances: readonly (readonly Visit[])[], count: number, isBlocking: boolean, slack: Nanoseconds) {
-  const waits = new Map<Visit, Nanoseconds>();
-  for (const visits of instances) {
+/** Spans do not show which of two jobs that came together was first. The one that ends first may have been. */
+function orderTies(jobs: readonly Job[], slack: Nanoseconds): readonly Job[] {
+  const ordered = [...jobs];
+  for (let at = 1; at < ordered.length; at++) {
+    const [earlier, later] = [ordered[at - 1]!, ordered[at]!];
+    if (later.start - earlier.start < slack && later.end < earlier.end) ordered.splice(at - 1, 2, later, earlier);
+  }
+  return ordered;
+}
+
+/**
+ * Gives each job the worker that is free first.
+ * @returns when that worker was free; null if a job has to wait longer than `latestStart` allows
+ */
+function assignWorkers<Each extends Pick<Job, 'end'>>(
+  instances: readonly (readonly Each[])[],
+  count: number,
+  latestStart: (job: Each) => Nanoseconds,
+): ReadonlyMap<Each, Nanoseconds> | null {
+  const assigned = new Map<Each, Nanoseconds>();
+  for (const jobs of instances) {
     const freeAt = Array.from({ length: count }, () => -Infinity);
-    for (const visit of visits) {
+    for (const job of jobs) {
       const first = Math.min(...freeAt);
-      if (first - visit.start > visit.lead + slack) return null;
-      if (first > visit.start) waits.set(visit, Math.min(visit.lead, first - visit.start));
-      freeAt[freeAt.indexOf(first)] = releaseOf(visit, isBlocking);
+      if (first > latestStart(job)) return null;
+      assigned.set(job, first);
+      freeAt[freeAt.indexOf(first)] = job.end;
     }
   }
-  return waits;
+  return assigned;
 }
 
-/** How far those that waited lie from the usual time of their endpoint, without their waits ÷ with them. */
-function scatterLeft(visits: readonly Visit[], waits: ReadonlyMap<Visit, Nanoseconds>): number {
-  const unhindered = grouped(
-    visits.filter((visit) => !waits.has(visit)),
-    ({ call }) => call.span?.endpoint,
-  );
-  const usual = new Map([...unhindered].map(([endpoint, own]) => [endpoint, mean(own.map(({ lead }) => lead))!]));
-  const squares = (share: number): number =>
-    sum(
-      [...waits].map(
-        ([{ lead, call }, wait]) => (lead - share * wait - (usual.get(call.span?.endpoint) ?? lead - wait)) ** 2,
-      ),
+/** How much likelier the times are with these waits than without any, as a logarithm. */
+function weighEvidence(jobs: readonly Job[], waits: ReadonlyMap<Job, Nanoseconds>, slack: Nanoseconds): number {
+  const ofKinds = [...grouped(jobs, ({ kind }) => kind).values()].map((own) => {
+    const works = own.map((job) => job.lead - (waits.get(job) ?? 0)).sort((a, b) => a - b);
+    const usual = mean(works)!;
+    const variance = Math.max(slack ** 2, mean(works.map((work) => (work - usual) ** 2))!);
+    const weigh = (job: Job): number => {
+      const wait = waits.get(job);
+      if (wait === undefined) return 0;
+      const explained = ((job.lead - usual) ** 2 - (job.lead - wait - usual) ** 2) / (2 * variance);
+      // By chance, a job would often have been shorter than its wait.
+      const longer = 1 + works.length - partitionPoint(works, (work) => work < wait - slack);
+      return explained - Math.log(longer / (1 + works.length));
+    };
+    return sum(own.map(weigh));
+  });
+  return sum(ofKinds);
+}
+
+/** The numbers of workers under which the waits fit into the spans, up to the first under which nobody waits. */
+function listPossible(visits: readonly Visit[], isBlocking: boolean) {
+  const jobs = isBlocking ? visits.map(asOneJob) : listSplitJobs(visits);
+  const slack = TOLERANCE * mean(visits.map(({ lead }) => lead))!;
+  const instances = [...grouped(jobs, ({ visit }) => visit.instance).values()].map((own) => orderTies(own, slack));
+  const possible = [];
+  for (let count = 1; count <= TRIED_MAX && possible.at(-1)?.waits.size !== 0; count++) {
+    const freeAt = assignWorkers(instances, count, ({ start, lead }) => start + lead + slack);
+    if (!freeAt) continue;
+    const waiting = [...freeAt].filter(([{ start }, free]) => free > start);
+    const ofJobs = new Map(waiting.map(([job, free]) => [job, Math.min(job.lead, free - job.start)]));
+    const waits = new Map<Visit, Nanoseconds>();
+    for (const [{ visit }, wait] of ofJobs) waits.set(visit, (waits.get(visit) ?? 0) + wait);
+    const tails = new Map(
+      jobs.filter(({ isTail }) => isTail).map((job) => [job.visit, job.lead - (ofJobs.get(job) ?? 0)]),
     );
-  return squares(1) / Math.max(1, squares(0));
+    possible.push({ count, isBlocking, waits, tails, evidence: weighEvidence(jobs, ofJobs, slack) });
+  }
+  return possible;
+}
+
+/** The most requests that were within their spans at once, in one instance. */
+function countMostAtOnce(instances: readonly (readonly Visit[])[], slack: Nanoseconds): number {
+  const counts = instances.map((visits) => {
+    const steps = visits.flatMap(({ start, end }) => [[start, 1] as const, [end - slack, -1] as const]);
+    let [now, most] = [0, 1];
+    for (const [, step] of steps.toSorted(([a, up], [b, down]) => a - b || up - down)) {
+      most = Math.max(most, (now += step));
+    }
+    return most;
+  });
+  return Math.max(...counts);
+}
+
+/**
+ * A pool of threads or of connections lets a request wait before its span begins. Then the spans at once never exceed
+ * the pool, and a request that comes while it is full begins just when another ends.
+ */
+export function inferPool(instances: readonly (readonly Visit[])[]): { count: number; waitsBefore: Waits } | null {
+  const slack = TOLERANCE * mean(instances.flat().map(({ start, end }) => end - start))!;
+  const count = countMostAtOnce(instances, slack);
+  const freeAt = count <= TRIED_MAX && assignWorkers(instances, count, () => Infinity);
+  const foundFull = [...(freeAt || [])].filter(([{ start, before }, free]) => free > start - before + 2 * slack);
+  const handedOver = foundFull.filter(([{ start }, free]) => start - free < slack);
+  if (handedOver.length < Math.max(WAITING_MIN, 0.7 * foundFull.length)) return null;
+  return { count, waitsBefore: new Map(foundFull.map(([visit, free]) => [visit, free - visit.start + visit.before])) };
 }
 
 export function inferWorkers(visits: readonly Visit[]): Workers {
   const instances = [...grouped(visits, ({ instance }) => instance).values()];
-  const slack = TOLERANCE * mean(visits.map(({ lead }) => lead))!;
-  const mostAtOnce = (isBlocking: boolean): number =>
-    Math.max(...instances.map((own) => countMostAtOnce(own, isBlocking)));
-  const manners = visits.some(({ made }) => made.length > 0) ? [false, true] : [false];
-  const found = manners.flatMap((isBlocking) => {
-    const most = Math.min(TRIED_MAX, mostAtOnce(isBlocking));
-    for (let count = 1; count < most; count++) {
-      const waits = waitsWith(instances, count, isBlocking, slack);
-      if (!waits) continue;
-      const left = scatterLeft(visits, waits);
-      // Few requests must fit very well. That many fit at all is no chance.
-      if (left < (waits.size >= 8 ? 0.95 : waits.size >= 3 ? 0.1 : 0)) return [{ count, isBlocking, waits, left }];
-    }
-    return [];
-  });
-  const [best] = found.toSorted((a, b) => a.left - b.left);
-  return best
-    ? { ...best, isInferred: true }
-    : { count: mostAtOnce(false), isInferred: false, isBlocking: false, waits: new Map() };
+  const calls = visits.some(({ made }) => made.length > 0);
+  const plain = { isInferred: true, isBlocking: calls, waits: new Map(), waitsBefore: new Map() };
+  const pool = inferPool(instances);
+  if (pool) return { ...plain, ...pool };
+  const held = listPossible(visits, calls);
+  const [best] = [...held, ...(calls ? listPossible(visits, false) : [])]
+    .filter(({ waits, evidence }) => waits.size >= WAITING_MIN && evidence > CONVINCING)
+    .toSorted((a, b) => b.evidence - a.evidence);
+  if (best) return { ...plain, ...best };
+  const count = held.find(({ evidence }) => evidence > RULED_OUT)?.count ?? countMostAtOnce(instances, 0);
+  return { ...plain, count, isInferred: false };
 }

@@ -30,7 +30,7 @@ const plain = {
   'file.unknown-format':
     'This file format is not supported. Graphs: {graphs}. Traffic: {traffic}. Configurations: {configurations}. Scenarios are YAML or JSON, and recordings JSON.',
   'file.access-log':
-    'This is an access log. It serves as the setting "trace" of a load-balancing scenario: netsplit run balance --set trace=@FILE, or "From a file…" in the settings.',
+    'This access log does not say how long requests took (nginx: $request_time), so it gives no model. It serves as the setting "trace" of a load-balancing scenario: netsplit run balance --set trace=@FILE, or "From a file…" in the settings.',
   'file.history': 'This is a history of operations; netsplit check FILE judges it.',
   'graph.many-edges': 'The graph has more than {maximum} links, which is the limit.',
   'dot.syntax':
@@ -58,7 +58,11 @@ const plain = {
   'config.nginx-semicolon': 'A server of the upstream {name} lacks its semicolon.',
   'config.no-kafka': 'These properties hold no setting of a Kafka broker, producer or consumer.',
   'config.no-queues': 'These RabbitMQ definitions have no queue, so no message could go anywhere.',
-  'config.no-services': 'This Compose file has no service that serves requests or messages.',
+  'config.no-services': 'This file has no container that serves requests or messages.',
+  'config.role': 'The label {label} of {place} must be one of: {roles}.',
+  'config.template': 'This is a template of Helm. Open what “helm template” makes of it.',
+  'config.resources': 'These manifests have {count} resources; at most {maximum} are read.',
+  'config.no-parts': 'Kubernetes manifests or a Compose file are expected, beside a recording of services.',
   'file.runs': 'This file holds all runs of a gallery; open it on the page, and save there the run that you need.',
   'file.no-graph': 'This is a {kind}, but a graph is expected.',
   'file.no-scenario': 'This is a {kind}, but a scenario is expected.',
@@ -117,6 +121,8 @@ const plain = {
   'graph.needs-both-ways':
     '{protocol} needs links that carry both ways, and this graph is read as directed. Use Dijkstra, or read it as undirected (--undirected).',
   'trace.access': 'Line {line} of this access log has no time of a request: {found}.',
+  'capture.not-simulated':
+    'This capture has only {names}, which is not simulated from captures. The built-in scenarios have it.',
   'capture.no-setting': 'The capture has no requests with responses: there is nothing to simulate.',
   'graph.no-node': 'There is no node {name}.',
   'graph.no-node-nearest': 'There is no node {name} (did you mean {nearest}?).',

@@ -28,7 +28,7 @@ const plain: Plain = {
   'file.unknown-format':
     '不支持这种文件格式。图：{graphs}。流量：{traffic}。配置：{configurations}。场景是 YAML 或 JSON，录制是 JSON。',
   'file.access-log':
-    '这是访问日志，可用作负载均衡场景的 "trace" 设置：运行 netsplit run balance --set trace=@FILE，或在设置里从文件载入。',
+    '这份访问日志没有记录请求耗时（nginx 的 $request_time），无法据此建模。它可用作负载均衡场景的 "trace" 设置：运行 netsplit run balance --set trace=@FILE，或在设置里从文件载入。',
   'file.history': '这是操作历史，请用 netsplit check FILE 检查。',
   'graph.many-edges': '图中的链路超过了 {maximum} 条的上限。',
   'dot.syntax':
@@ -51,7 +51,11 @@ const plain: Plain = {
   'config.nginx-semicolon': 'upstream {name} 里有一条 server 缺少分号。',
   'config.no-kafka': '这份 properties 里没有 Kafka broker、生产者或消费者的设置。',
   'config.no-queues': '这份 RabbitMQ 定义里没有队列，消息无处可去。',
-  'config.no-services': '这份 Compose 文件里没有处理请求或消息的服务。',
+  'config.no-services': '这个文件里没有处理请求或消息的容器。',
+  'config.role': '{place} 的标签 {label} 只能是：{roles}。',
+  'config.template': '这是 Helm 模板，请打开“helm template”生成的结果。',
+  'config.resources': '这些清单包含 {count} 个资源，最多只能读取 {maximum} 个。',
+  'config.no-parts': '这里需要 Kubernetes 清单或 Compose 文件，并且记录中要有服务。',
   'file.runs': '这个文件包含从场景总览导出的全部运行；请在页面里打开它，再单独保存需要的那一次。',
   'file.no-graph': '这个文件的类型是 {kind}，这里需要的是图文件。',
   'file.no-scenario': '这个文件的类型是 {kind}，这里需要的是场景。',
@@ -103,6 +107,7 @@ const plain: Plain = {
   'graph.needs-both-ways':
     '{protocol} 需要双向链路，而这个图是按有向图读取的。请改用 Dijkstra 算法，或按无向图读取（--undirected）。',
   'trace.access': '访问日志第 {line} 行没有请求的时间：{found}。',
+  'capture.not-simulated': '这份抓包里只有 {names}，目前不能根据抓包模拟它；内置场景中有这种协议。',
   'capture.no-setting': '抓包文件里没有成对的请求和响应，没有可以模拟的内容。',
   'graph.no-node': '没有节点 {name}。',
   'graph.no-node-nearest': '没有节点 {name}（你是想写 {nearest} 吗？）。',

@@ -22,7 +22,9 @@ export const texts = {
     'This model misses its own recording by more than 20% at {names}. Do not rely on its predictions there.',
   'warning.compared-endpoint': '{name}, recorded | simulated: p50 {p50}, p99 {p99}, requests {count}, failed {failed}.',
   'warning.assumed-workers':
-    'The trace shows no limit for these, so they are assumed: {assumed}. They decide how much load the system takes: set the real numbers, and “blocking” where a worker waits for its calls.',
+    'The recording shows no limit for these, so they are assumed: {assumed}. They decide how much load the system takes: set the real numbers. A worker is taken to wait for its calls (“blocking”).',
+  'warning.too-few-workers':
+    '{name} is {value}, but an instance held {atLeast} requests at once in the recording. If its workers are free during calls, as in Node.js or Go, turn “blocking” off.',
   'warning.inferred-workers':
     'Inferred from requests that waited for each other: {inferred}. That waiting is not counted as work.',
   'warning.guessed-sampling': 'The load is that of the recorded traces. If one in ten was sampled, set “scale” to 10.',
@@ -81,6 +83,14 @@ export const texts = {
   'warning.late-events': 'The run ends at {until} ("until"), before {count} of its interventions.',
   'warning.guessed-workers':
     'Guessed: each server has enough workers for the recorded load. The load at which it saturates is not known.',
+  'warning.guessed-roles':
+    'What each container is was guessed from its image and name. To correct that, give it the label “netsplit.role”: service, balancer, cache, database, kafka, rabbitmq, mqtt or none.',
+  'warning.guessed-proxy':
+    'Guessed: calls over loopback that lie within the requests to another program are that program’s calls.',
+  'warning.guessed-causes':
+    'Guessed: which request has caused which call. Packets do not say so, and the times decide only while few requests overlap.',
+  'warning.deployed': 'Numbers of instances are those of the manifests: {names}.',
+  'warning.not-deployed': 'The manifests have no workload for {names}, which keep the recorded number of instances.',
   'warning.guessed-work': 'Guessed: 1 ms of work where no answer or acknowledgement was recorded.',
   'warning.guessed-rate': 'Guessed: one request a second from a client that was seen at one instant only.',
   'warning.guessed-groups':

@@ -19,7 +19,9 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.model-misses': '这个模型在 {names} 上与它自己的记录相差超过 20%，请不要依赖它对这些接口的预测。',
   'warning.compared-endpoint': '{name}（记录 | 模拟）：p50 {p50}，p99 {p99}，请求数 {count}，失败数 {failed}。',
   'warning.assumed-workers':
-    '链路数据看不出下列上限，只能假设：{assumed}。它们决定系统能承受多大负载：请填入真实数值；若线程在调用期间被占用，还要设置“blocking”。',
+    '记录中看不出下列上限，只能假设：{assumed}。它们决定系统能承受多大负载，请填入真实数值。模型假定线程在调用期间一直被占用（“blocking”）。',
+  'warning.too-few-workers':
+    '{name} 是 {value}，但记录中一个实例曾同时处理 {atLeast} 个请求。如果线程在调用期间不被占用（如 Node.js、Go），请关闭“blocking”。',
   'warning.inferred-workers': '根据请求之间的排队情况推断：{inferred}。排队时间不计入处理时间。',
   'warning.guessed-sampling': '负载按记录下来的链路计算。如果采样率是十分之一，请把“scale”设为 10。',
   'warning.compared': '{from} → {to}：记录中为 {rate}、{latency}；最初的模拟为 {simulatedRate}、{simulatedLatency}。',
@@ -72,6 +74,12 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.suggestion': '建议的操作与场景不符，因此不显示按钮。{why}',
   'warning.late-events': '运行在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
   'warning.guessed-workers': '推测：每台服务器的工作线程都足以应付记录中的负载；它在多大负载下饱和无从得知。',
+  'warning.guessed-roles':
+    '各容器的角色是根据镜像和名称推测的。如需更正，请给它加上标签“netsplit.role”，取值为 service、balancer、cache、database、kafka、rabbitmq、mqtt 或 none。',
+  'warning.guessed-proxy': '推测：发生在另一个程序处理请求期间的回环调用，是由那个程序发出的。',
+  'warning.guessed-causes': '推测：每次调用由哪个请求引起。数据包里没有这项信息，只有请求很少重叠时才能凭时间判断。',
+  'warning.deployed': '实例数取自部署清单：{names}。',
+  'warning.not-deployed': '部署清单中没有 {names} 对应的工作负载，它们沿用记录中的实例数。',
   'warning.guessed-work': '推测：没有记录到响应或确认的地方，处理时间按 1 ms 计。',
   'warning.guessed-rate': '推测：只在一个时刻出现过的客户端，按每秒一个请求计。',
   'warning.guessed-groups': '根据投递情况推测：消费者订阅了什么，以及哪些消费者共用一个队列或消费组。',

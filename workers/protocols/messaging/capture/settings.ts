@@ -82,6 +82,8 @@ const request = {
           instance: { type: 'integer', minimum: 0, optional: true },
           start: { type: 'duration', optional: true },
           duration: { type: 'duration', optional: true },
+          /** For a connection of the caller's pool, before the call. */
+          waited: { type: 'duration', optional: true },
         },
       },
     },

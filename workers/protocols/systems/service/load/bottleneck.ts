@@ -17,6 +17,7 @@ import {
   measureFlows,
   measurePart,
   partName,
+  sumWorkerTime,
   waitOfQueued,
   workingInstances,
   type Part,
@@ -32,6 +33,8 @@ const FAILURES: readonly Bottleneck['reason'][] = ['refusing', 'was-down', 'erri
 const REFUSED_MIN = 0.01;
 const WAIT_SHARE_MIN = 0.1;
 const POOL_SHARE_MIN = 0.25;
+/** The share of a blocking part's worker time in a later queue from which that queue is the cause of its own. */
+const BLOCKED_SHARE_MIN = 0.33;
 
 const named = (name: string, reason: Bottleneck['reason'], kind: Bottleneck['kind'] = 'part'): Bottleneck => ({
   name,
@@ -91,6 +94,20 @@ function requestTime(parts: readonly Part[], period: Period): number {
   return Math.max(1, ended + overdue * (delayMeanMs ?? 0) * 1e6);
 }
 
+const sumWaits = (part: Part, period: Period): number =>
+  countInPeriod(period, part.nodes, 'waited') + waitOfQueued(part, period.query);
+
+const describeQueue = ({ name, waiting, utilisationMax }: PartLoad): Bottleneck => ({
+  ...named(name, 'waiting'),
+  count: waiting,
+  utilisation: utilisationMax,
+});
+
+const describePool = ({ name, nodes }: Part, { query }: Period): Bottleneck => ({
+  ...named(name, 'pool'),
+  count: workingInstances(query.worldView, nodes).reduce((sum, state) => sum + countWaitingForPools(state), 0),
+});
+
 function partCandidates(part: Part, load: PartLoad | undefined, period: Period, allTime: number): readonly Candidate[] {
   const { name, nodes } = part;
   const calls = callsInPeriod(period).filter(({ to }) => to === name);
@@ -116,23 +133,43 @@ function partCandidates(part: Part, load: PartLoad | undefined, period: Period, 
     const harm = countInPeriod(period, nodes, 'queued') / arrived;
     return harm > 0.5 ? [...found, { ...named(name, 'waiting'), count, harm: harm / 2 }] : found;
   }
-  const waited = countInPeriod(period, nodes, 'waited') + waitOfQueued(part, period.query);
+  const waited = sumWaits(part, period);
   const isQueueing = waited > countInPeriod(period, nodes, 'worked') && waited >= WAIT_SHARE_MIN * allTime;
   const hasBacklog = part.config.consumes && load.waiting > Math.max(10, 2 * load.workers);
   const harm = Math.max(isQueueing ? waited / allTime : 0, hasBacklog ? load.waiting / (load.waiting + load.done) : 0);
-  return harm > 0
-    ? [...found, { ...named(name, 'waiting'), count: load.waiting, utilisation: load.utilisationMax, harm }]
-    : found;
+  return harm > 0 ? [...found, { ...describeQueue(load), harm }] : found;
 }
 
 /** Requests wait for a caller's pool. */
-function poolCandidates({ name, nodes }: Part, period: Period, allTime: number): readonly Candidate[] {
-  const harm = countInPeriod(period, nodes, 'pooled') / allTime;
-  const count = workingInstances(period.query.worldView, nodes).reduce(
-    (sum, state) => sum + countWaitingForPools(state),
-    0,
-  );
-  return harm >= POOL_SHARE_MIN ? [{ ...named(name, 'pool'), count, harm }] : [];
+function poolCandidates(part: Part, period: Period, allTime: number): readonly Candidate[] {
+  const harm = countInPeriod(period, part.nodes, 'pooled') / allTime;
+  return harm >= POOL_SHARE_MIN ? [{ ...describePool(part, period), harm }] : [];
+}
+
+/** Blocked workers pass a queue on to their callers, so the longest queue is often not the cause. */
+function findCause(
+  symptom: Bottleneck,
+  parts: readonly Part[],
+  loads: readonly PartLoad[],
+  period: Period,
+): Bottleneck {
+  const blocked = parts.find(({ name, config }) => name === symptom.name && config.blocking);
+  if (!blocked || symptom.reason !== 'waiting') return symptom;
+  const others = parts.filter((part) => part !== blocked);
+  const reached = new Set([blocked]);
+  for (const caller of reached) {
+    const names = calleesOf(caller, period).map(({ name }) => name);
+    for (const callee of others) if (names.includes(callee.name)) reached.add(callee);
+  }
+  const [longest] = [...reached]
+    .flatMap((part) => {
+      const load = part !== blocked && loads.find(({ name }) => name === part.name);
+      const pool = { ...describePool(part, period), time: countInPeriod(period, part.nodes, 'pooled') };
+      return load ? [pool, { ...describeQueue(load), time: sumWaits(part, period) }] : [pool];
+    })
+    .sort((a, b) => b.time - a.time);
+  const isCause = longest!.time > BLOCKED_SHARE_MIN * sumWorkerTime(blocked, period);
+  return isCause ? findCause(longest!, others, loads, period) : symptom;
 }
 
 /** Links are candidates when they are full; their harm is the time that packets have waited for the transmitter. */
@@ -176,13 +213,8 @@ function findBottleneck(parts: readonly Part[], loads: readonly PartLoad[], peri
     worst?.reason === 'pool' || parts.some(({ name, config }) => name === worst?.name && config.blocking);
   if (partly && (waitsForCallee || worst?.reason === 'was-down')) return partly;
   if (worst) {
-    return {
-      name: worst.name,
-      kind: worst.kind,
-      reason: worst.reason,
-      count: worst.count,
-      utilisation: worst.utilisation,
-    };
+    const { name, kind, reason, count, utilisation } = findCause(worst, parts, loads, period);
+    return { name, kind, reason, count, utilisation };
   }
   const [busiest] = loads;
   const isBusy = busiest && busiest.utilisationMax >= BUSY;

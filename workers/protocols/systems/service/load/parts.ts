@@ -111,11 +111,23 @@ function backlogOf(
   return group ? Math.max(0, group.overdue + group.pending - begun) : 0;
 }
 
-function utilisationInPeriod({ first, last, query }: Period, node: NodeId, state: InstanceState): number {
-  if (query.period === 'whole') return utilisationOf(state.load);
-  const [before, now] = [tableGet(first.busy, node) ?? 0, tableGet(last.busy, node)!];
+function measureBusyTime({ first, last }: Period, node: NodeId): Nanoseconds {
+  const [before, now] = [tableGet(first.busy, node) ?? 0, tableGet(last.busy, node) ?? 0];
   // An instance that has restarted counts from 0 again.
-  return Math.min(1, (now >= before ? now - before : now) / Math.max(1, last.time - first.time));
+  return now >= before ? now - before : now;
+}
+
+function utilisationInPeriod(period: Period, node: NodeId, state: InstanceState): number {
+  if (period.query.period === 'whole') return utilisationOf(state.load);
+  return Math.min(1, measureBusyTime(period, node) / Math.max(1, period.last.time - period.first.time));
+}
+
+/** The time for which a part's workers were held, added up. */
+export function sumWorkerTime({ nodes }: Part, period: Period): Nanoseconds {
+  return nodes.reduce((sum, node) => {
+    const workers = workingInstances(period.query.worldView, [node])[0]?.workers ?? 0;
+    return sum + workers * measureBusyTime(period, node);
+  }, 0);
 }
 
 export function measurePart(part: Part, period: Period): PartLoad {

@@ -1,0 +1,98 @@
+import { useState, type ReactNode } from 'react';
+import { listPoolSizes, splitSettingName, type PoolSize } from '../../../../workers/core/model/recorded.ts';
+import type { JsonObject } from '../../../../workers/core/util/json.ts';
+import type { Limit } from '../../../../workers/service/contract.ts';
+import { useText } from '../../../base/i18n/text.ts';
+
+/** The limit of p99 in ms, and the sizes of pools that were typed. */
+export type Answers = { readonly p99: number; readonly sizes: ReadonlyMap<string, number> };
+
+type Props = {
+  readonly document: JsonObject;
+  readonly p99: number;
+  readonly limit: Limit | undefined;
+  readonly submit: (answers: Answers) => void;
+  readonly children: ReactNode;
+};
+
+/** Where the model's values come from, with a field for each number of workers. */
+export function Assumptions({ document, p99, limit, submit, children }: Props): ReactNode {
+  const text = useText();
+  const [typedP99, setTypedP99] = useState(String(p99));
+  const [typed, setTyped] = useState<ReadonlyMap<string, string>>(new Map());
+  const givingWay = [limit, limit?.band?.fewest].map((each) => each?.beyond?.bottleneck);
+  const send = (): void => {
+    const sizes = [...typed].flatMap(([name, size]) => (size === '' ? [] : [[name, Number(size)] as const]));
+    submit({ p99: Number(typedP99), sizes: new Map(sizes) });
+    setTyped(new Map());
+  };
+  return (
+    <form className="experimentform predictionform" onSubmit={(event) => (event.preventDefault(), send())}>
+      <label className="pick">
+        {text('prediction.p99')}
+        <input
+          type="number"
+          min={0.001}
+          step="any"
+          required
+          value={typedP99}
+          onChange={({ target }) => setTypedP99(target.value)}
+        />
+      </label>
+      <fieldset>
+        <legend>{text('prediction.pools')}</legend>
+        {listPoolSizes(document).map((size) => (
+          <PoolSizeField
+            key={size.name}
+            size={size}
+            matters={size.origin === 'assumed' && givingWay.includes(splitSettingName(size.name)[0])}
+            typed={typed.get(size.name) ?? ''}
+            type={(value) => setTyped(new Map(typed).set(size.name, value))}
+          />
+        ))}
+      </fieldset>
+      <dl className="predictionorigins">
+        {(['measured', 'inferred', 'assumed'] as const).map((origin) => (
+          <div key={origin}>
+            <dt className={`origin ${origin}`}>{text(`prediction.origin.${origin}`)}</dt>
+            <dd>{text(`prediction.values.${origin}`)}</dd>
+          </div>
+        ))}
+      </dl>
+      <div className="experimentfoot">
+        {children}
+        <button type="submit" className="btn primary">
+          {text('prediction.again')}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+type FieldProps = {
+  readonly size: PoolSize;
+  readonly matters: boolean;
+  readonly typed: string;
+  readonly type: (value: string) => void;
+};
+
+function PoolSizeField({ size: { name, value, origin, atLeast }, matters, typed, type }: FieldProps): ReactNode {
+  const text = useText();
+  return (
+    <label className={matters ? 'pick predictionpool matters' : 'pick predictionpool'}>
+      <b>{name}</b>
+      <input
+        type="number"
+        min={1}
+        max={100_000}
+        placeholder={String(value)}
+        value={typed}
+        onChange={({ target }) => type(target.value)}
+      />
+      <span className={`origin ${origin}`}>
+        {origin === 'assumed' ? text('prediction.at-least', { atLeast }) : text(`prediction.origin.${origin}`)}
+      </span>
+      {matters ? <span>{text('prediction.matters')}</span> : null}
+    </label>
+  );
+}

@@ -1,0 +1,35 @@
+/** The prediction of a model that was fitted to a recording. */
+export const texts = {
+  'prediction.title': 'Prediction: {scenario}',
+  'prediction.comparison': 'Recorded and simulated',
+  'prediction.matches': 'As it was fitted, the model matches its recording within 20%.',
+  'prediction.short': 'The recording has fewer than 100 requests for each endpoint: too few to check the model’s p99.',
+  'prediction.misses': 'The model misses its recording by more than 20% at {names}. Do not rely on it there.',
+  'prediction.endpoint': 'Endpoint',
+  'prediction.recorded': 'recorded',
+  'prediction.simulated': 'simulated',
+  'prediction.error': 'error',
+  'prediction.requests': 'Requests',
+  'prediction.failed': 'Failed',
+  'prediction.percentile': 'Percentile',
+  'prediction.delay': 'Delay (ms)',
+  'prediction.at-recorded-load': 'at the recorded load',
+  'prediction.p99': 'Highest acceptable p99 (ms)',
+  'prediction.pools': 'Workers and connections per instance',
+  'prediction.at-least': 'assumed; at least {atLeast}',
+  'prediction.matters': 'The limit depends on this. What is the real number?',
+  'prediction.origin.measured': 'measured',
+  'prediction.origin.inferred': 'inferred',
+  'prediction.origin.assumed': 'assumed',
+  'prediction.origin.given': 'set by you',
+  'prediction.values.measured': 'Rates, endpoints, shares of calls, times of work, errors, instances.',
+  'prediction.values.inferred':
+    'Order of calls, parallel calls, balancing policies, and workers where requests queued.',
+  'prediction.values.assumed':
+    'Other workers, which wait for their calls; timeouts; failover. No contention for CPU or locks. Every request was recorded.',
+  'prediction.again': 'Predict again',
+} as const;
+
+declare module '../../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

@@ -1,0 +1,77 @@
+/** An access log with the time of each request, as the spans of one server. */
+import { MILLISECOND, SECOND } from '../../core/model/time.ts';
+import type { Json } from '../../core/util/json.ts';
+import { isInWholeSeconds, linesOf, listAccesses, valueOf } from '../scenarios/access-log.ts';
+import { withoutIds } from './calls.ts';
+import type { Span } from './spans.ts';
+
+/** nginx, Traefik, and Caddy or Envoy; `duration` is in seconds beside Caddy's `ts`, and otherwise in milliseconds. */
+function readDuration(entry: Json): number {
+  const unit = valueOf(entry, ['ts']) === undefined ? MILLISECOND : SECOND;
+  const units = [
+    ['request_time', SECOND],
+    ['Duration', 1],
+    ['duration_ms', MILLISECOND],
+    ['duration', unit],
+  ] as const;
+  return units.map(([key, size]) => size * Number(valueOf(entry, [key]))).find(Number.isFinite) ?? NaN;
+}
+
+function readRequest(line: string) {
+  if (!line.trimStart().startsWith('{')) {
+    const [, name = '', status = '', rest = ''] = /"(\w+ \S+)[^"]*" (\d{3})\b(.*)/.exec(line.slice(0, 5000)) ?? [];
+    const bare = rest.replace(/"[^"]*"/g, '');
+    const seconds = /\b(?:rt|request_time)=([\d.]+)/.exec(bare) ?? /\s(\d+\.\d{3})(?=\s|$)/.exec(bare);
+    return { name, status, duration: SECOND * Number(seconds?.[1]), isStampedAtStart: false };
+  }
+  const entry = JSON.parse(line) as Json;
+  const method = valueOf(entry, ['request_method', 'method', 'RequestMethod']);
+  const path = valueOf(entry, ['request_uri', 'uri', 'path', 'RequestPath']);
+  return {
+    name:
+      path === undefined
+        ? (valueOf(entry, ['request']) ?? '').split(' ', 2).join(' ')
+        : `${method ?? ''} ${path}`.trim(),
+    status: valueOf(entry, ['status', 'response_code', 'DownstreamStatus']) ?? '',
+    duration: readDuration(entry),
+    isStampedAtStart: valueOf(entry, ['start_time', 'StartUTC']) !== undefined,
+  };
+}
+
+/** Whether the first request says how long it took. */
+export function hasDurations(text: string): boolean {
+  const [first] = linesOf(text, 5).filter((line) => !/^\s*(#|$)/.test(line));
+  try {
+    return Number.isFinite(readRequest(first ?? '').duration);
+  } catch {
+    // Its JSON is broken.
+    return false;
+  }
+}
+
+/** Requests without a time are left out, and counted among the spans that are. @throws InputError */
+export function listLoggedSpans(text: string): readonly Span[] {
+  const lines = linesOf(text);
+  const accesses = listAccesses(text);
+  const isCoarse = isInWholeSeconds(accesses);
+  let random = 1;
+  return accesses.map(({ at: stamp, line }) => {
+    // Requests that were spread evenly over their second would never queue.
+    random = (random * 48_271) % 2_147_483_647;
+    const at = Number(stamp) + (isCoarse ? Math.floor((random / 2_147_483_647) * SECOND) : 0);
+    const { name, status, duration, isStampedAtStart } = readRequest(lines[line - 1]!);
+    return {
+      trace: String(line),
+      id: '1',
+      parent: '',
+      service: 'server',
+      instance: '',
+      name: withoutIds(name).slice(0, 80) || 'requests',
+      kind: 'server',
+      start: Number.isFinite(duration) ? at - (isStampedAtStart ? 0 : duration) : NaN,
+      duration,
+      failed: Number(status) >= 500,
+      tags: new Map([['http.response.status_code', status]]),
+    };
+  });
+}
