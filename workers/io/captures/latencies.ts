@@ -30,6 +30,9 @@ const direction = (): Direction => ({ waiting: [], acknowledged: null, packets: 
 /** Where no round trip is known, what comes so soon after a later segment was overtaken by it. Wireshark's value. */
 const OVERTAKEN_WITHIN = 3 * MILLISECOND;
 
+/** An acknowledgement that comes with a client's next request after this time may hold a pause of the client. */
+const PAUSE_MIN = 2 * MILLISECOND;
+
 export class Ways {
   /** The shortest way to a host and back, from where the packets between two were seen: by asker and answerer. */
   readonly #shortest = new Map<string, Map<string, Nanoseconds>>();
@@ -111,10 +114,10 @@ export class Ways {
         this.#twice.push({ first, second, at: sentAt, acknowledged: at, asker, answerer });
       }
     }
-    // A client sends its next request when it likes, so an acknowledgement in it may have waited for any time.
-    if (length > 0 && srcPort > dstPort) return;
-    // Of what was sent twice nobody knows which one is answered (Karn's algorithm).
     const last = done.at(-1)!;
+    const isInRequest = length > 0 && srcPort > dstPort;
+    if (isInRequest && at - last.at >= PAUSE_MIN) return;
+    // Of what was sent twice nobody knows which one is answered (Karn's algorithm).
     if (last.repeats === null && last.end === ack) this.#answered(asker, answerer, at - last.at);
   }
 
