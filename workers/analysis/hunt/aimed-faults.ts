@@ -176,7 +176,7 @@ const actions = {
   race: { kinds: ['delay'], weight: 2, act: race },
   delayOne: { kinds: ['delay'], weight: 2, act: ({ one, length }) => (one ? [delayed(one, length)] : []) },
   delayLong: { kinds: ['stale'], weight: 1, act: ({ one, length }) => (one ? [delayed(one, 4 * length)] : []) },
-  lastWord: { kinds: ['stale'], weight: 2, act: lastWord },
+  lastWord: { kinds: ['stale', 'partition'], weight: 2, act: lastWord },
   copy: { kinds: ['duplicate'], weight: 1, act: ({ one }) => (one ? [copied(one)] : []) },
   copyLate: {
     kinds: ['duplicate'],
