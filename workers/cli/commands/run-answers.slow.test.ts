@@ -138,6 +138,18 @@ describe('the bottleneck', () => {
     expect((await json('run', system(parts, { events }))).bottleneck).toBe('db');
   });
 
+  test.each([
+    ['db', 2],
+    ['api', 100],
+  ])('behind blocked workers is %s where the database has %i connections', async (name, connections) => {
+    const parts = {
+      users: { is: 'clients', rate: '150/s', calls: 'api', timeout: '60s' },
+      api: { is: 'service', workers: connections === 2 ? 10 : 2, blocking: true, work: '1ms', calls: 'db' },
+      db: { is: 'database', connections, work: '20ms' },
+    };
+    expect((await json('run', system(parts))).bottleneck).toBe(name);
+  });
+
   test('is null where nothing waits', async () => {
     expect(await json('run', system(calm))).toMatchObject({
       bottleneck: null,
