@@ -32,7 +32,7 @@ export const texts = {
   'headline.state.idle': 'Idle',
   'headline.state.begun': 'In trouble',
   'headline.begun': 'the figures will show it later',
-  'headline.state.begins': 'Under way',
+  'headline.state.begins': 'In progress',
   'headline.state.errors': 'Up, with errors',
   'headline.state.since': '{state} since {time}',
   'headline.trouble.failed': '{count} failed',

@@ -168,7 +168,7 @@ export const texts = {
   'branch.no-intervention': 'This branch has no intervention {id}.',
   'kernel.instant': 'The run stopped itself: {events} events at {time} ns, which points to a loop without a delay.',
   'kernel.storm':
-    'The run stopped itself at {time} ns: more than {entries} packets and timers are under way at once, which points to a packet storm.',
+    'The run stopped itself at {time} ns: more than {entries} packets and timers are pending at once, which points to a packet storm.',
   'kernel.fault': 'The run stopped itself at event {event}: {process} on {node} failed. {what}',
   'kernel.misfit': 'Packet {packet} cannot be changed like this: {path} is {found}; {expected} is expected.',
 
