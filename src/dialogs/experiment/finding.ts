@@ -1,6 +1,8 @@
 import { spreadOf } from '../../../workers/analysis/sweep/report/points.ts';
+import { parseExpectation } from '../../../workers/core/model/expectation.ts';
 import type { Limit } from '../../../workers/service/contract.ts';
 import type { Translate } from '../../base/i18n/text.ts';
+import { metricName } from '../../panels/shared/metric-name.ts';
 import type { ChartProps } from './Curves.tsx';
 import { figure } from './names.ts';
 
@@ -23,6 +25,12 @@ export function findingOf({ axes, points, metric, titles }: ChartProps['chart'],
   return text(isCompared ? 'experiment.finding.compared' : 'experiment.finding.curve', named);
 }
 
+/** With the metric's label in the place of its name. A check that failed has only a name. */
+function wordExpectation(expectation: string): string {
+  const name = parseExpectation(expectation)?.name;
+  return name ? expectation.replace(name, () => metricName(name)) : expectation;
+}
+
 export function describeLimit(
   { isHighest, label, throughputPerS, beyond, band }: Limit,
   setting: string,
@@ -35,7 +43,8 @@ export function describeLimit(
       value: label,
       rate: figure(throughputPerS),
     }),
-    beyond && text('experiment.limit.missed', { value: beyond.label, missed: beyond.missed.join(', ') }),
+    beyond &&
+      text('experiment.limit.missed', { value: beyond.label, missed: beyond.missed.map(wordExpectation).join(', ') }),
     beyond?.bottleneck && text('experiment.limit.bottleneck', { part: beyond.bottleneck }),
     band && text('experiment.limit.band', { fewest: band.fewest.label ?? '–', twice: band.twice.label ?? '–' }),
   ];

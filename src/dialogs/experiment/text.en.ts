@@ -71,7 +71,7 @@ export const texts = {
   'experiment.metric.delayP50Ms': 'Delay p50 (ms)',
   'experiment.metric.delayMeanMs': 'Mean delay (ms)',
   'experiment.metric.throughputPerS': 'Throughput (1/s)',
-  'experiment.metric.reliability': 'Reliability (0 to 1)',
+  'experiment.metric.reliability': 'Reliability',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

@@ -68,5 +68,5 @@ export const texts = {
   'experiment.metric.delayP50Ms': 'p50 延迟（ms）',
   'experiment.metric.delayMeanMs': '平均延迟（ms）',
   'experiment.metric.throughputPerS': '吞吐量（1/s）',
-  'experiment.metric.reliability': '可靠性（0 到 1）',
+  'experiment.metric.reliability': '可靠性',
 } as const;

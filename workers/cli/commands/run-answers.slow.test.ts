@@ -228,7 +228,7 @@ describe('expectations', () => {
       svg,
     ]);
     expect([status, out.trim().split('\n').at(-1)]).toEqual([1, 'delayP99Ms<500: met up to users.rate=10/s']);
-    expect(readFileSync(svg, 'utf8')).toMatch(/stroke-dasharray="6 4".*delayP99Ms&\S+500/);
+    expect(readFileSync(svg, 'utf8')).toMatch(/stroke-dasharray="6 4".*>&#60;500</);
   });
 });
 

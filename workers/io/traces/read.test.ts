@@ -110,6 +110,13 @@ test('a span that was moved is reported', async () => {
   });
 });
 
+test('a span that sticks out by the rounding of its clock keeps its place, and raises no alarm', async () => {
+  const scenario = await opened(zipkin(2.5));
+  const packets = scenario.processes[0]!.config['packets'] as Config['packets'];
+  expect(packets.find(({ name }) => name === 'SELECT')!.time / MILLISECOND).toBeCloseTo(17);
+  expect(warningsOf(scenario, registry).map(({ key }) => key)).not.toContain('warning.spans-skewed');
+});
+
 test('the services become parts, each with its own time of work', async () => {
   const { parts } = simulated(await opened(zipkin(0)), registry).source!.document as Record<
     string,

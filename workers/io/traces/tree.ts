@@ -1,5 +1,5 @@
 /** The spans of traces with their parents and children, on one clock. */
-import type { Nanoseconds } from '../../core/model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { Span } from './spans.ts';
 
 export type Placed = {
@@ -38,13 +38,21 @@ function linked(spans: readonly Span[]): readonly Placed[] {
   return [...placed.values()];
 }
 
-/** How far a callee's span has to move to lie within its caller's, in the middle, as Jaeger and Zipkin show it. */
-function skewOf({ span, start, parent }: Placed): Nanoseconds {
+/** Some SDKs take the start of a span from a clock of whole milliseconds. */
+const ROUNDING = MILLISECOND;
+
+/** How far a callee's span has to move to lie within its caller's. */
+function measureOverhang({ span, start, parent }: Placed): Nanoseconds {
   if (!parent || parent.span.service === span.service) return 0;
   const room = parent.span.duration - span.duration;
-  const isLate = parent.span.kind === 'client' && room >= 0 && start > parent.start + room;
-  if (start >= parent.start && !isLate) return 0;
-  return parent.start + (parent.span.kind === 'client' ? Math.max(0, room / 2) : 0) - start;
+  const latest = parent.span.kind === 'client' && room >= 0 ? parent.start + room : Infinity;
+  return Math.min(latest, Math.max(parent.start, start)) - start;
+}
+
+/** A span of a skewed clock goes to the middle of its caller's, as Jaeger and Zipkin show it. */
+function centerInParent({ span, parent }: Placed): Nanoseconds {
+  const room = parent!.span.kind === 'client' ? Math.max(0, parent!.span.duration - span.duration) : 0;
+  return parent!.start + room / 2;
 }
 
 export function forestOf(spans: readonly Span[]): Forest {
@@ -55,9 +63,10 @@ export function forestOf(spans: readonly Span[]): Forest {
   for (const one of ordered) {
     const { span, parent } = one;
     one.start = parent ? parent.start + (span.start - parent.span.start) : span.start - first;
-    const skew = skewOf(one);
-    if (skew !== 0) skewed += 1;
-    one.start += skew;
+    const overhang = measureOverhang(one);
+    const isSkewed = Math.abs(overhang) > ROUNDING;
+    if (isSkewed) skewed += 1;
+    one.start = isSkewed ? centerInParent(one) : one.start + overhang;
     for (const child of one.children) ordered.push(child);
   }
   const earliest = ordered.reduce((least, { start }) => Math.min(least, start), Infinity);

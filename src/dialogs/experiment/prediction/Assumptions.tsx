@@ -92,6 +92,7 @@ function PoolSizeField({ size: { name, value, origin, atLeast }, matters, typed,
       <span className={`origin ${origin}`}>
         {origin === 'assumed' ? text('prediction.at-least', { atLeast }) : text(`prediction.origin.${origin}`)}
       </span>
+      {atLeast !== null && value < atLeast ? <span>{text('prediction.too-few', { atLeast })}</span> : null}
       {matters ? <span>{text('prediction.matters')}</span> : null}
     </label>
   );

@@ -17,6 +17,8 @@ export const texts = {
   'prediction.p99': 'Highest acceptable p99 (ms)',
   'prediction.pools': 'Workers and connections per instance',
   'prediction.at-least': 'assumed; at least {atLeast}',
+  'prediction.too-few':
+    'The recording shows {atLeast} requests at once. With fewer workers, the model frees them while they wait for calls.',
   'prediction.matters': 'The limit depends on this. What is the real number?',
   'prediction.origin.measured': 'measured',
   'prediction.origin.inferred': 'inferred',

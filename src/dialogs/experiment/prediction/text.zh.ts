@@ -16,6 +16,7 @@ export const texts = {
   'prediction.p99': '可接受的 p99 上限（ms）',
   'prediction.pools': '每个实例的线程数和连接数',
   'prediction.at-least': '假设值，至少为 {atLeast}',
+  'prediction.too-few': '记录中曾同时处理 {atLeast} 个请求。线程数少于此值时，模型假定等待下游调用期间不占用线程。',
   'prediction.matters': '负载上限取决于这个值，请填入真实数值。',
   'prediction.origin.measured': '实测',
   'prediction.origin.inferred': '推断',

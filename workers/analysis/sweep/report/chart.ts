@@ -110,12 +110,13 @@ function shadeBand([, fewest = [], twice = []]: readonly (readonly Mark[])[], { 
   return twice.length > 1 ? `<polygon points="${corners.join(' ')}" fill="${colour}" fill-opacity="0.08"/>` : '';
 }
 
-/** The heights of the curves' names: beside their ends, moved apart, and above `bottom`. */
-function heightsBeside(ends: readonly number[], bottom: number): readonly number[] {
+/** The heights of the curves' names: beside their ends, moved apart, and between `top` and `bottom`. */
+function heightsBeside(ends: readonly number[], top: number, bottom: number): readonly number[] {
   const heights = [...ends];
   let free = bottom;
-  for (const index of [...ends.keys()].sort((a, b) => ends[b]! - ends[a]!)) {
-    heights[index] = Math.min(ends[index]!, free);
+  for (const [below, index] of [...ends.keys()].sort((a, b) => ends[b]! - ends[a]!).entries()) {
+    const highest = top + (ends.length - 1 - below) * LINE_HEIGHT;
+    heights[index] = Math.min(Math.max(ends[index]!, highest), free);
     free = heights[index] - LINE_HEIGHT;
   }
   return heights;
@@ -145,7 +146,7 @@ export function sweepChart(request: ChartRequest): Chart {
   const extremes = spreads.flatMap((spread) => (spread ? [spread.min, spread.max] : []));
   const limits = (request.expect ?? []).flatMap((text) => {
     const { name, bound } = parseExpectation(text)!;
-    return name === metric && typeof bound === 'number' ? [{ text, bound }] : [];
+    return name === metric && typeof bound === 'number' ? [{ text: text.replace(name, '').trim(), bound }] : [];
   });
   const { ticks, at, isLog, allowsLog } = scaleOf([...extremes, ...limits.map(({ bound }) => bound)], request.log);
   const { places, isNumeric } = placesOf(along);
@@ -164,7 +165,7 @@ export function sweepChart(request: ChartRequest): Chart {
   const ends = curves.map((marks) => marks.at(-1)?.y ?? bottom);
   const heights = isNarrow
     ? ends.map((_, series) => MARGIN.top + series * LINE_HEIGHT - 4)
-    : heightsBeside(ends, bottom);
+    : heightsBeside(ends, top, bottom);
   const namesAt = isNarrow ? 8 : right + 12;
   const parts = [
     `<title>${escaped(`${titles.y} / ${titles.x}`)}</title>`,

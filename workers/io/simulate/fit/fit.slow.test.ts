@@ -61,6 +61,30 @@ test('a model made at 40% utilisation finds the workers, and predicts the delay 
   expect(Math.abs(predicted.delayP99Ms! / real.p99 - 1)).toBeLessThan(0.3);
 });
 
+test('of two requests that come together, the one that waits for a worker may end first', () => {
+  const spans = Array.from({ length: 10 }, (_, round) =>
+    // Two workers. The last request waits for the first one's, and ends before the one that came just ahead of it.
+    [
+      { from: 0, calls: 20, to: 300 },
+      { from: 100, calls: 120, to: 400 },
+      { from: 101, calls: 320, to: 390 },
+    ].flatMap(({ from, calls, to }, at) => {
+      const span = (id: string, parentId: string, serviceName: string, start: number) => ({
+        traceId: `${round}-${at}`,
+        id,
+        parentId,
+        name: 'get',
+        kind: 'SERVER',
+        localEndpoint: { serviceName },
+        timestamp: 1e15 + 1e6 * round + 1000 * start,
+        duration: 1000 * (to - start),
+      });
+      return [span('a', '', 'front', from), span('b', 'a', 'back', calls)];
+    }),
+  ).flat();
+  expect(modelOf({ spans }).source!.document).toMatchObject({ parts: { front: { workers: 2, blocking: true } } });
+});
+
 test.each([1, 2])('where nothing waits, no limit is inferred (seed %i)', (seed) => {
   const { recorded } = modelOf(record(36, 600, 1000, seed)).source!.document;
   expect(recorded).toMatchObject({ workers: [{ atLeast: expect.any(Number) }, { atLeast: expect.any(Number) }] });

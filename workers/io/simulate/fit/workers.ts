@@ -54,12 +54,13 @@ function listSplitJobs(visits: readonly Visit[]): readonly Job[] {
   return jobs.sort((a, b) => a.start - b.start);
 }
 
-/** Spans do not show which of two jobs that came together was first. The one that ends first may have been. */
+/** Spans do not show which of two jobs that came together was first. The one that shows work first may have been. */
 function orderTies(jobs: readonly Job[], slack: Nanoseconds): readonly Job[] {
   const ordered = [...jobs];
   for (let at = 1; at < ordered.length; at++) {
     const [earlier, later] = [ordered[at - 1]!, ordered[at]!];
-    if (later.start - earlier.start < slack && later.end < earlier.end) ordered.splice(at - 1, 2, later, earlier);
+    const isSwapped = later.start - earlier.start < slack && later.start + later.lead < earlier.start + earlier.lead;
+    if (isSwapped) ordered.splice(at - 1, 2, later, earlier);
   }
   return ordered;
 }
