@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import react from '@vitejs/plugin-react';
@@ -84,6 +84,20 @@ function shortFormOnDemand(): Plugin {
   };
 }
 
+/** The JSON Schemas are indented in `public/` for the sake of diffs, which more than doubles their size. */
+function compactSchemas(): Plugin {
+  return {
+    name: 'netsplit:compact-schemas',
+    apply: 'build',
+    writeBundle({ dir = 'dist' }) {
+      for (const name of readdirSync(path.join(dir, 'schema'))) {
+        const file = path.join(dir, 'schema', name);
+        writeFileSync(file, JSON.stringify(JSON.parse(readFileSync(file, 'utf8'))));
+      }
+    },
+  };
+}
+
 const LICENSES = 'licenses.md';
 
 /** Vite lists the licences of the page's own scripts. The packages in its worker go with the page too. */
@@ -157,6 +171,7 @@ export default defineConfig({
     strictPolicy(),
     licenses.append,
     helpPages(),
+    compactSchemas(),
     keptOffline(),
     notePageSources(),
   ],

@@ -1,6 +1,7 @@
 // What is made from the sources, and made again only when they changed: the page, and files that plain Node runs.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { builtinModules } from 'node:module';
 import path from 'node:path';
 import { output, root, stampOf, writeWhole } from './sources.js';
 
@@ -16,11 +17,28 @@ const bundles = {
   bench: { entry: 'workers/dev/bench/main.ts', standsAlone: false },
 };
 
+/** The entries of the package's library. They are built with the command line, so that both share their chunks. */
+export const libraryEntries = ['index', 'protocols', 'wire'];
+
 /**
- * What every command needs is one chunk: Node takes a millisecond for each file.
- * @type {import('vite').Rolldown.CodeSplittingGroup}
+ * What every command needs is two chunks, because Node takes a millisecond for each file: the part that needs Node, and
+ * the part that the library may load in a browser too.
+ * @returns {import('vite').Rolldown.CodeSplittingGroup}
  */
-const START = { name: 'start', tags: ['$initial'], test: (id) => !id.endsWith('main.ts') };
+function startChunks() {
+  const main = path.join(root, bundles.netsplit.entry).replaceAll(path.sep, '/');
+  const imported = new Set([main]);
+  return {
+    includeDependenciesRecursively: false,
+    name(id, graph) {
+      if (imported.size === 1) {
+        for (const known of imported) graph.getModuleInfo(known)?.importedIds.forEach((next) => imported.add(next));
+      }
+      if (id === main || !imported.has(id)) return null;
+      return /\/workers\/cli\/|\/commander\/|node:/.test(id) ? 'start' : 'base';
+    },
+  };
+}
 
 /**
  * The path of an up-to-date bundle.
@@ -32,40 +50,46 @@ export async function bundled(name) {
   const stamp = stampOf(name, 'node');
   if (existsSync(file) && stamp.isCurrent()) return file;
 
-  const { build } = await import('vite');
+  const { build, esmExternalRequirePlugin } = await import('vite');
+  const isPublished = name === 'netsplit';
+  const library = isPublished ? libraryEntries.map((each) => [`library/${each}`, `workers/library/${each}.ts`]) : [];
   const result = await build({
     root,
     configFile: false,
     publicDir: false,
     logLevel: 'error',
+    // The chunks that the library loads must not import from Node, as `require` and fflate's entry for Node would.
+    plugins: isPublished ? [esmExternalRequirePlugin({ external: [/^node:/, ...builtinModules] })] : [],
+    resolve: { alias: { fflate: 'fflate/browser' } },
     ssr: { noExternal: standsAlone ? true : [] },
     build: {
-      ssr: entry,
+      ssr: true,
       target: 'node20',
-      // Only the command line is published.
-      minify: name === 'netsplit',
+      minify: isPublished,
       write: false,
       license: { fileName: `${name}.licenses.md` },
       rollupOptions: {
+        platform: isPublished ? 'neutral' : 'node',
+        input: Object.fromEntries([[name, entry], ...library]),
         output: {
           // Parsing all of the command line would take several times as long as starting Node.
-          codeSplitting: name === 'netsplit' && { groups: [START] },
+          codeSplitting: isPublished && { groups: [startChunks()] },
           comments: false,
-          entryFileNames: `${name}.js`,
+          entryFileNames: '[name].js',
           chunkFileNames: `${name}.[name].[hash].js`,
         },
       },
     },
   });
   if (!('output' in result)) throw new Error(`${entry} was not bundled`);
-  // The entry comes last, so that whoever starts it meanwhile finds its chunks.
+  // The entries come last, so that whoever starts one meanwhile finds its chunks.
   for (const part of result.output.toReversed()) {
     writeWhole(path.join(output, part.fileName), part.type === 'chunk' ? part.code : String(part.source));
   }
   const current = new Set(result.output.map(({ fileName }) => fileName));
   const stale = readdirSync(output).filter((old) => new RegExp(`^${name}\\..*js(on)?$`).test(old) && !current.has(old));
   for (const old of stale) rmSync(path.join(output, old), { force: true });
-  if (name === 'netsplit') prebuildList(file);
+  if (isPublished) prebuildList(file);
   stamp.write();
   return file;
 }

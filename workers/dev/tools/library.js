@@ -1,14 +1,14 @@
-// The library of the package, in build/library: modules for Node and browsers alike, and their declarations.
+// The type declarations of the package's library, in build/library/types. Its modules are built with the command line.
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { libraryEntries } from './build.js';
 import { output, root } from './sources.js';
 
-const entries = ['index', 'protocols', 'wire'];
-const folder = path.join(output, 'library');
+const folder = path.join(output, 'library/types');
 
 /** The compiler declares every file that the entries use; the package needs those that their declarations name. */
-function writeDeclarations() {
+export function writeDeclarations() {
   const all = path.join(output, 'declarations');
   const compiler = path.join(root, 'node_modules/typescript/bin/tsc');
   const options = [
@@ -26,9 +26,10 @@ function writeDeclarations() {
     cwd: root,
     stdio: 'ignore',
   });
-  const needed = new Set(entries.map((name) => `workers/library/${name}.d.ts`));
+  rmSync(folder, { recursive: true, force: true });
+  const needed = new Set(libraryEntries.map((name) => `workers/library/${name}.d.ts`));
   for (const file of needed) {
-    cpSync(path.join(all, file), path.join(folder, 'types', file));
+    cpSync(path.join(all, file), path.join(folder, file));
     for (const [, name = ''] of readFileSync(path.join(all, file), 'utf8').matchAll(
       /(?:from |import\()['"](\.[^'"]+)\.ts['"]/g,
     )) {
@@ -38,23 +39,4 @@ function writeDeclarations() {
   rmSync(all, { recursive: true });
 }
 
-export async function builtLibrary() {
-  const { build } = await import('vite');
-  await build({
-    root,
-    configFile: false,
-    publicDir: false,
-    logLevel: 'error',
-    build: {
-      outDir: folder,
-      target: 'es2023',
-      minify: false,
-      license: { fileName: 'licenses.md' },
-      lib: { entry: Object.fromEntries(entries.map((name) => [name, `workers/library/${name}.ts`])), formats: ['es'] },
-      rolldownOptions: { output: { comments: false, minify: { compress: true, mangle: { toplevel: false } } } },
-    },
-  });
-  writeDeclarations();
-}
-
-if (process.argv[1] === import.meta.filename) await builtLibrary();
+if (process.argv[1] === import.meta.filename) writeDeclarations();

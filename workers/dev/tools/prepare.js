@@ -10,5 +10,5 @@ if (path.relative(root, typedIn).startsWith('..') || path.isAbsolute(path.relati
   const { builtPage, bundled } = await import('./build.js');
   await builtPage();
   await bundled('netsplit');
-  await (await import('./library.js')).builtLibrary();
+  (await import('./library.js')).writeDeclarations();
 }

@@ -47,7 +47,7 @@ function digestOf(names) {
  * @param {string} text
  */
 export function writeWhole(file, text) {
-  mkdirSync(output, { recursive: true });
+  mkdirSync(path.dirname(file), { recursive: true });
   const draft = `${file}.${process.pid}`;
   writeFileSync(draft, text);
   renameSync(draft, file);

@@ -4,25 +4,13 @@ import type { Registry } from '../../core/model/protocol.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import type { Catalog, Needs } from '../../protocols/catalog.ts';
 import { InputError } from '../text/input-error.ts';
-
-/** The values at a path of keys. A list on the way stands for each of its items. */
-function valuesAt(document: Json | undefined, ...path: readonly string[]): Json[] {
-  if (Array.isArray(document)) return document.flatMap((item: Json) => valuesAt(item, ...path));
-  const [key, ...rest] = path;
-  if (key === undefined) return document === undefined ? [] : [document];
-  return isObject(document) ? valuesAt(document[key], ...rest) : [];
-}
+import { runsMaelstrom, valuesAt } from './unvalidated.ts';
 
 const isText = (value: Json): value is string => typeof value === 'string';
 
 function shortFormsIn(document: Json): readonly Json[] {
   const holders = [document, ...valuesAt(document, 'scenario'), ...valuesAt(document, 'branches', 'edit', 'do')];
   return [document, ...valuesAt(holders, 'source', 'document')];
-}
-
-/** Whether a short form is a test of Maelstrom. Its code is then a node, and no algorithm. */
-export function runsMaelstrom(document: Json): boolean {
-  return valuesAt(document, 'run').some((run) => run === 'maelstrom' || (isObject(run) && 'maelstrom' in run));
 }
 
 /**

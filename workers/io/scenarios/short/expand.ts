@@ -12,7 +12,7 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { transports } from '../../../protocols/systems/parts/compose.ts';
 import { numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { json, validated } from '../../text/validate.ts';
-import { runsMaelstrom } from '../needs.ts';
+import { runsMaelstrom } from '../unvalidated.ts';
 import { bugsOf, checkIntervention, namesOf, readScenario } from '../scenario.ts';
 import { clientsObject, readClients, withClients } from './clients.ts';
 import { readEvents, readWorkload } from './events.ts';

@@ -1,0 +1,18 @@
+/**
+ * Looks into a document that has not been validated yet. The library needs this without `needs.ts`, which would bring
+ * the sandbox into its users' bundles.
+ */
+import { isObject, type Json } from '../../core/util/json.ts';
+
+/** The values at a path of keys. A list on the way stands for each of its items. */
+export function valuesAt(document: Json | undefined, ...path: readonly string[]): Json[] {
+  if (Array.isArray(document)) return document.flatMap((item: Json) => valuesAt(item, ...path));
+  const [key, ...rest] = path;
+  if (key === undefined) return document === undefined ? [] : [document];
+  return isObject(document) ? valuesAt(document[key], ...rest) : [];
+}
+
+/** Whether a short form is a test of Maelstrom. Its code is then a node, and no algorithm. */
+export function runsMaelstrom(document: Json): boolean {
+  return valuesAt(document, 'run').some((run) => run === 'maelstrom' || (isObject(run) && 'maelstrom' in run));
+}
