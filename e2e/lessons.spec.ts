@@ -46,7 +46,7 @@ test('a lesson is made on the page, solved from its link on a phone, and graded'
   const editor = page.getByRole('region', { name: 'Lesson editor' });
   await editor.getByLabel('Title of the lesson').fill('Elections');
   await press(editor, 'Question');
-  await editor.getByRole('textbox', { name: 'Ask' }).fill('Who <b>wins</b>?');
+  await editor.getByRole('textbox', { name: 'Question text' }).fill('Who <b>wins</b>?');
   await editor.getByRole('textbox', { name: 'Answer 1' }).fill('S1');
   await editor.getByRole('textbox', { name: 'Answer 2' }).fill('S4');
   await editor.getByRole('radio', { name: 'Answer 2 is correct' }).check();

@@ -1,4 +1,4 @@
-/** What is said while a hand does something to the network, and of what it, or the scenario, has done. */
+/** The labels and captions of interventions, by the user or by the scenario. */
 export const texts = {
   'caption.did.cut': '<h>{who}</h> cut {link}. Later steps are recalculated.',
   'caption.did.cut.why': '<v>packets on the way there</v>= <b>{on}</b>; still before the cut: <b>{lost}</b>',
@@ -102,7 +102,7 @@ export const texts = {
   'action.run': 'Choose what runs',
   'action.add-link': 'Join {a} and {b}',
   'action.remove-link': 'Remove {link}',
-  'action.request': 'Ask {node}: {request}',
+  'action.request': 'Send to {node}: {request}',
   'action.set': 'Set the {setting} to {value}',
   'action.set-of': 'Set the {setting} of {node} to {value}',
   'action.configure': '{set} for {target}',
